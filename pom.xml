@@ -74,6 +74,8 @@
     <maven.compiler.target>17</maven.compiler.target>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
+    <!-- The last part of the automatic module name. A module sets it if its folder has a hyphen. -->
+    <understudy.module>${project.basedir.name}</understudy.module>
     <vertx.version>5.2.0</vertx.version>
     <jackson.version>2.21.6</jackson.version>
     <junit.version>5.14.4</junit.version>

@@ -13,10 +13,6 @@
   <name>Understudy :: http</name>
   <description>An HTTP server for this machine, or with mutual TLS</description>
 
-  <properties>
-    <understudy.module>http</understudy.module>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.vertx</groupId>

@@ -12,8 +12,4 @@
   <artifactId>understudy-launch</artifactId>
   <name>Understudy :: launch</name>
   <description>Starts other programs and JVMs, and leaves none behind</description>
-
-  <properties>
-    <understudy.module>launch</understudy.module>
-  </properties>
 </project>

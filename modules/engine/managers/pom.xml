@@ -14,7 +14,6 @@
   <description>Vert.x's cluster managers and its own high availability, to be compared with ours</description>
 
   <properties>
-    <understudy.module>managers</understudy.module>
     <zookeeper.version>3.9.3</zookeeper.version>
   </properties>
 

@@ -13,10 +13,6 @@
   <name>Understudy :: sim</name>
   <description>Vert.x in virtual time: deterministic tests for any verticle</description>
 
-  <properties>
-    <understudy.module>sim</understudy.module>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.vertx</groupId>

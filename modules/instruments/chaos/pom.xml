@@ -13,10 +13,6 @@
   <name>Understudy :: chaos</name>
   <description>Schedules of faults drawn from a seed, run, judged and shrunk</description>
 
-  <properties>
-    <understudy.module>chaos</understudy.module>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

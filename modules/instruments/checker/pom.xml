@@ -13,10 +13,6 @@
   <name>Understudy :: checker</name>
   <description>Judges of what clients saw, and the drill meter</description>
 
-  <properties>
-    <understudy.module>checker</understudy.module>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

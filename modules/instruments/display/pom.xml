@@ -13,10 +13,6 @@
   <name>Understudy :: display</name>
   <description>Space-time diagrams, charts and tables as static SVG; traces as pages</description>
 
-  <properties>
-    <understudy.module>display</understudy.module>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

@@ -12,10 +12,6 @@
   <name>Understudy :: activeactive</name>
   <description>Every node takes writes, and they meet later: conflicts, clocks, siblings</description>
 
-  <properties>
-    <understudy.module>activeactive</understudy.module>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

@@ -12,10 +12,6 @@
   <name>Understudy :: coordination</name>
   <description>Leases, ephemeral nodes, watches and locks on a replicated log</description>
 
-  <properties>
-    <understudy.module>coordination</understudy.module>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

@@ -11,8 +11,4 @@
   <artifactId>understudy-crdt</artifactId>
   <name>Understudy :: crdt</name>
   <description>Values that replicas change independently and merge: counters, registers, sets, maps</description>
-
-  <properties>
-    <understudy.module>crdt</understudy.module>
-  </properties>
 </project>

@@ -12,10 +12,6 @@
   <name>Understudy :: detection</name>
   <description>Failure detectors: who is suspected, how soon, and how often wrongly</description>
 
-  <properties>
-    <understudy.module>detection</understudy.module>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

@@ -11,8 +11,4 @@
   <artifactId>understudy-election</artifactId>
   <name>Understudy :: election</name>
   <description>Leader election by the bully algorithm, as published and with terms</description>
-
-  <properties>
-    <understudy.module>election</understudy.module>
-  </properties>
 </project>

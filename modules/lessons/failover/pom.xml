@@ -12,10 +12,6 @@
   <name>Understudy :: failover</name>
   <description>Replacing a failed leader: detect, confirm, fence, promote, re-route</description>
 
-  <properties>
-    <understudy.module>failover</understudy.module>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

@@ -11,8 +11,4 @@
   <artifactId>understudy-fencing</artifactId>
   <name>Understudy :: fencing</name>
   <description>Keeping an old leader from doing harm: epochs, leases, STONITH, a witness</description>
-
-  <properties>
-    <understudy.module>fencing</understudy.module>
-  </properties>
 </project>

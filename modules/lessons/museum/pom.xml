@@ -12,10 +12,6 @@
   <name>Understudy :: museum</name>
   <description>Real failures, replayed in the cluster that was wrong and in the repaired one</description>
 
-  <properties>
-    <understudy.module>museum</understudy.module>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

@@ -12,10 +12,6 @@
   <name>Understudy :: quorum</name>
   <description>Leaderless quorums: N copies, R of them read, W written; repair, hints, Merkle trees</description>
 
-  <properties>
-    <understudy.module>quorum</understudy.module>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

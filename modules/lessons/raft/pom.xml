@@ -12,10 +12,6 @@
   <name>Understudy :: raft</name>
   <description>Raft: a log that is replicated by an elected leader</description>
 
-  <properties>
-    <understudy.module>raft</understudy.module>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

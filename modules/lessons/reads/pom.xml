@@ -11,8 +11,4 @@
   <artifactId>understudy-reads</artifactId>
   <name>Understudy :: reads</name>
   <description>Reads from replicas that lag: read your writes, and a maximum age</description>
-
-  <properties>
-    <understudy.module>reads</understudy.module>
-  </properties>
 </project>

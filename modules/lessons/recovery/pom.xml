@@ -12,10 +12,6 @@
   <name>Understudy :: recovery</name>
   <description>A database comes back from its backups: in five steps, or in none</description>
 
-  <properties>
-    <understudy.module>recovery</understudy.module>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

@@ -12,10 +12,6 @@
   <name>Understudy :: replication</name>
   <description>Leader-follower replication: asynchronous, synchronous, quorum</description>
 
-  <properties>
-    <understudy.module>replication</understudy.module>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

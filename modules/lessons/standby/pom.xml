@@ -12,10 +12,6 @@
   <name>Understudy :: standby</name>
   <description>Hot, warm and cold standbys, and a region abroad: what each costs, and what it saves</description>
 
-  <properties>
-    <understudy.module>standby</understudy.module>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

@@ -11,8 +11,4 @@
   <artifactId>understudy-stateless</artifactId>
   <name>Understudy :: stateless</name>
   <description>API nodes without state beside a lone database, and retries that are applied once</description>
-
-  <properties>
-    <understudy.module>stateless</understudy.module>
-  </properties>
 </project>

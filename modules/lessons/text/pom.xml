@@ -11,8 +11,4 @@
   <artifactId>understudy-text</artifactId>
   <name>Understudy :: text</name>
   <description>A text that several people edit at once, each in a replica of their own</description>
-
-  <properties>
-    <understudy.module>text</understudy.module>
-  </properties>
 </project>

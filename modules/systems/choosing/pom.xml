@@ -13,10 +13,6 @@
   <name>Understudy :: choosing</name>
   <description>Choosing a design: a review, a comparison of strategies, and three reference designs</description>
 
-  <properties>
-    <understudy.module>choosing</understudy.module>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

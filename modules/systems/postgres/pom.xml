@@ -13,10 +13,6 @@
   <name>Understudy :: postgres</name>
   <description>A real PostgreSQL primary and its standby, failed over by the orchestrator of the course</description>
 
-  <properties>
-    <understudy.module>postgres</understudy.module>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

@@ -13,10 +13,6 @@
   <name>Understudy :: systems</name>
   <description>Real systems in miniature, put together from the lessons</description>
 
-  <properties>
-    <understudy.module>systems</understudy.module>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

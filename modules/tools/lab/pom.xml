@@ -14,7 +14,6 @@
   <description>The command line</description>
 
   <properties>
-    <understudy.module>lab</understudy.module>
     <test.classes.per.core>2</test.classes.per.core>
   </properties>
 

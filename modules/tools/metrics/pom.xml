@@ -13,10 +13,6 @@
   <name>Understudy :: metrics</name>
   <description>The status of replicas for Prometheus</description>
 
-  <properties>
-    <understudy.module>metrics</understudy.module>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

@@ -14,7 +14,6 @@
   <description>One engine over JShell: a Jupyter kernel and a headless runner</description>
 
   <properties>
-    <understudy.module>notebook</understudy.module>
     <!-- A notebook that runs owns the standard streams of the JVM. -->
     <test.classes.at.once>false</test.classes.at.once>
     <asm.version>9.9.1</asm.version>

@@ -13,10 +13,6 @@
   <name>Understudy :: store</name>
   <description>A key-value store in a folder, which several processes can use</description>
 
-  <properties>
-    <understudy.module>store</understudy.module>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

@@ -13,10 +13,6 @@
   <name>Understudy :: testkit</name>
   <description>Chaos tests for a state machine of one's own</description>
 
-  <properties>
-    <understudy.module>testkit</understudy.module>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

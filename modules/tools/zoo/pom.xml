@@ -13,10 +13,6 @@
   <name>Understudy :: zoo</name>
   <description>The catalogue of lessons, and the checks that run on all of them</description>
 
-  <properties>
-    <understudy.module>zoo</understudy.module>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>
