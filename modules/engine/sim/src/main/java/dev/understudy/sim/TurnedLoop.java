@@ -1,13 +1,8 @@
 package dev.understudy.sim;
 
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelPromise;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.AbstractScheduledEventExecutor;
-import io.netty.util.concurrent.Future;
-import io.netty.util.concurrent.ImmediateEventExecutor;
 import io.netty.util.concurrent.OrderedEventExecutor;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.netty.util.concurrent.Ticker;
@@ -23,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  * no sockets, and its timers follow its node's clock.
  */
 final class TurnedLoop extends AbstractScheduledEventExecutor
-    implements EventLoop, OrderedEventExecutor {
+    implements EventLoop, WithoutThreads, OrderedEventExecutor {
   final String name;
   final int number;
   final LocalClock clock;
@@ -180,54 +175,13 @@ final class TurnedLoop extends AbstractScheduledEventExecutor
   }
 
   @Override
-  public ChannelFuture register(Channel channel) {
-    throw Refusal.sockets();
-  }
-
-  @Override
-  public ChannelFuture register(ChannelPromise promise) {
-    throw Refusal.sockets();
-  }
-
-  @Deprecated
-  @Override
-  public ChannelFuture register(Channel channel, ChannelPromise promise) {
-    throw Refusal.sockets();
-  }
-
-  @Override
   public boolean isShuttingDown() {
     return dead;
-  }
-
-  @Override
-  public boolean isShutdown() {
-    return dead;
-  }
-
-  @Override
-  public boolean isTerminated() {
-    return dead;
-  }
-
-  @Override
-  public Future<?> shutdownGracefully(long quietPeriod, long timeout, TimeUnit unit) {
-    return terminationFuture();
-  }
-
-  @Override
-  public Future<?> terminationFuture() {
-    return ImmediateEventExecutor.INSTANCE.newSucceededFuture(null);
   }
 
   @Deprecated
   @Override
   public void shutdown() {}
-
-  @Override
-  public boolean awaitTermination(long timeout, TimeUnit unit) {
-    return true;
-  }
 
   @Override
   public String toString() {
