@@ -21,12 +21,6 @@ final class Svg {
     rect(0, 0, width, height, "fill", "#ffffff");
   }
 
-  /** Adds an empty element. Attributes are pairs of a name and a text or number. */
-  Svg element(String name, Object... attributes) {
-    open(name, attributes).append("/>\n");
-    return this;
-  }
-
   Svg rect(double x, double y, double width, double height, Object... attributes) {
     open("rect", "x", x, "y", y, "width", width, "height", height);
     attributes(attributes).append("/>\n");
