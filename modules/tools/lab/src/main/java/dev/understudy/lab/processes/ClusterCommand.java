@@ -97,7 +97,7 @@ public final class ClusterCommand {
     if (source.isPresent() && protocol.isPresent()) {
       throw new WrongInput("--node and --protocol both say what runs: give one of them");
     }
-    return Processes.told(() -> {
+    return done(() -> {
       protocol.ifPresent(ProcessProtocol::named);
       Optional<OwnNode> own = source.map(file -> OwnNode.compile(file, console::tell));
       source.ifPresent(review);
@@ -112,7 +112,6 @@ public final class ClusterCommand {
           + plan.list().protocol() + "; try ./lab client put KEY VALUE --data "
           + Program.quoted(data));
       Curl.put(data, plan.list().members().firstKey()).ifPresent(console::answer);
-      return Exit.HOLDS;
     });
   }
 
@@ -123,7 +122,7 @@ public final class ClusterCommand {
               arity = "0..1",
               description = "the next city at a free port unless given")
           Optional<String> member) {
-    return Processes.told(() -> {
+    return done(() -> {
       String[] parts =
           member.or(operator()::learner).orElseGet(local()::nextName).split("=", 2);
       if (parts.length == 1) {
@@ -131,15 +130,15 @@ public final class ClusterCommand {
       } else {
         operator().add(parts[0], parts[1]);
       }
-      return changed(parts[0] + " is added");
+      changed(parts[0] + " is added");
     });
   }
 
   @Command(description = "Removes a member from Raft, and ends its process.")
   int remove(@Parameters(paramLabel = "NAME", description = "which member") String name) {
-    return Processes.told(() -> {
+    return done(() -> {
       operator().remove(name);
-      return changed(name + " is removed");
+      changed(name + " is removed");
     });
   }
 
@@ -152,14 +151,14 @@ public final class ClusterCommand {
               description = "which member, and its new address if it moves")
           String member) {
     String[] parts = member.split("=", 2);
-    return Processes.told(() -> {
+    return done(() -> {
       local().startOthers(parts[0]);
       if (parts.length == 1) {
         operator().replace(parts[0]);
       } else {
         operator().replace(parts[0], parts[1]);
       }
-      return changed(parts[0] + " is replaced");
+      changed(parts[0] + " is replaced");
     });
   }
 
@@ -170,18 +169,24 @@ public final class ClusterCommand {
               arity = "0..1",
               description = "the new leader; any follower that is up to date unless given")
           Optional<String> name) {
-    return Processes.told(() -> {
+    return done(() -> {
       String successor = name.orElseGet(operator()::successor);
       operator().transfer(successor);
       console.answer(successor + " leads");
+    });
+  }
+
+  /** Runs an action that either succeeds or throws, and returns the exit code. */
+  private static int done(Runnable action) {
+    return Processes.told(() -> {
+      action.run();
       return Exit.HOLDS;
     });
   }
 
-  private int changed(String what) {
+  private void changed(String what) {
     console.answer(what + "; the members are "
         + String.join(", ", ClusterFile.read(data).members().keySet()));
-    return Exit.HOLDS;
   }
 
   private LocalCluster local() {
@@ -194,7 +199,7 @@ public final class ClusterCommand {
 
   @Command(description = "Shows the role of each member.")
   int status(@Option(names = "--json", description = "print one JSON object a line") boolean json) {
-    return Processes.told(() -> {
+    return done(() -> {
       ClusterFile.read(data).members().forEach((name, address) -> {
         Optional<RunningMember> process = member(name);
         Optional<Condition> condition = process.isPresent()
@@ -226,7 +231,6 @@ public final class ClusterCommand {
               address));
         }
       });
-      return Exit.HOLDS;
     });
   }
 
@@ -256,29 +260,22 @@ public final class ClusterCommand {
 
   @Command(description = "Ends every cut.")
   int heal() {
-    return Processes.told(() -> {
+    return done(() -> {
       for (String name : ClusterFile.read(data).members().keySet()) {
         member(name).ifPresentOrElse(RunningMember::heal, () -> remotely(name, new Heal()));
       }
-      return Exit.HOLDS;
     });
   }
 
   @Command(description = "Replaces the leader of replication, which elects none itself.")
   int promote() {
-    return Processes.told(() -> {
-      console.answer(operator().promote() + " leads");
-      return Exit.HOLDS;
-    });
+    return done(() -> console.answer(operator().promote() + " leads"));
   }
 
   @Command(
       description = "Ends all members. Their data stay, and the next start continues with them.")
   int stop() {
-    return Processes.told(() -> {
-      local().stop();
-      return Exit.HOLDS;
-    });
+    return done(() -> local().stop());
   }
 
   @Command(description = "Makes the certificates that a cluster on several machines needs.")
@@ -288,11 +285,10 @@ public final class ClusterCommand {
               arity = "1..*",
               description = "the name or address of each machine")
           List<String> hosts) {
-    return Processes.told(() -> {
+    return done(() -> {
       Certificates.create(data, hosts);
       console.answer("give " + data.resolve("tls") + " to every member and client, and keep "
           + data.resolve("operator") + " to yourself: it changes the members");
-      return Exit.HOLDS;
     });
   }
 
@@ -301,7 +297,7 @@ public final class ClusterCommand {
   }
 
   private int order(String name, Consumer<RunningMember> here, FaultMessage elsewhere) {
-    return Processes.told(() -> {
+    return done(() -> {
       if (!ClusterFile.read(data).members().containsKey(name)) {
         throw new WrongInput("there is no member '" + name + "', only "
             + String.join(", ", ClusterFile.read(data).members().keySet()));
@@ -317,7 +313,6 @@ public final class ClusterCommand {
             name + " does not run here, and does not answer from elsewhere: start it"
                 + " there with ./lab node " + name + " --data DIR --classroom");
       }
-      return Exit.HOLDS;
     });
   }
 

@@ -17,7 +17,6 @@ import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.Progress;
 import dev.understudy.store.LinkJson;
 import io.vertx.core.Future;
-import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +27,6 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Lists backups by their manifests. Only a restore would check more. */
 @Command(
@@ -43,25 +41,18 @@ final class BackupList implements Callable<Integer> {
   private static final String SCHEMA = "understudy-backup-list-1";
   private static final String DUMP = ".dump.json";
 
-  @Option(
-      names = "--from",
-      paramLabel = "TARGET",
-      required = true,
-      description = "the folder of the backups")
-  private Path from;
+  @Mixin
+  private final TargetWork work;
 
   @Mixin
   private final Output output;
 
   private final List<String> dumps = new ArrayList<>();
   private final Map<String, String> damagedDumps = new TreeMap<>();
-  private final Console console;
-  private final Interruption interruption;
 
   BackupList(Console console, Interruption interruption) {
-    this.console = console;
     this.output = new Output(console);
-    this.interruption = interruption;
+    this.work = new TargetWork("list", console, interruption);
   }
 
   /**
@@ -91,15 +82,14 @@ final class BackupList implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    Contents contents = new TargetWork(from, "list", console, interruption)
-        .run((vertx, target, job) -> {
-          target.list().stream()
-              .filter(name -> name.endsWith(DUMP))
-              .forEach(name -> dumps.add(name.substring(0, name.length() - DUMP.length())));
-          dumps.forEach(dump ->
-              TableDump.in(target).damage(dump).ifPresent(why -> damagedDumps.put(dump, why)));
-          return Future.succeededFuture(Contents.of(target));
-        });
+    Contents contents = work.run((vertx, target, job) -> {
+      target.list().stream()
+          .filter(name -> name.endsWith(DUMP))
+          .forEach(name -> dumps.add(name.substring(0, name.length() - DUMP.length())));
+      dumps.forEach(
+          dump -> TableDump.in(target).damage(dump).ifPresent(why -> damagedDumps.put(dump, why)));
+      return Future.succeededFuture(Contents.of(target));
+    });
     List<Row> rows =
         contents.links().stream().map(link -> Row.of(link, contents)).toList();
     output.answer(() -> json(contents, rows), () -> text(contents, rows));
@@ -123,7 +113,7 @@ final class BackupList implements Callable<Integer> {
           row.state()));
     }
     contents.damaged().values().forEach(why -> lines.add("DAMAGED: " + why));
-    lines.add(rows.isEmpty() ? "no backup in " + from : summary(contents, rows));
+    lines.add(rows.isEmpty() ? "no backup in " + work.from() : summary(contents, rows));
     dumps.forEach(dump -> lines.add("rows of tables: " + dump
         + (damagedDumps.containsKey(dump) ? "  BROKEN: " + damagedDumps.get(dump) : "")));
     if (!contents.unfinished().isEmpty()) {

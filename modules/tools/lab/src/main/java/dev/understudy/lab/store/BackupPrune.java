@@ -14,7 +14,6 @@ import dev.understudy.lab.cli.Progress;
 import dev.understudy.lab.cli.WrongInput;
 import dev.understudy.store.LinkJson;
 import io.vertx.core.Future;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -30,12 +29,8 @@ import picocli.CommandLine.Option;
 final class BackupPrune implements Callable<Integer> {
   private static final String SCHEMA = "understudy-backup-prune-1";
 
-  @Option(
-      names = "--from",
-      paramLabel = "TARGET",
-      required = true,
-      description = "the folder of the backups")
-  private Path from;
+  @Mixin
+  private final TargetWork work;
 
   @Option(
       names = "--keep",
@@ -50,13 +45,9 @@ final class BackupPrune implements Callable<Integer> {
   @Mixin
   private final Output output;
 
-  private final Console console;
-  private final Interruption interruption;
-
   BackupPrune(Console console, Interruption interruption) {
-    this.console = console;
     this.output = new Output(console);
-    this.interruption = interruption;
+    this.work = new TargetWork("prune", console, interruption);
   }
 
   @Override
@@ -65,10 +56,9 @@ final class BackupPrune implements Callable<Integer> {
       throw new WrongInput("--keep " + keep + ": give 1 or more; to keep none, delete the folder");
     }
     Retention retention = Retention.keepFull(keep);
-    List<Link> gone = new TargetWork(from, "prune", console, interruption)
-        .run((vertx, target, job) -> isDry
-            ? Future.succeededFuture(retention.dropped(Contents.of(target)))
-            : Backups.of(target, Clock.systemUTC()).as(job).prune(retention));
+    List<Link> gone = work.run((vertx, target, job) -> isDry
+        ? Future.succeededFuture(retention.dropped(Contents.of(target)))
+        : Backups.of(target, Clock.systemUTC()).as(job).prune(retention));
     output.answer(() -> json(gone), () -> text(gone));
     return Exit.HOLDS;
   }

@@ -43,12 +43,8 @@ import picocli.CommandLine.Option;
 final class BackupRestore implements Callable<Integer> {
   private static final String SCHEMA = "understudy-backup-restore-1";
 
-  @Option(
-      names = "--from",
-      paramLabel = "TARGET",
-      required = true,
-      description = "the folder of the backups")
-  private Path from;
+  @Mixin
+  private final TargetWork work;
 
   @Option(
       names = "--into",
@@ -65,8 +61,7 @@ final class BackupRestore implements Callable<Integer> {
   @Mixin
   private final Output output;
 
-  private final Console console;
-  private final Interruption interruption;
+  private final StoreCalls calls;
 
   /** The point up to which to restore; the end by default. */
   static final class Until {
@@ -105,9 +100,9 @@ final class BackupRestore implements Callable<Integer> {
   }
 
   BackupRestore(Console console, Interruption interruption) {
-    this.console = console;
+    this.calls = new StoreCalls(console, interruption);
     this.output = new Output(console);
-    this.interruption = interruption;
+    this.work = new TargetWork("restore", console, interruption);
   }
 
   @Override
@@ -120,17 +115,17 @@ final class BackupRestore implements Callable<Integer> {
     if (rows != null) {
       return restoreRows();
     }
-    List<Link> links = work()
-        .run((vertx, target, job) -> Future.succeededFuture(Contents.of(target).links()));
+    List<Link> links = work.run(
+        (vertx, target, job) -> Future.succeededFuture(Contents.of(target).links()));
     boolean isCluster = links.stream()
         .anyMatch(link -> ClusterBackup.isOfCluster(link.manifest().system()));
     return isCluster ? restoreCluster(links) : restoreStore();
   }
 
   private int restoreRows() throws InterruptedException {
-    TargetWork.checkIsThere(from);
-    ObjectNode answer = new StoreCalls(console, interruption)
-        .ask(rows.data, "backup restore", store -> store.restoreRows(from, rows.dump, rows.keys));
+    work.checkIsThere();
+    ObjectNode answer = calls.ask(
+        rows.data, "backup restore", store -> store.restoreRows(work.from(), rows.dump, rows.keys));
     output.answer(
         () -> answer,
         () -> "restored " + rows.dump + " into " + rows.data + ": "
@@ -150,28 +145,22 @@ final class BackupRestore implements Callable<Integer> {
     long began = System.nanoTime();
     Restore.checkFolder(into);
     Path data = into.toAbsolutePath().normalize();
-    return new StoreCalls(console, interruption)
-        .withCluster(Files.createTempDirectory(data.getParent(), ".restoring"), scratch -> {
-          Restored restored =
-              restore(until == null ? goal() : goal().lastWholeOf(links), scratch.resolve("store"));
-          ClusterBackup.found(scratch.resolve("store"), scratch, data);
-          double seconds = (System.nanoTime() - began) / 1e9;
-          output.answer(
-              () -> json(restored, seconds).put("cluster", true),
-              () -> text(restored, seconds) + "\nIt is a new cluster: ./lab cluster start --data "
-                  + into);
-          return Exit.HOLDS;
-        });
+    return calls.withCluster(Files.createTempDirectory(data.getParent(), ".restoring"), scratch -> {
+      Restored restored =
+          restore(until == null ? goal() : goal().lastWholeOf(links), scratch.resolve("store"));
+      ClusterBackup.found(scratch.resolve("store"), scratch, data);
+      double seconds = (System.nanoTime() - began) / 1e9;
+      output.answer(
+          () -> json(restored, seconds).put("cluster", true),
+          () -> text(restored, seconds) + "\nIt is a new cluster: ./lab cluster start --data "
+              + into);
+      return Exit.HOLDS;
+    });
   }
 
   private Restored restore(Goal goal, Path folder) throws InterruptedException {
-    return work()
-        .run((vertx, target, job) ->
-            Restore.from(target).to(goal).as(job).into(vertx, folder.toAbsolutePath()));
-  }
-
-  private TargetWork work() {
-    return new TargetWork(from, "restore", console, interruption);
+    return work.run((vertx, target, job) ->
+        Restore.from(target).to(goal).as(job).into(vertx, folder.toAbsolutePath()));
   }
 
   private Goal goal() {

@@ -41,12 +41,8 @@ import picocli.CommandLine.Option;
 final class BackupVerify implements Callable<Integer> {
   private static final String SCHEMA = "understudy-backup-verify-1";
 
-  @Option(
-      names = "--from",
-      paramLabel = "TARGET",
-      required = true,
-      description = "the folder of the backups")
-  private Path from;
+  @Mixin
+  private final TargetWork work;
 
   @Option(names = "--id", paramLabel = "ID", description = "which one; see ./lab backup list")
   private String id;
@@ -62,14 +58,13 @@ final class BackupVerify implements Callable<Integer> {
   private final Output output;
 
   private final Project project;
-  private final Console console;
   private final Interruption interruption;
 
   BackupVerify(Project project, Console console, Interruption interruption) {
     this.project = project;
-    this.console = console;
     this.output = new Output(console);
     this.interruption = interruption;
+    this.work = new TargetWork("verify", console, interruption);
   }
 
   @Override
@@ -81,11 +76,10 @@ final class BackupVerify implements Callable<Integer> {
     Path folder = folderIn(room);
     Interruption.Duty duty = interruption.duty(() -> TemporaryFiles.delete(folder));
     try {
-      Verified verified = new TargetWork(from, "verify", console, interruption)
-          .run((vertx, target, job) -> {
-            checkIsThere(Contents.of(target));
-            return verify(vertx, Verification.of(target, Clock.systemUTC()).as(job), folder);
-          });
+      Verified verified = work.run((vertx, target, job) -> {
+        checkIsThere(Contents.of(target));
+        return verify(vertx, Verification.of(target, Clock.systemUTC()).as(job), folder);
+      });
       output.answer(() -> json(verified), () -> text(verified));
       return Exit.HOLDS;
     } finally {
@@ -115,12 +109,12 @@ final class BackupVerify implements Callable<Integer> {
 
   private void checkIsThere(Contents contents) {
     if (contents.links().isEmpty() && contents.damaged().isEmpty()) {
-      throw new WrongInput("there is no backup in " + from);
+      throw new WrongInput("there is no backup in " + work.from());
     }
     if (id != null
         && contents.link(id).isEmpty()
         && !contents.damaged().containsKey(id + ".json")) {
-      throw new WrongInput("there is no backup " + id + " in " + from
+      throw new WrongInput("there is no backup " + id + " in " + work.from()
           + NearMisses.of(id, contents.links().stream().map(link -> link.id()).toList())
           + "; ./lab backup list names them");
     }

@@ -13,8 +13,12 @@ import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
+import picocli.CommandLine.Option;
 
-/** A long task with the backups of a target, for which the store is not needed. */
+/**
+ * The option {@code --from}, as a mixin: runs a long task with the backups of that target, for which
+ * the store is not needed.
+ */
 final class TargetWork {
   /** The task. */
   @FunctionalInterface
@@ -22,20 +26,29 @@ final class TargetWork {
     Future<T> on(Vertx vertx, DirectoryTarget target, Job job);
   }
 
-  private final Path from;
+  @Option(
+      names = "--from",
+      paramLabel = "TARGET",
+      required = true,
+      description = "the folder of the backups")
+  private Path from;
+
   private final String what;
   private final Console console;
   private final Interruption interruption;
 
-  TargetWork(Path from, String what, Console console, Interruption interruption) {
-    this.from = from;
+  TargetWork(String what, Console console, Interruption interruption) {
     this.what = what;
     this.console = console;
     this.interruption = interruption;
   }
 
+  Path from() {
+    return from;
+  }
+
   /** Refuses a path that is not a folder. */
-  static void checkIsThere(Path from) {
+  void checkIsThere() {
     if (!Files.isDirectory(from)) {
       throw new WrongInput("--from " + from + ": "
           + (Files.exists(from) ? "it is a file" : "there is no such folder")
@@ -49,7 +62,7 @@ final class TargetWork {
    * @throws InterruptedException if the user interrupted; the task has then cleaned up
    */
   <T> T run(Work<T> work) throws InterruptedException {
-    checkIsThere(from);
+    checkIsThere();
     AtomicBoolean isCancelled = new AtomicBoolean();
     Progress progress = new Progress(console);
     Job job = Job.plain()
