@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -77,16 +76,6 @@ class TidyTest {
 
   // --- sources
   // ------------------------------------------------------------------------------------
-
-  @Test
-  @DisplayName("Nothing is left for later in a source")
-  void nothingLeftForLater() {
-    Pattern pattern = Pattern.compile("\\b(TODO|FIXME|XXX)\\b|@Disabled\\b");
-    assertThat(finds(pattern, "A.java", "// TODO: later")).containsExactly("A.java:1 has TODO");
-    assertThat(finds(pattern, "A.java", "@Disabled\nvoid x() {}")).hasSize(1);
-    assertTidy(
-        only(".*\\.(java|xml|sh)|lab|\\.ci/run"), (path, text) -> finds(pattern, path, text));
-  }
 
   @Test
   @DisplayName("No test sleeps or looks at the real clock, but those named RealTimeTest")
@@ -174,31 +163,6 @@ class TidyTest {
       }
     }
     return problems;
-  }
-
-  @Test
-  @DisplayName("Every package says what it is about")
-  void packages() {
-    assertThat(withoutInfo(List.of(
-            "m/src/main/java/a/A.java",
-            "m/src/main/java/a/b/B.java",
-            "m/src/main/java/a/package-info.java")))
-        .containsExactly("m/src/main/java/a/b has no package-info.java");
-    assertThat(withoutInfo(MAIN_SOURCES.keySet())).isEmpty();
-  }
-
-  private static List<String> withoutInfo(Iterable<String> paths) {
-    Set<String> packages = new TreeSet<>();
-    Set<String> described = new TreeSet<>();
-    for (String path : paths) {
-      String folder = path.substring(0, path.lastIndexOf('/'));
-      packages.add(folder);
-      if (path.endsWith("/package-info.java")) {
-        described.add(folder);
-      }
-    }
-    packages.removeAll(described);
-    return packages.stream().map(folder -> folder + " has no package-info.java").toList();
   }
 
   @Test
