@@ -8,6 +8,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.tngtech.archunit.base.HasDescription;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -24,9 +25,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
@@ -109,10 +112,10 @@ class ArchitectureTest {
       .because("the same seed must give the same run");
 
   private static final ArchRule CATALOGUE = classes()
-      .should(satisfy(
+      .should(ArchCondition.from(describe(
           "belong to a lesson of Lessons, or to a module that this test lists",
-          type -> isLesson(module(type))
-              && Lessons.all().stream().map(Lesson::name).noneMatch(module(type)::equals)))
+          type -> !isLesson(module(type))
+              || Lessons.all().stream().map(Lesson::name).anyMatch(module(type)::equals))))
       .because("no command offers a lesson without an entry");
 
   private static final ArchRule DIRECTION = classes()
@@ -337,56 +340,43 @@ class ArchitectureTest {
   }
 
   private static ArchCondition<JavaClass> touchChanceOrRealTime() {
-    return new ArchCondition<>("touch chance or real time") {
-      @Override
-      public void check(JavaClass type, ConditionEvents events) {
-        type.getDirectDependenciesFromSelf().stream()
-            .filter(d -> FORBIDDEN_TYPE.matcher(d.getTargetClass().getName()).matches())
-            .forEach(d -> events.add(SimpleConditionEvent.satisfied(type, d.getDescription())));
-        type.getAccessesFromSelf().stream()
-            .filter(access ->
-                FORBIDDEN_CALL.matcher(access.getTarget().getFullName()).matches())
-            .forEach(a -> events.add(SimpleConditionEvent.satisfied(type, a.getDescription())));
-      }
-    };
+    return finding(
+        "touch chance or real time",
+        type -> Stream.concat(
+            type.getDirectDependenciesFromSelf().stream()
+                .filter(
+                    d -> FORBIDDEN_TYPE.matcher(d.getTargetClass().getName()).matches()),
+            type.getAccessesFromSelf().stream()
+                .filter(access ->
+                    FORBIDDEN_CALL.matcher(access.getTarget().getFullName()).matches())));
   }
 
-  private interface Arrow {
-    boolean isWrong(String from, String to);
-  }
-
-  private static ArchCondition<JavaClass> dependOnOurs(Arrow arrow) {
-    return new ArchCondition<>("depend on a module that stands after theirs") {
-      @Override
-      public void check(JavaClass type, ConditionEvents events) {
-        type.getDirectDependenciesFromSelf().stream()
+  private static ArchCondition<JavaClass> dependOnOurs(BiPredicate<String, String> isWrong) {
+    return finding(
+        "depend on a module that stands after theirs",
+        type -> type.getDirectDependenciesFromSelf().stream()
             .filter(d -> d.getTargetClass().getPackageName().startsWith("dev.understudy."))
             .filter(d -> !module(type).equals(module(d.getTargetClass())))
-            .filter(d -> arrow.isWrong(module(type), module(d.getTargetClass())))
-            .forEach(d -> events.add(SimpleConditionEvent.satisfied(type, d.getDescription())));
-      }
-    };
+            .filter(d -> isWrong.test(module(type), module(d.getTargetClass()))));
   }
 
   private static ArchCondition<JavaClass> depend(String what, Pattern names) {
-    return new ArchCondition<>("depend " + what) {
-      @Override
-      public void check(JavaClass type, ConditionEvents events) {
-        type.getDirectDependenciesFromSelf().stream()
+    return finding(
+        "depend " + what,
+        type -> type.getDirectDependenciesFromSelf().stream()
             .filter(
-                d -> names.matcher(d.getTargetClass().getPackageName() + ".").matches())
-            .forEach(d -> events.add(SimpleConditionEvent.satisfied(type, d.getDescription())));
-      }
-    };
+                d -> names.matcher(d.getTargetClass().getPackageName() + ".").matches()));
   }
 
-  private static ArchCondition<JavaClass> satisfy(String what, Predicate<JavaClass> violates) {
+  /** A condition that each of the findings in a class satisfies. */
+  private static ArchCondition<JavaClass> finding(
+      String what, Function<JavaClass, Stream<? extends HasDescription>> findings) {
     return new ArchCondition<>(what) {
       @Override
       public void check(JavaClass type, ConditionEvents events) {
-        if (violates.test(type)) {
-          events.add(SimpleConditionEvent.violated(type, type.getName() + " does not " + what));
-        }
+        findings
+            .apply(type)
+            .forEach(one -> events.add(SimpleConditionEvent.satisfied(type, one.getDescription())));
       }
     };
   }

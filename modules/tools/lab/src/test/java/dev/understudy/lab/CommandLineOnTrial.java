@@ -1,8 +1,11 @@
 package dev.understudy.lab;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.cluster.Scenario;
+import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Interruption;
 import dev.understudy.lab.cli.Project;
 import dev.understudy.zoo.Lessons;
@@ -22,6 +25,18 @@ public final class CommandLineOnTrial {
     /** The answer to {@code --json}. */
     public JsonNode json() throws IOException {
       return new ObjectMapper().readTree(out);
+    }
+
+    /** Expects that the call was refused as wrong input, in one line with these words. */
+    public void assertRefused(String... words) {
+      assertFailed(Exit.WRONG_INPUT, words);
+    }
+
+    /** Expects this exit code, no answer, and a complaint of one line with these words. */
+    public void assertFailed(int exitCode, String... words) {
+      assertThat(err).contains(words).hasLineCount(1);
+      assertThat(out).isEmpty();
+      assertThat(status).as(err).isEqualTo(exitCode);
     }
 
     /** The last line of the answer. */

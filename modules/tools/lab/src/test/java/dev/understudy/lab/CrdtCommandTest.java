@@ -8,12 +8,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class CrdtCommandTest {
+class CrdtCommandTest extends InEmptyProject {
   private static final String SEQUENTIAL = """
       {"startContent": "", "endContent": "Hi!\\n",
        "txns": [{"patches": [[0, 0, "Hey\\n"]]}, {"patches": [[1, 2, "i"], [2, 0, "!"]]}]}""";
@@ -26,17 +26,10 @@ class CrdtCommandTest {
         {"parents": [0], "numChildren": 1, "agent": 1, "patches": [[1, 0, ">"]]},
         {"parents": [1, 2], "numChildren": 0, "agent": 0, "patches": []}]}""";
 
-  @TempDir
-  private Path folder;
-
   private CommandLineOnTrial.Result replay(byte[] trace, String... options) throws IOException {
     Path file = Files.write(folder.resolve("trace.json"), trace);
-    String[] arguments = new String[options.length + 3];
-    arguments[0] = "crdt";
-    arguments[1] = "replay";
-    arguments[2] = file.toString();
-    System.arraycopy(options, 0, arguments, 3, options.length);
-    return new CommandLineOnTrial(folder).call(arguments);
+    return lab.call(Stream.concat(Stream.of("crdt", "replay", file.toString()), Stream.of(options))
+        .toArray(String[]::new));
   }
 
   private CommandLineOnTrial.Result replay(String trace, String... options) throws IOException {
@@ -98,26 +91,16 @@ class CrdtCommandTest {
     assertThat(different.json().get("equal").asBoolean()).isFalse();
   }
 
-  private static void assertRefused(CommandLineOnTrial.Result result, String line) {
-    assertThat(result.status()).isEqualTo(2);
-    assertThat(result.out()).isEmpty();
-    assertThat(result.err().lines()).hasSize(1);
-    assertThat(result.err()).contains(line);
-  }
-
   @Test
   @DisplayName("Wrong input: one line with the file and what was expected")
   void wrongInput() throws IOException {
-    assertRefused(
-        replay("{}"), "trace.json: line 1: this is no editing trace: expected the fields");
-    assertRefused(replay("not a trace"), "trace.json cannot be read: line 1: ");
-    assertRefused(replay(new byte[] {0x1F, (byte) 0x8B, 8}), "trace.json cannot be read: ");
-    assertRefused(
-        replay(SEQUENTIAL.replace("[1, 2,", "[7, 2,")),
-        "trace.json: transaction 1 edits behind the end of the text");
-    CommandLineOnTrial lab = new CommandLineOnTrial(folder);
-    assertRefused(lab.call("crdt", "replay", "nowhere"), "nowhere does not exist");
-    assertRefused(lab.call("crdt", "replay", folder.toString()), "is no file");
-    assertRefused(lab.call("crdt", "replay"), "TRACE");
+    replay("{}").assertRefused("trace.json: line 1: this is no editing trace: expected the fields");
+    replay("not a trace").assertRefused("trace.json cannot be read: line 1: ");
+    replay(new byte[] {0x1F, (byte) 0x8B, 8}).assertRefused("trace.json cannot be read: ");
+    replay(SEQUENTIAL.replace("[1, 2,", "[7, 2,"))
+        .assertRefused("trace.json: transaction 1 edits behind the end of the text");
+    lab.call("crdt", "replay", "nowhere").assertRefused("nowhere does not exist");
+    lab.call("crdt", "replay", folder.toString()).assertRefused("is no file");
+    lab.call("crdt", "replay").assertRefused("TRACE");
   }
 }

@@ -3,19 +3,14 @@ package dev.understudy.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.lab.cli.Exit;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-class HelpTest {
-  @TempDir
-  Path folder;
-
+class HelpTest extends InEmptyProject {
   private static Stream<CommandLine> walk(CommandLine line) {
     return Stream.concat(
         Stream.of(line), line.getSubcommands().values().stream().flatMap(HelpTest::walk));
@@ -24,7 +19,6 @@ class HelpTest {
   @Test
   @DisplayName("Every command and subcommand answers --help with its own usage and a description")
   void everyCommand() {
-    var lab = new CommandLineOnTrial(folder);
     List<CommandSpec> all =
         walk(lab.commands(List.of()).line()).map(CommandLine::getCommandSpec).toList();
     assertThat(all).extracting(command -> command.qualifiedName()).contains("lab cluster start");
@@ -42,7 +36,6 @@ class HelpTest {
   @Test
   @DisplayName("The overview fits on a screen, with one line for each command")
   void overview() {
-    var lab = new CommandLineOnTrial(folder);
     List<String> lines = lab.call("--help").out().lines().toList();
     assertThat(lines).hasSizeLessThanOrEqualTo(40).allMatch(line -> line.length() <= 80);
     for (String name : lab.commands(List.of()).line().getSubcommands().keySet()) {

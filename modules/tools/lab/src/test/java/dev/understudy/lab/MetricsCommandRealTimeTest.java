@@ -8,7 +8,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
@@ -17,13 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(600)
-class MetricsCommandRealTimeTest {
-  @TempDir
-  private Path folder;
-
+class MetricsCommandRealTimeTest extends InEmptyProject {
   private LabProcess start(String name, String... arguments) throws Exception {
     LabProcess process = LabProcess.start(Files.createDirectory(folder.resolve(name)), arguments);
     process.awaitLines(1);
@@ -64,10 +59,8 @@ class MetricsCommandRealTimeTest {
       assertThat(scrape(first, "athens"))
           .contains("understudy_replica_mode{mode=\"semi-sync\",node=\"athens\"} 1.0");
       assertThat(scrape(second, "byzantium")).doesNotContain("cyrene");
-      var third = new CommandLineOnTrial(folder).call("metrics", "--port", "" + first.getPort());
-      assertThat(third.status()).isEqualTo(Exit.WRONG_INPUT);
-      assertThat(third.err().lines()).hasSize(1);
-      assertThat(third.err()).contains("Port " + first.getPort() + " is taken");
+      lab.call("metrics", "--port", "" + first.getPort())
+          .assertRefused("Port " + first.getPort() + " is taken");
       assertThat(one.interrupt()).isEqualTo(Exit.INTERRUPTED);
       assertThat(other.terminate()).isEqualTo(Exit.INTERRUPTED);
       assertThat(Files.readString(folder.resolve("one/complaints")))
@@ -78,7 +71,7 @@ class MetricsCommandRealTimeTest {
   @Test
   @DisplayName("With --seconds it ends by itself, and says how many writes were acknowledged")
   void ends() {
-    var result = new CommandLineOnTrial(folder).call("metrics", "--seconds", "1", "--rate", "100");
+    var result = lab.call("metrics", "--seconds", "1", "--rate", "100");
     assertThat(result.status()).isEqualTo(Exit.HOLDS);
     assertThat(result.out()).endsWith("; it ends after 1 s\n").hasLineCount(1);
     assertThat(result.err()).matches("metrics: \\d+ writes were acknowledged\\R");

@@ -8,20 +8,15 @@ import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(600)
-class PlayCommandRealTimeTest {
-  @TempDir
-  private Path folder;
-
+class PlayCommandRealTimeTest extends InEmptyProject {
   @Test
   @Tag("thorough")
   @DisplayName("It prints the address of the mission, serves it, and ends at Ctrl-C")
@@ -34,7 +29,7 @@ class PlayCommandRealTimeTest {
       try (InputStream menu = address.resolve("/menu").toURL().openStream()) {
         assertThat(menu).asString(StandardCharsets.UTF_8).contains("lost-write");
       }
-      assertRefused("cannot listen at port", "play", "--port", "" + address.getPort());
+      lab.call("play", "--port", "" + address.getPort()).assertRefused("cannot listen at port");
       assertThat(process.interrupt()).isEqualTo(Exit.INTERRUPTED);
     }
   }
@@ -42,15 +37,9 @@ class PlayCommandRealTimeTest {
   @Test
   @DisplayName("What cannot be played is refused in one line")
   void refuses() throws IOException {
-    assertRefused("lost-write", "play", "lost-wirte");
-    assertRefused("not both", "play", "raft", "--exercise", "11");
-    assertRefused(
-        "line 1", "play", Files.writeString(folder.resolve("a.jsonl"), "{}").toString());
-  }
-
-  private void assertRefused(String words, String... arguments) {
-    var result = new CommandLineOnTrial(folder).call(arguments);
-    assertThat(result.status()).isEqualTo(Exit.WRONG_INPUT);
-    assertThat(result.err()).contains(words).hasLineCount(1);
+    lab.call("play", "lost-wirte").assertRefused("lost-write");
+    lab.call("play", "raft", "--exercise", "11").assertRefused("not both");
+    lab.call("play", Files.writeString(folder.resolve("a.jsonl"), "{}").toString())
+        .assertRefused("line 1");
   }
 }

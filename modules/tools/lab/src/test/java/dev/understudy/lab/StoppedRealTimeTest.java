@@ -18,16 +18,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Long commands that are stopped half-way: by Ctrl-C, and by readers that have heard enough. */
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(600)
 @Tag("thorough")
-class StoppedRealTimeTest {
-  @TempDir
-  private Path folder;
-
+class StoppedRealTimeTest extends InEmptyProject {
   private String complaints() throws IOException {
     return Files.readString(folder.resolve("complaints"));
   }
@@ -57,9 +53,7 @@ class StoppedRealTimeTest {
       try (Stream<Path> files = Files.list(kept)) {
         assertThat(files)
             .hasSameSizeAs(lines)
-            .allSatisfy(file -> assertThat(new CommandLineOnTrial(folder)
-                    .call("replay", file.toString())
-                    .status())
+            .allSatisfy(file -> assertThat(lab.call("replay", file.toString()).status())
                 .isEqualTo(Exit.DOES_NOT_HOLD));
       }
     }

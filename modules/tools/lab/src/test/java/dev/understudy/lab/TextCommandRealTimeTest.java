@@ -9,7 +9,6 @@ import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
@@ -18,13 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(600)
-class TextCommandRealTimeTest {
-  @TempDir
-  private Path folder;
-
+class TextCommandRealTimeTest extends InEmptyProject {
   @Test
   @DisplayName("It prints where the page is, serves it, and ends at Ctrl-C")
   @DisabledOnOs(OS.WINDOWS)
@@ -37,11 +32,8 @@ class TextCommandRealTimeTest {
         assertThat(new String(page.readAllBytes(), StandardCharsets.UTF_8))
             .contains("Cut the network");
       }
-      var other = new CommandLineOnTrial(folder).call("text", "--port", "" + address.getPort());
-      assertThat(other.status()).isEqualTo(Exit.WRONG_INPUT);
-      assertThat(other.err())
-          .contains("Port " + address.getPort() + " is taken")
-          .hasLineCount(1);
+      lab.call("text", "--port", "" + address.getPort())
+          .assertRefused("Port " + address.getPort() + " is taken");
       assertThat(process.interrupt()).isEqualTo(Exit.INTERRUPTED);
       assertThat(process.rest()).hasSize(1);
       assertThat(Files.readString(folder.resolve("complaints")))
@@ -53,7 +45,6 @@ class TextCommandRealTimeTest {
   @Tag("thorough")
   @DisplayName("It ends when the page is closed")
   void endsWithThePage() throws Exception {
-    var lab = new CommandLineOnTrial(folder);
     var call = CompletableFuture.supplyAsync(() -> lab.call("text", "--no-browser"));
     while (!lab.printed().endsWith("/\n")) {
       assertThat(call).isNotDone();

@@ -1,18 +1,10 @@
 package dev.understudy.lab;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.understudy.lab.cli.Exit;
-import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class WrongUsageTest {
-  @TempDir
-  private Path folder;
-
+class WrongUsageTest extends InEmptyProject {
   @ParameterizedTest(name = "lab {0}: {1}")
   @DisplayName("Wrong usage is told in one line, which says what to do, and exits with 2")
   @CsvSource(
@@ -100,6 +92,21 @@ class WrongUsageTest {
         "fences --seed 1 --seeds 2 | --seed makes one run and --seeds many",
         "fences --svg no/such/x.svg | cannot write no/such/x.svg",
         "fences lease | one argument too many: lease",
+        "incident | which incident?",
+        "incident github | did you mean github-2012",
+        "incident nothing-like-it | --list names all",
+        "incident --list github-2012 | --list replays nothing",
+        "incident lock-2016 --repaired | add one of them",
+        "incident lock-2016 --seed x | seed",
+        "incident lock-2016 --svg . | it is a folder",
+        "guard zombie-lader | did you mean zombie-leader",
+        "guard --seeds 0 | --seeds 0: give 1 to 1000",
+        "guard --java src | --java src: give the folder of a JDK",
+        "systems postgres | redis-sentinel",
+        "systems --seeds 0 | --seeds 0: give 1 to 10000",
+        "sim zombie-leader --svg src | cannot write src: it is a folder",
+        "zoo Z99 | there is no twin 'Z99'",
+        "zoo --seeds 0 | --seeds 0: give 1 to 1000000",
         "replay | Missing required parameter: 'FILE'",
         "replay no/such.jsonl | no/such.jsonl: there is no such file",
         "replay pom.xml | pom.xml: line 1: not JSON",
@@ -198,10 +205,6 @@ class WrongUsageTest {
         "kernelspec install --user --to x | mutually exclusive",
       })
   void wrongUsageIsOneLine(String arguments, String line) {
-    var result = new CommandLineOnTrial(folder).call(arguments.split(" "));
-    assertThat(result.err()).contains(line);
-    assertThat(result.err().lines()).hasSize(1);
-    assertThat(result.out()).isEmpty();
-    assertThat(result.status()).isEqualTo(Exit.WRONG_INPUT);
+    lab.call(arguments.split(" ")).assertRefused(line);
   }
 }

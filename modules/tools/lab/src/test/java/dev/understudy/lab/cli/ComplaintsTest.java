@@ -4,22 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.Scenario;
 import dev.understudy.lab.CommandLineOnTrial;
+import dev.understudy.lab.InEmptyProject;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class ComplaintsTest {
+class ComplaintsTest extends InEmptyProject {
   private static final String NO_NAME = "a\0b";
-
-  @TempDir
-  private Path folder;
 
   private CommandLineOnTrial.Result failingWith(Throwable problem) {
     Scenario failing = new Scenario("failing", "-", cluster -> ComplaintsTest.thrown(problem));
-    return new CommandLineOnTrial(folder).call(List.of(failing), "sim", "failing");
+    return lab.call(List.of(failing), "sim", "failing");
   }
 
   @SuppressWarnings("unchecked")
@@ -49,9 +45,7 @@ class ComplaintsTest {
   void memory() {
     OutOfMemoryError full = new OutOfMemoryError("Java heap space");
     for (Throwable problem : List.of(full, new IllegalStateException(full))) {
-      var result = failingWith(problem);
-      assertThat(result.err()).contains("this needs more memory than the ").hasLineCount(1);
-      assertThat(result.status()).isEqualTo(Exit.WRONG_INPUT);
+      failingWith(problem).assertRefused("this needs more memory than the ");
     }
   }
 
@@ -62,13 +56,6 @@ class ComplaintsTest {
     assertThat(result.err())
         .isEqualTo("lab: cannot use a/b: this user may not; give a place of your own\n");
     assertThat(result.status()).isEqualTo(Exit.WRONG_INPUT);
-  }
-
-  @Test
-  @DisplayName("The help names the exit code of an error of the program")
-  void help() {
-    assertThat(new CommandLineOnTrial(folder).call("--help").out())
-        .containsPattern("70 error of lab");
   }
 
   @Test
@@ -87,7 +74,7 @@ class ComplaintsTest {
       {"store", "get", "a", "--data", NO_NAME},
       {"backup", "list", "--from", NO_NAME},
     }) {
-      var result = new CommandLineOnTrial(folder).call(arguments);
+      var result = lab.call(arguments);
       assertThat(result.err())
           .contains("'a?b' cannot be the name of a file here: give another name")
           .doesNotContain("Exception")

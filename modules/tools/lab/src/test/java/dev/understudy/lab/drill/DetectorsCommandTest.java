@@ -3,41 +3,35 @@ package dev.understudy.lab.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.understudy.lab.CommandLineOnTrial;
+import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.cli.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class DetectorsCommandTest {
-  @TempDir
-  private Path folder;
-
-  private CommandLineOnTrial.Result lab(String... arguments) {
-    return new CommandLineOnTrial(folder).call(arguments);
-  }
+class DetectorsCommandTest extends InEmptyProject {
 
   @Test
   @DisplayName("The table has a row for each setting and group of observers, and a seed repeats it")
   void table() throws IOException {
     Path svg = folder.resolve("detectors.svg");
-    var result = lab("detectors", "--hours", "8", "--svg", svg.toString());
+    var result = lab.call("detectors", "--hours", "8", "--svg", svg.toString());
     assertThat(result.status()).isEqualTo(Exit.HOLDS);
     assertThat(result.out()).containsSubsequence("glitch", "overload", "alone", "2 of 3", "phi 8");
     assertThat(result.lastLine()).startsWith("8 hours, seed 1;");
     assertThat(result.err()).isEqualTo("wrote " + svg + "\n");
     assertThat(Files.readString(svg)).startsWith("<svg").contains("time to detect a crash");
-    assertThat(lab("detectors", "--hours", "8").out()).isEqualTo(result.out());
-    assertThat(lab("detectors", "--hours", "8", "--seed", "2").out()).isNotEqualTo(result.out());
+    assertThat(lab.call("detectors", "--hours", "8").out()).isEqualTo(result.out());
+    assertThat(lab.call("detectors", "--hours", "8", "--seed", "2").out())
+        .isNotEqualTo(result.out());
   }
 
   @Test
   @DisplayName("As JSON, a longer time-out detects later and is wrong less often")
   void json() throws IOException {
-    var result = lab("detectors", "--hours", "40", "--json");
+    var result = lab.call("detectors", "--hours", "40", "--json");
     assertThat(result.out().lines()).hasSize(1);
     JsonNode rows = result.json().path("results");
     JsonNode aggressive = row(rows, "10 s, aggressive");

@@ -3,7 +3,7 @@ package dev.understudy.lab.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.understudy.lab.CommandLineOnTrial;
+import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.cli.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,19 +11,14 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 @Tag("thorough")
-class FencesCommandTest {
-  @TempDir
-  private Path folder;
-
+class FencesCommandTest extends InEmptyProject {
   @Test
   @DisplayName("The table has a row for each fence, and its last line says whether it holds")
   void text() throws IOException {
     Path svg = folder.resolve("fences.svg");
-    var result =
-        new CommandLineOnTrial(folder).call("fences", "--seed", "2", "--svg", svg.toString());
+    var result = lab.call("fences", "--seed", "2", "--svg", svg.toString());
     assertThat(result.status()).as(result.err()).isEqualTo(Exit.HOLDS);
     assertThat(result.out().lines().map(line -> line.split(" ")[0]))
         .contains("fence", "none", "epoch", "lease", "stonith", "witness");
@@ -36,7 +31,7 @@ class FencesCommandTest {
   @Test
   @DisplayName("JSON has the same cells, and shows that a lease does not stop a late write")
   void json() throws IOException {
-    var result = new CommandLineOnTrial(folder).call("fences", "--seeds", "1", "--json");
+    var result = lab.call("fences", "--seeds", "1", "--json");
     assertThat(result.out().lines()).hasSize(1);
     JsonNode json = result.json();
     assertThat(json.path("schema").asText()).isEqualTo("understudy-fences-1");

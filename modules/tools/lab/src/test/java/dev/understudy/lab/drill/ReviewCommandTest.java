@@ -3,8 +3,7 @@ package dev.understudy.lab.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.understudy.lab.CommandLineOnTrial;
+import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.cli.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,12 +11,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class ReviewCommandTest {
-  @TempDir
-  private Path folder;
-
+class ReviewCommandTest extends InEmptyProject {
   private Path file;
 
   @BeforeEach
@@ -25,15 +20,11 @@ class ReviewCommandTest {
     file = folder.resolve("design.json");
   }
 
-  private CommandLineOnTrial.Result lab(String... arguments) {
-    return new CommandLineOnTrial(folder).call(arguments);
-  }
-
   @Test
   @DisplayName("The example can be copied and reviewed, and each finding names a notebook")
   void firstDraft() throws IOException {
-    Files.writeString(file, lab("review", "--example").out());
-    var review = lab("review", file.toString());
+    Files.writeString(file, lab.call("review", "--example").out());
+    var review = lab.call("review", file.toString());
     assertThat(review.status()).as(review.err()).isEqualTo(Exit.DOES_NOT_HOLD);
     assertThat(review.out())
         .startsWith("first draft: 11 findings")
@@ -44,10 +35,10 @@ class ReviewCommandTest {
   @Test
   @DisplayName("A sound design has no findings, and says what each loss costs")
   void sound() throws IOException {
-    Files.writeString(file, lab("review", "--example", "analytics").out());
-    var review = lab("review", "--json", file.toString());
+    Files.writeString(file, lab.call("review", "--example", "analytics").out());
+    var review = lab.call("review", "--json", file.toString());
     assertThat(review.status()).as(review.out()).isEqualTo(Exit.HOLDS);
-    JsonNode json = new ObjectMapper().readTree(review.out());
+    JsonNode json = review.json();
     assertThat(json.path("schema").asText()).isEqualTo("understudy-review-1");
     assertThat(json.path("findings")).isEmpty();
     assertThat(json.path("losses").get(1).path("servedBy").asText()).isEqualTo("backup");
@@ -58,29 +49,26 @@ class ReviewCommandTest {
   @DisplayName("A row gives the command that shows its worst run, with names quoted for a shell")
   void showsTheRun() throws IOException {
     Files.writeString(
-        file, lab("review", "--example", "analytics").out().replace("athens", "Bo's $db"));
-    assertThat(lab("review", file.toString()).out())
+        file, lab.call("review", "--example", "analytics").out().replace("athens", "Bo's $db"));
+    assertThat(lab.call("review", file.toString()).out())
         .contains("--run 'cut:machine:Bo'\\''s $db' --seed ");
-    var run = lab("review", file.toString(), "--run", "cut:machine:Bo's $db");
+    var run = lab.call("review", file.toString(), "--run", "cut:machine:Bo's $db");
     assertThat(run.status()).isEqualTo(Exit.HOLDS);
     assertThat(run.out()).contains("machine Bo's $db is cut off", "RPO 12.3 h");
-    assertThat(lab("review", file.toString(), "--run", "cut:site").err())
+    assertThat(lab.call("review", file.toString(), "--run", "cut:site").err())
         .contains("cut:site:piraeus");
   }
 
   @Test
   @DisplayName("A wrong file gets one line with the place and the nearest known word")
   void wrong() throws IOException {
-    String example = lab("review", "--example", "shop").out();
+    String example = lab.call("review", "--example", "shop").out();
     Files.writeString(file, example.replace("decisionByPerson", "decisionByPersn"));
-    var misspelt = lab("review", file.toString());
-    assertThat(misspelt.status()).isEqualTo(Exit.WRONG_INPUT);
-    assertThat(misspelt.err().lines()).hasSize(1);
-    assertThat(misspelt.err())
-        .contains("line 12", "decisionByPersn", "did you mean decisionByPerson?");
-    assertThat(lab("review").err()).contains("--example");
-    assertThat(lab("review", "--example", "shoop").err()).contains("shop");
-    assertThat(lab("review", folder.resolve("none.json").toString()).err())
+    lab.call("review", file.toString())
+        .assertRefused("line 12", "decisionByPersn", "did you mean decisionByPerson?");
+    assertThat(lab.call("review").err()).contains("--example");
+    assertThat(lab.call("review", "--example", "shoop").err()).contains("shop");
+    assertThat(lab.call("review", folder.resolve("none.json").toString()).err())
         .contains("does not exist");
   }
 }

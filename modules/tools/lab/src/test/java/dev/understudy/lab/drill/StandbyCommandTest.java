@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.understudy.lab.CommandLineOnTrial;
+import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.Screen;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Interruption;
@@ -20,36 +20,29 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 @Tag("thorough")
-class StandbyCommandTest {
-  @TempDir
-  private Path folder;
-
-  private CommandLineOnTrial lab() {
-    return new CommandLineOnTrial(folder);
-  }
+class StandbyCommandTest extends InEmptyProject {
 
   @Test
   @DisplayName("A drill prints a row for each kind, draws its phases, and repeats")
   void drill() throws IOException {
     Path svg = folder.resolve("outage.svg");
-    var result = lab().call("standby", "drill", "--seeds", "1", "--svg", svg.toString());
+    var result = lab.call("standby", "drill", "--seeds", "1", "--svg", svg.toString());
     assertThat(result.status()).isEqualTo(Exit.HOLDS);
     assertThat(result.out()).containsSubsequence("hot", "warm", "cold", "detect", "prepare");
     assertThat(result.out()).contains("cold: an RPO of ", " h between backups every 24 h");
     assertThat(result.lastLine()).startsWith("holds: ");
     assertThat(Files.readString(svg)).startsWith("<svg").contains("where the outage goes");
-    assertThat(lab().call("standby", "drill", "--seeds", "1").out()).isEqualTo(result.out());
+    assertThat(lab.call("standby", "drill", "--seeds", "1").out()).isEqualTo(result.out());
   }
 
   @Test
   @DisplayName("As JSON, hot loses nothing and is quickest, cold loses most and costs least")
   void json() throws IOException {
     JsonNode rows =
-        lab().call("standby", "drill", "--seeds", "2", "--json").json().path("standbys");
+        lab.call("standby", "drill", "--seeds", "2", "--json").json().path("standbys");
     assertThat(rows).hasSize(3);
     assertThat(rows.findValuesAsText("name")).containsExactly("hot", "warm", "cold");
     assertThat(rows.at("/0/lost").asLong()).isZero();
@@ -68,7 +61,7 @@ class StandbyCommandTest {
   @DisplayName("Beside the disasters it is told what a write would cost that waits for the WAN")
   void writes() {
     String out =
-        lab().call("standby", "regions", "--disaster", "disk", "--seed", "4").out();
+        lab.call("standby", "regions", "--disaster", "disk", "--seed", "4").out();
     assertThat(out).contains("a write takes ", "; if the standby abroad were in sync, 1");
   }
 
@@ -108,19 +101,17 @@ class StandbyCommandTest {
   @DisplayName("Any seed is one, also the last one there is")
   void lastSeed() {
     String seed = "" + Long.MAX_VALUE;
-    assertThat(
-            lab().call("standby", "drill", "--standby", "hot", "--seed", seed).status())
+    assertThat(lab.call("standby", "drill", "--standby", "hot", "--seed", seed).status())
         .isEqualTo(Exit.HOLDS);
-    assertThat(lab()
-            .call("standby", "regions", "--disaster", "disk", "--seed", seed)
-            .status())
+    assertThat(
+            lab.call("standby", "regions", "--disaster", "disk", "--seed", seed).status())
         .isEqualTo(Exit.HOLDS);
   }
 
   @Test
   @DisplayName("One disaster of one seed is one row")
   void regions() throws IOException {
-    var result = lab().call("standby", "regions", "--disaster", "region", "--seed", "4", "--json");
+    var result = lab.call("standby", "regions", "--disaster", "region", "--seed", "4", "--json");
     assertThat(result.status()).isEqualTo(Exit.HOLDS);
     JsonNode rows = result.json().path("standbys");
     assertThat(rows.findValuesAsText("name")).containsExactly("region");

@@ -3,8 +3,7 @@ package dev.understudy.lab.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.understudy.lab.CommandLineOnTrial;
+import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.systems.RealSystem;
 import java.io.IOException;
@@ -13,18 +12,13 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class SystemsCommandTest {
-  @TempDir
-  private Path folder;
-
+class SystemsCommandTest extends InEmptyProject {
   @Test
   @DisplayName("A system stands next to the known figures, and a difference has a reason")
   void text() throws IOException {
     Path svg = folder.resolve("systems.svg");
-    var result = new CommandLineOnTrial(folder)
-        .call("systems", "redis-sentinel", "--seed", "2", "--svg", svg.toString());
+    var result = lab.call("systems", "redis-sentinel", "--seed", "2", "--svg", svg.toString());
     assertThat(result.status()).as(result.err()).isEqualTo(Exit.HOLDS);
     assertThat(result.out())
         .contains("miniature, 1 seed", "rule of thumb", "Redis, default settings")
@@ -37,8 +31,8 @@ class SystemsCommandTest {
   @Tag("thorough")
   @DisplayName("JSON has every system")
   void json() throws IOException {
-    var result = new CommandLineOnTrial(folder).call("systems", "--seeds", "1", "--json");
-    JsonNode json = new ObjectMapper().readTree(result.out());
+    var result = lab.call("systems", "--seeds", "1", "--json");
+    JsonNode json = result.json();
     assertThat(json.path("schema").asText()).isEqualTo("understudy-systems-1");
     assertThat(json.path("holds").asBoolean()).isTrue();
     assertThat(json.path("systems")).hasSize(RealSystem.all().size());
@@ -47,20 +41,8 @@ class SystemsCommandTest {
   }
 
   @Test
-  @DisplayName("Wrong input gets one line that says what to give")
-  void wrongInput() {
-    var unknown = new CommandLineOnTrial(folder).call("systems", "postgres");
-    assertThat(unknown.status()).isEqualTo(Exit.WRONG_INPUT);
-    assertThat(unknown.err().lines()).hasSize(1);
-    assertThat(unknown.err()).contains("postgres", "redis-sentinel");
-    assertThat(new CommandLineOnTrial(folder).call("systems", "--seeds", "0").status())
-        .isEqualTo(Exit.WRONG_INPUT);
-  }
-
-  @Test
   @DisplayName("--set changes a setting, and a wrong one is refused with the right ones")
   void settings() {
-    var lab = new CommandLineOnTrial(folder);
     assertThat(lab.call("systems", "kafka-controller", "--seed", "1", "--set", "acks=1")
             .out())
         .contains("kafka-controller acks=1", "1 of 1 partitions", "Kafka 3.9", "left out: ");

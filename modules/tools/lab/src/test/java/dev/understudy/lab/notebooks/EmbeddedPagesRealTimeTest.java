@@ -2,7 +2,7 @@ package dev.understudy.lab.notebooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.understudy.lab.CommandLineOnTrial;
+import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.cli.Exit;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,25 +10,19 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 @Tag("real-time")
 @Timeout(600)
-class EmbeddedPagesRealTimeTest {
-  @TempDir
-  private Path folder;
-
+class EmbeddedPagesRealTimeTest extends InEmptyProject {
   @Test
   @DisplayName("Without Jupyter the notebooks are served for editing, until the user interrupts")
   void servesNotebooks() throws Exception {
-    var lab = new CommandLineOnTrial(folder);
     lab.notebook("01-sum", "1234567 * 8");
     var call = CompletableFuture.supplyAsync(() -> lab.call("--embedded", "--no-browser"));
     while (!lab.printed().endsWith("\n")) {
@@ -49,13 +43,10 @@ class EmbeddedPagesRealTimeTest {
   @Test
   @DisplayName("A port that is taken is told in one line, before anything slow is begun")
   void takenPortIsTold() throws IOException {
-    var lab = new CommandLineOnTrial(folder);
     lab.notebook("01-sum", "20 + 22");
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-      var result = lab.call("--port", String.valueOf(taken.getLocalPort()));
-      assertThat(result.err()).contains("Port " + taken.getLocalPort() + " is taken");
-      assertThat(result.err().lines()).hasSize(1);
-      assertThat(result.status()).isEqualTo(Exit.WRONG_INPUT);
+      lab.call("--port", String.valueOf(taken.getLocalPort()))
+          .assertRefused("Port " + taken.getLocalPort() + " is taken");
     }
   }
 

@@ -2,7 +2,7 @@ package dev.understudy.lab.notebooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.understudy.lab.CommandLineOnTrial;
+import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.cli.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,18 +11,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class NotebooksCommandTest {
-  @TempDir
-  private Path folder;
-
-  private CommandLineOnTrial lab;
+class NotebooksCommandTest extends InEmptyProject {
   private Path good;
 
   @BeforeEach
   void writeNotebooks() {
-    lab = new CommandLineOnTrial(folder);
     good = lab.notebook("01-sum", "int one = 1;", "one + 1");
     lab.notebook("04-quotient", "1 / 0");
   }

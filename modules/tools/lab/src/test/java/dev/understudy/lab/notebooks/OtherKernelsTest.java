@@ -3,6 +3,7 @@ package dev.understudy.lab.notebooks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.lab.CommandLineOnTrial;
+import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.cli.Exit;
 import io.vertx.core.json.JsonObject;
 import java.io.File;
@@ -15,24 +16,18 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class OtherKernelsTest {
+class OtherKernelsTest extends InEmptyProject {
   private static final String IJAVA = """
       {"argv": ["java", "-jar", "ijava-1.3.0.jar"], "env": {"IJAVA_CLASSPATH": "mine.jar", "X": "1"}}
       """;
 
-  @TempDir
-  private Path folder;
-
-  private CommandLineOnTrial lab;
   private Path spec;
 
   @BeforeEach
   void installIjava() throws IOException {
-    lab = new CommandLineOnTrial(folder);
     spec = Files.createDirectories(folder.resolve("kernels/java")).resolve("kernel.json");
     Files.writeString(spec, IJAVA);
   }
@@ -90,9 +85,7 @@ class OtherKernelsTest {
   @DisplayName("Any other file is refused in one line, and stays as it is")
   void refusing(String text) throws IOException {
     Files.writeString(spec, text);
-    var result = setUp();
-    assertThat(result.status()).isEqualTo(Exit.WRONG_INPUT);
-    assertThat(result.err()).hasLineCount(1).contains("kernel.json");
+    setUp().assertRefused("kernel.json");
     assertThat(spec).hasContent(text);
   }
 

@@ -3,6 +3,7 @@ package dev.understudy.lab.processes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.understudy.lab.Screen;
 import dev.understudy.lab.cli.Complaints;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
@@ -10,9 +11,6 @@ import dev.understudy.lab.cli.Interruption;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.PathConverter;
 import dev.understudy.lab.cli.WrongInput;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -31,19 +29,15 @@ import picocli.CommandLine;
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(600)
 class ProcessesRealTimeTest {
-  private final ByteArrayOutputStream out = new ByteArrayOutputStream();
-  private final ByteArrayOutputStream err = new ByteArrayOutputStream();
-  private final Console console = new Console(
-      new PrintStream(out, true, StandardCharsets.UTF_8),
-      new PrintStream(err, true, StandardCharsets.UTF_8));
+  private final Screen screen = new Screen();
+  private final Console console = screen.console();
   private final Interruption interruption = new Interruption(console);
 
   @TempDir
   private Path data;
 
   private int run(Object command, String... arguments) {
-    out.reset();
-    err.reset();
+    screen.clear();
     Complaints complaints = new Complaints(console);
     return new CommandLine(command)
         .registerConverter(Path.class, new PathConverter())
@@ -68,7 +62,7 @@ class ProcessesRealTimeTest {
   }
 
   private String printed() {
-    return out.toString(StandardCharsets.UTF_8) + err.toString(StandardCharsets.UTF_8);
+    return screen.out() + screen.err();
   }
 
   /** A busy machine may take longer than a client's patience. */

@@ -4,14 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.lab.CommandLineOnTrial;
+import dev.understudy.lab.InEmptyProject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class CheckHistoryCommandTest {
+class CheckHistoryCommandTest extends InEmptyProject {
   private static final String LOG = """
       INFO  jepsen.util - 0\t:invoke\t:write\t1
       INFO  jepsen.util - 0\t:ok\t:write\t1
@@ -21,16 +22,10 @@ class CheckHistoryCommandTest {
       INFO  jepsen.util - 2\t:ok\t:read\t2
       """;
 
-  @TempDir
-  private Path folder;
-
   private CommandLineOnTrial.Result check(String text, String... options) throws IOException {
     Path file = Files.writeString(folder.resolve("history.log"), text);
-    String[] arguments = new String[options.length + 2];
-    arguments[0] = "check-history";
-    arguments[1] = file.toString();
-    System.arraycopy(options, 0, arguments, 2, options.length);
-    return new CommandLineOnTrial(folder).call(arguments);
+    return lab.call(Stream.concat(Stream.of("check-history", file.toString()), Stream.of(options))
+        .toArray(String[]::new));
   }
 
   @Test
@@ -99,40 +94,27 @@ class CheckHistoryCommandTest {
   @Test
   @DisplayName("What the clients of a scenario saw can be written down and judged")
   void ofScenario() {
-    CommandLineOnTrial lab = new CommandLineOnTrial(folder);
     String file = folder.resolve("seen.jsonl").toString();
     assertThat(lab.call("sim", "quorum-failover", "--history", file).status()).isEqualTo(0);
     var result = lab.call("check-history", file, "--model", "store");
     assertThat(result.out()).isEqualTo("linearizable\n");
   }
 
-  private void assertRefused(CommandLineOnTrial.Result result, String line) {
-    assertThat(result.status()).isEqualTo(2);
-    assertThat(result.out()).isEmpty();
-    assertThat(result.err().lines()).hasSize(1);
-    assertThat(result.err()).contains(line);
-  }
-
   @Test
   @DisplayName("Bad input: one line with the file, the line and what was expected")
   void badInput() throws IOException {
-    assertRefused(
-        check(LOG), "which model? Give --model with one of cas-register, kv-append, lock");
-    assertRefused(check(LOG, "--model", "queue"), "there is no model 'queue'");
-    assertRefused(
-        check(LOG, "--model", "lock"), "history.log: line 1: 'write' is no operation of lock");
-    assertRefused(
-        check(LOG + "junk", "--model", "cas-register"),
-        "history.log: line 7: expected a line such as");
-    assertRefused(check("", "--model", "lock"), "history.log: the file is empty");
-    assertRefused(check(LOG, "--model", "lock", "--steps", "0"), "--steps 0: give 1 or more");
-    CommandLineOnTrial lab = new CommandLineOnTrial(folder);
-    assertRefused(
-        lab.call("check-history", "nowhere", "--model", "lock"), "nowhere does not exist");
-    assertRefused(lab.call("check-history", folder.toString(), "--model", "lock"), "is no file");
+    check(LOG).assertRefused("which model? Give --model with one of cas-register, kv-append, lock");
+    check(LOG, "--model", "queue").assertRefused("there is no model 'queue'");
+    check(LOG, "--model", "lock")
+        .assertRefused("history.log: line 1: 'write' is no operation of lock");
+    check(LOG + "junk", "--model", "cas-register")
+        .assertRefused("history.log: line 7: expected a line such as");
+    check("", "--model", "lock").assertRefused("history.log: the file is empty");
+    check(LOG, "--model", "lock", "--steps", "0").assertRefused("--steps 0: give 1 or more");
+    lab.call("check-history", "nowhere", "--model", "lock").assertRefused("nowhere does not exist");
+    lab.call("check-history", folder.toString(), "--model", "lock").assertRefused("is no file");
     Files.write(folder.resolve("bytes"), new byte[] {(byte) 0xff, (byte) 0xfe, 0});
-    assertRefused(
-        lab.call("check-history", folder.resolve("bytes").toString(), "--model", "lock"),
-        "this is not UTF-8 text");
+    lab.call("check-history", folder.resolve("bytes").toString(), "--model", "lock")
+        .assertRefused("this is not UTF-8 text");
   }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.explorer.Act;
 import dev.understudy.explorer.Subject;
-import dev.understudy.lab.CommandLineOnTrial;
+import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.Screen;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Interruption;
@@ -13,15 +13,13 @@ import dev.understudy.zoo.Lessons;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-class ExploreCommandTest {
+class ExploreCommandTest extends InEmptyProject {
   private static final String[] FIELDS = {
     "schema",
     "subject",
@@ -39,23 +37,10 @@ class ExploreCommandTest {
     "counterexample"
   };
 
-  @TempDir
-  private Path folder;
-
-  private CommandLineOnTrial.Result lab(String... arguments) {
-    return new CommandLineOnTrial(folder).call(arguments);
-  }
-
-  private static List<String> fields(JsonNode object) {
-    List<String> names = new ArrayList<>();
-    object.fieldNames().forEachRemaining(names::add);
-    return names;
-  }
-
   @Test
   @DisplayName("The list has one subject a line, its name first")
   void listsNames() {
-    var result = lab("explore", "--list");
+    var result = lab.call("explore", "--list");
     assertThat(result.status()).isEqualTo(Exit.HOLDS);
     assertThat(result.out().lines().map(line -> line.split(" ")[0]))
         .containsExactlyElementsOf(
@@ -65,7 +50,7 @@ class ExploreCommandTest {
   @Test
   @DisplayName("What keeps its promise says within which bounds, and how many states that are")
   void holds() {
-    var result = lab("explore", "replication", "--crashes", "1", "--timers", "0");
+    var result = lab.call("explore", "replication", "--crashes", "1", "--timers", "0");
     assertThat(result.out())
         .startsWith("explore: replication; depth 60, 0 drops, 1 crash, 0 timers\n")
         .contains(" states per second\n");
@@ -82,7 +67,7 @@ class ExploreCommandTest {
         .toList();
     assertThat(twins).hasSizeGreaterThanOrEqualTo(3);
     for (Subject subject : twins) {
-      var result = lab("explore", subject.name());
+      var result = lab.call("explore", subject.name());
       assertThat(result.out()).containsPattern("(?m)^  1  \\S");
       assertThat(result.lastLine()).startsWith("DOES NOT HOLD: R");
       assertThat(result.status()).isEqualTo(Exit.DOES_NOT_HOLD);
@@ -93,7 +78,8 @@ class ExploreCommandTest {
   @DisplayName("The way to a broken promise can be drawn and read event by event")
   void drawn() throws IOException {
     Path svg = folder.resolve("lost.svg");
-    var result = lab("explore", "acknowledges-before-flush", "--svg", svg.toString(), "--trace");
+    var result =
+        lab.call("explore", "acknowledges-before-flush", "--svg", svg.toString(), "--trace");
     assertThat(Files.readString(svg)).contains("<svg").contains("byzantium");
     assertThat(result.out()).contains("restarts, incarnation 2");
   }
@@ -101,10 +87,10 @@ class ExploreCommandTest {
   @Test
   @DisplayName("JSON has exactly these fields, in one line")
   void json() throws IOException {
-    var result = lab("explore", "acknowledges-alone", "--json");
+    var result = lab.call("explore", "acknowledges-alone", "--json");
     assertThat(result.out().lines()).hasSize(1);
     JsonNode json = result.json();
-    assertThat(fields(json)).containsExactly(FIELDS);
+    assertThat(json.fieldNames()).toIterable().containsExactly(FIELDS);
     assertThat(json.path("ending").asText()).isEqualTo("broken");
     assertThat(json.path("counterexample")).hasSize(4);
     assertThat(json.path("faults").asInt()).isZero();
@@ -113,7 +99,8 @@ class ExploreCommandTest {
   @Test
   @DisplayName("A search that runs out of time says what it has shown, and no more")
   void time() {
-    var result = lab("explore", "replication", "--seconds", "1", "--drops", "9", "--crashes", "9");
+    var result =
+        lab.call("explore", "replication", "--seconds", "1", "--drops", "9", "--crashes", "9");
     assertThat(result.lastLine()).startsWith("holds: stopped: no promise breaks within ");
     assertThat(result.status()).isEqualTo(Exit.HOLDS);
   }

@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Scenario;
-import dev.understudy.lab.CommandLineOnTrial;
+import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.zoo.guard.Guard;
 import dev.understudy.zoo.guard.Jdk;
@@ -17,7 +16,6 @@ import dev.understudy.zoo.guard.Leak;
 import dev.understudy.zoo.guard.Story;
 import dev.understudy.zoo.guard.Teller;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -30,14 +28,13 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** That the guard works: {@code .ci/run} lets it compare all stories, on every JDK. */
 @Tag("real-time")
 @Timeout(600)
-class GuardRealTimeTest {
+class GuardRealTimeTest extends InEmptyProject {
   /** A node that says something to its peer at once, and after a second something that may leak. */
   private static final class Leaky extends Node {
     record Said(String what) {}
@@ -138,9 +135,6 @@ class GuardRealTimeTest {
     }
   }
 
-  @TempDir
-  private Path folder;
-
   private static List<Leak> leaks(Class<?> teller, String... names) throws Exception {
     List<Story> chosen = LeakyTeller.stories().stream()
         .filter(story -> List.of(names).contains(story.name()))
@@ -193,7 +187,6 @@ class GuardRealTimeTest {
   @Tag("thorough")
   @DisplayName("The command says which stories repeat, in words and in JSON")
   void command() throws IOException {
-    CommandLineOnTrial lab = new CommandLineOnTrial(folder);
     String home = System.getProperty("java.home");
     var well = lab.call("guard", "zombie-leader", "--seeds", "1", "--java", home);
     assertThat(well.out()).startsWith("1 of 1 stories repeat: 1 seed, twice here and in other");
@@ -202,7 +195,7 @@ class GuardRealTimeTest {
         LeakyTeller.scenario("counter", node -> "" + LeakyTeller.COUNTER.incrementAndGet()));
     var broken = lab.call(leaky, "guard", "counter", "--seeds", "1", "--java", home, "--json");
     assertThat(broken.status()).isEqualTo(Exit.DOES_NOT_HOLD);
-    JsonNode json = new ObjectMapper().readTree(broken.out());
+    JsonNode json = broken.json();
     assertThat(json.path("leaks")).singleElement().satisfies(leak -> {
       assertThat(leak.path("story").asText()).isEqualTo("counter");
       assertThat(leak.path("oneEvent").asText()).contains("note: says ");
@@ -214,30 +207,12 @@ class GuardRealTimeTest {
   @Test
   @DisplayName("The list of stories is there for programs too")
   void list() throws IOException {
-    CommandLineOnTrial lab = new CommandLineOnTrial(folder);
     List<String> lines = lab.call("guard", "--list").out().lines().toList();
     assertThat(lines)
         .contains("zombie-leader", "chaos-store", "restore-drill")
         .doesNotHaveDuplicates();
-    JsonNode json =
-        new ObjectMapper().readTree(lab.call("guard", "--list", "--json").out());
+    JsonNode json = lab.call("guard", "--list", "--json").json();
     assertThat(json.path("schema").asText()).isEqualTo("understudy-guard-1");
     assertThat(json.path("stories")).map(JsonNode::asText).isEqualTo(lines);
-  }
-
-  @Test
-  @DisplayName("Wrong input of the guard is one line and exit code 2")
-  void wrongInput() {
-    CommandLineOnTrial lab = new CommandLineOnTrial(folder);
-    for (String[] wrong : new String[][] {
-      {"guard", "zombie-lader"},
-      {"guard", "--seeds", "0"},
-      {"guard", "--java", "" + folder}
-    }) {
-      var result = lab.call(wrong);
-      assertThat(result.status()).isEqualTo(Exit.WRONG_INPUT);
-      assertThat(result.err().lines()).hasSize(1);
-    }
-    assertThat(lab.call("guard", "zombie-lader").err()).contains("zombie-leader");
   }
 }

@@ -3,7 +3,7 @@ package dev.understudy.lab.runs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.understudy.lab.CommandLineOnTrial;
+import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.museum.Incident;
 import java.io.IOException;
@@ -11,22 +11,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-class IncidentCommandTest {
-  @TempDir
-  private Path folder;
-
-  private CommandLineOnTrial lab() {
-    return new CommandLineOnTrial(folder);
-  }
+class IncidentCommandTest extends InEmptyProject {
 
   @Test
   @DisplayName("The list has one incident a line, its name first")
   void listsNames() {
-    var result = lab().call("incident", "--list");
+    var result = lab.call("incident", "--list");
     assertThat(result.status()).isEqualTo(Exit.HOLDS);
     assertThat(result.out().lines().map(line -> line.split(" ")[0]))
         .containsExactlyElementsOf(Incident.all().stream().map(Incident::name).toList());
@@ -35,7 +26,7 @@ class IncidentCommandTest {
   @Test
   @DisplayName("An incident is told twice, and its source is named")
   void tellsTwice() {
-    var result = lab().call("incident", "lock-2016", "--seed", "7");
+    var result = lab.call("incident", "lock-2016", "--seed", "7");
     assertThat(result.status()).isEqualTo(Exit.HOLDS);
     assertThat(result.out())
         .contains("as it happened: 1 of ", "repaired:       0 of ", "Martin Kleppmann");
@@ -45,16 +36,9 @@ class IncidentCommandTest {
   @DisplayName("JSON, trace and picture show the run that was asked for")
   void showsEitherRun() throws IOException {
     Path picture = folder.resolve("lock.svg");
-    var first = lab().call("incident", "lock-2016", "--json", "--trace");
-    var second = lab()
-        .call(
-            "incident",
-            "lock-2016",
-            "--json",
-            "--trace",
-            "--repaired",
-            "--svg",
-            picture.toString());
+    var first = lab.call("incident", "lock-2016", "--json", "--trace");
+    var second = lab.call(
+        "incident", "lock-2016", "--json", "--trace", "--repaired", "--svg", picture.toString());
     JsonNode asItHappened = first.json();
     JsonNode repaired = second.json();
     assertThat(asItHappened.path("asItHappened").path("harmed").asInt()).isEqualTo(1);
@@ -64,23 +48,5 @@ class IncidentCommandTest {
     assertThat(Files.readString(picture))
         .startsWith("<svg")
         .contains("lock-2016, repaired, seed 1");
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "incident, which incident?",
-    "incident github, did you mean github-2012",
-    "incident nothing-like-it, --list names all",
-    "incident --list github-2012, --list replays nothing",
-    "incident lock-2016 --repaired, add one of them",
-    "incident lock-2016 --seed x, seed",
-    "incident lock-2016 --svg ., it is a folder"
-  })
-  @DisplayName("Wrong input is answered in one line that says what to do")
-  void refusesWrongInput(String line, String words) {
-    var result = lab().call(line.split(" "));
-    assertThat(result.status()).isEqualTo(Exit.WRONG_INPUT);
-    assertThat(result.out()).isEmpty();
-    assertThat(result.err().lines()).hasSize(1).first().asString().contains(words);
   }
 }

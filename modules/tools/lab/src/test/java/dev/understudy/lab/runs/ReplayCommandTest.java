@@ -11,7 +11,7 @@ import dev.understudy.chaos.Step.Break;
 import dev.understudy.chaos.Subject;
 import dev.understudy.chaos.Swarm;
 import dev.understudy.cluster.fault.Fault.DiskLost;
-import dev.understudy.lab.CommandLineOnTrial;
+import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.replication.chaos.ReplicationAct.Write;
 import dev.understudy.zoo.Lessons;
@@ -22,17 +22,9 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class ReplayCommandTest {
+class ReplayCommandTest extends InEmptyProject {
   private static final Subject SUBJECT = Lessons.subject("replication-quorum").orElseThrow();
-
-  @TempDir
-  private Path folder;
-
-  private CommandLineOnTrial lab() {
-    return new CommandLineOnTrial(folder);
-  }
 
   private Path file(String text) {
     try {
@@ -62,7 +54,7 @@ class ReplayCommandTest {
   @Test
   @DisplayName("A schedule under which the promise holds exits with 0, in one line")
   void holds() {
-    var result = lab().call("replay", file(Swarm.draw(SUBJECT, 3)).toString());
+    var result = lab.call("replay", file(Swarm.draw(SUBJECT, 3)).toString());
     assertThat(result.out()).startsWith("replication-quorum holds: ").contains("(seed 3, trace ");
     assertThat(result.out().lines()).hasSize(1);
     assertThat(result.status()).as(result.err()).isEqualTo(Exit.HOLDS);
@@ -73,7 +65,7 @@ class ReplayCommandTest {
       "One under which it breaks exits with 1, and tells the promise, the seed and each step")
   void breaks() {
     Path file = file(broken());
-    var result = lab().call("replay", file.toString());
+    var result = lab.call("replay", file.toString());
     assertThat(result.out())
         .startsWith(
             "L when all is healed a majority works again — but 240 s after all was healed it has"
@@ -82,7 +74,7 @@ class ReplayCommandTest {
         .contains(
             "0.010 s  alice appends\n", "0.100 s  disk: athens's disk is lost, for 0.005 s\n");
     assertThat(result.status()).isEqualTo(Exit.DOES_NOT_HOLD);
-    assertThat(lab().call("replay", file.toString())).isEqualTo(result);
+    assertThat(lab.call("replay", file.toString())).isEqualTo(result);
   }
 
   @Test
@@ -90,7 +82,7 @@ class ReplayCommandTest {
   void json() throws IOException {
     Path file = file(broken());
     Path picture = folder.resolve("x.svg");
-    var result = lab().call("replay", file.toString(), "--json", "--svg", picture.toString());
+    var result = lab.call("replay", file.toString(), "--json", "--svg", picture.toString());
     assertThat(result.out().lines()).hasSize(1);
     JsonNode json = result.json();
     assertThat(json.path("schema").asText()).isEqualTo("understudy-replay-1");
@@ -98,7 +90,7 @@ class ReplayCommandTest {
     assertThat(json.path("invariant").asText()).isEqualTo("L");
     assertThat(json.path("steps").asInt()).isEqualTo(2);
     assertThat(Files.readString(picture)).startsWith("<svg");
-    assertThat(lab().call("replay", file.toString(), "--trace").out())
+    assertThat(lab.call("replay", file.toString(), "--trace").out())
         .contains("athens's disk is lost");
   }
 
@@ -107,20 +99,20 @@ class ReplayCommandTest {
   void page() throws IOException {
     Path file = file(broken());
     Path page = folder.resolve("x.html");
-    var result = lab().call("replay", file.toString(), "--html", page.toString());
+    var result = lab.call("replay", file.toString(), "--html", page.toString());
     assertThat(result.err()).isEqualTo("wrote " + page + "\n");
     assertThat(Files.readString(page))
         .startsWith("<!DOCTYPE html>")
         .contains("replication-quorum, seed 7");
 
-    var view = lab().call("view", file.toString());
+    var view = lab.call("view", file.toString());
     assertThat(view.err())
         .isEqualTo("lab: " + file + " is a schedule: view its run with ./lab replay " + file
             + " --html PAGE\n");
     assertThat(view.status()).isEqualTo(Exit.WRONG_INPUT);
     Files.writeString(file, "\uFEFF" + Files.readString(file)); // as some editors save it
-    assertThat(lab().call("view", file.toString())).isEqualTo(view);
-    assertThat(lab().call("replay", file.toString()).status()).isEqualTo(Exit.DOES_NOT_HOLD);
+    assertThat(lab.call("view", file.toString())).isEqualTo(view);
+    assertThat(lab.call("replay", file.toString()).status()).isEqualTo(Exit.DOES_NOT_HOLD);
   }
 
   @Test
@@ -141,11 +133,7 @@ class ReplayCommandTest {
     }) {
       String wrong = right.replace(change[0], change[1]);
       assertThat(wrong).isNotEqualTo(right);
-      var result = lab().call("replay", file(wrong).toString());
-      assertThat(result.err()).contains(change[2]);
-      assertThat(result.err().lines()).as(result.err()).hasSize(1);
-      assertThat(result.out()).isEmpty();
-      assertThat(result.status()).isEqualTo(Exit.WRONG_INPUT);
+      lab.call("replay", file(wrong).toString()).assertRefused(change[2]);
     }
   }
 }

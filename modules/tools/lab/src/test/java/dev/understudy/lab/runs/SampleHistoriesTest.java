@@ -2,7 +2,7 @@ package dev.understudy.lab.runs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.understudy.lab.CommandLineOnTrial;
+import dev.understudy.lab.InEmptyProject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,16 +10,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The recorded histories that come with the project. */
-class SampleHistoriesTest {
+class SampleHistoriesTest extends InEmptyProject {
   private static final Path HISTORIES = Path.of("../../../docs/histories");
-
-  @TempDir
-  private Path folder;
 
   private static List<String> table() throws IOException {
     return Files.readAllLines(HISTORIES.resolve("verdicts.csv"));
@@ -46,7 +42,7 @@ class SampleHistoriesTest {
   void verdict(String line) {
     String[] row = line.split(",");
     String file = HISTORIES.resolve(row[0]).toString();
-    var result = new CommandLineOnTrial(folder).call("check-history", file, "--model", row[1]);
+    var result = lab.call("check-history", file, "--model", row[1]);
     boolean isLinearizable = row[2].equals("linearizable");
     assertThat(result.status()).isEqualTo(isLinearizable ? 0 : 1);
     assertThat(result.out().lines().findFirst()).contains(row[2].replace('_', ' '));

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.chaos.Subject;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
-import dev.understudy.lab.CommandLineOnTrial;
+import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Operator;
@@ -25,12 +25,8 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class SoakTest {
-  @TempDir
-  private Path folder;
-
+class SoakTest extends InEmptyProject {
   private SoakFigures soak(List<Subject> subjects, List<Scenario> scenarios, int worlds)
       throws InterruptedException {
     return soak(subjects, scenarios, figures -> figures.worlds() < worlds);
@@ -79,7 +75,7 @@ class SoakTest {
     assertThat(kept).isRegularFile().hasParent(folder);
     assertThat(Files.readString(kept)).contains("understudy-schedule-1");
     assertThat(Path.of(kept.toString().replace(".jsonl", ".svg"))).isRegularFile();
-    var replayed = new CommandLineOnTrial(folder).call("replay", kept.toString());
+    var replayed = lab.call("replay", kept.toString());
     assertThat(replayed.status()).as("the sound replicas hold").isEqualTo(Exit.HOLDS);
     assertThat(figures.text(Duration.ofSeconds(1))).contains("DOES NOT HOLD: ");
   }
@@ -111,7 +107,6 @@ class SoakTest {
   @Test
   @DisplayName("The command prints its figures, as text and as JSON")
   void command() throws IOException {
-    CommandLineOnTrial lab = new CommandLineOnTrial(folder);
     var text = lab.call("soak", "--minutes", "0.001", "--seed", "5");
     assertThat(text.status()).as(text.out()).isEqualTo(Exit.HOLDS);
     assertThat(text.err()).contains("soak: from seed 5 on");
@@ -126,7 +121,6 @@ class SoakTest {
   @Test
   @DisplayName("So many seeds of some subjects and scenarios, and no world more")
   void someSeeds() throws IOException {
-    CommandLineOnTrial lab = new CommandLineOnTrial(folder);
     String scenario = Lessons.scenarios().get(0).name();
     var json =
         lab.call("soak", "replication-quorum", scenario, "--seeds", "3", "--seed", "7", "--json");

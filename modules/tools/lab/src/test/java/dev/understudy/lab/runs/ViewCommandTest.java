@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
-import dev.understudy.lab.CommandLineOnTrial;
+import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.cli.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,14 +12,10 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class ViewCommandTest {
-  @TempDir
-  private Path folder;
-
+class ViewCommandTest extends InEmptyProject {
   private String view(String... arguments) throws IOException {
-    var result = new CommandLineOnTrial(folder).call(arguments);
+    var result = lab.call(arguments);
     assertThat(result.err()).isEmpty();
     assertThat(result.status()).isEqualTo(Exit.HOLDS);
     assertThat(result.out().lines()).hasSize(1);
@@ -82,7 +78,7 @@ class ViewCommandTest {
     view("view", "quorum-failover", "--trace", "--out", kept.toString());
     List<String> lines = Files.readAllLines(kept);
     Files.write(kept, lines.subList(0, 50));
-    var result = new CommandLineOnTrial(folder).call("view", kept.toString());
+    var result = lab.call("view", kept.toString());
     assertThat(result.err())
         .isEqualTo("lab: " + kept + " is no trace: line 1 promises " + (lines.size() - 1)
             + " events, and 49 follow: write the file again\n");
@@ -93,7 +89,7 @@ class ViewCommandTest {
   @DisplayName("A promise that is not kept is shown all the same, and exits with 1")
   void brokenPromise() {
     Scenario broken = new Scenario("broken", "-", cluster -> new Verdict(false, "two of three"));
-    var result = new CommandLineOnTrial(folder).call(List.of(broken), "view", "broken");
+    var result = lab.call(List.of(broken), "view", "broken");
     assertThat(result.err()).isEqualTo("broken DOES NOT HOLD: two of three\n");
     assertThat(result.status()).isEqualTo(Exit.DOES_NOT_HOLD);
     assertThat(Path.of(result.lastLine())).exists();

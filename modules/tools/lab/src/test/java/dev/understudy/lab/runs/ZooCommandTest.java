@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.understudy.lab.CommandLineOnTrial;
+import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.Screen;
 import dev.understudy.lab.cli.Complaints;
 import dev.understudy.lab.cli.Exit;
@@ -21,19 +21,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-class ZooCommandTest {
-  @TempDir
-  private Path folder;
-
+class ZooCommandTest extends InEmptyProject {
   private final Screen screen = new Screen();
   private final Interruption interruption = new Interruption(screen.console());
-
-  private CommandLineOnTrial.Result lab(String... arguments) {
-    return new CommandLineOnTrial(folder).call(arguments);
-  }
 
   /** The command over exhibits of our own. */
   private int call(List<Exhibit> zoo, String... arguments) {
@@ -48,7 +40,7 @@ class ZooCommandTest {
   @Tag("thorough")
   @DisplayName("Each line begins with a number, the last one counts what was caught")
   void text() {
-    var result = lab("zoo", "Z17", "SnapshotOfTheFuture");
+    var result = lab.call("zoo", "Z17", "SnapshotOfTheFuture");
     assertThat(result.out().lines().toList()).hasSize(3).satisfies(lines -> {
       assertThat(lines.get(0))
           .matches("Z17 +does not sync the directory.* breaks W1 +\\d+ seeds? +\\d+ steps");
@@ -59,16 +51,17 @@ class ZooCommandTest {
         .contains("zoo: the canary was reported with each of its planted seeds")
         .contains("zoo: hunting storage-8, 2 of 2");
     assertThat(result.status()).isEqualTo(Exit.HOLDS);
-    assertThat(lab("zoo", "Z17", "SnapshotOfTheFuture").out()).isEqualTo(result.out());
+    assertThat(lab.call("zoo", "Z17", "SnapshotOfTheFuture").out()).isEqualTo(result.out());
   }
 
   @Test
   @DisplayName("What was found is kept as a file that breaks its promise again")
   void kept() throws IOException {
-    assertThat(lab("zoo", "Z17", "--out", folder.resolve("kept").toString()).status())
+    assertThat(
+            lab.call("zoo", "Z17", "--out", folder.resolve("kept").toString()).status())
         .isEqualTo(Exit.HOLDS);
     try (Stream<Path> files = Files.list(folder.resolve("kept"))) {
-      var replayed = lab("replay", files.findFirst().orElseThrow().toString());
+      var replayed = lab.call("replay", files.findFirst().orElseThrow().toString());
       assertThat(replayed.out()).startsWith("W1 what was acknowledged comes back");
       assertThat(replayed.status()).isEqualTo(Exit.DOES_NOT_HOLD);
     }
@@ -77,7 +70,7 @@ class ZooCommandTest {
   @Test
   @DisplayName("JSON is one object a line, the last one the count")
   void json() throws IOException {
-    List<String> lines = lab("zoo", "z17", "--json").out().lines().toList();
+    List<String> lines = lab.call("zoo", "z17", "--json").out().lines().toList();
     assertThat(lines).hasSize(2);
     JsonNode twin = new ObjectMapper().readTree(lines.get(0));
     assertThat(twin.path("number").asText()).isEqualTo("Z17");
@@ -92,8 +85,8 @@ class ZooCommandTest {
   @Test
   @DisplayName("The list names every twin, and Z14 all that acknowledge too early")
   void list() {
-    assertThat(lab("zoo", "--list").out().lines()).hasSameSizeAs(Lessons.twins());
-    assertThat(lab("zoo", "--list", "Z14").out().lines())
+    assertThat(lab.call("zoo", "--list").out().lines()).hasSameSizeAs(Lessons.twins());
+    assertThat(lab.call("zoo", "--list", "Z14").out().lines())
         .hasSize(5)
         .allMatch(line -> line.startsWith("Z14."));
   }
@@ -120,16 +113,10 @@ class ZooCommandTest {
   }
 
   @Test
-  @DisplayName("An empty zoo, an unknown twin and no seeds are errors")
+  @DisplayName("An empty zoo is an error")
   void wrong() {
     assertThat(call(List.of())).isEqualTo(Exit.WRONG_INPUT);
     assertThat(screen.err()).contains("there is no twin in the zoo");
-    var unknown = lab("zoo", "Z99");
-    assertThat(unknown.status()).isEqualTo(Exit.WRONG_INPUT);
-    assertThat(unknown.err()).contains("there is no twin 'Z99'").hasLineCount(1);
-    var none = lab("zoo", "--seeds", "0");
-    assertThat(none.status()).isEqualTo(Exit.WRONG_INPUT);
-    assertThat(none.err()).contains("--seeds 0: give 1 to 1000000");
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.lab.CommandLineOnTrial;
+import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.cli.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,20 +16,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The commands of stores and backups, each call with the folders to itself. */
-class BackupCommandTest {
-  @TempDir
-  private Path folder;
-
-  private CommandLineOnTrial lab;
+class BackupCommandTest extends InEmptyProject {
   private Path data;
   private Path target;
 
   @BeforeEach
   void names() {
-    lab = new CommandLineOnTrial(folder);
     data = folder.resolve("the data");
     target = folder.resolve("the backups");
   }
@@ -72,13 +67,6 @@ class BackupCommandTest {
     return result.json();
   }
 
-  private void refused(CommandLineOnTrial.Result result, int status, String... parts) {
-    assertThat(result.err()).contains(parts);
-    assertThat(result.err().lines()).hasSize(1);
-    assertThat(result.out()).isEmpty();
-    assertThat(result.status()).isEqualTo(status);
-  }
-
   @Test
   @DisplayName("What was put is got, also by the next process, and absent is not empty")
   void putAndGet() throws IOException {
@@ -87,12 +75,10 @@ class BackupCommandTest {
     assertThat(store("get", "a").out()).isEqualTo("1\n");
     assertThat(store("get", "b").out()).isEqualTo("\n");
     assertThat(json(store("get", "c", "--json")).path("value").isNull()).isTrue();
-    refused(store("get", "c"), Exit.WRONG_INPUT, "there is nothing under 'c' in " + data);
-    refused(store("put", "", "x"), Exit.WRONG_INPUT, "the key has 0 bytes");
-    refused(
-        store("put", "x", "\u00e9".repeat(600_000)),
-        Exit.WRONG_INPUT,
-        "the value has 1200000 bytes: give one of at most 1048576");
+    store("get", "c").assertRefused("there is nothing under 'c' in " + data);
+    store("put", "", "x").assertRefused("the key has 0 bytes");
+    store("put", "x", "\u00e9".repeat(600_000))
+        .assertRefused("the value has 1200000 bytes: give one of at most 1048576");
     assertThat(store("put", "x", "\u00e9\u4e2d".repeat(200_000)).status()).isZero();
     assertThat(get(data, "x")).hasSize(400_000);
   }
@@ -122,21 +108,18 @@ class BackupCommandTest {
     Path into = folder.resolve("restored");
     assertThat(restore(into, "--to-index", "200").out()).contains("record 200 of", "000001-full;");
     assertThat(get(into, "load-0000000001")).startsWith("1 ");
-    refused(restore(into), Exit.WRONG_INPUT, "restored is not empty");
+    restore(into).assertRefused("restored is not empty");
     Path later = folder.resolve("later");
     String time = links.path(1).path("toTime").asText();
     assertThat(json(restore(later, "--to-time", time, "--json")).path("lsn").asLong())
         .isEqualTo(201);
     assertThat(get(later, "load-0000000001")).isEqualTo("changed");
-    refused(
-        restore(folder.resolve("x"), "--to-time", "2199-01-01T00:00:00+01:00"),
-        Exit.WRONG_INPUT,
-        "2198-12-31T23:00:00Z is out of reach: these backups reach from",
-        "to record 202 of");
-    refused(
-        restore(folder.resolve("x"), "--to-index", "203"),
-        Exit.WRONG_INPUT,
-        "record 203 is out of reach: these backups reach from the beginning to record 202");
+    restore(folder.resolve("x"), "--to-time", "2199-01-01T00:00:00+01:00")
+        .assertRefused(
+            "2198-12-31T23:00:00Z is out of reach: these backups reach from", "to record 202 of");
+    restore(folder.resolve("x"), "--to-index", "203")
+        .assertRefused(
+            "record 203 is out of reach: these backups reach from the beginning to record 202");
 
     assertThat(create("--kind", "full").out()).contains("full backup 000004-full");
     assertThat(backup("verify", "--id", "000004-full").status()).isZero();
@@ -164,26 +147,23 @@ class BackupCommandTest {
     byte[] bytes = Files.readAllBytes(target.resolve(piece));
     bytes[bytes.length / 2] ^= 1;
     Files.write(target.resolve(piece), bytes);
-    refused(backup("verify"), Exit.DOES_NOT_HOLD, "NOT VERIFIED", "000001-full");
-    refused(restore(folder.resolve("x")), Exit.DOES_NOT_HOLD, "000001-full");
+    backup("verify").assertFailed(Exit.DOES_NOT_HOLD, "NOT VERIFIED", "000001-full");
+    restore(folder.resolve("x")).assertFailed(Exit.DOES_NOT_HOLD, "000001-full");
     assertThat(folder.resolve("x")).doesNotExist();
 
     Files.delete(target.resolve("000001-full.json"));
     var list = backup("list");
     assertThat(list.out()).contains("BROKEN", "000001-full");
     assertThat(list.status()).isEqualTo(Exit.DOES_NOT_HOLD);
-    refused(backup("verify"), Exit.DOES_NOT_HOLD, "000001-full, which is missing");
-    refused(
-        backup("verify", "--id", "000001-ful"), Exit.WRONG_INPUT, "there is no backup 000001-ful");
+    backup("verify").assertFailed(Exit.DOES_NOT_HOLD, "000001-full, which is missing");
+    backup("verify", "--id", "000001-ful").assertRefused("there is no backup 000001-ful");
     store("put", "b", "1");
     assertThat(create().out()).contains("full backup", "full, since", "000001-full");
 
     data = folder.resolve("another store");
     store("put", "a", "1");
-    refused(
-        create(), Exit.WRONG_INPUT, "belongs to the system", "give each store a target of its own");
-    refused(
-        create("--to", data.resolve("here").toString()), Exit.WRONG_INPUT, "should be specified");
+    create().assertRefused("belongs to the system", "give each store a target of its own");
+    create("--to", data.resolve("here").toString()).assertRefused("should be specified");
 
     target = region;
     assertThat(backup("verify").status()).isZero();
@@ -194,7 +174,7 @@ class BackupCommandTest {
   void elsewhere() {
     store("put", "a", "1");
     target = data.resolve("backups");
-    refused(create(), Exit.WRONG_INPUT, "lies in the folder of the store");
+    create().assertRefused("lies in the folder of the store");
     assertThat(target).doesNotExist();
   }
 
@@ -240,6 +220,6 @@ class BackupCommandTest {
     assertThat(get(data, "users/1")).isEqualTo("changed");
     List<String> none = new ArrayList<>(rows);
     none.set(4, "dump-of-nobody");
-    refused(call("backup", none), Exit.WRONG_INPUT, "there is no dump dump-of-nobody");
+    call("backup", none).assertRefused("there is no dump dump-of-nobody");
   }
 }

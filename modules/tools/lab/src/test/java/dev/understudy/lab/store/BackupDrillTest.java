@@ -3,7 +3,7 @@ package dev.understudy.lab.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.understudy.lab.CommandLineOnTrial;
+import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.cli.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,20 +11,13 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class BackupDrillTest {
-  @TempDir
-  private Path folder;
-
-  private CommandLineOnTrial lab() {
-    return new CommandLineOnTrial(folder);
-  }
+class BackupDrillTest extends InEmptyProject {
 
   @Test
   @DisplayName("A daily backup may lose almost a day, and the command says so")
   void schedule() throws IOException {
-    var result = lab().call("backup", "drill", "--schedule", "daily", "--weeks", "1", "--json");
+    var result = lab.call("backup", "drill", "--schedule", "daily", "--weeks", "1", "--json");
     assertThat(result.status()).isEqualTo(Exit.HOLDS);
     JsonNode json = result.json();
     assertThat(json.path("schedules")).hasSize(1);
@@ -32,7 +25,7 @@ class BackupDrillTest {
         .isBetween(23 * 3_600_000L, 24 * 3_600_000L + 1000);
     assertThat(json.at("/schedules/0/mostCommitsLost").asLong()).isBetween(100L, 400L);
     String text =
-        lab().call("backup", "drill", "--schedule", "daily", "--weeks", "1").out();
+        lab.call("backup", "drill", "--schedule", "daily", "--weeks", "1").out();
     assertThat(text).startsWith("daily       worst RPO 23:");
   }
 
@@ -40,7 +33,7 @@ class BackupDrillTest {
   @Tag("thorough")
   @DisplayName("Who archives each commit may still lose the one that is on its way")
   void continuous() throws IOException {
-    var result = lab().call("backup", "drill", "--schedule", "continuous", "--json");
+    var result = lab.call("backup", "drill", "--schedule", "continuous", "--json");
     JsonNode row = result.json().at("/schedules/0");
     assertThat(row.path("mostCommitsLost").asLong()).isEqualTo(1);
     assertThat(row.path("worstRpoMillis").asLong()).isLessThan(100);
@@ -50,7 +43,7 @@ class BackupDrillTest {
   @DisplayName("A restore drill prints its five steps and draws them, the same for the same seed")
   void restore() throws IOException {
     Path svg = folder.resolve("outage.svg");
-    var result = lab().call("backup", "restore-drill", "--data", "1,2", "--svg", svg.toString());
+    var result = lab.call("backup", "restore-drill", "--data", "1,2", "--svg", svg.toString());
     assertThat(result.status()).isEqualTo(Exit.HOLDS);
     assertThat(result.out())
         .contains("detect", "provision", "restore", "verify", "switch", "2 MiB at 1 MiB/s")
@@ -58,14 +51,13 @@ class BackupDrillTest {
     assertThat(Files.readString(svg))
         .startsWith("<svg")
         .contains("Where the time of an outage goes");
-    assertThat(lab().call("backup", "restore-drill", "--data", "1,2").out())
-        .isEqualTo(result.out());
+    assertThat(lab.call("backup", "restore-drill", "--data", "1,2").out()).isEqualTo(result.out());
   }
 
   @Test
   @DisplayName("As JSON the steps of a run are the RTO, to what rounding takes away")
   void json() throws IOException {
-    var result = lab().call("backup", "restore-drill", "--data", "1", "--json", "--seed", "4");
+    var result = lab.call("backup", "restore-drill", "--data", "1", "--json", "--seed", "4");
     JsonNode run = result.json().at("/runs/0");
     long sum = 0;
     for (JsonNode step : run.path("stepMillis")) {

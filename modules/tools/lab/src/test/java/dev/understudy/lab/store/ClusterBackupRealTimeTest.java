@@ -7,8 +7,8 @@ import dev.understudy.cluster.Outcome;
 import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.DistributedCluster;
 import dev.understudy.lab.CommandLineOnTrial;
+import dev.understudy.lab.InEmptyProject;
 import dev.understudy.storage.Command;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -29,19 +28,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("thorough")
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(900)
-class ClusterBackupRealTimeTest {
+class ClusterBackupRealTimeTest extends InEmptyProject {
   private static final int KEYS = 50; // more than a page
   private static final String VALUE = "\"🧸\n" + "v".repeat(30_000);
 
-  @TempDir
-  private Path folder;
-
   /** Runs a command, in which a word that begins with a slash names a subfolder. */
   private CommandLineOnTrial.Result lab(String line) {
-    return new CommandLineOnTrial(folder)
-        .call(Arrays.stream(line.split(" "))
-            .map(word -> word.startsWith("/") ? folder + word : word)
-            .toArray(String[]::new));
+    return lab.call(Arrays.stream(line.split(" "))
+        .map(word -> word.startsWith("/") ? folder + word : word)
+        .toArray(String[]::new));
   }
 
   private String must(String line) {

@@ -2,7 +2,7 @@ package dev.understudy.lab.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.understudy.lab.CommandLineOnTrial;
+import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.LabProcess;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.store.BackupRequest;
@@ -27,31 +27,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Real processes that hold a store, and SIGKILL. */
 @Tag("real-time")
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(600)
 @Tag("thorough")
-class StoreKilledRealTimeTest {
+class StoreKilledRealTimeTest extends InEmptyProject {
   private static final int AT_ONCE = 16;
   private static final int VALUE_BYTES = 200;
   private static final String ENDLESS = "1000000000";
 
-  @TempDir
-  private Path folder;
-
   private Path data;
   private Path target;
-  private CommandLineOnTrial lab;
   private int targets;
 
   @BeforeEach
   void names() {
     data = folder.resolve("the data");
     target = folder.resolve("elsewhere/backups");
-    lab = new CommandLineOnTrial(folder);
   }
 
   @Test
