@@ -21,10 +21,6 @@ class CrdtChaosTest {
   @MethodSource("subjects")
   @DisplayName("After all faults the replicas agree, and no acknowledged change is lost")
   void converges(Subject subject) {
-    Batch batch = Batch.of(subject, 1, SEEDS);
-    assertThat(batch.failed())
-        .extracting(run -> "seed " + run.schedule().seed() + ": " + run.violation())
-        .isEmpty();
-    assertThat(batch.neverSeen()).isEmpty();
+    assertThat(Batch.of(subject, 1, SEEDS).problems()).isEmpty();
   }
 }

@@ -13,10 +13,6 @@ class ElectionChaosTest {
   @Test
   @DisplayName("With terms no term ever has two coordinators, and after the faults there is one")
   void oneInATerm() {
-    Batch batch = Batch.of(new ElectionSubject(), 1, SEEDS);
-    assertThat(batch.failed())
-        .extracting(run -> "seed " + run.schedule().seed() + ": " + run.violation())
-        .isEmpty();
-    assertThat(batch.neverSeen()).isEmpty();
+    assertThat(Batch.of(new ElectionSubject(), 1, SEEDS).problems()).isEmpty();
   }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.chaos.Batch;
 import dev.understudy.chaos.ChaosRun;
-import dev.understudy.chaos.Report;
 import dev.understudy.chaos.Swarm;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.cluster.trace.Trace;
@@ -18,33 +17,16 @@ import org.junit.jupiter.api.Test;
 class StatelessChaosTest {
   private static final int SEEDS = Integer.getInteger("understudy.chaos.seeds", 20);
 
-  /** {@code -Dunderstudy.seed=17} runs that seed alone. */
-  private static Batch batch() {
-    Long only = Long.getLong("understudy.seed");
-    return Batch.of(new StatelessSubject(), only == null ? 1 : only, only == null ? SEEDS : 1);
-  }
-
   @Test
   @DisplayName(
       "X1 X2 X3 Through all faults every command is applied once, and afterwards all works")
   void promisesHold() {
-    Batch batch = batch();
-    assertThat(batch.failed())
-        .extracting(run -> new Report(
-                batch.subject(), run.schedule(), run.violation().orElseThrow())
-            .with(
-                "replay",
-                "-Dtest=StatelessChaosTest -Dunderstudy.seed=" + run.schedule().seed())
-            .text())
-        .isEmpty();
-    if (batch.results().size() > 1) {
-      assertThat(batch.neverSeen()).isEmpty();
-      assertThat(batch.faults().keySet())
-          .as("M3 every kind of fault that is covered really began")
-          .containsExactlyInAnyOrderElementsOf(batch.subject().budget().kinds().stream()
-              .map(Class::getSimpleName)
-              .toList());
-    }
+    Batch batch = Batch.of(new StatelessSubject(), 1, SEEDS);
+    assertThat(batch.problems()).isEmpty();
+    assertThat(batch.faults().keySet())
+        .as("M3 every kind of fault that is covered really began")
+        .containsExactlyInAnyOrderElementsOf(
+            batch.subject().budget().kinds().stream().map(Class::getSimpleName).toList());
   }
 
   @Test
