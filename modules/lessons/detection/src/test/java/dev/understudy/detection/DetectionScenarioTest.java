@@ -4,34 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Scenario;
+import dev.understudy.cluster.ScenarioContract;
 import dev.understudy.detection.HealthChecker.Opinion;
 import dev.understudy.detection.scenario.DetectionScenarios;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** What observers say about a server that crashes, pauses and loads its data. */
-class DetectionScenarioTest {
+class DetectionScenarioTest extends ScenarioContract {
   private static final Duration SECOND = Duration.ofSeconds(1);
 
-  static List<Scenario> scenarios() {
+  @Override
+  protected List<Scenario> scenarios() {
     return DetectionScenarios.all();
   }
 
-  @ParameterizedTest
-  @MethodSource("scenarios")
-  @DisplayName("The promise of each scenario holds with every seed, and a seed gives one run")
-  void promises(Scenario scenario) {
-    for (long seed = 1; seed <= 20; seed++) {
-      Scenario.Verdict verdict = scenario.run(seed).verdict();
-      assertThat(verdict.holds())
-          .as(scenario.name() + " --seed " + seed + ": " + verdict.seen())
-          .isTrue();
-    }
-    assertThat(scenario.run(1).trace().hash()).isEqualTo(scenario.run(1).trace().hash());
+  @Override
+  protected int seeds() {
+    return 20;
   }
 
   @Test

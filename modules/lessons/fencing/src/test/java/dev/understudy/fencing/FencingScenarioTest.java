@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Scenario;
+import dev.understudy.cluster.ScenarioContract;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.fencing.scenario.FencingScenarios;
 import dev.understudy.fencing.scenario.Leader;
@@ -12,25 +13,19 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-class FencingScenarioTest {
+class FencingScenarioTest extends ScenarioContract {
   private static final int SEEDS = 30;
   private static final List<String> LEADERS = List.of("athens", "byzantium");
 
-  static List<Scenario> stories() {
+  @Override
+  protected List<Scenario> scenarios() {
     return FencingScenarios.all();
   }
 
-  @ParameterizedTest
-  @MethodSource("stories")
-  @DisplayName("Each story ends the same way whatever the seed")
-  void holds(Scenario story) {
-    for (long seed = 1; seed <= SEEDS; seed++) {
-      Scenario.Verdict verdict = story.run(seed).verdict();
-      assertThat(verdict.holds()).as("seed " + seed + ": " + verdict.seen()).isTrue();
-    }
+  @Override
+  protected int seeds() {
+    return SEEDS;
   }
 
   @Test

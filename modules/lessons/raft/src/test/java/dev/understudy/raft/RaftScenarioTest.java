@@ -3,28 +3,22 @@ package dev.understudy.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.Scenario;
-import dev.understudy.cluster.Scenario.Verdict;
+import dev.understudy.cluster.ScenarioContract;
 import dev.understudy.raft.scenario.RaftScenarios;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-class RaftScenarioTest {
-  static List<Scenario> stories() {
+class RaftScenarioTest extends ScenarioContract {
+  @Override
+  protected List<Scenario> scenarios() {
     return RaftScenarios.all();
   }
 
-  @ParameterizedTest
-  @MethodSource("stories")
-  @DisplayName("Each story ends well with every seed")
-  void holds(Scenario story) {
-    for (long seed = 1; seed <= 30; seed++) {
-      Verdict verdict = story.run(seed).verdict();
-      assertThat(verdict.holds()).as("seed %d: %s", seed, verdict.seen()).isTrue();
-    }
+  @Override
+  protected int seeds() {
+    return 30;
   }
 
   @Test
