@@ -2,8 +2,10 @@ package dev.understudy.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.understudy.cluster.ClientMessage;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.Puppet;
 import dev.understudy.replication.ReplicationMessage.Append;
 import dev.understudy.replication.ReplicationMessage.Configured;
 import dev.understudy.replication.ReplicationMessage.Diverged;
@@ -24,7 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -35,24 +37,15 @@ class BootstrapPaperTest {
   private static final Duration SOON = Duration.ofMillis(20); // before the next heartbeat
   private static final Snapshot SNAPSHOT = snapshot(10, 1);
 
+  @AutoClose
   private final Cluster cluster = Cluster.simulated(1);
-  private final Scripted athens = new Scripted(); // leads epoch 1, being the first by name
 
-  @AfterEach
-  void close() {
-    cluster.close();
-  }
+  private final Puppet athens = new Puppet(
+      ReplicationMessage.class, ClientMessage.class); // leads epoch 1, being the first by name
 
   /** Keeps ten entries, and sends chunks of two keys, two chunks at a time. */
-  private static final class Short extends Replica {
-    Short() {
-      super(Mode.QUORUM);
-    }
-
-    @Override
-    protected LogBounds logBounds() {
-      return new LogBounds(10, 0, 40, 2);
-    }
+  private static Replica shortLogged() {
+    return new Bounded(Mode.QUORUM, new LogBounds(10, 0, 40, 2));
   }
 
   private static Request request(long number) {
@@ -76,15 +69,15 @@ class BootstrapPaperTest {
 
   private void start() {
     cluster.start(() -> athens, "athens");
-    cluster.start(Short::new, "byzantium");
+    cluster.start(BootstrapPaperTest::shortLogged, "byzantium");
   }
 
   /** Sends a message to byzantium and returns the answers. */
-  private List<Record> tell(Record message) {
-    int before = athens.state().heard().size();
-    cluster.await(athens.say("byzantium", message));
+  private List<Object> tell(Record message) {
+    int before = athens.state().received().size();
+    cluster.await(athens.tell("byzantium", message));
     cluster.runFor(SOON);
-    List<Record> heard = athens.state().heard();
+    List<Object> heard = athens.state().received();
     return heard.subList(before, heard.size());
   }
 
@@ -93,11 +86,11 @@ class BootstrapPaperTest {
     cluster.restart("byzantium");
   }
 
-  private List<Record> offer(long epoch, Snapshot snapshot) {
+  private List<Object> offer(long epoch, Snapshot snapshot) {
     return tell(new SnapshotOffer(epoch, snapshot.stamp()));
   }
 
-  private List<Record> chunk(long epoch, Snapshot snapshot, int number) {
+  private List<Object> chunk(long epoch, Snapshot snapshot, int number) {
     return tell(new SnapshotChunk(epoch, snapshot.chunks().get(number)));
   }
 
@@ -105,7 +98,7 @@ class BootstrapPaperTest {
     return new SnapshotWanted(1, snapshot.stamp(), number);
   }
 
-  private List<Record> install(long epoch, Snapshot snapshot) {
+  private List<Object> install(long epoch, Snapshot snapshot) {
     offer(epoch, snapshot);
     IntStream.range(0, snapshot.chunks().size() - 1).forEach(i -> chunk(epoch, snapshot, i));
     return chunk(epoch, snapshot, snapshot.chunks().size() - 1);
@@ -251,14 +244,14 @@ class BootstrapPaperTest {
     assertThat(byzantium().logStart()).isEqualTo(11);
   }
 
-  private static List<SnapshotChunk> chunksIn(List<Record> heard) {
+  private static List<SnapshotChunk> chunksIn(List<Object> heard) {
     return heard.stream()
         .filter(SnapshotChunk.class::isInstance)
         .map(SnapshotChunk.class::cast)
         .toList();
   }
 
-  private static List<Integer> numbersIn(List<Record> heard) {
+  private static List<Integer> numbersIn(List<Object> heard) {
     return chunksIn(heard).stream().map(sent -> sent.chunk().number()).toList();
   }
 

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,30 +35,12 @@ class BootstrapScenarioTest {
   private static final LogBounds SHORT = new LogBounds(20, 5, 50, 2);
   private static final int FEW_SEEDS = 5;
 
+  @AutoClose
   private Cluster cluster = Cluster.simulated(1);
+
   private Client alice;
   private Client bob;
   private Operator operator;
-
-  @AfterEach
-  void close() {
-    cluster.close();
-  }
-
-  /** A replica whose log has this maximum length. */
-  private static final class Bounded extends Replica {
-    private final LogBounds bounds;
-
-    Bounded(Mode mode, LogBounds bounds) {
-      super(mode);
-      this.bounds = bounds;
-    }
-
-    @Override
-    protected LogBounds logBounds() {
-      return bounds;
-    }
-  }
 
   private void start(long seed, Mode mode, LogBounds bounds) {
     cluster.close();

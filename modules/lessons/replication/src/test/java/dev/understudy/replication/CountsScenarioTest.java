@@ -10,7 +10,7 @@ import dev.understudy.replication.standby.Standby;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -18,14 +18,11 @@ import org.junit.jupiter.api.Test;
 class CountsScenarioTest {
   private static final LogBounds SHORT = new LogBounds(20, 5, 50, 2);
 
+  @AutoClose
   private final Cluster cluster = Cluster.simulated(1);
+
   private final Map<String, Replica> replicas = new TreeMap<>();
   private Standby standby;
-
-  @AfterEach
-  void close() {
-    cluster.close();
-  }
 
   private void start(Mode mode) {
     cluster.start(

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -28,13 +28,10 @@ import org.junit.jupiter.api.Test;
 class DurabilityScenarioTest {
   private static final String[] MEMBERS = {"athens", "byzantium", "cyrene"};
 
+  @AutoClose
   private final Cluster cluster = Cluster.simulated(1);
-  private final List<Replica> replicas = new ArrayList<>();
 
-  @AfterEach
-  void close() {
-    cluster.close();
-  }
+  private final List<Replica> replicas = new ArrayList<>();
 
   private Client start(Mode mode) {
     return start(() -> new Replica(mode));

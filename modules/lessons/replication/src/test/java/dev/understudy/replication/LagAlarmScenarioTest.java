@@ -12,7 +12,7 @@ import dev.understudy.cluster.trace.TraceEvent.Noted;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +25,9 @@ class LagAlarmScenarioTest {
    */
   private static final Duration EARLY = ofMillis(500);
 
+  @AutoClose
   private final Cluster cluster = Cluster.simulated(1);
+
   private final List<Watched> replicas = new ArrayList<>();
   private final List<LagAlarm> told = new ArrayList<>();
 
@@ -38,11 +40,6 @@ class LagAlarmScenarioTest {
     protected LagWatch lagWatch() {
       return new LagWatch(LagWatch.LIMIT, told::add);
     }
-  }
-
-  @AfterEach
-  void close() {
-    cluster.close();
   }
 
   private void start(Mode mode) {

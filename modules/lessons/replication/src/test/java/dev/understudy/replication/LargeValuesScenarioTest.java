@@ -7,7 +7,7 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.trace.Recorder;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -18,17 +18,13 @@ class LargeValuesScenarioTest {
   private static final String LARGE = "x".repeat(1 << 19);
   private static final List<String> MEMBERS = List.of("athens", "byzantium", "cyrene");
 
+  @AutoClose
   private final Cluster cluster = Cluster.simulated(1);
 
   @BeforeEach
   void start() {
     cluster.keep(Recorder.Keep.NOTHING);
     cluster.start(() -> new Replica(Mode.QUORUM), MEMBERS.toArray(String[]::new));
-  }
-
-  @AfterEach
-  void close() {
-    cluster.close();
   }
 
   @Test

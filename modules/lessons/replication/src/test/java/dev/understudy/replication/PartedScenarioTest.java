@@ -11,7 +11,7 @@ import dev.understudy.cluster.fault.Fault;
 import dev.understudy.replication.standby.Standby;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -21,34 +21,21 @@ import org.junit.jupiter.api.Test;
 class PartedScenarioTest {
   private static final LogBounds SHORT = new LogBounds(20, 5, 50, 2);
 
-  private static final class Bounded extends Replica {
-    Bounded() {
-      super(Mode.ASYNC);
-    }
-
-    @Override
-    protected LogBounds logBounds() {
-      return SHORT;
-    }
-  }
-
+  @AutoClose
   private final Cluster cluster = Cluster.simulated(1);
+
   private Client alice;
   private Client bob;
   private Operator operator;
   private String leader;
-
-  @AfterEach
-  void close() {
-    cluster.close();
-  }
 
   /**
    * Athens is isolated with alice and acknowledges writes that will be lost; another replica leads.
    */
   private void part(String... others) {
     cluster.start(
-        Bounded::new, Stream.concat(Stream.of("athens"), Stream.of(others)).toArray(String[]::new));
+        () -> new Bounded(Mode.ASYNC, SHORT),
+        Stream.concat(Stream.of("athens"), Stream.of(others)).toArray(String[]::new));
     operator = cluster.join("operator", new Operator());
     alice = cluster.client("alice");
     bob = cluster.client("bob");
@@ -148,7 +135,7 @@ class PartedScenarioTest {
   @DisplayName("R8 A standby whose snapshot covers more than the new leader's log says so, and"
       + " gets a snapshot of the new epoch")
   void below() {
-    cluster.start(Bounded::new, "athens", "byzantium", "cyrene");
+    cluster.start(() -> new Bounded(Mode.ASYNC, SHORT), "athens", "byzantium", "cyrene");
     cluster.attach(BoundedStandby::new, "faiyum");
     operator = cluster.join("operator", new Operator());
     alice = cluster.client("alice");

@@ -2,7 +2,9 @@ package dev.understudy.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.understudy.cluster.ClientMessage;
 import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.Puppet;
 import dev.understudy.replication.Membership.Disks;
 import dev.understudy.replication.ReplicationMessage.Admit;
 import dev.understudy.replication.ReplicationMessage.Append;
@@ -22,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -32,14 +34,11 @@ class RejoinPaperTest {
   private static final Configuration ALL =
       new Configuration(4, 0, Mode.QUORUM, List.of("athens", "byzantium", "cyrene"));
 
+  @AutoClose
   private final Cluster cluster = Cluster.simulated(1);
-  private final Scripted athens = new Scripted();
-  private final Scripted cyrene = new Scripted();
 
-  @AfterEach
-  void close() {
-    cluster.close();
-  }
+  private final Puppet athens = new Puppet(ReplicationMessage.class, ClientMessage.class);
+  private final Puppet cyrene = new Puppet(ReplicationMessage.class, ClientMessage.class);
 
   private void start() {
     cluster.start(() -> athens, "athens");
@@ -57,11 +56,11 @@ class RejoinPaperTest {
   }
 
   /** Sends a message to byzantium and returns the answers. */
-  private List<Record> tell(Scripted who, Record message) {
-    int before = who.state().heard().size();
-    cluster.await(who.say("byzantium", message));
+  private List<Object> tell(Puppet who, Record message) {
+    int before = who.state().received().size();
+    cluster.await(who.tell("byzantium", message));
     cluster.runFor(Duration.ofMillis(20));
-    List<Record> heard = who.state().heard();
+    List<Object> heard = who.state().received();
     return heard.subList(before, heard.size()).stream()
         .filter(record -> !(record instanceof Introduce))
         .toList();
@@ -86,8 +85,8 @@ class RejoinPaperTest {
   void asksAll() {
     start();
     loseDisk();
-    assertThat(athens.state().heard()).contains(new Introduce(2));
-    assertThat(cyrene.state().heard()).contains(new Introduce(2));
+    assertThat(athens.state().received()).contains(new Introduce(2));
+    assertThat(cyrene.state().received()).contains(new Introduce(2));
     assertThat(tell(athens, obeys(2, 3))).isEmpty();
     assertThat(tell(athens, new Append(3, 0, 0, List.of(FIRST), 0)))
         .as("obeys nobody")

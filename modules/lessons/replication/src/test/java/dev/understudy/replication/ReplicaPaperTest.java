@@ -2,8 +2,10 @@ package dev.understudy.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.understudy.cluster.ClientMessage;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.Puppet;
 import dev.understudy.replication.ReplicationMessage.Append;
 import dev.understudy.replication.ReplicationMessage.Configure;
 import dev.understudy.replication.ReplicationMessage.Configured;
@@ -17,7 +19,7 @@ import dev.understudy.replication.ReplicationMessage.Survey;
 import dev.understudy.storage.Command;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -27,13 +29,11 @@ class ReplicaPaperTest {
   private static final Configuration BOTH =
       new Configuration(1, 0, Mode.QUORUM, List.of("athens", "byzantium"));
 
+  @AutoClose
   private final Cluster cluster = Cluster.simulated(1);
-  private final Scripted athens = new Scripted(); // leads epoch 1, being the first by name
 
-  @AfterEach
-  void close() {
-    cluster.close();
-  }
+  private final Puppet athens = new Puppet(
+      ReplicationMessage.class, ClientMessage.class); // leads epoch 1, being the first by name
 
   private void follower() {
     follower(Mode.QUORUM);
@@ -45,11 +45,11 @@ class ReplicaPaperTest {
   }
 
   /** Sends a message to byzantium and returns the answers. */
-  private List<Record> tell(Record message) {
-    int before = athens.state().heard().size();
-    cluster.await(athens.say("byzantium", message));
+  private List<Object> tell(Record message) {
+    int before = athens.state().received().size();
+    cluster.await(athens.tell("byzantium", message));
     cluster.runFor(Duration.ofMillis(20));
-    List<Record> heard = athens.state().heard();
+    List<Object> heard = athens.state().received();
     return heard.subList(before, heard.size());
   }
 
@@ -171,7 +171,7 @@ class ReplicaPaperTest {
   }
 
   /** Byzantium leads epoch 3, and athens is not in sync. */
-  private List<Record> alone() {
+  private List<Object> alone() {
     follower(Mode.SYNC);
     tell(new Survey(3));
     return tell(new Promote(new Configuration(3, 0, Mode.SYNC, List.of("byzantium"))));

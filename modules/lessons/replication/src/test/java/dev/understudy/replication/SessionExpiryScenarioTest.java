@@ -12,7 +12,7 @@ import dev.understudy.cluster.Outcome;
 import dev.understudy.storage.Command;
 import io.vertx.core.Future;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -23,7 +23,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SessionExpiryScenarioTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
+  @AutoClose
   private final Cluster cluster = Cluster.simulated(1);
+
   private Client alice;
 
   @BeforeEach
@@ -31,11 +33,6 @@ class SessionExpiryScenarioTest {
     cluster.start(() -> Replica.withExpiringSessions(TIMEOUT), "athens", "byzantium", "cyrene");
     alice = cluster.client("alice");
     cluster.await(alice.put("word", "a"));
-  }
-
-  @AfterEach
-  void close() {
-    cluster.close();
   }
 
   @ParameterizedTest(name = "with a new leader: {0}")

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.cluster.Client;
+import dev.understudy.cluster.ClientMessage;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.Puppet;
 import dev.understudy.cluster.fault.Fault.Loss;
 import dev.understudy.cluster.fault.Fault.Traffic;
 import dev.understudy.cluster.trace.Recorder.Keep;
@@ -189,9 +191,10 @@ class SwitchingScenarioTest {
     }
     try (Cluster cluster = Cluster.simulated(2)) {
       Operator operator = start(cluster, () -> new Replica(Mode.QUORUM));
-      Scripted voice = cluster.join("voice", new Scripted());
+      Puppet voice =
+          cluster.join("voice", new Puppet(ReplicationMessage.class, ClientMessage.class));
       for (String member : MEMBERS) {
-        cluster.await(voice.say(member, new Survey(2)));
+        cluster.await(voice.tell(member, new Survey(2)));
       }
       cluster.runFor(ofMillis(100));
       assertThatThrownBy(() -> cluster.await(operator.switchTo(Mode.SYNC)))

@@ -3,6 +3,7 @@ package dev.understudy.replication.chaos;
 import static dev.understudy.cluster.InvariantBroken.unless;
 
 import dev.understudy.chaos.Sometimes;
+import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -141,5 +142,13 @@ final class Diary {
           () -> (operation.token.isEmpty() ? "a read" : operation.token) + " did not see " + token
               + ", which was acknowledged before it began");
     }
+  }
+
+  /** The value that a new client reads. If the read fails, this promise is broken. */
+  static String lastValue(Cluster cluster, String promise) {
+    Outcome<String> read = cluster.await(cluster.client("auditor").get(KEY));
+    unless(read.isOk(), promise, () -> "a read ends with " + read);
+    String value = ((Outcome.Ok<String>) read).value();
+    return value == null ? "" : value;
   }
 }

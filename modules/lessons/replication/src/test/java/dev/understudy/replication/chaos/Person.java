@@ -24,6 +24,7 @@ final class Person {
   static final String SEEN =
       "V1 a reader finds what it has seen and was told of, or hears that it is lost";
 
+  private static final Duration FRESH_ENOUGH = Duration.ofMillis(500);
   private static final String FRESH =
       "V2 what was acknowledged longer ago than the age of an answer, and must stay, is in it";
 
@@ -112,6 +113,17 @@ final class Person {
   /** Why reads failed. */
   List<String> refusals() {
     return refusals;
+  }
+
+  /** Asks for a fresh answer until there is one. */
+  boolean isReadAgain(String value) {
+    Look look = looks.isEmpty() ? null : looks.get(looks.size() - 1);
+    boolean isFresh =
+        look != null && look.reading().age() != null && look.value().equals(value);
+    if (!isFresh) {
+      read(FRESH_ENOUGH);
+    }
+    return isFresh;
   }
 
   boolean isDone() {

@@ -1,6 +1,5 @@
 package dev.understudy.replication.chaos;
 
-import dev.understudy.chaos.Schedule;
 import java.time.Duration;
 import java.util.List;
 
@@ -12,22 +11,11 @@ public sealed interface ReadsAct {
   /** The same with less, the least first. */
   List<Record> simpler();
 
-  private static void checkName(String who) {
-    if (who == null || who.isBlank()) {
-      throw new IllegalArgumentException(
-          "an act needs the name of who does it but got '" + who + "'");
-    }
-  }
-
   /** A person appends to the value, this number of times. */
   record Append(String who, int times) implements ReadsAct {
-    private static final int MOST_TIMES = 1000;
-
     public Append {
-      checkName(who);
-      if (times < 1 || times > MOST_TIMES) {
-        throw new IllegalArgumentException("times is " + times + ": give 1 to " + MOST_TIMES);
-      }
+      Arguments.checkName(who);
+      Arguments.checkTimes(times);
     }
 
     @Override
@@ -48,7 +36,7 @@ public sealed interface ReadsAct {
    */
   record ReadHere(String who, Duration mostAge) implements ReadsAct {
     public ReadHere {
-      checkName(who);
+      Arguments.checkName(who);
       if (mostAge != null && mostAge.isNegative()) {
         throw new IllegalArgumentException("mostAge is " + mostAge + ": give 0 or more, or null");
       }
@@ -69,10 +57,7 @@ public sealed interface ReadsAct {
   /** The operator promotes a replica after this time, unless it is already doing so. */
   record Promote(Duration reaction) implements ReadsAct {
     public Promote {
-      if (reaction == null || reaction.isNegative() || reaction.compareTo(Schedule.LONGEST) > 0) {
-        throw new IllegalArgumentException(
-            "reaction is " + reaction + ": give 0 to " + Schedule.LONGEST);
-      }
+      Arguments.checkDuration("reaction", reaction);
     }
 
     @Override

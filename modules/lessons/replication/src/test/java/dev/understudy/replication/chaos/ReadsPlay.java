@@ -9,7 +9,6 @@ import dev.understudy.checker.History;
 import dev.understudy.checker.Operation;
 import dev.understudy.checker.Sessions;
 import dev.understudy.cluster.Cluster;
-import dev.understudy.cluster.Outcome;
 import dev.understudy.replication.Operator;
 import dev.understudy.replication.chaos.Person.Look;
 import dev.understudy.replication.chaos.ReadsAct.Append;
@@ -34,7 +33,6 @@ final class ReadsPlay implements Subject.Play {
   private static final String WORKS_AGAIN = "L when all is healed a majority works again";
   private static final Duration PATIENCE = Duration.ofMinutes(4);
   private static final Duration SOON = Duration.ofSeconds(30);
-  private static final Duration FRESH_ENOUGH = Duration.ofMillis(500);
 
   private final Cluster cluster;
   private final boolean isPromise; // whether what is acknowledged stays
@@ -111,10 +109,10 @@ final class ReadsPlay implements Subject.Play {
     within.await(promotion, WORKS_AGAIN);
     within.await(operator.promoteAfter(Duration.ofMillis(100)), WORKS_AGAIN);
     within.until(() -> people.stream().allMatch(Person::isDone), WORKS_AGAIN);
-    String value = lastValue();
+    String value = Diary.lastValue(cluster, WORKS_AGAIN);
     for (Person person : people) {
       if (person.replicas.stream().anyMatch(one -> core.contains(one) || !nodes.contains(one))) {
-        new Within(cluster, SOON).until(() -> isReadAgain(person, value), WORKS_AGAIN);
+        new Within(cluster, SOON).until(() -> person.isReadAgain(value), WORKS_AGAIN);
       }
     }
     check();
@@ -122,25 +120,6 @@ final class ReadsPlay implements Subject.Play {
       judgeAll(value);
     }
     count();
-  }
-
-  private String lastValue() {
-    Outcome<String> read = cluster.await(cluster.client("auditor").get(Person.KEY));
-    unless(read.isOk(), WORKS_AGAIN, () -> "a read ends with " + read);
-    String value = ((Outcome.Ok<String>) read).value();
-    return value == null ? "" : value;
-  }
-
-  /** Asks for a fresh answer until there is one. */
-  private static boolean isReadAgain(Person person, String value) {
-    int last = person.looks().size() - 1;
-    boolean isFresh = last >= 0
-        && person.looks().get(last).reading().age() != null
-        && person.looks().get(last).value().equals(value);
-    if (!isFresh) {
-      person.read(FRESH_ENOUGH);
-    }
-    return isFresh;
   }
 
   private void judgeAll(String value) {

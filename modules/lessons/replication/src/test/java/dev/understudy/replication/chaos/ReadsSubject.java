@@ -9,7 +9,6 @@ import dev.understudy.replication.Mode;
 import dev.understudy.replication.Operator;
 import dev.understudy.replication.Replica;
 import dev.understudy.replication.ReplicationMessage;
-import dev.understudy.replication.Rules;
 import dev.understudy.replication.SemiSync;
 import dev.understudy.replication.chaos.ReadsAct.Append;
 import dev.understudy.replication.chaos.ReadsAct.Promote;
@@ -19,6 +18,7 @@ import dev.understudy.replication.reads.ReadRules;
 import dev.understudy.replication.standby.Standby;
 import dev.understudy.replication.standby.StandbyMessage;
 import dev.understudy.replication.standby.TreeRules;
+import dev.understudy.replication.zoo.RulesOfReads;
 import dev.understudy.sim.RandomStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,8 +30,11 @@ import java.util.stream.Stream;
 /**
  * Four people append to one value through the leader, and read it while leaders change: alice from
  * the first replica, bob from the last, carol from any, dora from a standby below a standby.
+ *
+ * @param replicas creates replicas that must keep the promises of the mode
  */
-public final class ReadsSubject implements Subject {
+public record ReadsSubject(String name, Mode mode, Supplier<? extends Replica> replicas)
+    implements Subject {
   static final String READ = "a value is read at a replica";
   static final String FRESH = "a value is read with a bound on its age";
   static final String STALE = "a value is read that misses what is acknowledged";
@@ -44,20 +47,9 @@ public final class ReadsSubject implements Subject {
   private static final List<String> PEOPLE = List.of("alice", "bob", "carol", "dora");
   private static final List<String> STANDBYS = List.of("faiyum", "gortyn");
 
-  private final String name;
-  private final Mode mode;
-  private final Supplier<? extends Replica> replicas;
-
   /** Our replicas, in this mode. */
   public ReadsSubject(Mode mode) {
     this("reads-" + mode.name().toLowerCase(Locale.ROOT), mode, () -> new OnAnyClock(mode));
-  }
-
-  /** Other replicas that must keep the promises of the mode. */
-  public ReadsSubject(String name, Mode mode, Supplier<? extends Replica> replicas) {
-    this.name = name;
-    this.mode = mode;
-    this.replicas = replicas;
   }
 
   /** Ours: where nothing is lost, and where it is told. */
@@ -68,12 +60,7 @@ public final class ReadsSubject implements Subject {
   /** Ours, for clocks as bad as chaos makes them. */
   private static final class OnAnyClock extends Replica {
     OnAnyClock(Mode mode) {
-      super(mode, SemiSync.DEFAULT, new Rules() {
-        @Override
-        protected ReadRules reads() {
-          return new ReadRules(SLOWEST_CLOCK);
-        }
-      });
+      super(mode, SemiSync.DEFAULT, new RulesOfReads(new ReadRules(SLOWEST_CLOCK)));
     }
   }
 
@@ -88,11 +75,6 @@ public final class ReadsSubject implements Subject {
           },
           upstream);
     }
-  }
-
-  @Override
-  public String name() {
-    return name;
   }
 
   @Override

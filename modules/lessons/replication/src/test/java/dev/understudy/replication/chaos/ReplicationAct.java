@@ -1,6 +1,5 @@
 package dev.understudy.replication.chaos;
 
-import dev.understudy.chaos.Schedule;
 import dev.understudy.replication.Mode;
 import java.time.Duration;
 import java.util.List;
@@ -13,29 +12,20 @@ public sealed interface ReplicationAct {
   String words();
 
   /** The same with less, the least first. */
-  List<Record> simpler();
-
-  private static void checkName(String who) {
-    if (who == null || who.isBlank()) {
-      throw new IllegalArgumentException(
-          "an act needs the name of who does it but got '" + who + "'");
-    }
+  default List<Record> simpler() {
+    return List.of();
   }
 
   /** A client appends to the value, this number of times, and requests this durability, or "". */
   record Write(String client, int times, String wish) implements ReplicationAct {
-    private static final int MOST_TIMES = 1000;
-
     /** Without a wish. */
     public Write(String client, int times) {
       this(client, times, "");
     }
 
     public Write {
-      checkName(client);
-      if (times < 1 || times > MOST_TIMES) {
-        throw new IllegalArgumentException("times is " + times + ": give 1 to " + MOST_TIMES);
-      }
+      Arguments.checkName(client);
+      Arguments.checkTimes(times);
     }
 
     @Override
@@ -55,11 +45,8 @@ public sealed interface ReplicationAct {
   /** An operator promotes a replica after this time, unless it is already doing so. */
   record Promote(String operator, Duration reaction) implements ReplicationAct {
     public Promote {
-      checkName(operator);
-      if (reaction == null || reaction.isNegative() || reaction.compareTo(Schedule.LONGEST) > 0) {
-        throw new IllegalArgumentException(
-            "reaction is " + reaction + ": give 0 to " + Schedule.LONGEST);
-      }
+      Arguments.checkName(operator);
+      Arguments.checkDuration("reaction", reaction);
     }
 
     @Override
@@ -78,17 +65,12 @@ public sealed interface ReplicationAct {
   /** A client reads the value, and requests this durability, or "". */
   record Read(String client, String wish) implements ReplicationAct {
     public Read {
-      checkName(client);
+      Arguments.checkName(client);
     }
 
     @Override
     public String words() {
       return client + " reads" + (wish.isEmpty() ? "" : ", wishing for " + wish);
-    }
-
-    @Override
-    public List<Record> simpler() {
-      return List.of();
     }
   }
 
@@ -101,11 +83,6 @@ public sealed interface ReplicationAct {
     @Override
     public String words() {
       return "operator switches to " + mode.name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
-    @Override
-    public List<Record> simpler() {
-      return List.of();
     }
   }
 }

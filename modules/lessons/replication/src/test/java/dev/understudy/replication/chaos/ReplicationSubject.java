@@ -27,8 +27,16 @@ import java.util.function.Supplier;
 /**
  * Two clients append to one value, and two operators that do not know of each other promote
  * leaders.
+ *
+ * @param replicas creates replicas that must keep the promises of the mode
+ * @param operators creates the first operator
  */
-public final class ReplicationSubject implements Subject {
+public record ReplicationSubject(
+    String name,
+    Mode mode,
+    Supplier<? extends Replica> replicas,
+    Supplier<? extends Operator> operators)
+    implements Subject {
   static final String ACKNOWLEDGED = "a write is acknowledged";
   static final String PROMOTED = "a leader is promoted";
   static final String CHANGED = "another leader takes over";
@@ -46,11 +54,6 @@ public final class ReplicationSubject implements Subject {
   private static final List<Mode> MODES = List.of(Mode.values());
   private static final SemiSync SOON_ALONE = new SemiSync(1, Duration.ofMillis(300));
 
-  private final String name;
-  private final Mode mode;
-  private final Supplier<? extends Replica> replicas;
-  private final Supplier<? extends Operator> operators;
-
   /** Our replicas and operators, in this mode. */
   public ReplicationSubject(Mode mode) {
     this(
@@ -60,18 +63,6 @@ public final class ReplicationSubject implements Subject {
         Operator::new);
   }
 
-  /** Other replicas or another first operator, which must keep the promises of the mode. */
-  public ReplicationSubject(
-      String name,
-      Mode mode,
-      Supplier<? extends Replica> replicas,
-      Supplier<? extends Operator> operators) {
-    this.name = name;
-    this.mode = mode;
-    this.replicas = replicas;
-    this.operators = operators;
-  }
-
   /** Ours in all modes. */
   public static List<Subject> all() {
     return List.of(
@@ -79,11 +70,6 @@ public final class ReplicationSubject implements Subject {
         new ReplicationSubject(Mode.SEMI_SYNC),
         new ReplicationSubject(Mode.SYNC),
         new ReplicationSubject(Mode.QUORUM));
-  }
-
-  @Override
-  public String name() {
-    return name;
   }
 
   @Override

@@ -1,6 +1,5 @@
 package dev.understudy.replication.chaos;
 
-import dev.understudy.chaos.Schedule;
 import dev.understudy.cluster.fault.Fault;
 import java.time.Duration;
 import java.util.List;
@@ -14,7 +13,9 @@ public sealed interface TogetherAct {
   String words();
 
   /** The same with less, the least first. */
-  List<Record> simpler();
+  default List<Record> simpler() {
+    return List.of();
+  }
 
   private static void checkName(String standby) {
     if (!TogetherSubject.STANDBYS.contains(standby)) {
@@ -74,10 +75,7 @@ public sealed interface TogetherAct {
     public Injure {
       checkName(standby);
       Objects.requireNonNull(injury, "an injury is of some kind");
-      if (lasting == null || lasting.isNegative() || lasting.compareTo(Schedule.LONGEST) > 0) {
-        throw new IllegalArgumentException(
-            "lasting is " + lasting + ": give 0 to " + Schedule.LONGEST);
-      }
+      Arguments.checkDuration("lasting", lasting);
     }
 
     Fault fault() {
@@ -112,11 +110,6 @@ public sealed interface TogetherAct {
     @Override
     public String words() {
       return standby + " is promoted";
-    }
-
-    @Override
-    public List<Record> simpler() {
-      return List.of();
     }
   }
 }

@@ -1,7 +1,5 @@
 package dev.understudy.replication.chaos;
 
-import static dev.understudy.cluster.InvariantBroken.unless;
-
 import dev.understudy.chaos.Sometimes;
 import dev.understudy.chaos.Subject;
 import dev.understudy.chaos.Within;
@@ -10,7 +8,6 @@ import dev.understudy.cluster.Outcome;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Operator;
 import dev.understudy.replication.Replica;
-import dev.understudy.replication.chaos.Person.Look;
 import dev.understudy.replication.chaos.ReplicationAct.Promote;
 import dev.understudy.replication.chaos.ReplicationAct.SwitchTo;
 import dev.understudy.replication.chaos.ReplicationAct.Write;
@@ -33,7 +30,6 @@ final class TogetherPlay implements Subject.Play {
   private static final String EQUAL = "R8 in the end every replica holds the leader's log";
   private static final Duration PATIENCE = Duration.ofMinutes(4);
   private static final Duration SOON = Duration.ofSeconds(30);
-  private static final Duration FRESH_ENOUGH = Duration.ofMillis(500);
 
   private final Cluster cluster;
   private final List<String> nodes;
@@ -207,13 +203,13 @@ final class TogetherPlay implements Subject.Play {
     within.until(diary::isComplete, WORKS_AGAIN);
     within.until(() -> people.stream().allMatch(Person::isDone), WORKS_AGAIN);
     check();
-    String value = lastValue();
+    String value = Diary.lastValue(cluster, WORKS_AGAIN);
     within.until(() -> watch.holdsOneLog(core), EQUAL);
     new Within(cluster, SOON).until(this::areStandbysEqual, EQUAL);
     for (Person person : people) {
       if (person.replicas.stream().anyMatch(core::contains)
           || !leads() && person.replicas.stream().anyMatch(sights::isStandby)) {
-        new Within(cluster, SOON).until(() -> isReadAgain(person, value), WORKS_AGAIN);
+        new Within(cluster, SOON).until(() -> person.isReadAgain(value), WORKS_AGAIN);
       }
     }
     check();
@@ -222,13 +218,6 @@ final class TogetherPlay implements Subject.Play {
       sights.judge(value, leads());
     }
     judgeAsides(core, value);
-  }
-
-  private String lastValue() {
-    Outcome<String> read = cluster.await(cluster.client("auditor").get(Diary.KEY));
-    unless(read.isOk(), WORKS_AGAIN, () -> "a read ends with " + read);
-    String value = ((Outcome.Ok<String>) read).value();
-    return value == null ? "" : value;
   }
 
   /** A standby that has heard of a promoted standby no longer follows the members. */
@@ -253,18 +242,6 @@ final class TogetherPlay implements Subject.Play {
         .lastLeader()
         .filter(leader -> TreeWatch.holdsLogOf(leader, standby))
         .isPresent();
-  }
-
-  /** Asks for a fresh answer until there is one. */
-  private static boolean isReadAgain(Person person, String value) {
-    int last = person.looks().size() - 1;
-    Look look = last < 0 ? null : person.looks().get(last);
-    boolean isFresh =
-        look != null && look.reading().age() != null && look.value().equals(value);
-    if (!isFresh) {
-      person.read(FRESH_ENOUGH);
-    }
-    return isFresh;
   }
 
   /** Writes that were only on a lost disk, or on that of a node that is down, are in no file. */

@@ -38,8 +38,11 @@ import java.util.stream.Stream;
  * Everything that replicas can do, in one run: members with short logs that lose their disks and
  * switch the mode, a standby below a standby, readers at all of them, two operators, and promotions
  * of standbys.
+ *
+ * @param members creates members that must keep the promises of the mode
  */
-public final class TogetherSubject implements Subject {
+public record TogetherSubject(String name, Mode mode, Supplier<? extends Replica> members)
+    implements Subject {
   static final String SWITCHED_MEANWHILE = "the mode is switched while a member rejoins";
   static final String SENT_REJOINING = "a member that rejoins gets a snapshot";
   static final String FED_BY_REJOINED = "a standby follows a member that has rejoined";
@@ -59,23 +62,12 @@ public final class TogetherSubject implements Subject {
   private static final LogBounds SHORT = new LogBounds(10, 3, 24, 2);
   private static final List<Mode> MODES = List.of(Mode.values());
 
-  private final String name;
-  private final Mode mode;
-  private final Supplier<? extends Replica> members;
-
   /** Our members, in this mode at first. */
   public TogetherSubject(Mode mode) {
     this(
         "together-" + mode.name().toLowerCase(Locale.ROOT).replace('_', '-'),
         mode,
         () -> new Member(mode));
-  }
-
-  /** Other members, which must keep the same promises. */
-  public TogetherSubject(String name, Mode mode, Supplier<? extends Replica> members) {
-    this.name = name;
-    this.mode = mode;
-    this.members = members;
   }
 
   /** Ours: where what is acknowledged stays, by two ways, and where it may be lost. */
@@ -118,11 +110,6 @@ public final class TogetherSubject implements Subject {
     protected LogBounds logBounds() {
       return SHORT;
     }
-  }
-
-  @Override
-  public String name() {
-    return name;
   }
 
   @Override

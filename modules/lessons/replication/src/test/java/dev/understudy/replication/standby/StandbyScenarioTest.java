@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,12 +34,8 @@ class StandbyScenarioTest {
   private static final Duration MOMENT = Duration.ofMillis(1);
   private static final Duration SETTLED = Duration.ofSeconds(2);
 
+  @AutoClose
   private Cluster cluster = Cluster.simulated(1);
-
-  @AfterEach
-  void close() {
-    cluster.close();
-  }
 
   private void members(Mode mode) {
     members(() -> new Replica(mode));

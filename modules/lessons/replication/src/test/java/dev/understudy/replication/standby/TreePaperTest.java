@@ -3,6 +3,7 @@ package dev.understudy.replication.standby;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.Puppet;
 import dev.understudy.replication.Entry;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Replica;
@@ -13,7 +14,7 @@ import dev.understudy.replication.standby.StandbyMessage.Subscribe;
 import dev.understudy.replication.standby.StandbyMessage.Unsubscribe;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -23,24 +24,21 @@ class TreePaperTest {
   private static final Entry SECOND = new Entry(1, null);
   private static final Label FRESH = new Label(1, 0, 1000, 0);
 
+  @AutoClose
   private final Cluster cluster = Cluster.simulated(1);
-  private final ScriptedStandby delphi = new ScriptedStandby();
 
-  @AfterEach
-  void close() {
-    cluster.close();
-  }
+  private final Puppet delphi = new Puppet(StandbyMessage.class);
 
   /** Delphi sends a message, and returns what it receives within this number of milliseconds. */
-  private List<Record> tell(String to, Record message, int millis) {
-    int before = delphi.state().heard().size();
-    cluster.await(delphi.say(to, message));
+  private List<Object> tell(String to, Record message, int millis) {
+    int before = delphi.state().received().size();
+    cluster.await(delphi.tell(to, message));
     cluster.runFor(Duration.ofMillis(millis));
-    List<Record> heard = delphi.state().heard();
+    List<Object> heard = delphi.state().received();
     return heard.subList(before, heard.size());
   }
 
-  private List<Record> tell(String to, Record message) {
+  private List<Object> tell(String to, Record message) {
     return tell(to, message, 10);
   }
 
@@ -175,9 +173,10 @@ class TreePaperTest {
     cluster.restart("ephesus");
     assertThat(ephesus().bound().isBetterThan(FRESH.deeper())).isTrue();
     assertThat(ephesus().label().isKnown()).isFalse();
-    int before = delphi.state().heard().size();
+    int before = delphi.state().received().size();
     cluster.runFor(Duration.ofMillis(20));
-    assertThat(delphi.state().heard().subList(before, delphi.state().heard().size()))
+    assertThat(
+            delphi.state().received().subList(before, delphi.state().received().size()))
         .contains(new Subscribe(ephesus().bound(), 1, 1));
   }
 

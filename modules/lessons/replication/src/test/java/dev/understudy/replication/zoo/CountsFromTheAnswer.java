@@ -2,7 +2,6 @@ package dev.understudy.replication.zoo;
 
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Replica;
-import dev.understudy.replication.Rules;
 import dev.understudy.replication.SemiSync;
 import dev.understudy.replication.chaos.ReadsSubject;
 import dev.understudy.replication.reads.ReadRules;
@@ -11,16 +10,12 @@ import java.time.Duration;
 /** V2: counts the age from the arrival of the answer, and not from the question. */
 public final class CountsFromTheAnswer extends Replica {
   public CountsFromTheAnswer() {
-    super(Mode.QUORUM, SemiSync.DEFAULT, new Rules() {
-      @Override
-      protected ReadRules reads() {
-        return new ReadRules(ReadsSubject.SLOWEST_CLOCK) {
+    super(
+        Mode.QUORUM, SemiSync.DEFAULT, new RulesOfReads(new ReadRules(ReadsSubject.SLOWEST_CLOCK) {
           @Override
           protected Duration since(Duration asked, Duration answered) {
             return answered;
           }
-        };
-      }
-    });
+        }));
   }
 }

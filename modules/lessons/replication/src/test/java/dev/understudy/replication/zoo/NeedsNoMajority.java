@@ -2,7 +2,6 @@ package dev.understudy.replication.zoo;
 
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Replica;
-import dev.understudy.replication.Rules;
 import dev.understudy.replication.SemiSync;
 import dev.understudy.replication.chaos.ReadsSubject;
 import dev.understudy.replication.reads.ReadRules;
@@ -10,16 +9,12 @@ import dev.understudy.replication.reads.ReadRules;
 /** V2: a leader that does not ask a majority whether it still leads. */
 public final class NeedsNoMajority extends Replica {
   public NeedsNoMajority() {
-    super(Mode.QUORUM, SemiSync.DEFAULT, new Rules() {
-      @Override
-      protected ReadRules reads() {
-        return new ReadRules(ReadsSubject.SLOWEST_CLOCK) {
+    super(
+        Mode.QUORUM, SemiSync.DEFAULT, new RulesOfReads(new ReadRules(ReadsSubject.SLOWEST_CLOCK) {
           @Override
           protected boolean isConfirmed(int confirming, int members) {
             return true;
           }
-        };
-      }
-    });
+        }));
   }
 }

@@ -2,7 +2,6 @@ package dev.understudy.replication.zoo;
 
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Replica;
-import dev.understudy.replication.Rules;
 import dev.understudy.replication.SemiSync;
 import dev.understudy.replication.chaos.ReadsSubject;
 import dev.understudy.replication.reads.ReadRules;
@@ -10,16 +9,12 @@ import dev.understudy.replication.reads.ReadRules;
 /** V3: returns applied values that another leader may still replace. */
 public final class ShowsUncommitted extends Replica {
   public ShowsUncommitted() {
-    super(Mode.QUORUM, SemiSync.DEFAULT, new Rules() {
-      @Override
-      protected ReadRules reads() {
-        return new ReadRules(ReadsSubject.SLOWEST_CLOCK) {
+    super(
+        Mode.QUORUM, SemiSync.DEFAULT, new RulesOfReads(new ReadRules(ReadsSubject.SLOWEST_CLOCK) {
           @Override
           protected boolean mayShow(long index, long committed) {
             return true;
           }
-        };
-      }
-    });
+        }));
   }
 }

@@ -2,18 +2,12 @@ package dev.understudy.replication.zoo;
 
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Replica;
-import dev.understudy.replication.Rules;
 import dev.understudy.replication.SemiSync;
 import dev.understudy.replication.reads.ReadRules;
 
 /** V2: makes no allowance for a slow clock. */
 public final class TrustsItsClock extends Replica {
   public TrustsItsClock() {
-    super(Mode.QUORUM, SemiSync.DEFAULT, new Rules() {
-      @Override
-      protected ReadRules reads() {
-        return new ReadRules(1);
-      }
-    });
+    super(Mode.QUORUM, SemiSync.DEFAULT, new RulesOfReads(new ReadRules(1)));
   }
 }

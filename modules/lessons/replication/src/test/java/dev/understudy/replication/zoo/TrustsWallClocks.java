@@ -2,7 +2,6 @@ package dev.understudy.replication.zoo;
 
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Replica;
-import dev.understudy.replication.Rules;
 import dev.understudy.replication.SemiSync;
 import dev.understudy.replication.chaos.ReadsSubject;
 import dev.understudy.replication.reads.ReadRules;
@@ -35,12 +34,7 @@ public final class TrustsWallClocks extends Replica {
   }
 
   private TrustsWallClocks(ByDate byDate) {
-    super(Mode.QUORUM, SemiSync.DEFAULT, new Rules() {
-      @Override
-      protected ReadRules reads() {
-        return byDate;
-      }
-    });
+    super(Mode.QUORUM, SemiSync.DEFAULT, new RulesOfReads(byDate));
     byDate.node = this;
   }
 }

@@ -29,8 +29,16 @@ import java.util.function.Supplier;
 /**
  * Three members, and standbys that follow them and each other. A client writes, and an operator
  * promotes leaders.
+ *
+ * @param members creates members that must keep the promises of the mode
+ * @param standbys creates standbys that must keep them too
  */
-public final class TreeSubject implements Subject {
+public record TreeSubject(
+    String name,
+    Mode mode,
+    Supplier<? extends Replica> members,
+    Function<String[], ? extends Standby> standbys)
+    implements Subject {
   static final String ACKNOWLEDGED = "a write is acknowledged";
   static final String PROMOTED = "a leader is promoted";
   static final String MOVED = "a standby follows somebody else";
@@ -41,11 +49,6 @@ public final class TreeSubject implements Subject {
 
   private static final int MEMBERS = 3;
 
-  private final String name;
-  private final Mode mode;
-  private final Supplier<? extends Replica> members;
-  private final Function<String[], ? extends Standby> standbys;
-
   /** Ours, of members in this mode. */
   public TreeSubject(Mode mode) {
     this(
@@ -55,26 +58,9 @@ public final class TreeSubject implements Subject {
         NarrowStandby::new);
   }
 
-  /** Other members or standbys, which must keep the same promises. */
-  public TreeSubject(
-      String name,
-      Mode mode,
-      Supplier<? extends Replica> members,
-      Function<String[], ? extends Standby> standbys) {
-    this.name = name;
-    this.mode = mode;
-    this.members = members;
-    this.standbys = standbys;
-  }
-
   /** Ours: where what is committed stays, and where it may be lost. */
   public static List<Subject> all() {
     return List.of(new TreeSubject(Mode.QUORUM), new TreeSubject(Mode.ASYNC));
-  }
-
-  @Override
-  public String name() {
-    return name;
   }
 
   @Override

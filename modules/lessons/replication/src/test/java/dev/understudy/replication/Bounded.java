@@ -1,0 +1,16 @@
+package dev.understudy.replication;
+
+/** A replica whose log has this maximum length. */
+final class Bounded extends Replica {
+  private final LogBounds bounds;
+
+  Bounded(Mode mode, LogBounds bounds) {
+    super(mode);
+    this.bounds = bounds;
+  }
+
+  @Override
+  protected LogBounds logBounds() {
+    return bounds;
+  }
+}
