@@ -24,7 +24,9 @@ public interface Subject {
    * The names of the participants that are not members and that a partition may also cut off. They
    * join when the subject starts.
    */
-  List<String> bystanders();
+  default List<String> bystanders() {
+    return List.of();
+  }
 
   /**
    * The records that its nodes and other participants send, or their sealed interfaces. This allows

@@ -56,11 +56,6 @@ public final class Canary implements Subject {
   }
 
   @Override
-  public List<String> bystanders() {
-    return List.of();
-  }
-
-  @Override
   public Budget budget() {
     return Lives.noFaults("a canary needs none");
   }

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  * Tests {@code Node}, which hosts every protocol: a node saves numbers that another one sends, and
  * crashes.
  */
-final class HostSubject implements Subject {
+record HostSubject(String name, Supplier<? extends Probe> keepers) implements Subject {
   private static final String DURABLE_FIRST =
       "W4 a message leaves a node only after the records that it depends on are durable";
   private static final String CONFIRMED = "a number is confirmed";
@@ -27,19 +27,6 @@ final class HostSubject implements Subject {
   sealed interface HostAct {
     /** Sends the next number, unless one is under way. */
     record HandOver() implements HostAct {}
-  }
-
-  private final String name;
-  private final Supplier<? extends Probe> keepers;
-
-  HostSubject(String name, Supplier<? extends Probe> keepers) {
-    this.name = name;
-    this.keepers = keepers;
-  }
-
-  @Override
-  public String name() {
-    return name;
   }
 
   @Override

@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
  *
  * @param <S> the sealed interface of its steps, which are records
  */
-final class Lives<S> implements Subject {
+record Lives<S>(String name, Kind<S> kind, Supplier<Life<S>> begin) implements Subject {
   /** The time between two actions in a picture. The actions themselves take no time. */
   private static final Duration APART = Duration.ofMillis(1);
 
@@ -60,16 +60,6 @@ final class Lives<S> implements Subject {
       Function<S, List<S>> simpler,
       SortedMap<String, String> promises) {}
 
-  private final String name;
-  private final Kind<S> kind;
-  private final Supplier<Life<S>> begin;
-
-  Lives(String name, Kind<S> kind, Supplier<Life<S>> begin) {
-    this.name = name;
-    this.kind = kind;
-    this.begin = begin;
-  }
-
   /** A budget without any fault of a cluster. */
   static Budget noFaults(String reason) {
     Budget none = Budget.all();
@@ -89,18 +79,8 @@ final class Lives<S> implements Subject {
   }
 
   @Override
-  public String name() {
-    return name;
-  }
-
-  @Override
   public List<Integer> sizes() {
     return List.of(1);
-  }
-
-  @Override
-  public List<String> bystanders() {
-    return List.of();
   }
 
   @Override

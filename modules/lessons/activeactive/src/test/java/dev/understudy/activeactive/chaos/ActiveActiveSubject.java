@@ -15,8 +15,13 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Three shoppers, each of whom may use any node. */
-public final class ActiveActiveSubject implements Subject {
+/**
+ * Three shoppers, each of whom may use any node.
+ *
+ * @param nodes creates nodes, of which is expected what the strategy promises
+ */
+public record ActiveActiveSubject(String name, Strategy strategy, Supplier<? extends Node> nodes)
+    implements Subject {
   /** How far ahead a time may be; no fault sets a clock further ahead than that. */
   public static final Duration MAX_OFFSET = Duration.ofHours(1);
 
@@ -29,10 +34,6 @@ public final class ActiveActiveSubject implements Subject {
 
   /** A shopper reads a cart at one node and writes it at another; nodes are given by their index. */
   public record Act(String shopper, int from, int to, String key) {}
-
-  private final String name;
-  private final Strategy strategy;
-  private final Supplier<? extends Node> nodes;
 
   /** The subjects of this module, one for each strategy. */
   public static List<Subject> all() {
@@ -47,18 +48,6 @@ public final class ActiveActiveSubject implements Subject {
         "active-active-" + strategy.word(),
         strategy,
         () -> new ActiveActiveNode(strategy.rule(), MAX_OFFSET));
-  }
-
-  /** Other nodes, of which is expected what this strategy promises. */
-  public ActiveActiveSubject(String name, Strategy strategy, Supplier<? extends Node> nodes) {
-    this.name = name;
-    this.strategy = strategy;
-    this.nodes = nodes;
-  }
-
-  @Override
-  public String name() {
-    return name;
   }
 
   @Override

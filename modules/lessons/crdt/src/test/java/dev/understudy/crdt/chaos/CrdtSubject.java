@@ -23,8 +23,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Nodes that replicate a {@link Crdt} of one type, with random changes. */
-public final class CrdtSubject<S extends Record & Crdt<S>> implements Subject {
+/**
+ * Nodes that replicate a {@link Crdt} of one type, with random changes.
+ *
+ * @param nodes creates the module's own node, or another one
+ */
+public record CrdtSubject<S extends Record & Crdt<S>>(
+    String name, Kind<S> kind, Function<S, ? extends CrdtNode<S>> nodes) implements Subject {
   static final Budget BUDGET = Budget.all()
       .without(BitRot.class, "a damaged last record is cut off like a torn one, and is lost");
 
@@ -35,10 +40,6 @@ public final class CrdtSubject<S extends Record & Crdt<S>> implements Subject {
 
   /** A value that included an acknowledged change, and the node that had it. */
   private record Acknowledged<S>(String node, S value) {}
-
-  private final String name;
-  private final Kind<S> kind;
-  private final Function<S, ? extends CrdtNode<S>> nodes;
 
   /** The subjects of this module. */
   public static List<Subject> all() {
@@ -54,26 +55,9 @@ public final class CrdtSubject<S extends Record & Crdt<S>> implements Subject {
     this("crdt-" + kind.name(), kind, CrdtNode::new);
   }
 
-  /** The same with other nodes. */
-  public CrdtSubject(String name, Kind<S> kind, Function<S, ? extends CrdtNode<S>> nodes) {
-    this.name = name;
-    this.kind = kind;
-    this.nodes = nodes;
-  }
-
-  @Override
-  public String name() {
-    return name;
-  }
-
   @Override
   public List<Integer> sizes() {
     return List.of(2, 3, 5);
-  }
-
-  @Override
-  public List<String> bystanders() {
-    return List.of();
   }
 
   @Override

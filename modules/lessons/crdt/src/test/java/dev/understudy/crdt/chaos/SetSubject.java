@@ -131,11 +131,6 @@ public final class SetSubject<N extends Node> implements Subject {
   }
 
   @Override
-  public List<String> bystanders() {
-    return List.of();
-  }
-
-  @Override
   public Budget budget() {
     return budget;
   }

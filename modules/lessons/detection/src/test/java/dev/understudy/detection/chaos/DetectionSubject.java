@@ -67,11 +67,6 @@ public record DetectionSubject(String name, Supplier<? extends FailureDetector> 
   }
 
   @Override
-  public List<String> bystanders() {
-    return List.of();
-  }
-
-  @Override
   public List<Class<?>> messages() {
     return List.of(HealthMessage.class);
   }

@@ -20,8 +20,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** Nodes that elect a coordinator, and must never have two in one term. */
-public final class ElectionSubject implements Subject {
+/**
+ * Nodes that elect a coordinator, and must never have two in one term.
+ *
+ * @param nodes creates nodes whose state is a {@link State}
+ */
+public record ElectionSubject(String name, Function<Duration, ? extends Node> nodes)
+    implements Subject {
   private static final Duration TIMEOUT = Duration.ofMillis(300);
   private static final Duration SOON = TIMEOUT.multipliedBy(10);
   private static final String TWO = "two coordinators stand at once, in different terms";
@@ -29,9 +34,6 @@ public final class ElectionSubject implements Subject {
 
   /** Somebody looks who is coordinator. */
   record Look() {}
-
-  private final String name;
-  private final Function<Duration, ? extends Node> nodes;
 
   /** The subjects of this module. */
   public static List<Subject> all() {
@@ -43,25 +45,9 @@ public final class ElectionSubject implements Subject {
     this("election", TermBullyNode::new);
   }
 
-  /** Other nodes, whose state is a {@link State}. */
-  public ElectionSubject(String name, Function<Duration, ? extends Node> nodes) {
-    this.name = name;
-    this.nodes = nodes;
-  }
-
-  @Override
-  public String name() {
-    return name;
-  }
-
   @Override
   public List<Integer> sizes() {
     return List.of(3, 4, 5);
-  }
-
-  @Override
-  public List<String> bystanders() {
-    return List.of();
   }
 
   @Override

@@ -17,30 +17,19 @@ import java.util.function.Function;
 /**
  * Clients write keys of their own under a sloppy quorum, and nothing but hints brings a copy to an
  * owner that was silent. What is read in between is promised by nobody.
+ *
+ * @param keepers creates nodes that must keep K3
  */
-public final class HintsSubject implements Subject {
+public record HintsSubject(String name, Function<Rules, ? extends Keeper> keepers)
+    implements Subject {
   static final String WRITTEN = "a write is acknowledged";
   static final String HINTED = "a copy is kept for a silent owner";
   static final Rules RULES =
       Rules.of(3, 2, 2).sloppy().repair(Repair.NONE).compareEvery(Duration.ZERO);
 
-  private final String name;
-  private final Function<Rules, ? extends Keeper> keepers;
-
   /** Our nodes. */
   public HintsSubject() {
     this("quorum-sloppy", ShortJournal::new);
-  }
-
-  /** Other nodes, which must keep K3. */
-  public HintsSubject(String name, Function<Rules, ? extends Keeper> keepers) {
-    this.name = name;
-    this.keepers = keepers;
-  }
-
-  @Override
-  public String name() {
-    return name;
   }
 
   @Override

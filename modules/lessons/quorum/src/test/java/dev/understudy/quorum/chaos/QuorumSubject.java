@@ -14,8 +14,14 @@ import dev.understudy.sim.RandomStream;
 import java.util.List;
 import java.util.function.Function;
 
-/** Three clients read, write and delete two keys; what they see must be linearizable. */
-public final class QuorumSubject implements Subject {
+/**
+ * Three clients read, write and delete two keys; what they see must be linearizable.
+ *
+ * @param rules rules that make reads and writes linearizable
+ */
+public record QuorumSubject(
+    String name, Rules rules, List<Integer> sizes, Function<Rules, ? extends Keeper> keepers)
+    implements Subject {
   static final String WRITTEN = "a write is acknowledged";
   static final String READ = "a value is read";
   static final String GONE = "a key is read as absent after it was written";
@@ -23,23 +29,9 @@ public final class QuorumSubject implements Subject {
   static final List<String> CLIENTS = List.of("alice", "bob", "carol");
   static final List<String> KEYS = List.of("ball", "toy");
 
-  private final String name;
-  private final Rules rules;
-  private final List<Integer> sizes;
-  private final Function<Rules, ? extends Keeper> keepers;
-
   /** Our nodes under rules that make reads and writes linearizable. */
   public QuorumSubject(String name, Rules rules, List<Integer> sizes) {
     this(name, rules, sizes, ShortJournal::new);
-  }
-
-  /** Other nodes under such rules. */
-  public QuorumSubject(
-      String name, Rules rules, List<Integer> sizes, Function<Rules, ? extends Keeper> keepers) {
-    this.name = name;
-    this.rules = rules;
-    this.sizes = sizes;
-    this.keepers = keepers;
   }
 
   /** Three copies, two of them read and two written, on three or four nodes. */
@@ -59,16 +51,6 @@ public final class QuorumSubject implements Subject {
         new QuorumSubject("quorum-five", Rules.of(5, 3, 3), List.of(5)),
         new QuorumSubject("quorum-few-writes", Rules.of(4, 3, 2), List.of(4)),
         new HintsSubject());
-  }
-
-  @Override
-  public String name() {
-    return name;
-  }
-
-  @Override
-  public List<Integer> sizes() {
-    return sizes;
   }
 
   @Override

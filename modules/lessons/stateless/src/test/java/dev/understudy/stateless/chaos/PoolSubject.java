@@ -51,11 +51,6 @@ public final class PoolSubject implements Subject {
   }
 
   @Override
-  public List<String> bystanders() {
-    return List.of();
-  }
-
-  @Override
   public Budget budget() {
     Budget crashes = Budget.all();
     for (Class<? extends Fault> kind : Budget.every()) {

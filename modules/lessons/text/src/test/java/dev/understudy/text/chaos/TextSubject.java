@@ -46,11 +46,6 @@ public record TextSubject(String name, Supplier<TextNode> nodes) implements Subj
   }
 
   @Override
-  public List<String> bystanders() {
-    return List.of();
-  }
-
-  @Override
   public List<Class<?>> messages() {
     return List.of(TextMessage.class);
   }
