@@ -15,7 +15,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -24,14 +24,11 @@ import org.junit.jupiter.api.Test;
  * several.
  */
 class DeliveryTest {
+  @AutoClose
   private final World world = World.fromSeed(11);
+
   private final List<Object> got = new ArrayList<>();
   private final List<String> drops = new ArrayList<>();
-
-  @AfterEach
-  void close() {
-    world.close();
-  }
 
   private VerticleBase listener(String address) {
     return verticle(vertx -> vertx.eventBus().consumer(address, m -> got.add(m.body())));

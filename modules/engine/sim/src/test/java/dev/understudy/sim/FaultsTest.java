@@ -19,7 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,13 +27,10 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 @Isolated("it looks at the heap of the JVM after a collection")
 class FaultsTest {
+  @AutoClose
   private final World world = World.fromSeed(11);
-  private final List<String> events = new ArrayList<>();
 
-  @AfterEach
-  void close() {
-    world.close();
-  }
+  private final List<String> events = new ArrayList<>();
 
   private VerticleBase echo(String address) {
     return verticle(vertx -> vertx.eventBus().consumer(address, message -> {

@@ -9,13 +9,15 @@ import io.vertx.core.eventbus.Message;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class HoldTest {
+  @AutoClose
   private final World world = World.fromSeed(1);
+
   private final SimulatedNode rome = world.node("rome");
   private final SimulatedNode paris = world.node("paris");
   private final List<String> heard = new ArrayList<>();
@@ -56,11 +58,6 @@ class HoldTest {
     rome.deploy(new Listener());
     paris.deploy(new Speaker());
     hold = Hold.of(world);
-  }
-
-  @AfterEach
-  void close() {
-    world.close();
   }
 
   private void speak() {

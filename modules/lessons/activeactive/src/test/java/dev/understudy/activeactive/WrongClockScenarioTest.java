@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,13 +20,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 class WrongClockScenarioTest {
   private static final Duration CONVERGED = Duration.ofSeconds(2);
 
+  @AutoClose
   private final Cluster cluster = Cluster.simulated(1);
-  private final SortedMap<String, ActiveActiveNode> nodes = new TreeMap<>();
 
-  @AfterEach
-  void close() {
-    cluster.close();
-  }
+  private final SortedMap<String, ActiveActiveNode> nodes = new TreeMap<>();
 
   private Shopper start(Strategy strategy) {
     cluster.startEach(

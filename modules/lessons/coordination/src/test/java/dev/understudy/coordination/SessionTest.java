@@ -5,17 +5,13 @@ import dev.understudy.coordination.chaos.LockSubject;
 import dev.understudy.coordination.suite.CoordinationSuite;
 import io.vertx.core.Future;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 
 /** {@link Session} keeps the promises of {@link Coordination}, as ZooKeeper does. */
 class SessionTest extends CoordinationSuite {
+  @AutoClose
   private final Cluster cluster =
       Cluster.simulated(1).start(LockSubject::node, "athens", "byzantium", "cyrene");
-
-  @AfterEach
-  void close() {
-    cluster.close();
-  }
 
   @Override
   protected Coordination join(String name) {

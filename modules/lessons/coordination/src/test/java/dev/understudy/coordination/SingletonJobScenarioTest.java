@@ -16,13 +16,14 @@ import io.vertx.core.VerticleBase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class SingletonJobScenarioTest {
   private static final Duration LEASE = Duration.ofSeconds(2);
 
+  @AutoClose
   private final Cluster cluster = Cluster.simulated(1)
       .start(
           () -> new RaftServer(
@@ -31,6 +32,7 @@ class SingletonJobScenarioTest {
           "athens",
           "byzantium",
           "cyrene");
+
   private final List<String> events = new ArrayList<>();
 
   /** An instance of an application. */
@@ -76,11 +78,6 @@ class SingletonJobScenarioTest {
   private void start(String name, Duration lease) {
     cluster.join(name, new Instance(cluster.client(name + "-client"), lease));
     cluster.runFor(Duration.ofSeconds(1));
-  }
-
-  @AfterEach
-  void close() {
-    cluster.close();
   }
 
   @Test

@@ -26,7 +26,7 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -37,7 +37,9 @@ class KeeperPaperTest {
   private static final Version ONE = new Version(1, "alice", 1);
   private static final Version TWO = new Version(2, "bob", 1);
 
+  @AutoClose
   private final Cluster cluster = Cluster.simulated(7);
+
   private Scripted tester;
 
   private void start(Rules rules) {
@@ -61,11 +63,6 @@ class KeeperPaperTest {
 
   private static Copy copy(String value, Version version) {
     return new Copy("toy", value, version, 0);
-  }
-
-  @AfterEach
-  void close() {
-    cluster.close();
   }
 
   @Test

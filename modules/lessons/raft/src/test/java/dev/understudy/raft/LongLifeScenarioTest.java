@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,13 +27,10 @@ class LongLifeScenarioTest {
   private static final RaftOptions OPTIONS =
       RaftOptions.defaults().withElectionTimeout(TIMEOUT).withOperator("key"::equals);
 
+  @AutoClose
   private final Cluster cluster = Cluster.simulated(1);
-  private final Map<String, RaftServer> servers = new TreeMap<>();
 
-  @AfterEach
-  void close() {
-    cluster.close();
-  }
+  private final Map<String, RaftServer> servers = new TreeMap<>();
 
   private RaftServer start(RaftOptions options, String... names) {
     cluster.startEach(

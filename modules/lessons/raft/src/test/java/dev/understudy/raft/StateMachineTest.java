@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,13 +49,10 @@ class StateMachineTest {
     }
   }
 
+  @AutoClose
   private final Cluster cluster = Cluster.simulated(1);
-  private Diary diary;
 
-  @AfterEach
-  void close() {
-    cluster.close();
-  }
+  private Diary diary;
 
   private void start(Supplier<Diary> diaries) {
     cluster.keep(Keep.NOTHING);

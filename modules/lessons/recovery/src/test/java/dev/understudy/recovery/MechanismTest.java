@@ -22,14 +22,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Without the cause of its failure, each mechanism restores the database. */
 class MechanismTest {
+  @AutoClose
   private final Cluster cluster = Cluster.simulated(5);
+
   private final Clock clock = Disks.clock(cluster);
   private final Disk disk = Disks.simulated(5, "db1");
   private final Disk place = Disks.simulated(5, "place");
@@ -42,11 +44,6 @@ class MechanismTest {
         () -> database = Machine.serving(disk, FiveBackups.OPTIONS, clock, "5".repeat(32)), "db1");
     operator = cluster.join("operator", new Host());
     cluster.runFor(Duration.ofSeconds(1));
-  }
-
-  @AfterEach
-  void close() {
-    cluster.close();
   }
 
   private void write(int first, int count) {

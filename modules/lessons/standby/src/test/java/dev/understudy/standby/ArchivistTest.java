@@ -22,7 +22,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -34,18 +34,16 @@ class ArchivistTest {
   private static final String SYSTEM = "0".repeat(32);
 
   private final BackupTarget vault = DirectoryTarget.on(disk("vault"), "the vault");
+
+  @AutoClose
   private Cluster cluster;
+
   private Clock clock;
 
   @BeforeEach
   void open() {
     cluster = Cluster.simulated(7);
     clock = Disks.clock(cluster);
-  }
-
-  @AfterEach
-  void close() {
-    cluster.close();
   }
 
   /** One that syncs at once, so that it is at home on every loop and on none. */

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Test;
 class TextNodePaperTest {
   private static final Duration GOSSIP = Duration.ofSeconds(1); // enough for several rounds
 
+  @AutoClose
   private final Cluster cluster = Cluster.simulated(1);
+
   private final SortedMap<String, TextNode> nodes = new TreeMap<>(); // those started last
 
   private void start(String... names) {
@@ -36,11 +38,6 @@ class TextNodePaperTest {
 
   private String text(String name) {
     return cluster.state(name, TextNode.State.class).text();
-  }
-
-  @AfterEach
-  void close() {
-    cluster.close();
   }
 
   @Test

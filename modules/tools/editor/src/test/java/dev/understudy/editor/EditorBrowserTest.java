@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -27,6 +27,7 @@ class EditorBrowserTest {
 
   private static Chromium browser;
 
+  @AutoClose
   private EditorServer server;
 
   @BeforeAll
@@ -44,11 +45,6 @@ class EditorBrowserTest {
     server = EditorServer.open(2, 0);
     browser.open(server.address());
     browser.until("document.querySelectorAll('.cm-content').length === 2");
-  }
-
-  @AfterEach
-  void closeServer() {
-    server.close();
   }
 
   private static void photograph(String name) throws Exception {

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -26,6 +26,7 @@ class NotebookBrowserTest {
 
   private static Chromium browser;
 
+  @AutoClose
   private ServedNotebook served;
 
   @BeforeAll
@@ -44,11 +45,6 @@ class NotebookBrowserTest {
     served = ServedNotebook.in(folder);
     browser.open(served.page());
     await(".status", "Saved");
-  }
-
-  @AfterEach
-  void closeServer() {
-    served.close();
   }
 
   private static void await(String selector, String text) throws Exception {

@@ -9,7 +9,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -23,7 +23,10 @@ class NotebookEditorRealTimeTest {
   private static final String EDITED = ServedNotebook.TEXT.replace("= 3", "= 5");
 
   private final HttpClient client = HttpClient.newHttpClient();
+
+  @AutoClose
   private ServedNotebook served;
+
   private String query;
 
   @BeforeEach
@@ -32,11 +35,6 @@ class NotebookEditorRealTimeTest {
     query = "?notebook=votes.ipynb&" + served.page().getFragment();
     query += "&version="
         + new JsonObject(ask("GET", "/api/file" + query, "").body()).getString("version");
-  }
-
-  @AfterEach
-  void close() {
-    served.close();
   }
 
   private HttpResponse<String> ask(String method, String target, String body, String... header)

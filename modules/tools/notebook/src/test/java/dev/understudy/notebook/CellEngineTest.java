@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -13,13 +13,11 @@ public class CellEngineTest {
   private static final Duration LIMIT = Duration.ofMinutes(10);
 
   private final PrintedText printed = new PrintedText();
-  private final CellEngine engine = CellEngine.open(printed);
-  private int number;
 
-  @AfterEach
-  void close() {
-    engine.close();
-  }
+  @AutoClose
+  private final CellEngine engine = CellEngine.open(printed);
+
+  private int number;
 
   private CellResult run(String source) {
     return engine.run(++number, source, LIMIT);

@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -31,7 +31,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(600)
 class StoreEndpointTest {
+  @AutoClose
   private final StoreLoop loop = new StoreLoop();
+
   private final HttpClient http = HttpClient.newHttpClient();
   private StoreEndpoint endpoint;
   private EndpointFile reached;
@@ -56,11 +58,6 @@ class StoreEndpointTest {
         });
     endpoint = loop.await(() -> StoreEndpoint.open(loop.vertx(), verbs));
     reached = endpoint.reached();
-  }
-
-  @AfterEach
-  void close() {
-    loop.close();
   }
 
   private static Future<ObjectNode> untilNobodyWaits(JsonNode body, StoreEndpoint.Asker asker) {
