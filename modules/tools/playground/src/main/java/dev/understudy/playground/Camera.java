@@ -27,6 +27,7 @@ final class Camera {
   private final Cluster cluster;
   private final ClusterProbe probe;
   private final Optional<Match> match;
+  private final Timeline past = new Timeline();
 
   Camera(Cluster cluster, Optional<Match> match) {
     this.cluster = cluster;
@@ -36,8 +37,8 @@ final class Camera {
 
   Scene scene(List<Scene.Line> moves, Verdict verdict, boolean isOver) {
     Trace trace = cluster.trace();
-    Timeline past = new Timeline(trace, cluster.now());
-    List<Scene.Actor> actors = actors(past);
+    past.readUpTo(cluster.now(), trace.events(), probe.names());
+    List<Scene.Actor> actors = actors();
     boolean hasEpochs = actors.stream()
         .anyMatch(actor -> actor.view() != null && actor.view().termName().equals("epoch"));
     String termWord = hasEpochs ? "epoch" : "term";
@@ -46,7 +47,7 @@ final class Camera {
         past.previous(),
         Millis.of(probe.nextEvent().orElse(cluster.now().plusMillis(100))),
         actors,
-        wires(actors, past),
+        wires(actors),
         flights(trace.events()),
         past.spans(),
         past.lines(moves, match.isEmpty(), termWord),
@@ -63,7 +64,7 @@ final class Camera {
   }
 
   /** A client appears with its first message. */
-  private List<Scene.Actor> actors(Timeline past) {
+  private List<Scene.Actor> actors() {
     Map<String, NodeView> views = new TreeMap<>();
     cluster.view().nodes().forEach(view -> views.put(view.name(), withShortLog(view)));
     return probe.names().stream()
@@ -116,7 +117,7 @@ final class Camera {
   }
 
   /** Members always have a wire between them, and others while they use it. */
-  private List<Scene.Wire> wires(List<Scene.Actor> actors, Timeline past) {
+  private List<Scene.Wire> wires(List<Scene.Actor> actors) {
     List<Scene.Wire> wires = new ArrayList<>();
     for (int i = 0; i < actors.size(); i++) {
       for (Scene.Actor other : actors.subList(i + 1, actors.size())) {
@@ -138,7 +139,15 @@ final class Camera {
     probe.inFlight().forEach(flight -> arrivals.put(flight.envelope().id(), flight.arrival()));
     long nowNanos = cluster.now().toNanos();
     List<Scene.Flight> flights = new ArrayList<>();
-    for (TraceEvent event : events) {
+    int first = events.size(); // of the events that can be on the screen
+    for (int found = 0; first > 0; first--) {
+      TraceEvent event = events.get(first - 1);
+      if (found == arrivals.size() && nowNanos - event.atNanos() >= TRAVEL_NANOS) {
+        break;
+      }
+      found += event instanceof TraceEvent.Sent sent && arrivals.containsKey(sent.id()) ? 1 : 0;
+    }
+    for (TraceEvent event : events.subList(first, events.size())) {
       double ageNanos = (double) (nowNanos - event.atNanos());
       if (flights.size() == MOST_FLIGHTS) {
         break;

@@ -58,6 +58,14 @@ record Link(Setup setup, Duration at, List<Move> moves) {
     return Integer.parseInt(text);
   }
 
+  /** An earlier moment of the same run. */
+  Link until(Duration moment) {
+    return new Link(
+        setup,
+        moment,
+        moves.stream().filter(move -> move.at().compareTo(moment) <= 0).toList());
+  }
+
   /** True if a run that has reached the earlier link gets here without going back. */
   boolean continues(Link earlier) {
     int made = earlier.moves.size();

@@ -22,6 +22,7 @@ final class LiveRun {
   private final Match match;
   private final JavaCell cell = new JavaCell();
   private final Player player;
+  private final Camera camera;
   private Link reached;
   private Duration goalMissedAt = Duration.ZERO;
   private Verdict verdict; // null until the goal is reached
@@ -38,13 +39,15 @@ final class LiveRun {
     cluster = Cluster.simulated(setup.seed());
     match = game.start(cluster, game.names().subList(0, size), new Sometimes());
     player = new Player(cluster, cell);
+    camera = new Camera(cluster, Optional.of(match));
     reached = new Link(setup, Duration.ZERO, List.of());
   }
 
-  boolean canReach(Link link) {
-    return link.continues(reached);
+  Link reached() {
+    return reached;
   }
 
+  /** Plays on to a link that continues the one it has reached. */
   void playTo(Link link) {
     if (link.at().compareTo(LONGEST) > 0) {
       throw new IllegalArgumentException("a run lasts " + LONGEST.toSeconds() + " s at most");
@@ -61,7 +64,7 @@ final class LiveRun {
 
   Scene scene() {
     boolean isOver = hasThrown || cluster.now().equals(LONGEST);
-    return new Camera(cluster, Optional.of(match)).scene(player.diary(), verdict, isOver);
+    return camera.scene(player.diary(), verdict, isOver);
   }
 
   /** The run so far as a notebook cell, given the expression that creates its game. */

@@ -5,9 +5,8 @@ import dev.understudy.zoo.Lessons;
 import dev.understudy.zoo.games.Game;
 import dev.understudy.zoo.games.NodeGame;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executors;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -15,8 +14,6 @@ import java.util.stream.Stream;
  * an {@link IllegalArgumentException} with a message for the page.
  */
 final class Playground implements AutoCloseable {
-  private static final int MOST_RUNS = 4; // so that a few tabs can play side by side
-
   /** A game or a replay, as the page offers it. */
   record Offer(
       String name, Game.Label label, List<Integer> sizes, List<String> buttons, boolean isReplay) {
@@ -40,13 +37,14 @@ final class Playground implements AutoCloseable {
 
   private final Guest guest;
   private final Sandbox sandbox;
-  private final List<LiveRun> runs = new ArrayList<>(); // the latest one first
+  private final Runs runs;
   private Guest.Loaded loaded = Guest.Loaded.NOTHING;
   private String edition; // null before the guest is loaded
 
   Playground(Guest guest, Duration limit) {
     this.guest = guest;
     this.sandbox = new Sandbox(limit);
+    this.runs = new Runs(sandbox, this::start);
   }
 
   /** Loads the guest again if it was saved. If it does not compile, its last version stays. */
@@ -89,37 +87,36 @@ final class Playground implements AutoCloseable {
             .formatted(type, type));
   }
 
+  /** Does a few milliseconds of work that makes going back fast. False if there is no more. */
+  boolean prepare() {
+    try {
+      return runs.prepare();
+    } catch (IllegalArgumentException unrepeatable) {
+      runs.clear(); // a learner's code has failed where it passed before; the next scene says so
+      return false;
+    }
+  }
+
   @Override
   public void close() {
     sandbox.close();
     loaded.release().run();
   }
 
-  /** A run that fails on its way is not kept. */
   private LiveRun runTo(Link link) {
-    Goal goal = goalOf(link);
-    LiveRun run = runs.stream()
-        .filter(one -> one.canReach(link))
-        .findFirst()
-        .orElseGet(
-            () -> sandbox.call(() -> new LiveRun(game(link.setup().game()), goal, link.setup())));
-    runs.remove(run);
-    sandbox.call(Executors.callable(() -> run.playTo(link)));
-    runs.add(0, run);
-    if (runs.size() > MOST_RUNS) {
-      runs.remove(MOST_RUNS);
-    }
-    return run;
+    missionOf(link).ifPresent(mission -> mission.checkRules(link));
+    return runs.playTo(link);
   }
 
-  private static Goal goalOf(Link link) {
-    String name = link.setup().mission();
-    if (name.isEmpty()) {
-      return Goal.ANY;
-    }
-    Mission mission = Mission.named(name).orElseThrow(() -> unknown("mission", name));
-    mission.checkRules(link);
-    return mission.goal();
+  private LiveRun start(Link link) {
+    Goal goal = missionOf(link).map(Mission::goal).orElse(Goal.ANY);
+    return new LiveRun(game(link.setup().game()), goal, link.setup());
+  }
+
+  private static Optional<Mission> missionOf(Link link) {
+    return Optional.of(link.setup().mission())
+        .filter(name -> !name.isEmpty())
+        .map(name -> Mission.named(name).orElseThrow(() -> unknown("mission", name)));
   }
 
   private Game game(String name) {

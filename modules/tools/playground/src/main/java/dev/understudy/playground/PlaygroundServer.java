@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /** Serves the playground on the loopback address. */
@@ -28,6 +29,7 @@ public final class PlaygroundServer implements AutoCloseable {
   private final Vertx vertx = GuardedServer.smallVertx();
   private final ExecutorService worker =
       Executors.newSingleThreadExecutor(); // a world blocks its thread
+  private final AtomicInteger waiting = new AtomicInteger(); // questions for the worker
   private final RecordCodec codec = new RecordCodec();
   private final Playground playground;
   private final int port;
@@ -100,13 +102,19 @@ public final class PlaygroundServer implements AutoCloseable {
   }
 
   private void answer(Exchange exchange, Supplier<Object> question) {
+    waiting.incrementAndGet();
     worker.execute(() -> {
+      waiting.decrementAndGet();
       try {
         exchange.send(200, "application/json", codec.encode(question.get()));
       } catch (IllegalArgumentException wrong) {
         exchange.refuse(400, wrong.getMessage());
       } catch (RuntimeException | LinkageError failure) {
         exchange.refuse(500, failure.toString());
+      }
+      boolean hasWork = true;
+      while (hasWork && waiting.get() == 0) {
+        hasWork = playground.prepare();
       }
     });
   }

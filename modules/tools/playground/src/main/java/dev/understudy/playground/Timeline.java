@@ -1,7 +1,6 @@
 package dev.understudy.playground;
 
 import dev.understudy.cluster.NodeView;
-import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,9 +17,9 @@ final class Timeline {
   private static final int MOST_LINES = 30;
   private static final Duration RECENT = Duration.ofMillis(600);
 
-  private final List<TraceEvent> events;
-  private final Duration now;
-  private final List<String> names;
+  private List<TraceEvent> events = List.of();
+  private Duration now = Duration.ZERO;
+  private List<String> names = List.of();
   private final List<Scene.Span> ended = new ArrayList<>();
   private final Map<List<?>, Scene.Span> open =
       new LinkedHashMap<>(); // by node, or by node and fault
@@ -28,11 +27,14 @@ final class Timeline {
   private final List<TraceEvent> news = new ArrayList<>();
   private final Map<List<String>, TraceEvent> lastSent = new HashMap<>(); // by sender and receiver
 
-  Timeline(Trace trace, Duration now) {
-    this.events = trace.events();
-    this.now = now;
-    this.names = trace.lanes();
-    events.forEach(this::read);
+  /** Reads the events that are new since the last call, given all events and all nodes so far. */
+  void readUpTo(Duration moment, List<TraceEvent> all, List<String> nodes) {
+    int known = events.size();
+    events = all;
+    now = moment;
+    names = nodes;
+    all.subList(known, all.size()).forEach(this::read);
+    open.replaceAll((key, span) -> span.until(Millis.of(now)));
   }
 
   boolean hasTalked(String node) {

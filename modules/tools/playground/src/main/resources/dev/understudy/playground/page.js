@@ -107,13 +107,14 @@ function visit(link, slowdown = page.slowdown) {
 
 /** Each move is a page in the browser's history, so Back undoes it and restores the old future. */
 function move(...parts) {
-  dialogs.close();
-  remember();
+  const before = page.run.link();
   page.run.add(...parts);
   page.furthest = null;
   seen = seen.filter(({ at }) => at < page.run.now);
+  fetchScene(); // first, so that the server works while the browser closes the dialog
+  dialogs.close();
+  history.replaceState(null, '', `#${before}`);
   history.pushState(null, '', `#${page.run.link()}`);
-  fetchScene();
 }
 
 // Time

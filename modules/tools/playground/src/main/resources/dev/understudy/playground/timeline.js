@@ -29,11 +29,13 @@ function bar(x, height, { kind, term, from, to }, termWord) {
   ]);
 }
 
+/** All dots are one path, and so are all crosses: hundreds of elements would slow every move down. */
 function writesLane(x, height, { acknowledged, lost, outages }) {
+  const marks = (writes, shape) => writes.map(write => `M${x(acknowledged[write]).toFixed(1)} 0${shape}`).join('');
   return [
     outages.map(outage => bar(x, height, outage)),
-    Object.entries(acknowledged).map(([write, at]) => lost.includes(Number(write))
-      ? svg('path', { class: 'sign', d: `M${x(at) - 4} -4l8 8m0 -8l-8 8` }) : svg('circle', { class: 'write', cx: x(at), r: 3 })),
+    svg('path', { class: 'write', d: marks(Object.keys(acknowledged).filter(write => !lost.includes(Number(write))), 'h0') }),
+    svg('path', { class: 'sign', d: marks(lost, 'm-4 -4l8 8m0 -8l-8 8') }),
   ];
 }
 
