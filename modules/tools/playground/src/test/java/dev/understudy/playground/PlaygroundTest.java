@@ -3,6 +3,7 @@ package dev.understudy.playground;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.understudy.cluster.NodeView;
 import dev.understudy.sim.RandomStream;
 import dev.understudy.zoo.Lessons;
 import dev.understudy.zoo.games.Game;
@@ -52,6 +53,37 @@ class PlaygroundTest {
             .leads())
         .isTrue();
     assertThat(table.scene("game=bully&at=900")).isEqualTo(first);
+  }
+
+  @Test
+  @DisplayName("Going back continues a spare run, and gives the scene of a run from the start")
+  void spares() {
+    String link = "game=bully&moves=300:crash:ephesus,10000:heal,10200:pause:ephesus&at=";
+    table.scene(link + 21_000);
+    assertThat(slices()).as("20 s and 10 s in halves of a second").isEqualTo(60);
+    for (String earlier : List.of(link + 20_500, link.replace("10200", "10100") + 10_900)) {
+      try (Table fresh = new Table()) {
+        assertThat(table.scene(earlier)).isEqualTo(fresh.scene(earlier));
+      }
+      assertThat(slices()).as("to replace the spare that was used").isPositive();
+    }
+  }
+
+  private int slices() {
+    int slices = 0;
+    while (table.playground.prepare()) {
+      slices++;
+    }
+    return slices;
+  }
+
+  @Test
+  @DisplayName("A server that answers first shows the writes that are only in its memory")
+  void unsyncedWrites() {
+    NodeView athens =
+        Table.actor(table.scene("game=backup-no-fsync&at=900"), "athens").view();
+    assertThat(athens.log()).hasSize(8);
+    assertThat(athens.commitIndex()).isEqualTo(5);
   }
 
   @Test

@@ -21,10 +21,10 @@ final class BackedUpServer extends Node {
   private final Durability durability;
 
   // Durable.
-  private Log<Request> log;
+  private Log<Request> journal; // not called log, which a view would show instead of the entries
 
   // Volatile.
-  private final List<Request> entries = new ArrayList<>(); // the log, and what is not yet in it
+  private final List<Request> entries = new ArrayList<>(); // the journal, and what is not yet in it
   private final ExactlyOnceStore store = new ExactlyOnceStore();
   private int applied;
   private long backedUp; // as far as the vault has confirmed it
@@ -40,14 +40,14 @@ final class BackedUpServer extends Node {
         .on(Request.class, this::onRequest)
         .on(
             Vault.Stored.class,
-            (vault, stored) -> backedUp = Math.min(stored.index(), log.lastIndex()))
+            (vault, stored) -> backedUp = Math.min(stored.index(), journal.lastIndex()))
         .on(Vault.Backup.class, this::onRestored);
   }
 
   @Override
   protected void onStart() {
-    log = openLog(Request.class);
-    entries.addAll(log.entries());
+    journal = openLog(Request.class);
+    entries.addAll(journal.entries());
     isRestoring = entries.isEmpty() && disk() > 1;
     traceRole(isRestoring ? "restoring" : "primary", 0);
     onInterval();
@@ -95,16 +95,16 @@ final class BackedUpServer extends Node {
   }
 
   private void writeToDisk() {
-    entries.subList((int) log.lastIndex(), entries.size()).forEach(log::append);
+    entries.subList((int) journal.lastIndex(), entries.size()).forEach(journal::append);
   }
 
   private void backUp() {
     writeToDisk();
-    send(Vault.NAME, new Vault.Backup(backedUp, log.slice(backedUp + 1, log.lastIndex())));
+    send(Vault.NAME, new Vault.Backup(backedUp, journal.slice(backedUp + 1, journal.lastIndex())));
   }
 
   @Override
   public Vault.State state() {
-    return new Vault.State(List.copyOf(entries), log.lastIndex());
+    return new Vault.State(List.copyOf(entries), journal.lastIndex());
   }
 }
