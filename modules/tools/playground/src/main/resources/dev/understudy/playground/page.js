@@ -154,6 +154,8 @@ function drawPage({ run, scene }) {
   else if (page.menu) drawEmptyCard(run && !trouble ? 'Loading …' : 'Nothing to show');
   show('trouble', [page.menu?.problem, trouble].filter(Boolean).join('\n\n'));
   document.body.classList.toggle('empty', !scene);
+  byId('share').disabled = !scene;
+  byId('export').disabled = !scene || run.game.isReplay;
 }
 
 function drawControls({ run, scene, furthest, isPlaying, slowdown }) {
@@ -164,7 +166,6 @@ function drawControls({ run, scene, furthest, isPlaying, slowdown }) {
     : isPast ? 'A move now forks the run.' : 'Drag the timeline to go back.');
   show('speeds', slowdown, () => SLOWDOWNS.map(each =>
     button(each > 1 ? `1/${each}` : 'real time', () => page.slowdown = each, { 'aria-pressed': each === slowdown })));
-  byId('export').disabled = run.game.isReplay;
 }
 
 // Controls

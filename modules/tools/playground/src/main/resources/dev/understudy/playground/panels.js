@@ -4,6 +4,7 @@ import { button, byId, colour, html, seconds, show, svg, table } from './draw.js
 import { status } from './ring.js';
 
 const [LEFT, WIDTH, HEIGHT] = [100, 35, 32]; // of the cells of a log
+const MOST_LETTERS = 12; // in a cell
 const [SOLUTION_SLOWDOWN, REPAIR_SLOWDOWN] = [5, 2];
 
 function missionButtons(page, outcome) {
@@ -94,32 +95,41 @@ function drawCounters({ run, scene }) {
     html('div', { class: isBad ? 'bad' : '' }, [html('b', {}, value), html('span', {}, name)])));
 }
 
-/** A cell shows the number of alice's write, or else the beginning of its value. A new term is written in its corner. */
-function cell({ index, term, text }, before, commitIndex, lost, termWord) {
-  const write = Number(/^x\+= (\d+)$/.exec(text)?.[1]);
-  const short = text.length <= 4 ? text : `${text.split('=').at(-1).trim().slice(0, 3)}…`;
-  const caption = String(write || (text.startsWith('get ') ? 'get' : short) || '·');
-  const isLost = lost.includes(write);
+const writeIn = text => Number(/(?:^| )x\+= (\d+)$/.exec(text)?.[1]);
+
+/** The number of alice's write, or else the beginning of the entry. */
+function caption(text) {
+  if (text === 'get x') return 'get';
+  return String(writeIn(text) || (text.length > MOST_LETTERS ? `${text.slice(0, MOST_LETTERS - 1)}…` : text) || '·');
+}
+
+/** A new term is written in the corner of its first cell. */
+function cell({ index, term, text }, before, width, commitIndex, lost, termWord) {
+  const isLost = lost.includes(writeIn(text));
+  const words = text || term < 1 ? caption(text) : termWord[0] + term;
   return svg('g', { class: `cell ${index <= commitIndex ? 'committed' : ''} ${isLost ? 'lost' : ''}`, color: colour(term) }, [
-    svg('rect', { y: -12, width: WIDTH - 6, height: 24, rx: 4 }),
-    svg('text', { x: WIDTH / 2 - 3, 'font-size': Math.min(15, 40 / caption.length) }, text || term < 1 ? caption : termWord[0] + term),
+    svg('rect', { y: -12, width: width - 6, height: 24, rx: 4 }),
+    svg('text', { x: width / 2 - 3, 'font-size': Math.min(15, 1.4 * (width - 6) / words.length) }, words),
     text && term > 0 && term !== before?.term && svg('text', { class: 'term', x: 2, y: -12 }, termWord[0] + term),
-    isLost && svg('path', { d: `M1 11L${WIDTH - 7} -11` }),
+    isLost && svg('path', { d: `M1 11L${width - 7} -11` }),
     svg('title', {}, `index ${index}${term > 0 ? `, ${termWord} ${term}` : ''}: ${text || 'no command'}`),
   ]);
 }
 
-/** All rows begin at the same index, so that differences line up. */
-function logs(actors, lost, cells, termWord) {
+/** All rows begin at the same index, so that differences line up. Long entries get fewer and wider cells. */
+function logs(actors, lost, mostCells, termWord) {
+  const letters = Math.max(0, ...actors.flatMap(({ view }) => view.log.map(({ text }) => caption(text).length)));
+  const width = letters > 3 ? 10 * letters + 10 : WIDTH;
+  const cells = Math.floor(mostCells * WIDTH / width);
   const first = Math.max(1, ...actors.map(({ view }) => (view.log.at(-1)?.index ?? 0) - cells + 1));
-  return svg('svg', { viewBox: `0 -4 ${LEFT + cells * WIDTH} ${actors.length * HEIGHT + 4}` }, actors.map(({ name, view, faults }, row) => {
+  return svg('svg', { viewBox: `0 -4 ${LEFT + mostCells * WIDTH} ${actors.length * HEIGHT + 4}` }, actors.map(({ name, view, faults }, row) => {
     const isWiped = faults.includes('disk');
     const shown = isWiped ? [] : view.log.filter(({ index }) => index >= first);
     const remark = isWiped ? 'disk wiped' : view.log.length ? `← ends at index ${view.log.at(-1).index}` : 'empty';
     return svg('g', { transform: `translate(0 ${(row + 0.5) * HEIGHT})` }, [
       svg('text', { class: view.status === 'DOWN' ? 'label gone' : 'label' }, name),
-      shown.map((entry, column) => svg('g', { transform: `translate(${LEFT + (entry.index - first) * WIDTH})` },
-        cell(entry, shown[column - 1], view.commitIndex, lost, termWord))),
+      shown.map((entry, column) => svg('g', { transform: `translate(${LEFT + (entry.index - first) * width})` },
+        cell(entry, shown[column - 1], width, view.commitIndex, lost, termWord))),
       !shown.length && svg('text', { class: 'label', x: LEFT }, remark),
     ]);
   }));
@@ -134,7 +144,8 @@ function drawState({ run, scene: { actors, writes, termWord } }) {
     .map(node => [node.name, node.note || status(node) || fields(node)]);
   const lost = writes?.lost ?? [];
   const cells = innerWidth < 600 ? 8 : 14;
-  const legend = logged.some(({ view }) => view.term > 0) ? `${termWord[0]}2: ${termWord} 2 · filled: committed` : 'filled: durable';
+  const hasTerms = logged.some(({ view }) => view.log.some(({ term }) => term > 0));
+  const legend = (hasTerms ? `${termWord[0]}2: ${termWord} 2 · ` : '') + `filled: ${logged.some(({ view }) => view.term > 0) ? 'committed' : 'durable'}`;
   show('state', [logged.map(({ view, faults }) => [view, faults]), rows, lost, cells], () => [
     logged.length > 0 && html('small', {}, legend + (lost.length ? ' · struck: lost' : '')),
     html('h3', {}, logged.length ? 'Logs' : 'What each node holds'),

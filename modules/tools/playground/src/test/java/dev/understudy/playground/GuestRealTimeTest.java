@@ -68,6 +68,20 @@ class GuestRealTimeTest {
   }
 
   @Test
+  @DisplayName("The verdict says epoch or term, as the node does")
+  void termWord() throws IOException {
+    for (String word : List.of("epoch", "term")) {
+      String source = Table.node("traceRole(\"leader\", " + word + ");")
+          .replace("String motto", "long " + word + " = 2; String motto");
+      Path file = Files.writeString(folder.resolve("Mine.java"), source);
+      try (Table table = new Table(Guest.node(file), Table.PATIENCE)) {
+        assertThat(table.scene(LATER).verdict().words())
+            .contains("each " + word + " has one leader", "both won " + word + " 2");
+      }
+    }
+  }
+
+  @Test
   @DisplayName("Saving the superclass loads the node again")
   void superclass() throws IOException {
     save("");

@@ -126,6 +126,8 @@ class PlaygroundBrowserTest {
   void ownNode() throws Exception {
     open("game=yours&at=900");
     see("state", "<img src=x>");
+    assertThat(browser.evaluate("document.querySelector('.cell text').textContent"))
+        .isEqualTo("x=100");
     assertThat(browser.evaluate("document.querySelectorAll('img, #lines b').length"))
         .isEqualTo(0);
     save("nonsense");
@@ -168,7 +170,7 @@ class PlaygroundBrowserTest {
             for (let round = 0; round < 11; round++) {
               await timed('back to a new moment', clock, press('PageUp'));
               await timed('forward', clock, press('PageDown'));
-              await fetch('/menu'); // waits until the server is idle
+              await fetch('/menu'); // waits for the last scene, but not for the spare runs
               click('athens')();
               await timed('a move', actors, click('crash'));
               await timed('back to a seen moment', clock, press('PageUp'));

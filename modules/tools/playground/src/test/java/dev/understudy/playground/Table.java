@@ -35,7 +35,7 @@ final class Table implements AutoCloseable {
     return """
         import dev.understudy.cluster.*;
         public class Mine extends Node {
-          String motto = "<img src=x>";
+          String motto = "<img src=x>"; java.util.List<String> log = java.util.List.of("x=100");
           protected Handlers handlers() { return Handlers.of(); }
           protected void onStart() {
             traceRole(self().equals("athens") ? "leader" : "<b>idle</b>", 0);

@@ -11,6 +11,7 @@ final class OneLeader {
   private final Cluster cluster;
   private final Map<String, Long> terms = new TreeMap<>(); // the latest one, by node
   private final Map<Long, String> leaders = new TreeMap<>(); // the first one, by term
+  private final Map<String, String> words = new TreeMap<>(); // "term" or "epoch", by node
 
   OneLeader(Cluster cluster) {
     this.cluster = cluster;
@@ -26,10 +27,24 @@ final class OneLeader {
     for (String leader : cluster.leaders()) {
       long term = terms.getOrDefault(leader, 0L);
       String first = leaders.computeIfAbsent(term, none -> leader);
-      InvariantBroken.unless(
-          first.equals(leader),
-          term == 0 ? "one node leads at a time" : "a term has one leader",
-          () -> first + " and " + leader + (term == 0 ? " both lead" : " both won term " + term));
+      if (first.equals(leader)) {
+        continue;
+      } else if (term == 0) {
+        throw new InvariantBroken(
+            "one node leads at a time", first + " and " + leader + " both lead");
+      }
+      String word = words.computeIfAbsent(leader, this::termName);
+      throw new InvariantBroken(
+          "each " + word + " has one leader",
+          first + " and " + leader + " both won " + word + " " + term);
     }
+  }
+
+  private String termName(String node) {
+    return cluster.view().nodes().stream()
+        .filter(view -> view.name().equals(node))
+        .findFirst()
+        .orElseThrow()
+        .termName();
   }
 }
