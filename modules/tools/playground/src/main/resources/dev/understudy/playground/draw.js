@@ -30,10 +30,31 @@ export function focus(name) {
 
 /** Redraws only if the key has changed: an element that is replaced under the mouse loses its click. */
 export function show(id, key, content = () => key) {
-  const json = JSON.stringify(key);
-  if (drawn.get(id) === json) return;
-  drawn.set(id, json);
+  if (!hasChanged(id, key)) return;
   const focused = byId(id).contains(document.activeElement) && document.activeElement.dataset.name;
   fill(byId(id), {}, content());
   focus(focused);
+}
+
+/** Like `show`, for content without listeners. It keeps what has not changed, because laying out text is slow. */
+export function update(id, key, content) {
+  if (hasChanged(id, key)) patch(byId(id), fill(byId(id).cloneNode(), {}, content()));
+}
+
+function hasChanged(id, key) {
+  const [before, json] = [drawn.get(id), JSON.stringify(key)];
+  drawn.set(id, json);
+  return before !== json;
+}
+
+function patch(parent, model) {
+  const [present, wanted] = [[...parent.childNodes], [...model.childNodes]];
+  present.slice(wanted.length).forEach(old => old.remove());
+  wanted.forEach((fresh, index) => {
+    const old = present[index];
+    if (!old) parent.append(fresh);
+    else if (old.isEqualNode(fresh)) return;
+    else if (old.cloneNode().isEqualNode(fresh.cloneNode())) patch(old, fresh);
+    else old.replaceWith(fresh);
+  });
 }

@@ -47,6 +47,7 @@ async function fetchScene() {
     if (run === page.run) complain(failure);
   }
   isFetching = false;
+  if (page.run) fetchScene(); // a move that was made meanwhile does not wait for the next frame
 }
 
 /** The clock stops when the run is decided. A run begins a little after 0, and may end before the asked time. */

@@ -1,6 +1,6 @@
 // Draws what surrounds the ring: the mission, the designs, the counters, the logs and the latest events.
 import * as dialogs from './dialogs.js';
-import { button, byId, colour, html, seconds, show, svg, table } from './draw.js';
+import { button, byId, colour, html, seconds, show, svg, table, update } from './draw.js';
 import { status } from './ring.js';
 
 const [LEFT, WIDTH, HEIGHT] = [100, 35, 32]; // of the cells of a log
@@ -91,7 +91,7 @@ function drawCounters({ run, scene }) {
   const hasClients = scene.writes && (run.game.buttons.length > 0 || members.length < scene.actors.length);
   const counters = run.game.isReplay ? [] : hasClients ? writeCounters(scene)
     : [['members running', members.filter(member => !status(member)).length], ['claim to lead', leaders, leaders > 1]];
-  show('counters', counters, () => counters.map(([name, value, isBad]) =>
+  update('counters', counters, () => counters.map(([name, value, isBad]) =>
     html('div', { class: isBad ? 'bad' : '' }, [html('b', {}, value), html('span', {}, name)])));
 }
 
@@ -146,7 +146,7 @@ function drawState({ run, scene: { actors, writes, termWord } }) {
   const cells = innerWidth < 600 ? 8 : 14;
   const hasTerms = logged.some(({ view }) => view.log.some(({ term }) => term > 0));
   const legend = (hasTerms ? `${termWord[0]}2: ${termWord} 2 · ` : '') + `filled: ${logged.some(({ view }) => view.term > 0) ? 'committed' : 'durable'}`;
-  show('state', [logged.map(({ view, faults }) => [view, faults]), rows, lost, cells], () => [
+  update('state', [logged.map(({ view, faults }) => [view, faults]), rows, lost, cells], () => [
     logged.length > 0 && html('small', {}, legend + (lost.length ? ' · struck: lost' : '')),
     html('h3', {}, logged.length ? 'Logs' : 'What each node holds'),
     logged.length > 0 && logs(logged, lost, cells, termWord),
@@ -155,7 +155,7 @@ function drawState({ run, scene: { actors, writes, termWord } }) {
 }
 
 function drawLines({ scene: { lines } }) {
-  show('lines', lines, () => lines.toReversed().map(({ at, text, isMove }) =>
+  update('lines', lines, () => lines.toReversed().map(({ at, text, isMove }) =>
     html('li', { class: isMove ? 'yours' : '' }, [html('time', {}, seconds(at, 3)), html('span', {}, text)])));
 }
 

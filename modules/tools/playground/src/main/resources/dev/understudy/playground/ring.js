@@ -1,6 +1,6 @@
 // Draws the nodes on a ring, the links between them, and the messages in flight.
 import * as dialogs from './dialogs.js';
-import { byId, colour, show, svg } from './draw.js';
+import { byId, colour, show, svg, update } from './draw.js';
 
 const RADIUS = 57;
 const MEMBER_SHARE = 1.7; // of the ring, where a helper gets 1
@@ -124,7 +124,7 @@ export function drawRing(page) {
   if (byId('ring').getAttribute('viewBox') !== box) byId('ring').setAttribute('viewBox', box);
   show('wires', [wires, [...places]], () =>
     wires.toSorted((one, other) => one.isCut - other.isCut).map(each => wire(page, places, each)));
-  show('actors', [actors, width], () => actors.map(actor => node(places.get(actor.name), actor, termWord)));
+  update('actors', [actors, width], () => actors.map(actor => node(places.get(actor.name), actor, termWord)));
   show('targets', [states, [...places]], () => actors.map((actor, index) => body(actor, {
     transform: at(places.get(actor.name)), ...control(actor.name, states[index], () => dialogs.node(page, actor.name)),
   })));

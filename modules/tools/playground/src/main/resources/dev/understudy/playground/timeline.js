@@ -1,5 +1,5 @@
 // Draws the run so far: for each member when it led and what was done to it, and the clients' writes.
-import { byId, colour, rem, show, svg } from './draw.js';
+import { byId, colour, rem, show, svg, update } from './draw.js';
 import { hasWrites } from './panels.js';
 
 /** Sizes in pixels. The span doubles when the run outgrows it, so that the picture stands still most of the time. */
@@ -47,7 +47,7 @@ export function drawTimeline(page) {
   const names = hasWrites(furthest) ? [...members, 'writes'] : members;
   const thickness = Math.min(height / names.length - 3, 1.1 * rem());
   const spans = furthest.spans.toSorted((one, other) => (other.kind === 'leads') - (one.kind === 'leads'));
-  show('lanes', [Math.round(x(furthest.at)), span, width, run.link({ at: 0 }), page.menu.edition, furthest.writes?.lost], () => [
+  update('lanes', [Math.round(x(furthest.at)), span, width, run.link({ at: 0 }), page.menu.edition, furthest.writes?.lost], () => [
     names.map((name, row) => svg('g', { transform: `translate(0 ${(row + 0.5) * height / names.length})` }, [
       svg('text', { class: 'label' }, name),
       svg('path', { class: 'track', d: `M${x(0)} 0h${width}` }),

@@ -160,8 +160,9 @@ class PlaygroundBrowserTest {
           (async () => {
             const click = name => () => document.querySelector(`[data-name="${name}"]`).dispatchEvent(new Event('click'));
             const press = key => () => timeline.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
-            const times = {};
+            const [pause, times] = [%s, {}];
             const timed = async (what, element, action) => {
+              await new Promise(go => setTimeout(go, pause));
               const [before, start] = [element.textContent, performance.now()];
               action();
               while (element.textContent === before) await new Promise(requestAnimationFrame);
@@ -176,8 +177,9 @@ class PlaygroundBrowserTest {
               await timed('back to a seen moment', clock, press('PageUp'));
               await fetch('/menu');
             }
-            return Object.entries(times).map(([what, all]) => `${what} ${all.sort((a, b) => a - b)[5]} ms`).join(', ');
-          })()""") + " (medians of 11)");
+            return Object.entries(times).map(([what, all]) => `${what} ${all.sort((a, b) => a - b)[5]} (${all[10]})`).join(', ');
+          })()""".formatted(Integer.getInteger("understudy.pause", 500)))
+          + "; milliseconds, median (slowest) of 11");
     }
   }
 }
