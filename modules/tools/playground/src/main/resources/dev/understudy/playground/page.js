@@ -16,6 +16,7 @@ let answered; // the link for which the server was asked last
 let isFetching = false;
 let trouble = '';
 let seen = []; // earlier scenes of this future, to show while the server replays a long run
+let unrecorded = []; // the links before the moves that the browser's history lacks
 let drawn = []; // what the picture was made of
 
 const isCloser = (one, other) => Math.abs(one.at - page.run.now) < Math.abs(other.at - page.run.now);
@@ -84,12 +85,19 @@ async function fetchMenu() {
 
 // Links and moves
 
-const remember = () => page.run && history.replaceState(null, '', `#${page.run.link()}`);
+/** Brings the browser's history up to date. This keeps the browser busy, so a move is drawn first. */
+function remember() {
+  for (const link of unrecorded.splice(0)) {
+    history.replaceState(null, '', `#${link}`);
+    history.pushState(null, '', `#${link}`);
+  }
+  if (page.run) history.replaceState(null, '', `#${page.run.link()}`);
+}
 
 /** A link with a time opens paused at that time. */
 function openLink(keepsPlaying) {
   dialogs.close();
-  [page.run, page.scene, page.furthest, answered, trouble, seen] = [null, null, null, null, '', []];
+  [page.run, page.scene, page.furthest, answered, trouble, seen, unrecorded] = [null, null, null, null, '', [], []];
   if (page.menu.problem && !page.menu.opening && !location.hash) return;
   try {
     page.run = new Run(page.menu, location.hash.slice(1));
@@ -108,14 +116,12 @@ function visit(link, slowdown = page.slowdown) {
 
 /** Each move is a page in the browser's history, so Back undoes it and restores the old future. */
 function move(...parts) {
-  const before = page.run.link();
+  unrecorded.push(page.run.link());
   page.run.add(...parts);
   page.furthest = null;
   seen = seen.filter(({ at }) => at < page.run.now);
   fetchScene(); // first, so that the server works while the browser closes the dialog
   dialogs.close();
-  history.replaceState(null, '', `#${before}`);
-  history.pushState(null, '', `#${page.run.link()}`);
 }
 
 // Time
@@ -157,6 +163,7 @@ function drawPage({ run, scene }) {
   document.body.classList.toggle('empty', !scene);
   byId('share').disabled = !scene;
   byId('export').disabled = !scene || run.game.isReplay;
+  if (unrecorded.length > 0) remember();
 }
 
 function drawControls({ run, scene, furthest, isPlaying, slowdown }) {

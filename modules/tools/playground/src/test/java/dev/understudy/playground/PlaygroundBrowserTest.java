@@ -156,7 +156,8 @@ class PlaygroundBrowserTest {
   void latencies() throws Exception {
     for (String game : List.of("raft", "failover-lease")) {
       open("game=" + game + "&at=59500");
-      System.out.println("playground, " + game + ": " + browser.evaluate("""
+      System.out.println("playground, " + game + ": "
+          + browser.evaluate("""
           (async () => {
             const click = name => () => document.querySelector(`[data-name="${name}"]`).dispatchEvent(new Event('click'));
             const press = key => () => timeline.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
