@@ -31,10 +31,6 @@ public class FailoverController extends Node {
   private static final Duration INTERVAL = Duration.ofMillis(100);
   private static final Duration PATIENCE = Duration.ofMillis(300);
 
-  /** Compares the logs of two members: first the epoch of the last entry, then its index. */
-  private static final Comparator<Standing> BY_LOG =
-      Comparator.comparingLong(Standing::lastEpoch).thenComparingLong(Standing::lastIndex);
-
   enum Phase {
     WATCH,
     FENCE,
