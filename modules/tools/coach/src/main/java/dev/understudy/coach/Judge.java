@@ -15,27 +15,44 @@ public final class Judge implements AutoCloseable {
   /** The default time limit for all tests of a suite together. */
   public static final Duration DEFAULT_LIMIT = Duration.ofSeconds(60);
 
+  /** Spends the second core and some memory: compiles earlier, and collects garbage less often. */
+  private static final List<String> IN_A_HURRY = List.of(
+      "-D" + Lookahead.PROPERTY + "=true",
+      "-XX:CompileThresholdScaling=0.2",
+      "-Xmn128m",
+      "-XX:MetaspaceSize=128m");
+
   private final Duration limit;
   private final boolean keepsJvm;
+  private final List<String> jvmFlags;
   private Witness next;
 
-  private Judge(Duration limit, boolean keepsJvm) {
+  private Judge(Duration limit, boolean keepsJvm, List<String> jvmFlags) {
     this.limit = limit;
     this.keepsJvm = keepsJvm;
+    this.jvmFlags = jvmFlags;
   }
 
   /** Creates a judge that runs each class in its own JVM, with this limit for computing or blocking. */
   public Judge(Duration limit) {
-    this(limit, false);
+    this(limit, false, List.of());
   }
 
   /**
    * Creates a judge that reuses one JVM, which saves its start-up time. Use it only for trusted
-   * classes, which leave nothing behind in the JVM, such as our own. Each class is loaded
-   * separately. If a class ends or blocks the JVM, the next class gets a new one.
+   * classes, such as our own. Each class is loaded separately. If a class ends or blocks the JVM, or
+   * leaves a thread running, the next class gets a new one.
    */
   public static Judge keepingItsJvm(Duration limit) {
-    return new Judge(limit, true);
+    return new Judge(limit, true, List.of());
+  }
+
+  /**
+   * Creates a judge for a learner who waits for each verdict. It keeps its JVM warm from save to
+   * save, and uses a second core ({@link Lookahead}). It is not meant for marks.
+   */
+  public static Judge forWatching(Duration limit) {
+    return new Judge(limit, true, IN_A_HURRY);
   }
 
   /**
@@ -64,7 +81,7 @@ public final class Judge implements AutoCloseable {
   /** Starts a JVM for the next call in advance, so that it is ready by then. */
   public synchronized void prepare() {
     if (next == null) {
-      next = Witness.start();
+      next = Witness.start(jvmFlags);
     }
   }
 

@@ -5,12 +5,14 @@ import dev.understudy.coach.Verdict.Failure;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.junit.platform.launcher.Launcher;
@@ -25,6 +27,7 @@ public final class JudgeJvm {
    */
   private static final Logger JUNIT = Logger.getLogger("org.junit.platform");
 
+  private static final String WATCH = "watch";
   private static final Duration TICK = Duration.ofMillis(200);
 
   private JudgeJvm() {}
@@ -38,6 +41,8 @@ public final class JudgeJvm {
     JUNIT.setLevel(Level.SEVERE);
     Launcher launcher = SuiteRun.launcher();
     warmUp();
+    PrintStream out = System.out; // the class may replace it
+    Set<Thread> own = Thread.getAllStackTraces().keySet();
     BufferedReader input =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (String line = input.readLine(); line != null; line = input.readLine()) {
@@ -45,11 +50,19 @@ public final class JudgeJvm {
       try (Testimony testimony = Testimony.to(Path.of(order.answer()))) {
         run(launcher, order, testimony);
       }
-      if (!order.isLast()) {
-        Printed.sayDone(System.out);
+      if (order.isLast() || isDisturbed(own)) {
+        break;
       }
+      Printed.sayDone(out);
     }
     Runtime.getRuntime().halt(0); // threads of the class must not keep this JVM alive
+  }
+
+  /** Whether a thread of the last class still runs. It would slow down the next one, or print. */
+  private static boolean isDisturbed(Set<Thread> own) {
+    return Thread.getAllStackTraces().keySet().stream()
+        .filter(thread -> !own.contains(thread) && !thread.getName().equals(WATCH))
+        .anyMatch(thread -> thread.getState() == Thread.State.RUNNABLE);
   }
 
   private static void warmUp() {
@@ -106,7 +119,7 @@ public final class JudgeJvm {
               Duration.ofMillis(order.limitMillis()));
           Runtime.getRuntime().halt(1);
         },
-        "watch");
+        WATCH);
     watch.setDaemon(true);
     watch.start();
     return watch;

@@ -12,6 +12,7 @@ import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.sim.SimulationFailure;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 
 /** Runs a story of a suite in virtual time, with several seeds. */
@@ -75,11 +76,15 @@ public final class Trial {
    * @throws TrialFailure for the first seed that breaks a promise
    */
   public static void underChaos(int many, Subject subject) {
-    for (long seed : Seeds.chosenOrFirst(many)) {
-      Result result = ChaosRun.of(subject, Swarm.draw(subject, seed), Keep.NOTHING);
-      Stories.hear(subject, result.schedule());
-      if (result.violation().isPresent()) {
-        throw shrunk(subject, result);
+    List<Long> seeds = Seeds.chosenOrFirst(many);
+    try (Lookahead<Long, Result> runs = new Lookahead<>(
+        seeds, seed -> ChaosRun.of(subject, Swarm.draw(subject, seed), Keep.NOTHING))) {
+      for (long seed : seeds) {
+        Result result = runs.result(seed);
+        Stories.hear(subject, result.schedule());
+        if (result.violation().isPresent()) {
+          throw shrunk(subject, result);
+        }
       }
     }
   }

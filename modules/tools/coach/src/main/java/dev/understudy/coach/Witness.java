@@ -9,6 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Controls the process of a {@link JudgeJvm}, with its folder and its output. */
@@ -28,10 +30,12 @@ final class Witness implements AutoCloseable {
     printed = Printed.by(process);
   }
 
-  static Witness start() {
+  static Witness start(List<String> flags) {
     try {
       Path folder = Files.createTempDirectory("judge");
-      Process process = Program.java(JudgeJvm.class, "-Xmx512m", "-Djava.io.tmpdir=" + folder)
+      List<String> all = new ArrayList<>(List.of("-Xmx512m", "-Djava.io.tmpdir=" + folder));
+      all.addAll(flags);
+      Process process = Program.java(JudgeJvm.class, all.toArray(String[]::new))
           .in(folder) // so that files of the class are deleted with it
           .start();
       return new Witness(folder, process);

@@ -256,6 +256,21 @@ class JudgeRealTimeTest {
     }
   }
 
+  @Test
+  @Tag("thorough")
+  @DisplayName("A learner's next save gets a new JVM if the last one has left a thread running")
+  void leftoverThread() throws InterruptedException {
+    Exercise tiny = TinyExercise.in(folder);
+    String pid = "System.out.print(ProcessHandle.current().pid() + \" \"); return 2 * number;";
+    String spins = "if (number > 4) new Thread(() -> { while (true) Thread.yield(); }).start(); ";
+    try (Judge judge = Judge.forWatching(LIMIT)) {
+      Verdict first = judge.judge(tiny, TinyExercise.with(spins + pid), "", Question.FIRST_FAILURE);
+      Verdict second = judge.judge(tiny, TinyExercise.with(pid), "", Question.FIRST_FAILURE);
+      assertThat(List.of(first, second)).allMatch(Verdict::passed);
+      assertThat(processes(second)).doesNotContainAnyElementsOf(processes(first));
+    }
+  }
+
   private static List<String> processes(Verdict verdict) {
     return List.of(verdict.printed().strip().split(" "));
   }

@@ -2,6 +2,7 @@ package dev.understudy.systems.suite;
 
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.trace.Recorder.Keep;
+import dev.understudy.coach.Lookahead;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,16 +19,26 @@ record Season(List<Incident> incidents) {
    */
   static Season play(Cluster spare, Function<Cluster, Town> towns) {
     List<Incident> incidents = new ArrayList<>();
-    for (Disaster disaster : Disaster.values()) {
-      try (Cluster cluster = Cluster.simulated(spare.trace().seed())) {
-        cluster.keep(Keep.NOTHING);
-        incidents.add(towns.apply(cluster).suffer(disaster));
-      } catch (RuntimeException | AssertionError | StackOverflowError broken) {
-        towns.apply(spare).suffer(disaster);
-        throw broken;
+    long seed = spare.trace().seed();
+    try (Lookahead<Disaster, Incident> runs =
+        new Lookahead<>(List.of(Disaster.values()), disaster -> suffer(seed, towns, disaster))) {
+      for (Disaster disaster : Disaster.values()) {
+        try {
+          incidents.add(runs.result(disaster));
+        } catch (RuntimeException | AssertionError | StackOverflowError broken) {
+          towns.apply(spare).suffer(disaster);
+          throw broken;
+        }
       }
     }
     return new Season(incidents);
+  }
+
+  private static Incident suffer(long seed, Function<Cluster, Town> towns, Disaster disaster) {
+    try (Cluster cluster = Cluster.simulated(seed)) {
+      cluster.keep(Keep.NOTHING);
+      return towns.apply(cluster).suffer(disaster);
+    }
   }
 
   /** Acknowledged payments that are gone. */

@@ -42,7 +42,7 @@ final class WatchExercise implements Callable<Integer> {
       watching.interrupt();
       Jobs.stop(pool);
     });
-    try (Judge judge = new Judge(Judge.DEFAULT_LIMIT);
+    try (Judge judge = Judge.forWatching(Judge.DEFAULT_LIMIT);
         Saves saves = Saves.of(exercise)) {
       desk.console().tell("watching " + desk.shown(exercise.learnersFile()) + "; Ctrl-C ends that");
       Future<?> running = null;
