@@ -26,14 +26,15 @@ final class Branch {
   private static final int TRIES = 6;
 
   private final Cluster cluster;
-  private final CascadingStandbySuite suite;
+  private final FeedingSuite suite;
   private final Map<String, Listener> listeners = new LinkedHashMap<>();
+  private int askedAtFirst;
 
-  Branch(Cluster cluster, CascadingStandbySuite suite) {
+  Branch(Cluster cluster, FeedingSuite suite) {
     this(cluster, suite, List.of(ABOVE, ALSO_ABOVE));
   }
 
-  Branch(Cluster cluster, CascadingStandbySuite suite, List<String> upstreams) {
+  Branch(Cluster cluster, FeedingSuite suite, List<String> upstreams) {
     this.cluster = cluster;
     this.suite = suite;
     for (String name : upstreams) {
@@ -44,6 +45,10 @@ final class Branch {
     cluster.attach(() -> suite.standby(upstreams.toArray(String[]::new)), ON_TRIAL);
     listeners.put(BELOW, cluster.join(BELOW, new Listener()));
     wait(Duration.ofMillis(200));
+    for (int i = 0; i < 100 && !isAsking(ABOVE); i++) { // a search may begin with any upstream
+      wait(A_MOMENT);
+    }
+    askedAtFirst = asked().size();
   }
 
   /** The label of the leader's nth beat, so many steps away from it. */
@@ -64,18 +69,6 @@ final class Branch {
   /** Who stands below wants to be fed, and has so many entries; returns what it hears afterwards. */
   List<Object> asks(Label label, int index) {
     return says(BELOW, new Subscribe(label, index, index == 0 ? 0 : 1));
-  }
-
-  /** A node with a worse label and an equally long log subscribes, and must be fed. */
-  void expectAccepted(String name, Label worse, String situation) {
-    Label own = suite.viewOf(cluster, ON_TRIAL).label();
-    List<Object> heard = says(name, new Subscribe(worse, length(), 1));
-    unless(
-        !heard.isEmpty() && heard.stream().allMatch(Feed.class::isInstance),
-        Tree.FEEDS,
-        () ->
-            "delphi has the label %s and %s; %s subscribes with %s and the same log, and is told %s"
-                .formatted(own, situation, name, worse, heard));
   }
 
   /** byzantium feeds one entry more, again and again: long enough to have been asked meanwhile. */
@@ -147,21 +140,27 @@ final class Branch {
     cluster.runFor(time);
   }
 
-  /** The receivers of all its subscriptions so far, in order. */
+  /** The receivers of all its subscriptions since it first asked athens, in order. */
   List<String> asked() {
     return new Wiretap(cluster, ON_TRIAL)
         .stream()
             .filter(sent -> sent.message() instanceof Subscribe)
             .map(sent -> sent.to())
+            .skip(askedAtFirst)
             .toList();
   }
 
-  /** Waits until it asks this node, which it has not asked so far. */
+  private boolean isAsking(String name) {
+    List<String> asked = asked();
+    return !asked.isEmpty() && asked.get(asked.size() - 1).equals(name);
+  }
+
+  /** Waits until it asks this node. */
   void awaitAsking(String name) {
-    for (int i = 0; i < 100 && !asked().contains(name); i++) {
+    for (int i = 0; i < 100 && !isAsking(name); i++) {
       wait(A_MOMENT);
     }
-    unless(asked().contains(name), Tree.MOVES, "delphi has no news, and never asks " + name);
+    unless(isAsking(name), Tree.MOVES, "delphi has no news, and never asks " + name);
   }
 
   /** byzantium is its downstream, then gets news elsewhere, and its Unsubscribe is lost. */
@@ -193,7 +192,7 @@ final class Branch {
 
   /** It follows this node and has this label, after what has happened. */
   void expectPlace(String upstream, Label label, String rule, String after) {
-    CascadingStandbySuite.View seen = suite.viewOf(cluster, ON_TRIAL);
+    FeedingSuite.View seen = suite.viewOf(cluster, ON_TRIAL);
     unless(
         seen.upstream().equals(upstream) && seen.label().equals(label),
         rule,

@@ -24,6 +24,7 @@ final class Tree {
   static final String MOVES =
       "L who hears nothing new of the leader follows somebody who does, if it can reach one";
   static final String STAYS = "L who hears of the leader stays where it is";
+  static final String KEEPS = "L a standby leaves its upstream only for one that feeds it";
   static final String EQUAL = "R8 in the end every standby holds the leader's log";
   static final String FEEDS = "L a standby with a worse label and no longer log is fed";
   static final String LABEL = "R7 a label is the best one heard from an upstream, one hop deeper";
@@ -34,7 +35,7 @@ final class Tree {
 
   /** Runs the cluster for this time, in which no cycle may form. */
   static void expectNoCycleFor(
-      Duration time, Cluster cluster, CascadingStandbySuite suite, List<String> standbys) {
+      Duration time, Cluster cluster, FeedingSuite suite, List<String> standbys) {
     for (Duration end = cluster.now().plus(time); cluster.now().compareTo(end) < 0; ) {
       cluster.runFor(Duration.ofMillis(10));
       expectNoCycle(cluster, suite, standbys);
@@ -42,7 +43,7 @@ final class Tree {
   }
 
   /** Of those that run, whoever follows the upstreams from one on never comes back to it. */
-  static void expectNoCycle(Cluster cluster, CascadingStandbySuite suite, List<String> standbys) {
+  static void expectNoCycle(Cluster cluster, FeedingSuite suite, List<String> standbys) {
     SortedMap<String, String> upstreams = new TreeMap<>();
     standbys.stream()
         .filter(cluster::isRunning)
@@ -62,7 +63,7 @@ final class Tree {
 
   /** Each of these holds the whole log of the leader. */
   static void expectEqual(
-      Cluster cluster, CascadingStandbySuite suite, String leader, List<String> standbys) {
+      Cluster cluster, FeedingSuite suite, String leader, List<String> standbys) {
     List<Entry> log = cluster.state(leader, Replica.State.class).log();
     for (String name : standbys) {
       List<Entry> theirs = suite.viewOf(cluster, name).log();
