@@ -113,7 +113,9 @@ public abstract class FeedingSuite {
             .filter(feed -> feed.lastIndex() == branch.length())
             .toList();
         unless(
-            heard.contains(new Refused(label(5, 1))) && feeds.isEmpty(),
+            heard.contains(new Refused(label(5, 1)))
+                && Branch.feeds(heard).isEmpty()
+                && feeds.isEmpty(),
             Tree.NO_CYCLE,
             () -> "delphi goes by 5, one step from the leader; who goes by " + other
                 + " asks it, is told " + heard + " and is sent " + feeds);
