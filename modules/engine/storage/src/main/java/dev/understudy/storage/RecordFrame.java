@@ -2,15 +2,16 @@ package dev.understudy.storage;
 
 import io.vertx.core.buffer.Buffer;
 import java.nio.ByteBuffer;
+import java.util.List;
 
-/** A reusable buffer for the record that is about to be written. */
+/** A reusable buffer for the records that are about to be written. */
 final class RecordFrame {
-  private static final int MOST_KEPT = 64 << 10;
-  private final ByteBuffer kept = ByteBuffer.allocate(RecordHeader.BYTES + MOST_KEPT);
+  private static final int MOST_KEPT = 512 << 10;
+  private ByteBuffer kept = ByteBuffer.allocate(1 << 10);
 
   /** Returns a buffer with room for a header, followed by this payload. */
   ByteBuffer around(Buffer payload) {
-    ByteBuffer record = room(payload.length());
+    ByteBuffer record = room(RecordHeader.BYTES + payload.length());
     payload.getBytes(record.array(), RecordHeader.BYTES);
     return record;
   }
@@ -20,14 +21,34 @@ final class RecordFrame {
    * position stays.
    */
   ByteBuffer around(ByteBuffer payload) {
-    ByteBuffer record = room(payload.remaining());
+    ByteBuffer record = room(RecordHeader.BYTES + payload.remaining());
     record.put(RecordHeader.BYTES, payload, payload.position(), payload.remaining());
     return record;
   }
 
+  /** Returns a buffer with the first payloads, each after room for a header; at least one. */
+  ByteBuffer around(List<Buffer> payloads, long mostBytes) {
+    int length = 0;
+    int count = 0;
+    while (count < payloads.size() && length < Math.min(mostBytes, MOST_KEPT / 2)) {
+      length += RecordHeader.BYTES + payloads.get(count++).length();
+    }
+    ByteBuffer records = room(length);
+    int end = 0;
+    for (Buffer payload : payloads.subList(0, count)) {
+      payload.getBytes(records.array(), end + RecordHeader.BYTES);
+      end += RecordHeader.BYTES + payload.length();
+    }
+    return records;
+  }
+
   private ByteBuffer room(int length) {
-    return length <= MOST_KEPT
-        ? kept.clear().limit(RecordHeader.BYTES + length)
-        : ByteBuffer.allocate(RecordHeader.BYTES + length);
+    if (length > MOST_KEPT) {
+      return ByteBuffer.allocate(length);
+    }
+    if (length > kept.capacity()) {
+      kept = ByteBuffer.allocate(Math.min(MOST_KEPT, 2 * length));
+    }
+    return kept.clear().limit(length);
   }
 }

@@ -29,7 +29,7 @@ record RecordHeader(
   /**
    * Writes the header in front of a payload that is already in place, and returns its checksum.
    *
-   * @param record an array from its beginning: room for the header, and the payload up to the limit
+   * @param record part of an array: room for the header, and the payload up to the limit
    * @param segment the first LSN of the file to which it will be written; {@code offset} is its
    *     place there
    */
@@ -48,8 +48,8 @@ record RecordHeader(
         .putLong(8, lsn)
         .putLong(16, durable)
         .putInt(24, previous)
-        .putInt(28, checksums.of(record.array(), BYTES, length));
-    int checksum = checksums.placed(segment, offset, record.array(), 0, COVERED);
+        .putInt(28, checksums.of(record.array(), record.arrayOffset() + BYTES, length));
+    int checksum = checksums.placed(segment, offset, record.array(), record.arrayOffset(), COVERED);
     record.putInt(COVERED, checksum);
     return checksum;
   }

@@ -96,6 +96,15 @@ public final class SnapshotJournal {
     return log.append(payload);
   }
 
+  /**
+   * Writes these records with one call to the disk for every 256 KiB. The files are the same as if
+   * each record were appended by itself. After an exception some of them may have been written, so
+   * the journal must be opened again.
+   */
+  public void append(List<Buffer> payloads) {
+    log.append(payloads);
+  }
+
   /** Makes all records appended so far durable, like {@link WriteAheadLog#flush()}. */
   public Future<Void> flush() {
     return log.flush();

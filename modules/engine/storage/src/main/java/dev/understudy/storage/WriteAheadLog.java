@@ -184,6 +184,24 @@ public final class WriteAheadLog {
     return write(frame.around(payload));
   }
 
+  /** See {@link SnapshotJournal#append(List)}. */
+  void append(List<Buffer> payloads) {
+    payloads.forEach(payload -> checkAllowed(payload.length()));
+    for (int next = 0; next < payloads.size(); ) {
+      beginSegmentIfFull();
+      ByteBuffer records = frame.around(
+          payloads.subList(next, payloads.size()), options.segmentBytes() - active.size());
+      long lsn = lastLsn;
+      int checksum = lastChecksum;
+      for (int offset = 0; offset < records.limit(); ) {
+        int length = RecordHeader.BYTES + payloads.get(next++).length();
+        checksum = writeHeader(records.slice(offset, length), ++lsn, checksum, offset);
+        offset += length;
+      }
+      write(records, lsn, checksum);
+    }
+  }
+
   /**
    * Makes all records appended so far durable. Calls during a flush share the next one. If
    * everything is durable already, the call costs nothing.
@@ -259,19 +277,29 @@ public final class WriteAheadLog {
   }
 
   private long write(ByteBuffer record) {
-    if (active == null || isFull || active.size() >= options.segmentBytes()) {
-      beginSegment();
-    }
-    int checksum = RecordHeader.write(
-        record, lastLsn + 1, durableLsn(), lastChecksum, activeFirstLsn, active.size(), checksums);
-    active.append(record);
-    lastMark = durableLsn();
-    lastChecksum = checksum;
-    lastLsn++;
+    beginSegmentIfFull();
+    write(record, lastLsn + 1, writeHeader(record, lastLsn + 1, lastChecksum, 0));
     return lastLsn;
   }
 
-  private void beginSegment() {
+  /** Completes a record that will begin this far after the end of the segment. */
+  private int writeHeader(ByteBuffer record, long lsn, int previous, int offset) {
+    return RecordHeader.write(
+        record, lsn, durableLsn(), previous, activeFirstLsn, active.size() + offset, checksums);
+  }
+
+  /** Writes complete records, of which the last has this LSN and checksum. */
+  private void write(ByteBuffer records, long lsn, int checksum) {
+    active.append(records);
+    lastMark = durableLsn();
+    lastChecksum = checksum;
+    lastLsn = lsn;
+  }
+
+  private void beginSegmentIfFull() {
+    if (active != null && !isFull && active.size() < options.segmentBytes()) {
+      return;
+    }
     DiskFile next = disk.open(SegmentNames.of(lastLsn + 1));
     if (active != null) {
       rolled.add(written());
