@@ -52,6 +52,8 @@ public final class Client extends Node {
   private long sequence; // volatile: each start is a new session
   private int target;
   private Duration patience = FIRST_PATIENCE;
+  private String silent = ""; // the member that last gave no answer to this call
+  private Duration silentUntil = Duration.ZERO;
   private Position position = Position.NONE; // of the operation that was done last
   private Stamp stamp; // null unless the cluster gave one; the same for all attempts of a call
   private Duration stampedAt = Duration.ZERO;
@@ -128,6 +130,7 @@ public final class Client extends Node {
         .on(Stamp.class, this::onStamp)
         .on(Forgotten.class, this::onForgotten)
         .on(Roster.class, this::onRoster)
+        .on(ConnectionRefused.class, this::onConnectionRefused)
         .answers(Request.class);
   }
 
@@ -172,6 +175,7 @@ public final class Client extends Node {
       return;
     }
     patience = FIRST_PATIENCE;
+    silent = "";
     if (stamp != null && now().minus(stampedAt).compareTo(STAMP_LIFE) > 0) {
       stamp = null;
     }
@@ -190,6 +194,20 @@ public final class Client extends Node {
   private void onNoAnswer() {
     long doubled = Math.min(patience.toMillis() * 2, MOST_PATIENCE.toMillis());
     patience = Duration.ofMillis(doubled * 3 / 4 + random().nextInt((int) doubled / 4));
+    silent = target();
+    silentUntil = now().plus(patience);
+    askAnother();
+  }
+
+  /**
+   * During an election, skips the member that has just been silent. It is probably the leader that
+   * failed, and asking it would cost the doubled wait while its successor is already serving.
+   */
+  private void lookForLeader() {
+    if (targets().get((target + 1) % targets().size()).equals(silent)
+        && now().compareTo(silentUntil) < 0) {
+      target++;
+    }
     askAnother();
   }
 
@@ -256,7 +274,14 @@ public final class Client extends Node {
       target = leader;
       attempt();
     } else {
-      setTimer("no answer", PAUSE_WITHOUT_LEADER, this::askAnother);
+      setTimer("no answer", PAUSE_WITHOUT_LEADER, this::lookForLeader);
+    }
+  }
+
+  /** The member has died with the request, so no answer will come. */
+  private void onConnectionRefused(String member, ConnectionRefused hint) {
+    if (!calls.isEmpty()) {
+      onNotLeader(member, new NotLeader(calls.peek().sequence(), ""));
     }
   }
 

@@ -40,7 +40,7 @@ import java.util.random.RandomGenerator;
 /**
  * Real time: an ordinary Vertx in this process. Each node has its own event loop as long as there
  * are no more than {@link #LOOPS}. Journals are in memory, where a crash loses what was not
- * flushed, or in a folder of the machine, where a crash loses nothing.
+ * flushed, or in a folder of the machine, where a crash loses nothing but the turn in progress.
  *
  * <p>With a {@link Placement} this process has only some of the nodes. Network faults then apply to what
  * these send; messages from elsewhere have passed the faults of the sender's process.
@@ -84,6 +84,8 @@ final class LocalWorld implements ClusterWorld {
   private final Placement placement; // null if all nodes are here, on the one Vertx
   private final Map<Vertx, EventBus> buses = new ConcurrentHashMap<>(); // with our codec
   private final Map<String, LocalDisk> disks = new ConcurrentHashMap<>();
+  private final RecordCodec codec = new RecordCodec();
+  private final RecentEntries recentEntries = new RecentEntries();
   private final CompletableFuture<Void> failure = new CompletableFuture<>();
   private volatile DropListener dropListener = (envelope, reason) -> {};
 
@@ -103,7 +105,7 @@ final class LocalWorld implements ClusterWorld {
    */
   LocalWorld(Placement placement, Vertx vertx, String parent) {
     this(null, placement, vertx, parent);
-    placement.onArrival(this::arrived);
+    placement.onArrival(this::fromElsewhere);
   }
 
   private LocalWorld(Path folder, Placement placement, Vertx vertx, String parent) {
@@ -312,7 +314,8 @@ final class LocalWorld implements ClusterWorld {
     }
     LocalDisk disk = new LocalDisk(vertxOf(node), place.get());
     disks.put(node, disk);
-    return new WalJournal(disk::living, new RecordCodec(), loss -> disk.crash());
+    WalJournal journal = new WalJournal(disk::living, codec, loss -> disk.crash()).gathering();
+    return placement == null ? journal.sharing(recentEntries) : journal;
   }
 
   @Override
@@ -542,6 +545,18 @@ final class LocalWorld implements ClusterWorld {
    */
   private boolean isThere(Envelope envelope) {
     return running.containsKey(nodeOf(envelope.to())) || isRemote(envelope);
+  }
+
+  private void fromElsewhere(Envelope envelope) {
+    if (envelope.message() instanceof ConnectionRefused hint) { // it is for the whole process
+      running.forEach((name, node) -> {
+        if (node.life.hasStarted() && node.handlers.know(hint)) {
+          arrived(new Envelope(envelope.id(), envelope.from(), name, 0, hint));
+        }
+      });
+    } else {
+      arrived(envelope);
+    }
   }
 
   /** Delivers a message that has passed the network already, here or in another process. */

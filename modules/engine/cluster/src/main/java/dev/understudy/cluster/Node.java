@@ -80,6 +80,16 @@ public abstract non-sealed class Node extends DurableNode {
     return false;
   }
 
+  /**
+   * True if this message may leave while the log entries of its turn are being synced. A leader uses
+   * this to let its followers sync at the same time (Ongaro's thesis, §10.2.1). It is asked after
+   * {@link #endOfTurn}, and only if the turn has written nothing but entries. The next turn still waits
+   * for the sync. The protocol must be safe if the message arrives and a crash loses these entries.
+   */
+  protected boolean mayLeaveDuringSync(Record message) {
+    return false;
+  }
+
   /** Throws an {@link InvariantBroken} if this node is in a state that must never occur. */
   protected void checkInvariants() {}
 
@@ -448,8 +458,8 @@ public abstract non-sealed class Node extends DurableNode {
   }
 
   @Override
-  final void saved(Object what) {
-    turns.wrote();
+  final void saved(Object what, boolean isEntry) {
+    turns.wrote(isEntry);
     if (isTraced()) {
       recorder().saved(at(), self(), what);
     }

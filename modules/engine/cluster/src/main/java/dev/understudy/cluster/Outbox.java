@@ -71,6 +71,20 @@ final class Outbox {
     say(early);
   }
 
+  /** Sends the messages that the node allows to leave while its entries are synced. */
+  void speakDuringSync() {
+    int waiting = 0;
+    for (Envelope envelope : envelopes) {
+      if (node.mayLeaveDuringSync((Record) envelope.message())) {
+        early.add(envelope);
+      } else {
+        envelopes.set(waiting++, envelope);
+      }
+    }
+    envelopes.subList(waiting, envelopes.size()).clear();
+    say(early);
+  }
+
   private void say(List<Envelope> said) {
     for (Envelope envelope : said) {
       node.pass(Point.BEFORE_SEND);

@@ -37,6 +37,8 @@ import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
@@ -64,6 +66,7 @@ public final class RecordCodec {
       .build();
 
   private final ObjectWriter writer = mapper.writer();
+  private final Map<Class<?>, ObjectWriter> writers = new ConcurrentHashMap<>(); // by declared type
 
   /** The format, with these limits on what is read. */
   static JsonMapper.Builder mapper(StreamReadConstraints.Builder limits) {
@@ -75,6 +78,7 @@ public final class RecordCodec {
         .annotationIntrospector(new SealedTypes())
         .accessorNaming(new ComponentsOnly())
         .addModule(new SimpleModule()
+            .addSerializer(new LongTexts())
             .addKeySerializer(String.class, new WholeKeys())
             .addSerializer(Duration.class, ToStringSerializer.instance)
             .addDeserializer(
@@ -117,6 +121,10 @@ public final class RecordCodec {
    * Writes a record. Equal records give equal bytes, unless they contain a set, which has no order.
    */
   public Buffer encode(Object value) {
+    return Buffer.buffer(bytes(value));
+  }
+
+  byte[] bytes(Object value) {
     return encode(value, writer);
   }
 
@@ -124,10 +132,10 @@ public final class RecordCodec {
    * Writes a value for a field of this type; if that is a sealed interface, with the record's name.
    */
   public Buffer encode(Object value, Class<?> declared) {
-    return encode(value, mapper.writerFor(declared));
+    return Buffer.buffer(encode(value, writers.computeIfAbsent(declared, mapper::writerFor)));
   }
 
-  private static Buffer encode(Object value, ObjectWriter writer) {
+  private static byte[] encode(Object value, ObjectWriter writer) {
     try {
       byte[] json = writer.writeValueAsBytes(value);
       if (json.length > MOST_BYTES) {
@@ -138,7 +146,7 @@ public final class RecordCodec {
             + MOST_BYTES
             + " allowed: split it");
       }
-      return Buffer.buffer(json);
+      return json;
     } catch (JsonProcessingException unwritable) {
       throw new IllegalArgumentException(
           "cannot write "

@@ -22,6 +22,7 @@ final class Turns {
   private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
   private boolean isOpen;
   private int unflushed;
+  private int unflushedEntries;
   private boolean isDue;
   private long timer = -1; // of the turn that is due, if it waits for one
   private boolean flushing;
@@ -51,8 +52,9 @@ final class Turns {
   }
 
   /** Notes that a record was written in this turn. */
-  void wrote() {
+  void wrote(boolean isEntry) {
     unflushed++;
+    unflushedEntries += isEntry ? 1 : 0;
   }
 
   /** Applies a new speed of the node, also to a turn that is already scheduled. */
@@ -142,6 +144,8 @@ final class Turns {
     } else {
       if (node.speaksBeforeFlush()) {
         node.outbox.speak();
+      } else if (unflushedEntries == unflushed) {
+        node.outbox.speakDuringSync();
       }
       flush();
     }
@@ -201,6 +205,7 @@ final class Turns {
     }
     flushing = false;
     unflushed = 0;
+    unflushedEntries = 0;
     node.pass(Point.AFTER_FLUSH);
     speak();
   }

@@ -52,11 +52,12 @@ final class WalContent {
           + LONGEST_NAME
           + " that a journal has for it: give it a shorter one");
     }
-    return Buffer.buffer()
+    byte[] json = codec.bytes(value);
+    return Buffer.buffer(2 + name.length + json.length)
         .appendByte(kind)
         .appendUnsignedByte((short) name.length)
         .appendBytes(name)
-        .appendBuffer(codec.encode(value));
+        .appendBytes(json);
   }
 
   /** Encodes a truncation of the log to this length. */

@@ -36,8 +36,10 @@ final class WalJournal implements Journal {
   private volatile long durableLsn;
   private WalContent content;
   private AsideFiles asideFiles;
-  private List<Buffer>
-      held; // records behind what is set aside and not durable yet; null if none is
+  private boolean gathers;
+  private RecentEntries recent; // null unless other journals share it
+  private List<Buffer> unwritten; // gathered, or behind what is set aside and not durable yet
+  private boolean isAsideUnflushed;
   private Front front; // the newest one, until its snapshot is written; null if there is none
 
   /** Creates a journal on a disk; {@code onCrash} tells the disk that its node has crashed. */
@@ -73,6 +75,21 @@ final class WalJournal implements Journal {
     this.onCrash = onCrash;
   }
 
+  /**
+   * Writes all records of a turn when they are flushed, because a call to a real disk costs more than
+   * a record. A full disk then fails the flush.
+   */
+  WalJournal gathering() {
+    gathers = true;
+    return this;
+  }
+
+  /** Encodes an entry only if no other journal with the same {@code entries} just did. */
+  WalJournal sharing(RecentEntries entries) {
+    recent = entries;
+    return this;
+  }
+
   @Override
   public Future<Recovered> open() {
     disk = disks.get();
@@ -81,7 +98,8 @@ final class WalJournal implements Journal {
       durableLsn = journal.durableLsn();
       content = new WalContent(codec, rules);
       front = null;
-      held = null;
+      unwritten = new ArrayList<>();
+      isAsideUnflushed = false;
       asideFiles = new AsideFiles(disk);
       opened.snapshot().forEach(content::take);
       opened.records().forEach(content::take);
@@ -103,7 +121,8 @@ final class WalJournal implements Journal {
 
   @Override
   public void append(Object entry) {
-    write(content.done(WalContent.ENTRY, entry));
+    Supplier<Buffer> encoding = () -> content.done(WalContent.ENTRY, entry);
+    write(recent == null ? encoding.get() : recent.encoded(content.lastIndex(), entry, encoding));
   }
 
   @Override
@@ -123,7 +142,7 @@ final class WalJournal implements Journal {
     content.compact(index);
     front = new Front(index, List.copyOf(snapshot), Promise.promise());
     Future<Void> written = front.written().future();
-    if (held == null && journal.durableLsn() == journal.lastLsn()) {
+    if (journal.durableLsn() == journal.lastLsn()) {
       writeSnapshot();
     }
     return written;
@@ -151,7 +170,7 @@ final class WalJournal implements Journal {
   @Override
   public void setAside(SetAside aside) {
     asideFiles.write(aside);
-    held = held == null ? new ArrayList<>() : held;
+    isAsideUnflushed = true;
   }
 
   @Override
@@ -161,9 +180,9 @@ final class WalJournal implements Journal {
 
   @Override
   public Future<Void> flush() {
-    List<Buffer> waiting = held;
-    Future<Void> flush =
-        waiting == null ? journal.flush() : asideFiles.flush().compose(durable -> release(waiting));
+    List<Buffer> waiting = unwritten;
+    Future<Void> aside = isAsideUnflushed ? asideFiles.flush() : Future.succeededFuture();
+    Future<Void> flush = aside.compose(durable -> release(waiting));
     flush.onSuccess(done -> durableLsn = journal.durableLsn());
     return front == null ? flush : flush.onSuccess(done -> writeSnapshotUnlessUnderWay());
   }
@@ -178,20 +197,25 @@ final class WalJournal implements Journal {
    * record and lose that data.
    */
   private void write(Buffer record) {
-    if (held == null) {
-      journal.append(record);
+    if (gathers || isAsideUnflushed) {
+      unwritten.add(record);
     } else {
-      held.add(record);
+      journal.append(record);
     }
     content.take(record);
   }
 
   private Future<Void> release(List<Buffer> records) {
-    if (held != records) {
+    if (unwritten != records) {
       return Future.failedFuture("the node has crashed meanwhile");
     }
-    held = null;
-    records.forEach(journal::append);
+    if (gathers) {
+      journal.append(records);
+    } else {
+      records.forEach(journal::append);
+    }
+    unwritten = new ArrayList<>();
+    isAsideUnflushed = false;
     return journal.flush();
   }
 
@@ -206,7 +230,7 @@ final class WalJournal implements Journal {
    * follows.
    */
   private void writeSnapshot() {
-    if (held != null) {
+    if (isAsideUnflushed || !unwritten.isEmpty()) {
       return; // it would include waiting records; the flush that ends the wait calls this again
     }
     Front written = front;

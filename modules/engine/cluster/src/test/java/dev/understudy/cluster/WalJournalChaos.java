@@ -131,10 +131,11 @@ final class WalJournalChaos {
     this.seen = seen;
     this.random = new Random(seed);
     this.disk = new SimulatedDisk(random, this::delay);
-    this.journal = new WalJournal(disk, SMALL, new RecordCodec(), rules, loss -> disk.crash());
+    WalJournal plain = new WalJournal(disk, SMALL, new RecordCodec(), rules, loss -> disk.crash());
+    this.journal = seed >= 0 ? plain : plain.gathering().sharing(new RecentEntries());
   }
 
-  /** Lives through the life of one seed, and counts what happened. */
+  /** Lives through the life of one seed, and counts what happened. Negative ones gather writes. */
   static void run(WalRules rules, long seed, Map<Seen, Integer> seen) {
     try {
       WalJournalChaos chaos = new WalJournalChaos(rules, seed, seen);

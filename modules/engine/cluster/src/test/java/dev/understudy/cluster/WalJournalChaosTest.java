@@ -18,7 +18,7 @@ class WalJournalChaosTest {
   @DisplayName("W1, S1 to S4: a node finds what it had, whatever stands for the front of its log")
   void chaos() {
     Map<WalJournalChaos.Seen, Integer> seen = new EnumMap<>(WalJournalChaos.Seen.class);
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed = -SEEDS / 2; seed < SEEDS; seed++) {
       WalJournalChaos.run(WalRules.KEPT, seed, seen);
     }
     assertThat(seen).containsOnlyKeys(WalJournalChaos.Seen.values());
