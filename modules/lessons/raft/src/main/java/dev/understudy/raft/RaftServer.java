@@ -1,8 +1,10 @@
 package dev.understudy.raft;
 
+import dev.understudy.cluster.ClientMessage.Done;
 import dev.understudy.cluster.ClientMessage.NotLeader;
 import dev.understudy.cluster.ClientMessage.Rejected;
 import dev.understudy.cluster.ClientMessage.Request;
+import dev.understudy.cluster.ConnectionRefused;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Position;
 import dev.understudy.raft.Admission.Origin;
@@ -76,8 +78,10 @@ public final class RaftServer extends RaftNode {
   final Transfer transfer = new Transfer(this);
   final ReadIndex reads = new ReadIndex(this);
   private final Requests requests = new Requests(this);
+  private final Vacancy vacancy = new Vacancy(this);
 
   // Volatile.
+  private long syncedIndex; // the end of the log after the turn before this one
   private Duration currentAt; // when it last had all that its leader had committed; null if never
   private volatile Status status = new Status(
       Role.FOLLOWER, 0, "", 0, 0, 0, 0, Configuration.NONE, Configuration.NONE, false, false);
@@ -108,6 +112,7 @@ public final class RaftServer extends RaftNode {
   protected Handlers handlers() {
     return super.handlers()
         .membersOnly(RaftMessage.class, ServerMessage.class)
+        .on(ConnectionRefused.class, (member, hint) -> vacancy.onConnectionRefused(member))
         .on(InstallSnapshot.class, this::onInstallSnapshot)
         .on(InstallSnapshotReply.class, catchUp::onReply)
         .on(TimeoutNow.class, transfer::onTimeoutNow)
@@ -176,8 +181,9 @@ public final class RaftServer extends RaftNode {
 
   @Override
   protected void onRequest(String client, Request request) {
-    if (!isLeader()) {
-
+    if (!hasLeader() && !resident().isCalled(client)) {
+      vacancy.hold(client, request);
+    } else if (!isLeader()) {
       super.onRequest(client, request);
     } else if (transfer.isInProgress()) {
       send(client, new NotLeader(request.sequence(), ""));
@@ -186,8 +192,21 @@ public final class RaftServer extends RaftNode {
     }
   }
 
+  /**
+   * A leader syncs while its followers do (thesis §10.2.1). If it loses these entries in a crash, it
+   * never leads this term again. Its own copy counts as soon as it is appended, so nothing leaves
+   * early if the commit index includes an entry that is not yet synced, as that of a sole voter does.
+   */
+  @Override
+  protected boolean mayLeaveDuringSync(Record message) {
+    boolean isOfLeader = message instanceof AppendEntries || message instanceof Done;
+    return isOfLeader && commitIndex <= syncedIndex;
+  }
+
   @Override
   protected void endOfTurn() {
+    syncedIndex = status.lastIndex();
+    vacancy.endOfTurn();
     if (isLeader()) {
       requests.expireIfCrowded();
     }

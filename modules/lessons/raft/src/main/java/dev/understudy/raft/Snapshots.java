@@ -55,7 +55,9 @@ final class Snapshots {
     if (!isDue || raft.log.isCompacting()) {
       return;
     }
-    long start = startOfTail(Math.min(interval / 4, LONGEST_TAIL));
+    // The tail is written again with the snapshot, and a longer one than that costs more to send.
+    long tail = Math.max(interval / 16, Math.min(interval / 4, snapshotBytes));
+    long start = startOfTail(Math.min(tail, LONGEST_TAIL));
     if (!raft.catchUp.isAwaited(start) || appliedBytes / MOST_INTERVALS >= interval) {
       List<Piece> pieces = take();
       Position covered = raft.position();
