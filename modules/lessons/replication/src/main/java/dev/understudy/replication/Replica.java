@@ -56,7 +56,8 @@ import java.util.stream.Stream;
  * every replica is in {@link ReplicaData}, and that of a leader in {@link Leading}.
  *
  * <p>One message leaves before the data that it reports is durable: {@link Written}. It affects
- * only clients that have requested this durability.
+ * only clients that have requested this durability. {@link #withParallelSync} adds a leader's {@link
+ * Append}.
  */
 public class Replica extends HostNode {
   private static final Duration HEARTBEAT = Duration.ofMillis(50);
@@ -123,6 +124,9 @@ public class Replica extends HostNode {
   /** The epoch that a replica follows, and its leader: "" until that is known. */
   record Epoch(long number, String leader) {}
 
+  /** An epoch in which this replica led, and may have shipped entries that its disk never got. */
+  record ParallelSync(long epoch) {}
+
   /** The epoch of a replica that lost its disk, until others have told it theirs. */
   private static final Epoch UNKNOWN = new Epoch(0, "");
 
@@ -130,6 +134,7 @@ public class Replica extends HostNode {
   private final SemiSync semiSync;
   private final Rules rules;
   private Duration sessionTimeout; // null if sessions never expire
+  private boolean syncsInParallel;
 
   private Epoch epoch; // durable, or a restarted replica would obey a leader that it had given up
   private Configuration configuration; // durable: it decides who may lead
@@ -138,6 +143,8 @@ public class Replica extends HostNode {
   private Following following; // durable: what it has received of a snapshot
   private Leading leading; // volatile; null while it follows
   private SessionExpiry expiry; // volatile; null while it follows, or if sessions never expire
+  private long syncedIndex; // volatile: the end of the log after the turn before this one
+  private long writtenIndex; // volatile: the same for this turn
   private Root root; // volatile, as all that it knows of the standbys below
 
   /** Creates a replica of a cluster that begins with this mode. */
@@ -171,6 +178,16 @@ public class Replica extends HostNode {
     Replica replica = new Replica(Mode.QUORUM);
     replica.sessionTimeout = Require.positive("the session timeout", timeout);
     return replica;
+  }
+
+  /**
+   * Makes this replica, as the leader, sync its disk while its followers sync theirs. A write then
+   * waits for one sync instead of two. In return a leader that restarts does not continue its epoch: an
+   * {@link Operator} has to promote a leader, as if it had not come back. Call this before the start.
+   */
+  public final Replica withParallelSync() {
+    syncsInParallel = true;
+    return this;
   }
 
   @Override
@@ -216,7 +233,11 @@ public class Replica extends HostNode {
     configuration = load(Configuration.class)
         .orElse(
             isMember ? new Configuration(decidedIn, 0, firstMode, everybody) : Configuration.NONE);
-    if (epoch.leader().equals(self())) {
+    // Followers may have entries that it lost. In the same epoch, it would give others their
+    // indexes.
+    boolean mayHaveLost =
+        load(ParallelSync.class).filter(last -> last.epoch() == epoch.number()).isPresent();
+    if (epoch.leader().equals(self()) && !mayHaveLost) {
       lead();
     } else {
       traceRole(role(), epoch.number());
@@ -264,6 +285,9 @@ public class Replica extends HostNode {
   /** Becomes the only leader of this epoch. */
   private void lead() {
     traceRole("leader", epoch.number());
+    if (syncsInParallel) {
+      save(new ParallelSync(epoch.number()));
+    }
     Leading.Settings settings =
         new Leading.Settings(semiSync, mostEntriesPerAppend(), mostWaiting(), this::lagWatch);
     leading = new Leading(epoch.number(), peers(), data, settings, rules, host);
@@ -302,11 +326,24 @@ public class Replica extends HostNode {
     root.endOfTurn();
     answerReaders();
     data.shorten(root.isHandingOver() || leading != null && leading.isHandingOver());
+    syncedIndex = writtenIndex;
+    writtenIndex = data.lastIndex();
+  }
+
+  /** Followers apply what is committed, so that must not rest on a copy that is not yet synced. */
+  @Override
+  protected boolean mayLeaveDuringSync(Record message) {
+    return syncsInParallel && message instanceof Append append && append.committed() <= syncedIndex;
+  }
+
+  /** The leader of its epoch; "" if that is unknown, or was this replica before a restart. */
+  private String leader() {
+    return leading == null && epoch.leader().equals(self()) ? "" : epoch.leader();
   }
 
   private void onRequest(String client, Request request) {
     if (leading == null) {
-      send(client, new NotLeader(request.sequence(), epoch.leader()));
+      send(client, new NotLeader(request.sequence(), leader()));
     } else if (expiry != null && !resident().isCalled(client)) { // a resident never retries
       expiry.onRequest(client, request);
     } else {
@@ -469,16 +506,15 @@ public class Replica extends HostNode {
 
   /** The epoch and its leader, for the standbys below this member. */
   private Root.Allegiance allegiance() {
-    return new Root.Allegiance(
-        epoch.number(), epoch.leader(), leading == null ? -1 : leading.ledFrom());
+    return new Root.Allegiance(epoch.number(), leader(), leading == null ? -1 : leading.ledFrom());
   }
 
   private ReadHost.Role roleForReaders() {
     boolean isLeading = leading != null;
     return new ReadHost.Role(
         epoch.number(),
-        epoch.leader(),
-        isLeading ? "" : epoch.leader(),
+        leader(),
+        isLeading ? "" : leader(),
         membership.isMember(),
         isLeading && leading.knowsWhatIsCommitted(),
         isLeading ? peers() : List.of());
@@ -502,7 +538,7 @@ public class Replica extends HostNode {
     return new State(
         role(),
         epoch.number(),
-        epoch.leader(),
+        leader(),
         data.lastIndex(),
         data.committed(),
         data.applied(),

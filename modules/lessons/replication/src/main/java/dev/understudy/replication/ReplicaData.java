@@ -256,7 +256,7 @@ public final class ReplicaData {
     if (next != null
         && isCommitted(next)
         && (log.lastIndex() - next.index() >= bounds.kept()
-            || log.characters() > mostCharacters * 3 / 2)
+            || log.characters() > mostCharacters * 9 / 8) // the rest is written again
         && next.index() > log.base()
         && host.compact(next)) {
       log.compact(next.index());

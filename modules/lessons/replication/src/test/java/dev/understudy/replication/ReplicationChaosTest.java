@@ -7,6 +7,7 @@ import dev.understudy.chaos.Swarm;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.replication.chaos.ReplicationSubject;
+import dev.understudy.replication.chaos.ShortLogged;
 import dev.understudy.replication.chaos.Sweep;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -29,6 +30,19 @@ class ReplicationChaosTest {
       + " afterwards a majority works again")
   void promisesHold(Mode mode) {
     assertThat(Sweep.problems(new ReplicationSubject(mode), FIRST_SEED, SEEDS)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @Tag("thorough")
+  @EnumSource(names = {"QUORUM", "SYNC"})
+  @DisplayName("M3 The same holds if a leader syncs while its followers do")
+  void withParallelSync(Mode mode) {
+    ReplicationSubject subject = new ReplicationSubject(
+        "replication-parallel-sync",
+        mode,
+        () -> new ShortLogged(mode, SemiSync.DEFAULT).withParallelSync(),
+        Operator::new);
+    assertThat(Sweep.problems(subject, FIRST_SEED, SEEDS)).isEmpty();
   }
 
   @ParameterizedTest
