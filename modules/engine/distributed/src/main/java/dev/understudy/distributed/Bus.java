@@ -16,6 +16,7 @@ import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.spi.cluster.ClusterManager;
 import java.net.BindException;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +35,8 @@ final class Bus {
   private static final long PATIENCE_SECONDS = 300; // a cluster manager may take a minute
   private static final int MOST_FRAME_BYTES = RecordCodec.MOST_BYTES + (1 << 16); // and names
   private static final int FEW = 2; // threads are enough for one node and a few clients
+  private static final int LOOPS =
+      1; // waking a second one for each message costs more than it helps
   private static final Handler<Throwable> ON_FAILURE = Bus::onFailure;
   private static final Logger LOG = Logger.getLogger(DistributedCluster.class.getName());
 
@@ -70,13 +73,13 @@ final class Bus {
         .forEach(one -> one.setFilter(Bus::isOfApplication));
     Address own = options.listensAt();
     VertxOptions sizes =
-        new VertxOptions().setEventLoopPoolSize(FEW).setEventBusOptions(busOptions(options, own));
+        new VertxOptions().setEventLoopPoolSize(LOOPS).setEventBusOptions(busOptions(options, own));
     if (options.manager().isEmpty()) { // other managers look up addresses on these threads
       sizes.setWorkerPoolSize(FEW).setInternalBlockingPoolSize(FEW);
     }
     ClusterManager manager =
         options.manager().orElse(new FixedManager(options, directory, troubles));
-    FrameLimit transport = new FrameLimit(MOST_FRAME_BYTES, troubles::onBroken);
+    FrameLimit transport = new FrameLimit(MOST_FRAME_BYTES, troubles::onBroken, troubles::onClosed);
     try {
       return apart(() -> {
         Vertx vertx = await(withoutDns(sizes, transport, manager));
@@ -128,11 +131,13 @@ final class Bus {
   }
 
   /** Sends bytes to a process. Success means that they have left, not that they have arrived. */
-  Future<Void> write(String process, Buffer bytes, DeliveryOptions headers) {
+  Future<Void> write(String process, Buffer bytes, Map<String, String> headers) {
+    DeliveryOptions options = new DeliveryOptions();
+    headers.forEach(options::addHeader);
     return Future.future(written -> context.runOnContext(now -> Future.succeededFuture()
         .compose(mayThrow -> vertx
             .eventBus()
-            .<Buffer>sender(FixedManager.addressOf(process), headers)
+            .<Buffer>sender(FixedManager.addressOf(process), options)
             .write(bytes))
         .onComplete(written)));
   }

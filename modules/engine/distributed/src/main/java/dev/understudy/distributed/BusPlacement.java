@@ -4,19 +4,22 @@ import dev.understudy.cluster.ClientMessage;
 import dev.understudy.cluster.ClientMessage.NotLeader;
 import dev.understudy.cluster.ClientMessage.Rejected;
 import dev.understudy.cluster.ClientMessage.Request;
+import dev.understudy.cluster.ConnectionRefused;
 import dev.understudy.cluster.Envelope;
 import dev.understudy.cluster.PlacedNode;
 import dev.understudy.cluster.Placement;
 import dev.understudy.cluster.RecordCodec;
 import dev.understudy.distributed.WaitingRoom.Stamp;
 import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
@@ -58,6 +61,8 @@ final class BusPlacement implements Placement {
   private final Directory directory;
   private final Troubles troubles;
   private final Bus bus;
+  private final Bundles bundles;
+  private final Departures departures = new Departures(this::knock, this::onDeparted);
   private final Vertx vertx; // of the nodes
   private final CountDownLatch heardMember = new CountDownLatch(1);
   private final AtomicLong dropped = new AtomicLong();
@@ -81,6 +86,8 @@ final class BusPlacement implements Placement {
     gate = options.data().map(folder -> Gate.at(folder, options.name(), options.cluster()));
     try {
       bus = Bus.open(options, directory, troubles);
+      bundles = new Bundles(bus::write);
+      troubles.whenClosed(departures::onClosed);
       vertx = host.orElse(bus.vertx());
       gate.ifPresent(it -> {
         codec.expect(IdentityMessage.class);
@@ -212,20 +219,27 @@ final class BusPlacement implements Placement {
    */
   private void write(Envelope envelope, Buffer bytes) {
     String process = processOf(envelope.to());
-    DeliveryOptions headers = new DeliveryOptions();
-    if (!isMember) {
-      headers.addHeader(CARD, bus.address().toString()).addHeader(CLUSTER, clusterId());
-    } else if (!members().contains(process)) {
-      headers.addHeader(CARD, directory.card()).addHeader(CLUSTER, clusterId());
+    Map<String, String> headers = new HashMap<>();
+    if (!isMember || !members().contains(process)) {
+      headers.put(CARD, isMember ? directory.card() : bus.address().toString());
+      headers.put(CLUSTER, clusterId());
     }
-    gate.flatMap(it -> it.stamp(envelope))
-        .ifPresent(stamp -> headers.addHeader(STAMP, stamp.header()));
-    bus.write(process, bytes, headers).onFailure(cause -> {
+    gate.flatMap(it -> it.stamp(envelope)).ifPresent(stamp -> headers.put(STAMP, stamp.header()));
+    bundles.add(process, bytes, headers, cause -> {
       troubles.onFailure(process, cause);
+      departures.onFailure(process, cause);
       if (envelope.message() instanceof Request request) {
         answer(envelope, new NotLeader(request.sequence(), ""));
       }
     });
+  }
+
+  private void knock(String member) {
+    send(new Envelope(1, options.name(), member, 0, new Knock()));
+  }
+
+  private void onDeparted(String member) {
+    arrival.accept(new Envelope(0, member, options.name(), 0, new ConnectionRefused()));
   }
 
   /** Answers in place of the member. */
@@ -248,21 +262,27 @@ final class BusPlacement implements Placement {
 
   private void receive(Message<Object> message) {
     try {
-      Buffer bytes = (Buffer) message.body();
+      Bundles.split((Buffer) message.body()).forEach(bytes -> receive(bytes, message.headers()));
+    } catch (IllegalArgumentException | ClassCastException wrong) {
+      drop("a message was refused: " + wrong.getMessage());
+    }
+  }
+
+  private void receive(Buffer bytes, MultiMap headers) {
+    try {
       Envelope envelope = codec.decode(bytes);
       check(envelope, bytes);
-      if (isForeign(message.headers().get(CLUSTER))
-          && !(envelope.message() instanceof IdentityMessage)) {
-        onForeign(envelope, message.headers().get(CARD));
+      if (isForeign(headers.get(CLUSTER)) && !(envelope.message() instanceof IdentityMessage)) {
+        onForeign(envelope, headers.get(CARD));
         return;
       }
-      onHeard(processOf(envelope.from()), message.headers().get(CARD));
+      onHeard(processOf(envelope.from()), headers.get(CARD));
       if (!(envelope.message() instanceof Knock)) {
-        deliver(envelope, message.headers().get(STAMP), bytes.length());
+        deliver(envelope, headers.get(STAMP), bytes.length());
       } else if (envelope.answers() == 0) {
         send(new Envelope(1, options.name(), envelope.from(), 1, new Knock()));
       }
-    } catch (IllegalArgumentException | ClassCastException wrong) {
+    } catch (IllegalArgumentException wrong) {
       drop("a message was refused: " + wrong.getMessage());
     }
   }
@@ -307,6 +327,9 @@ final class BusPlacement implements Placement {
           + envelope.message().getClass().getSimpleName()
           + " is not in JoinOptions.acceptingFromClients");
     }
+    if (envelope.message() instanceof ConnectionRefused) {
+      throw new IllegalArgumentException("only this process can tell that a connection is refused");
+    }
     if (isTooLong(envelope, bytes)) {
       throw new IllegalArgumentException(TOO_LONG);
     }
@@ -326,6 +349,7 @@ final class BusPlacement implements Placement {
         directory.learnMembers(card);
       }
       troubles.onHeard(process);
+      departures.onHeard(process);
       heardMember.countDown();
     } else if (card != null && !card.contains("=")) { // else it is a member that is unknown here
       directory.learnGuest(process, card);
@@ -355,7 +379,7 @@ final class BusPlacement implements Placement {
   /** Waits until any member has answered, or throws with what is known about each. */
   void awaitMember(Duration patience) throws InterruptedException {
     for (long left = patience.toMillis(); left > 0 && refusal().isEmpty(); left -= KNOCK_MILLIS) {
-      members().forEach(member -> send(new Envelope(1, options.name(), member, 0, new Knock())));
+      members().forEach(this::knock);
       if (heardMember.await(KNOCK_MILLIS, TimeUnit.MILLISECONDS)) {
         return;
       }
@@ -381,7 +405,8 @@ final class BusPlacement implements Placement {
   @Override
   public void close() {
     try {
-      if (bus != null) { // otherwise the port was refused
+      if (bundles != null) { // otherwise the port was refused
+        bundles.flush();
         bus.close();
       }
     } finally {

@@ -68,8 +68,10 @@ final class Directory {
 
   /** Reads a client's card. Only IP addresses count, so that no client causes lookups. */
   synchronized void learnGuest(String process, String itsCard) {
-    Address address = Address.of(itsCard);
-    if (HostNames.isIpAddress(address.host())) {
+    Address known = guests.get(process);
+    boolean isSame = known != null && known.toString().equals(itsCard); // as it mostly is
+    Address address = isSame ? known : Address.of(itsCard);
+    if (isSame || HostNames.isIpAddress(address.host())) {
       guests.remove(process);
       guests.put(process, address);
       if (guests.size() > MOST_GUESTS) {

@@ -20,11 +20,15 @@ import java.util.concurrent.ConcurrentHashMap;
 final class EnvelopeJson {
   private static final byte VERSION = 1;
   private static final int NUMBERS = 2 * Long.BYTES;
+  private static final int USUAL_HEAD = 192; // bytes before the JSON
 
   private final RecordCodec records = new RecordCodec();
   private final Map<String, Class<?>> families = new ConcurrentHashMap<>(); // by name
   private final Map<Class<?>, Family> byRecord = new ConcurrentHashMap<>();
   private final Set<Class<?>> expected = ConcurrentHashMap.newKeySet();
+  private volatile Encoded lastEncoded = new Encoded("", Buffer.buffer());
+
+  private record Encoded(Object message, Buffer json) {}
 
   private record Family(String name, Class<?> type) {
     static Family of(Class<?> type) {
@@ -80,14 +84,16 @@ final class EnvelopeJson {
   Buffer encode(Envelope envelope) {
     expect(envelope.message().getClass());
     Family family = byRecord.computeIfAbsent(envelope.message().getClass(), Family::of);
-    Buffer buffer = Buffer.buffer().appendByte(VERSION);
+    Encoded last = lastEncoded; // a leader sends the same entries to each follower
+    Buffer json = last.message().equals(envelope.message())
+        ? last.json()
+        : records.encode(envelope.message(), family.type());
+    lastEncoded = new Encoded(envelope.message(), json);
+    Buffer buffer = Buffer.buffer(USUAL_HEAD + json.length()).appendByte(VERSION);
     appendText(buffer, family.name());
     appendText(buffer, envelope.from());
     appendText(buffer, envelope.to());
-    return buffer
-        .appendLong(envelope.id())
-        .appendLong(envelope.answers())
-        .appendBuffer(records.encode(envelope.message(), family.type()));
+    return buffer.appendLong(envelope.id()).appendLong(envelope.answers()).appendBuffer(json);
   }
 
   /**

@@ -16,11 +16,13 @@ import io.vertx.core.spi.transport.Transport;
 import java.net.InetSocketAddress;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Vert.x's ordinary transport with a limit for the event bus: a connection that announces a longer
  * frame is closed. The event bus has no limit of its own; it would buffer a frame until it is
- * complete or memory is exhausted. This transport also reports why TLS failed, which the event bus does not.
+ * complete or memory is exhausted. This transport also reports why TLS failed, and when a
+ * connection to another process has closed, which the event bus does not.
  */
 final class FrameLimit implements Transport, io.vertx.core.transport.Transport {
   private static final int LENGTH_BYTES = 4;
@@ -29,13 +31,18 @@ final class FrameLimit implements Transport, io.vertx.core.transport.Transport {
   private final AtomicBoolean hasServer = new AtomicBoolean();
   private final int mostBytes;
   private final BiConsumer<InetSocketAddress, Throwable> onBroken;
+  private final Consumer<InetSocketAddress> onClosed;
 
   /**
    * Limits the connections of the first server, which is that of the event bus. Others, such as
    * those of an HTTP server, are not affected.
    */
-  FrameLimit(int mostBytes, BiConsumer<InetSocketAddress, Throwable> onBroken) {
+  FrameLimit(
+      int mostBytes,
+      BiConsumer<InetSocketAddress, Throwable> onBroken,
+      Consumer<InetSocketAddress> onClosed) {
     this.onBroken = onBroken;
+    this.onClosed = onClosed;
     this.mostBytes = mostBytes;
   }
 
@@ -100,6 +107,17 @@ final class FrameLimit implements Transport, io.vertx.core.transport.Transport {
     }
   }
 
+  /** Reports the end of an outgoing connection, after the event bus has given it up. */
+  private final class Farewell extends ChannelInboundHandlerAdapter {
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+      context.fireChannelInactive();
+      if (context.channel().remoteAddress() instanceof InetSocketAddress remote) {
+        onClosed.accept(remote);
+      }
+    }
+  }
+
   @Override
   public String name() {
     return "frame limit";
@@ -140,7 +158,7 @@ final class FrameLimit implements Transport, io.vertx.core.transport.Transport {
   public ChannelFactory<? extends Channel> channelFactory(boolean domainSocket) {
     return () -> {
       Channel connection = sockets.channelFactory(domainSocket).newChannel();
-      connection.pipeline().addLast(new BeforeTheFirstByte(false));
+      connection.pipeline().addLast(new Farewell(), new BeforeTheFirstByte(false));
       return connection;
     };
   }

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
@@ -28,6 +29,7 @@ final class Troubles {
   private final Map<String, InetSocketAddress> dialed = new ConcurrentHashMap<>(); // by member
   private final Map<String, Throwable> failures = new ConcurrentHashMap<>(); // by member
   private final Set<String> warned = new HashSet<>();
+  private volatile Consumer<String> onClosed = member -> {};
   private long warnedSinceNanos = System.nanoTime();
 
   Troubles(Directory directory, boolean isMember) {
@@ -53,6 +55,25 @@ final class Troubles {
           failure,
           (before, now) -> isRefusal(before) && !(now instanceof ConnectException) ? before : now);
     }
+  }
+
+  /** Sets who is told the name of a member when the connection to it has closed. */
+  void whenClosed(Consumer<String> listener) {
+    onClosed = listener;
+  }
+
+  void onClosed(InetSocketAddress remote) {
+    dialed.forEach((member, at) -> {
+      if (at.equals(remote)) {
+        onClosed.accept(member);
+      }
+    });
+  }
+
+  /** True if the other machine has answered that no process listens at the port. */
+  static boolean isNobodyListening(Throwable failure) {
+    return causes(failure).reduce(failure, (outer, inner) -> inner) instanceof ConnectException root
+        && !String.valueOf(root.getMessage()).contains("timed out");
   }
 
   /** A connection in either direction has failed. */
@@ -118,9 +139,7 @@ final class Troubles {
     } else if (root instanceof UnknownHostException) {
       return "its host name is unknown";
     } else if (root instanceof ConnectException) {
-      return String.valueOf(root.getMessage()).contains("timed out")
-          ? "its machine does not answer"
-          : "nothing listens there";
+      return isNobodyListening(root) ? "nothing listens there" : "its machine does not answer";
     }
     return Objects.requireNonNullElse(root.getMessage(), "the connection was closed");
   }

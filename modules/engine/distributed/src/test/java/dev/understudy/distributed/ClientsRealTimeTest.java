@@ -7,6 +7,7 @@ import dev.understudy.cluster.Client;
 import dev.understudy.cluster.ClientMessage.Done;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.ConnectionRefused;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Outcome;
@@ -17,6 +18,7 @@ import dev.understudy.crdt.GSet;
 import dev.understudy.raft.RaftMessage;
 import dev.understudy.raft.RaftNode;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -122,6 +124,31 @@ class ClientsRealTimeTest {
     athens.deploy("athens", new CrdtNode<>(GSet.EMPTY)).await().update((set, replica) -> paws);
     byzantium.runUntil(
         () -> byzantium.state("byzantium", GSet.class).equals(paws), Duration.ofMinutes(2));
+  }
+
+  @Test
+  @DisplayName("A node hears that a member's process has ended")
+  void departure() {
+    Cluster athens = member("athens", list);
+    athens.start(() -> new RaftNode(BRISK), "athens");
+    Cluster here = join(JoinOptions.client("client-1", list));
+    Promise<String> gone = Promise.promise();
+    here.join("client-1/watcher", new Node() {
+      @Override
+      protected Handlers handlers() {
+        return Handlers.of().on(ConnectionRefused.class, (member, hint) -> gone.complete(member));
+      }
+    });
+    Asking.untilDone(here, () -> here.client("client-1/app").put("paw", "left"));
+    assertThat(gone.future().isComplete()).isFalse();
+    athens.close();
+    here.runUntil(
+        () -> { // the first knock may reach the port before it closes; any later message tells too
+          here.client("client-1/app").get("paw");
+          return gone.future().isComplete();
+        },
+        Duration.ofMinutes(2));
+    assertThat(gone.future().result()).isEqualTo("athens");
   }
 
   @Test
