@@ -81,6 +81,26 @@ public final class Program {
     return List.copyOf(flags);
   }
 
+  /**
+   * Flags for a server. They switch the optimizing compiler on, and let it inline little: with its
+   * defaults, three members on two cores spend their first minute under load compiling.
+   */
+  public static List<String> serverFlags() {
+    return List.of(
+        "-XX:TieredStopAtLevel=4",
+        "-XX:Tier3DelayOn=1",
+        "-XX:Tier3DelayOff=0",
+        "-XX:MaxInlineLevel=4",
+        "-XX:FreqInlineSize=80",
+        "-XX:InlineSmallCode=600");
+  }
+
+  /** Like {@link #java(Class, String...)}, with the {@link #serverFlags}. */
+  public static Program server(Class<?> main, String... flags) {
+    return java(
+        main, Stream.concat(serverFlags().stream(), Stream.of(flags)).toArray(String[]::new));
+  }
+
   /** A word as it is typed into a shell, for commands in messages. */
   public static String quoted(Object word) {
     String text = word.toString();

@@ -18,7 +18,7 @@ final class DrilledMember {
 
   /** The command line; {@code haQuorum} is 0 unless Vert.x's own high availability runs too. */
   static List<String> command(Path data, String name, String manager, int haQuorum) {
-    return Program.java(DrilledMember.class, "-Xmx256m", "-XX:+ExitOnOutOfMemoryError")
+    return Program.server(DrilledMember.class, "-Xmx256m", "-XX:+ExitOnOutOfMemoryError")
         .with(data.toAbsolutePath().toString(), name, manager, String.valueOf(haQuorum))
         .command();
   }

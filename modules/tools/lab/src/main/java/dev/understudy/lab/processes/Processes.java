@@ -16,7 +16,7 @@ final class Processes {
 
   /** The command that runs a member as a child of this process. */
   static List<String> command(Path data, String name, Duration lifetime) {
-    return new ArrayList<>(Program.java(
+    return new ArrayList<>(Program.server(
             NodeCommand.class,
             "-Xmx256m", // so that three members and a client fit on a small machine
             "-XX:+ExitOnOutOfMemoryError",
