@@ -42,6 +42,7 @@ set "class_path="
 call :bring_up_to_date modules\tools\lab lib built || exit /b 2
 set "extra="
 if "%~1"=="bench" set "extra=benchmarks"
+for %%a in (%*) do if "%%~a"=="--processes" where /q etcd && set "extra=benchmarks"
 for %%a in (%*) do for %%o in (--manager --vertx-ha) do if "%%~a"=="%%o" set "extra=managers"
 for %%a in (%*) do for %%o in (--help -h) do if "%%~a"=="%%o" set "extra="
 if "%extra%"=="benchmarks" call :bring_up_to_date benchmarks benchmarks built-benchmarks || exit /b 2
@@ -52,6 +53,7 @@ set "compiler=-XX:TieredStopAtLevel=1"
 if "%~1"=="store" set "compiler=-XX:+TieredCompilation"
 if "%~1"=="backup" set "compiler=-XX:+TieredCompilation"
 if "%~1"=="explore" set "compiler=-XX:+TieredCompilation"
+if "%~1"=="node" set "compiler=-XX:Tier3DelayOn=1 -XX:Tier3DelayOff=0 -XX:MaxInlineLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=600"
 "%java%" %compiler% -XX:+UseSerialGC -XX:-UsePerfData -Xshare:auto "-Djava.io.tmpdir=%private%\tmp" -cp "%class_path%" "-Dunderstudy.home=%root%" "-Dunderstudy.private=%private%" dev.understudy.lab.Lab %*
 exit /b %errorlevel%
 

@@ -13,12 +13,13 @@ import java.util.List;
 
 /**
  * Writes keys and values to a file, which is synced outside the event loop. Writes during a sync
- * share the next one. There are no headers, checksums or encoding.
+ * share the next one. Texts are UTF-8, without headers or checksums.
  */
 final class BareFile implements Keeping {
   private final Vertx vertx;
   private final Runnable onKept;
   private final FileChannel file;
+  private ByteBuffer bytes = ByteBuffer.allocateDirect(0);
   private long written;
   private long durable;
   private boolean isSyncing;
@@ -39,11 +40,11 @@ final class BareFile implements Keeping {
 
   @Override
   public void keep(List<Command.Put> batch) {
-    ByteBuffer bytes =
-        ByteBuffer.allocate(batch.stream().mapToInt(Command::length).sum());
+    int most = 3 * batch.stream().mapToInt(Command::length).sum(); // bytes for each character
+    bytes = most > bytes.capacity() ? ByteBuffer.allocateDirect(most) : bytes.clear();
     for (Command.Put put : batch) {
-      bytes.put(put.key().getBytes(StandardCharsets.ISO_8859_1));
-      bytes.put(put.value().getBytes(StandardCharsets.ISO_8859_1));
+      bytes.put(put.key().getBytes(StandardCharsets.UTF_8));
+      bytes.put(put.value().getBytes(StandardCharsets.UTF_8));
     }
     bytes.flip();
     try {

@@ -1,13 +1,13 @@
 package dev.understudy.benchmarks;
 
 import dev.understudy.storage.Command;
-import java.util.ArrayList;
 import java.util.List;
 
-/** Keeps writes in memory. */
+/** Counts writes, and keeps only the last batch in memory, which is less than any protocol keeps. */
 final class BareList implements Keeping {
-  private final List<Command.Put> kept = new ArrayList<>();
   private final Runnable onKept;
+  private List<Command.Put> last = List.of();
+  private long before;
 
   /** {@code onKept} is called after each write. */
   BareList(Runnable onKept) {
@@ -16,13 +16,14 @@ final class BareList implements Keeping {
 
   @Override
   public void keep(List<Command.Put> batch) {
-    kept.addAll(batch);
+    before = kept();
+    last = batch;
     onKept.run();
   }
 
   @Override
   public long kept() {
-    return kept.size();
+    return before + last.size();
   }
 
   @Override

@@ -9,7 +9,7 @@ import org.openjdk.jmh.runner.RunnerException;
 
 /**
  * Measures in a separate JVM: {@code BenchMain quick|full FOLDER HISTORIES PEERS PART…}. A part is
- * {@code replication}, {@code failover}, {@code endurance},
+ * {@code modes}, {@code replication}, {@code failover}, {@code etcd}, {@code endurance},
  * {@code storage}, {@code simulator}, {@code crdt} or {@code
  * checker}, which judges the histories in the folder HISTORIES. Its report is written to {@code
  * FOLDER/PART.json} when it is complete. PEERS is the folder in which npm installs the libraries
@@ -19,7 +19,8 @@ public final class BenchMain {
   private BenchMain() {}
 
   /** Measures the parts one after the other. */
-  public static void main(String[] arguments) throws IOException, RunnerException {
+  public static void main(String[] arguments)
+      throws IOException, RunnerException, InterruptedException {
     Effort effort = arguments[0].equals("quick") ? Effort.QUICK : Effort.FULL;
     Path folder = Path.of(arguments[1]);
     Path histories = Path.of(arguments[2]);
@@ -32,9 +33,11 @@ public final class BenchMain {
   }
 
   private static Object measure(String part, Effort effort, Path histories, Path peers)
-      throws RunnerException {
+      throws RunnerException, InterruptedException {
     String data = System.getenv("UNDERSTUDY_DATA");
     return switch (part) {
+      case "modes" -> ModesReport.measure(effort, System.out::println);
+      case "etcd" -> new EtcdRun(effort, System.out::println).run();
       case "replication" -> new ReplicationRun(effort, System.out::println).run();
       case "failover" -> new FailoverRun(effort, System.out::println).run();
       case "endurance" -> EnduranceReport.measure(effort, System.out::println);

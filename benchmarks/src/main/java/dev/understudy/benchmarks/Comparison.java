@@ -27,15 +27,19 @@ record Comparison(
   /** All comparisons, in the order of the report. */
   static final List<Comparison> ALL = List.of(
       latency("quorum / floor", "QUORUM", "floor", "QUORUM", 1.25),
-      latency("raft / floor", "QUORUM", "floor", "QUORUM", 1.25).ofRaft(),
+      latency("quorum with parallel sync / floor", "QUORUM", "floor", "QUORUM", 1.25)
+          .by("parallel"),
+      latency("raft / floor", "QUORUM", "floor", "QUORUM", 1.25).by("raft"),
       latency("sync / floor to all", "SYNC", "floor", "SYNC", 1.5),
       latency("async / floor", "ASYNC", "floor", "ASYNC", 1.5),
       latency("async / quorum", "ASYNC", "replica", "QUORUM", 0.1),
-      rate("quorum / floor", "QUORUM", "floor", 0.5),
+      rate("quorum / floor", "QUORUM", "floor", 0.6),
+      rate("quorum with parallel sync / floor", "QUORUM", "floor", 0.6).by("parallel"),
+      rate("raft / floor", "QUORUM", "floor", 0.6).by("raft"),
       rate("sync / floor to all", "SYNC", "floor", 0.5),
       rate("async / floor", "ASYNC", "floor", 0.5),
       rate("quorum / MicroRaft", "QUORUM", "microRaft", 1.0),
-      rate("raft / MicroRaft", "QUORUM", "microRaft", 1.3).ofRaft(),
+      rate("raft / MicroRaft", "QUORUM", "microRaft", 1.5).by("raft"),
       cpu("quorum / floor", "QUORUM"),
       cpu("sync / floor to all", "SYNC"),
       cpu("async / floor", "ASYNC"));
@@ -80,9 +84,9 @@ record Comparison(
         true);
   }
 
-  private Comparison ofRaft() {
+  private Comparison by(String ours) {
     return new Comparison(
-        what, concurrency, figure, "raft", mode, otherSystem, otherMode, aim, isAtMost);
+        what, concurrency, figure, ours, mode, otherSystem, otherMode, aim, isAtMost);
   }
 
   /**

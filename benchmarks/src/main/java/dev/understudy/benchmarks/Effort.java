@@ -10,10 +10,10 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 
 /** How long the measurement takes. */
 enum Effort {
-  /** About two minutes. The figures are rough. */
+  /** Short warm-ups and few cells. The figures are rough. */
   QUICK(1, 1),
 
-  /** About twenty minutes, half of them for replication. */
+  /** For figures that are kept. */
   FULL(1, 3);
 
   private final int rounds;
@@ -41,8 +41,7 @@ enum Effort {
   List<Cell> cells() {
     List<Cell> cells = new ArrayList<>();
     if (isQuick()) {
-      cells.add(Cell.usual(3, 1));
-      cells.add(Cell.usual(3, 256));
+      cells.add(Cell.of(256, Kind.SHORT, false).only(Mode.QUORUM));
       cells.add(Cell.of(256, 1024, true).only(Mode.QUORUM));
       return cells;
     }
@@ -61,7 +60,7 @@ enum Effort {
    * temporary folder.
    */
   ChainedOptionsBuilder options(String benchmarks) {
-    return new OptionsBuilder()
+    ChainedOptionsBuilder options = new OptionsBuilder()
         .include("dev\\.understudy\\.benchmarks\\." + benchmarks)
         .forks(1)
         .measurementIterations(iterations)
@@ -70,5 +69,6 @@ enum Effort {
         .jvmArgsAppend("-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"))
         .shouldFailOnError(true)
         .verbosity(VerboseMode.SILENT);
+    return isQuick() ? options.warmupIterations(2) : options;
   }
 }

@@ -15,9 +15,10 @@ import java.util.List;
  *     sends ten heartbeats in that time
  * @param crashes the number of crashes
  * @param millis the time from the crash to the next acknowledged write
+ * @param percentiles the same time in percentiles
  * @param acknowledged the total number of acknowledged writes
  * @param lost the number of them that were missing in the end
- * @param ratios the median, compared with its aim
+ * @param ratios the lost writes, compared with their aim
  */
 public record FailoverReport(
     String schema,
@@ -27,6 +28,7 @@ public record FailoverReport(
     long electionTimeoutMillis,
     int crashes,
     Figure millis,
+    Percentiles percentiles,
     int acknowledged,
     int lost,
     List<Ratio> ratios) {
@@ -45,12 +47,16 @@ public record FailoverReport(
   /** The measured times and the lost writes. */
   public Table table() {
     return Display.table(
-        List.of("members", "crashes", "least ms", "median ms", "greatest ms", "writes", "lost"),
+        List.of(
+            "members", "crashes", "min ms", "p50 ms", "p95 ms", "p99 ms", "max ms", "writes",
+            "lost"),
         List.of(Display.row(
             members,
             crashes,
             Math.round(millis.least()),
             Math.round(millis.median()),
+            Math.round(percentiles.p95()),
+            Math.round(percentiles.p99()),
             Math.round(millis.greatest()),
             acknowledged,
             lost)));

@@ -4,8 +4,11 @@ import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.trace.Recorder.Keep;
+import dev.understudy.raft.KeyValueMachine;
 import dev.understudy.raft.RaftNode;
 import dev.understudy.raft.RaftNode.Role;
+import dev.understudy.raft.RaftOptions;
+import dev.understudy.raft.RaftServer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,11 +22,9 @@ final class FailoverRun {
   private static final String[] NODES = {"athens", "byzantium", "cyrene"};
   private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(200);
   private static final Duration HEARTBEAT = Duration.ofMillis(20);
-  private static final int MAX_BATCH = 256;
   private static final Duration LIMIT = Duration.ofSeconds(10);
-  private static final double ETCD_MILLIS = 333; // etcd 3.4, election timeout 200 ms
   private static final int WRITES = 50; // between two crashes
-  private static final int CRASHES = 20; // in each iteration of each round
+  private static final int CRASHES = 34; // in each iteration of each round
 
   private final Effort effort;
   private final int crashes;
@@ -44,7 +45,9 @@ final class FailoverRun {
     progress.accept("failover: " + crashes + " crashes");
     try (Cluster cluster = Cluster.local()) {
       cluster.keep(Keep.NOTHING);
-      cluster.start(() -> new RaftNode(ELECTION_TIMEOUT, HEARTBEAT, MAX_BATCH), NODES);
+      RaftOptions options =
+          RaftOptions.defaults().withElectionTimeout(ELECTION_TIMEOUT).withHeartbeat(HEARTBEAT);
+      cluster.start(() -> new RaftServer(new KeyValueMachine(), options), NODES);
       Client alice = cluster.client("alice");
       List<Double> millis = new ArrayList<>();
       for (int crash = 0; crash < crashes; crash++) {
@@ -59,11 +62,11 @@ final class FailoverRun {
         cluster.restart(leader);
         cluster.runUntil(() -> follows(cluster, leader), LIMIT);
       }
-      return report(Figure.of(millis), lost(cluster, alice));
+      return report(millis, lost(cluster, alice));
     }
   }
 
-  private FailoverReport report(Figure millis, int lost) {
+  private FailoverReport report(List<Double> millis, int lost) {
     return new FailoverReport(
         FailoverReport.SCHEMA,
         effort.isQuick(),
@@ -71,13 +74,11 @@ final class FailoverRun {
         NODES.length,
         ELECTION_TIMEOUT.toMillis(),
         crashes,
-        millis,
+        Figure.of(millis),
+        Percentiles.of(millis),
         written,
         lost,
-        List.of(
-            Ratio.atMost(
-                "median / 333 ms, as etcd 3.4", NODES.length, millis.median() / ETCD_MILLIS, 1),
-            Ratio.atMost("lost writes", NODES.length, lost, 0)));
+        List.of(Ratio.atMost("lost writes", NODES.length, lost, 0)));
   }
 
   private void write(Cluster cluster, Client client) {

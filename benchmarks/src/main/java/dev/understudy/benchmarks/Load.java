@@ -1,6 +1,7 @@
 package dev.understudy.benchmarks;
 
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -45,6 +46,18 @@ final class Load {
 
   /** Starts the load, and returns when the first batch is acknowledged. */
   void start() throws InterruptedException, TimeoutException {
+    begin();
+    awaitBatch();
+  }
+
+  /** Starts the load, and stops it after this time. */
+  void runFor(Duration time) throws InterruptedException {
+    begin();
+    TimeUnit.MILLISECONDS.sleep(time.toMillis());
+    stop();
+  }
+
+  private void begin() {
     cpuNanosBefore = cpuNanos();
     system.onLeader(() -> {
       underWay = concurrency;
@@ -52,7 +65,6 @@ final class Load {
         write(System.nanoTime());
       }
     });
-    awaitBatch();
   }
 
   /** Waits until another batch is acknowledged. */

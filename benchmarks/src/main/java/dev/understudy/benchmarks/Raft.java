@@ -4,8 +4,10 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.Resident;
 import dev.understudy.cluster.trace.Recorder;
-import dev.understudy.raft.RaftNode;
+import dev.understudy.raft.KeyValueMachine;
 import dev.understudy.raft.RaftNode.Role;
+import dev.understudy.raft.RaftOptions;
+import dev.understudy.raft.RaftServer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -13,15 +15,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * Our {@link RaftNode}, with an event loop for each node and without a trace, like {@link
- * Replicas}.
+ * Our {@link RaftServer} with its default batches and snapshots. It has an event loop for
+ * each node and no trace, like {@link Replicas}.
  */
 final class Raft implements Replicated {
   private static final List<String> NAMES =
       List.of("athens", "byzantium", "cyrene", "delphi", "ephesus");
 
   /** Longer than any pause of a benchmark's JVM, so that no leader is deposed. */
-  private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(1);
+  private static final RaftOptions OPTIONS =
+      RaftOptions.defaults().withElectionTimeout(Duration.ofSeconds(2));
+
+  private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   private final Scratch scratch = new Scratch();
   private final boolean onDisk;
@@ -35,26 +40,18 @@ final class Raft implements Replicated {
     cluster = onDisk ? Cluster.local(scratch.make()) : Cluster.local();
     writes = new Writes(kind.bytes());
     cluster.keep(Recorder.Keep.NOTHING);
-    Map<String, RaftNode> nodes = new ConcurrentHashMap<>();
+    Map<String, RaftServer> nodes = new ConcurrentHashMap<>();
     cluster.startEach(
-        name -> {
-          RaftNode node = new RaftNode(ELECTION_TIMEOUT);
-          nodes.put(name, node);
-          return node;
-        },
+        name ->
+            nodes.computeIfAbsent(name, first -> new RaftServer(new KeyValueMachine(), OPTIONS)),
         NAMES.subList(0, kind.members()).toArray(String[]::new));
-    cluster.runUntil(() -> !leader().isEmpty(), ELECTION_TIMEOUT.multipliedBy(20));
-    leader = nodes.get(leader()).resident();
-  }
-
-  /** The leader that all nodes follow; "" if they do not agree. */
-  private String leader() {
-    List<RaftNode.State> states = cluster.members().stream()
-        .map(node -> cluster.state(node, RaftNode.State.class))
-        .toList();
-    boolean isElected = states.stream().anyMatch(state -> state.role() == Role.LEADER)
-        && states.stream().map(RaftNode.State::leader).distinct().count() == 1;
-    return isElected ? states.get(0).leader() : "";
+    cluster.runUntil(
+        () -> nodes.values().stream().allMatch(node -> node.status().isReady()), PATIENCE);
+    leader = nodes.values().stream()
+        .filter(node -> node.status().role() == Role.LEADER)
+        .findFirst()
+        .orElseThrow()
+        .resident();
   }
 
   @Override

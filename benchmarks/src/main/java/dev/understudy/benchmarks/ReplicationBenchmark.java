@@ -21,8 +21,8 @@ import org.openjdk.jmh.annotations.Warmup;
 /**
  * Measures the cost of a replicated write in real time, compared with the {@link Floor} and with
  * MicroRaft. One operation is one acknowledged write. A {@link Load} keeps a number of them under
- * way, and measures their latency. Each iteration has a new system, so that logs do not grow from
- * one to the next.
+ * way, and measures their latency. All iterations use the same system, so its snapshots and the
+ * collection of its garbage are part of the result.
  */
 @BenchmarkMode(org.openjdk.jmh.annotations.Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
@@ -31,9 +31,9 @@ import org.openjdk.jmh.annotations.Warmup;
     value = 1,
     jvmArgs = {
       "-XX:+UseParallelGC",
-      "-Xms3g",
-      "-Xmx3g",
-      "-Xmn2400m",
+      "-Xms1g",
+      "-Xmx1g",
+      "-XX:+AlwaysPreTouch",
       "-XX:-BackgroundCompilation",
       "-XX:-UsePerfData"
     })
@@ -53,6 +53,12 @@ public class ReplicationBenchmark {
 
     /** The processor time of the whole JVM for one write. */
     public double cpuMicros;
+
+    void readFrom(Load load) {
+      p50Micros = load.micros(50);
+      p99Micros = load.micros(99);
+      cpuMicros = load.cpuMicrosPerWrite();
+    }
   }
 
   /** A system under load. */
@@ -82,25 +88,30 @@ public class ReplicationBenchmark {
       return new Kind(members, bytes, isOnDisk());
     }
 
-    /** Starts system and load. */
+    /** Starts the system. */
+    @Setup
+    public void startSystem() {
+      system = open();
+    }
+
+    /** Starts the load. */
     @Setup(Level.Iteration)
     public void start() throws InterruptedException, TimeoutException {
-      System.gc(); // so that no collection interrupts the iteration
-      system = open();
       load = new Load(system, concurrency(), isOnDisk() ? Load.BATCH_ON_DISK : Load.BATCH);
       load.start();
     }
 
-    /** Stops system and load, and reads the results. */
+    /** Stops the load, and reads the results. */
     @TearDown(Level.Iteration)
     public void stop() {
       load.stop();
-      measured.p50Micros = load.micros(50);
-      measured.p99Micros = load.micros(99);
-      measured.cpuMicros = load.cpuMicrosPerWrite();
+      measured.readFrom(load);
+    }
+
+    /** Stops the system. */
+    @TearDown
+    public void stopSystem() {
       system.close();
-      system = null;
-      load = null;
     }
 
     void awaitBatch(Measured into) throws InterruptedException, TimeoutException {
@@ -139,6 +150,14 @@ public class ReplicationBenchmark {
     @Override
     boolean isOnDisk() {
       return true;
+    }
+  }
+
+  /** The same, and the leader syncs while its followers do. */
+  public static class OursInParallel extends OursOnDisk {
+    @Override
+    Replicated open() {
+      return Replicas.withParallelSync(mode, kind());
     }
   }
 
@@ -240,6 +259,14 @@ public class ReplicationBenchmark {
   @Benchmark
   @OperationsPerInvocation(Load.BATCH_ON_DISK)
   public void replicaOnDisk(OursOnDisk running, Measured measured)
+      throws InterruptedException, TimeoutException {
+    running.awaitBatch(measured);
+  }
+
+  /** The same with a leader that syncs while its followers do. */
+  @Benchmark
+  @OperationsPerInvocation(Load.BATCH_ON_DISK)
+  public void parallelOnDisk(OursInParallel running, Measured measured)
       throws InterruptedException, TimeoutException {
     running.awaitBatch(measured);
   }

@@ -19,6 +19,7 @@ import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
  */
 final class ReplicationRun {
   private static final int WRITES = 300_000; // before the first measurement of memory
+  private static final int WARM_UP_ON_DISK = 15; // few writes run there, through much more code
   private static final String ON_DISK = "OnDisk"; // ends the name of a benchmark
 
   private record Key(String system, String mode, Kind kind, int concurrency) {}
@@ -39,8 +40,10 @@ final class ReplicationRun {
         progress.accept("replication: round " + round + " of " + effort.rounds() + ", " + cell);
         measure(cell);
       }
-      progress.accept("replication: round " + round + " of " + effort.rounds() + ", memory");
-      measureMemory();
+      if (!effort.isQuick()) {
+        progress.accept("replication: round " + round + " of " + effort.rounds() + ", memory");
+        measureMemory();
+      }
     }
     List<WriteCost> rows = new ArrayList<>();
     measured.forEach((key, iterations) -> rows.add(row(key, iterations)));
@@ -67,6 +70,9 @@ final class ReplicationRun {
       measure(cell, "microRaft");
     }
     measure(cell, "replica" + end, cell.modesOfOurs());
+    if (cell.kind().onDisk()) {
+      measure(cell, "parallel" + end, "QUORUM");
+    }
     measure(cell, "raft" + end);
     if (cell.hasClient()) {
       measure(cell, "client");
@@ -79,6 +85,9 @@ final class ReplicationRun {
         .param("members", "" + cell.kind().members())
         .param("bytes", "" + cell.kind().bytes())
         .param("concurrency", "" + cell.concurrency());
+    if (cell.kind().onDisk() && !effort.isQuick()) {
+      options.warmupIterations(WARM_UP_ON_DISK).measurementIterations(3 * effort.iterations());
+    }
     if (modes.length > 0) {
       options.param("mode", modes);
     }

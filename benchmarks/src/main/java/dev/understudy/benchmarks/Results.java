@@ -30,6 +30,15 @@ final class Results {
       replication.memoryTable().ifPresent(memory -> paragraphs.add(memory.text()));
       paragraphs.add(replication.ratioTable().text());
       draw(replication);
+    } else if (report instanceof ModesReport modes) {
+      describe(modes.machine(), modes.table());
+      Files.writeString(folder.resolve("modes.svg"), ModesChart.svg(modes));
+    } else if (report instanceof EtcdReport etcd) {
+      describe(
+          etcd.machine() + "; " + etcd.etcd(),
+          etcd.throughputTable(),
+          etcd.failoverTable(),
+          Ratio.table(etcd.ratios()));
     } else if (report instanceof SimulatorReport simulator) {
       describe(simulator.machine(), simulator.table());
       if (!simulator.ratios().isEmpty()) {

@@ -8,7 +8,7 @@ import java.util.Locale;
 /**
  * The cost of a replicated write in one system, over all iterations.
  *
- * @param system {@code replica}, {@code raft}, {@code client}, {@code floor} or {@code microRaft}
+ * @param system {@code replica}, {@code parallel} (a replica with parallel sync), {@code raft}, {@code client}, {@code floor} or {@code microRaft}
  * @param mode {@code ASYNC}, {@code SEMI_SYNC}, {@code QUORUM} or {@code SYNC}
  * @param members the number of copies, including the leader's
  * @param concurrency the number of writes under way
@@ -31,7 +31,7 @@ public record WriteCost(
     Figure p99Micros,
     Figure cpuMicros) {
   private static final List<String> SYSTEMS =
-      List.of("replica", "raft", "client", "floor", "microRaft");
+      List.of("replica", "parallel", "raft", "client", "floor", "microRaft");
 
   /** Orders our systems first, and then those for comparison. */
   static final Comparator<WriteCost> IN_ORDER = Comparator.comparing(WriteCost::onDisk)
@@ -54,6 +54,7 @@ public record WriteCost(
     String words = mode.toLowerCase(Locale.ROOT).replace('_', '-');
     return switch (system) {
       case "replica" -> words;
+      case "parallel" -> words + ", parallel sync";
       case "raft" -> "raft";
       case "client" -> words + ", through a client";
       case "floor" -> "floor, " + (mode.equals("SYNC") ? "all" : words);

@@ -1,32 +1,69 @@
 package dev.understudy.benchmarks;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.understudy.storage.Command;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
 
 /**
  * Creates the same writes for all systems. They use sixteen keys in turn, so that the state stays
- * small, and different values of equal length.
+ * small. Each value is a new string, cut from another place of a text that has quotes, backslashes,
+ * line breaks and letters of several scripts.
  */
 final class Writes {
   private static final int KEYS = 16;
+  private static final int PLACES = 1009; // a prime, so that every key gets every value
+  private static final List<String> WORDS = List.of(
+      "{\"order\":",
+      "\"customer\":",
+      "\"shipped\",",
+      "2049.50},",
+      "the parcel ",
+      "was left at ",
+      "the front door ",
+      "of warehouse ",
+      "number 7731 ",
+      "on Tuesday ",
+      "C:\\depot\n",
+      "Zürich ",
+      "東京 ");
 
   private final String[] keys = new String[KEYS];
-  private final byte[] value;
-  private int next;
+  private final String text;
+  private final int[] begins = new int[PLACES];
+  private final int[] ends = new int[PLACES];
+  private int key;
+  private int place;
 
-  /** Creates writes whose values have this number of bytes. */
+  /** Creates writes whose values have this number of bytes in UTF-8. */
   Writes(int bytes) {
     for (int i = 0; i < KEYS; i++) {
       keys[i] = "key" + i;
     }
-    value = new byte[bytes];
-    Arrays.fill(value, (byte) 'v');
+    Random random = new Random(1);
+    StringBuilder words = new StringBuilder();
+    while (words.length() < 2 * PLACES + bytes) {
+      words.append(WORDS.get(random.nextInt(WORDS.size())));
+    }
+    text = words.toString();
+    int begin = 0;
+    for (int found = 0; found < PLACES; begin++) {
+      int end = begin;
+      int length = 0;
+      for (; length < bytes; end++) {
+        length += String.valueOf(text.charAt(end)).getBytes(UTF_8).length;
+      }
+      if (length == bytes) { // otherwise the value would end inside a letter
+        begins[found] = begin;
+        ends[found++] = end;
+      }
+    }
   }
 
   Command.Put next() {
-    String key = keys[next];
-    next = next + 1 == KEYS ? 0 : next + 1;
-    return new Command.Put(key, new String(value, StandardCharsets.ISO_8859_1));
+    key = (key + 1) % KEYS;
+    place = (place + 1) % PLACES;
+    return new Command.Put(keys[key], text.substring(begins[place], ends[place]));
   }
 }

@@ -16,7 +16,7 @@ class FailoverRunTest {
     assertThat(report.acknowledged()).isEqualTo(102);
     assertThat(report.lost()).isZero();
     assertThat(report.millis().least()).isPositive();
-    assertThat(report.ratios()).hasSize(2);
+    assertThat(report.percentiles().p95()).isEqualTo(report.millis().greatest());
     assertThat(new ObjectMapper().readValue(BenchMain.json(report), FailoverReport.class))
         .isEqualTo(report);
   }

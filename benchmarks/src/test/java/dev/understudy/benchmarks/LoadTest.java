@@ -1,11 +1,15 @@
 package dev.understudy.benchmarks;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.replication.Mode;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -92,11 +96,16 @@ class LoadTest {
   }
 
   @Test
-  @DisplayName("Each write has a value of its own, of the length that was asked for")
+  @DisplayName(
+      "Values differ, have quotes and non-ASCII letters, and the length that was asked for")
   void writes() {
-    Writes writes = new Writes(1024);
-    String first = writes.next().value();
-    String second = writes.next().value();
-    assertThat(first).hasSize(1024).isEqualTo(second).isNotSameAs(second);
+    for (int bytes : new int[] {16, 1024}) {
+      Writes writes = new Writes(bytes);
+      List<String> values =
+          Stream.generate(() -> writes.next().value()).limit(2000).toList();
+      assertThat(values).allMatch(value -> value.getBytes(UTF_8).length == bytes);
+      assertThat(values).anyMatch(value -> value.contains("\"") && value.length() < bytes);
+      assertThat(Set.copyOf(values)).hasSizeGreaterThan(500);
+    }
   }
 }

@@ -23,6 +23,7 @@ class SmokeTest {
             .param("records", "1000")
             .param("writes", "5000")
             .param("mib", "1")
+            .param("millis", "50")
             .forks(0)
             .warmupIterations(0)
             .measurementIterations(1)
@@ -55,12 +56,24 @@ class SmokeTest {
   @Tag("thorough")
   @DisplayName("Every benchmark of a replicated write runs, in every mode, and takes its latency")
   void replication() throws RunnerException {
-    assertThat(run("ReplicationBenchmark")).hasSize(16).allSatisfy(result -> {
+    assertThat(run("ReplicationBenchmark")).hasSize(20).allSatisfy(result -> {
       assertThat(result.getPrimaryResult().getScore()).isPositive();
       double p50 = result.getSecondaryResults().get("p50Micros").getScore();
       double p99 = result.getSecondaryResults().get("p99Micros").getScore();
       assertThat(p50).isPositive();
       assertThat(p99).isGreaterThanOrEqualTo(p50);
+    });
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("Every mode is measured in every setting, and SYNC waits for the distant follower")
+  void modes() throws RunnerException {
+    assertThat(run("ModesBenchmark")).hasSize(12).allSatisfy(result -> {
+      boolean waits = result.getParams().getParam("mode").equals("SYNC")
+          && result.getParams().getParam("setting").equals("DISTANT");
+      assertThat(result.getSecondaryResults().get("p50Micros").getScore())
+          .isGreaterThan(waits ? ModesBenchmark.ROUND_TRIP.toNanos() / 1e3 : 0);
     });
   }
 

@@ -19,6 +19,7 @@ import dev.understudy.service.LocalCluster;
 import dev.understudy.service.OperatorClient;
 import dev.understudy.service.ProcessProtocol;
 import dev.understudy.storage.Command;
+import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -192,6 +193,16 @@ final class DrilledCluster implements Subject {
   /** A client whose operations are not judged. */
   Client newClient() {
     return here.next();
+  }
+
+  @Override
+  public EtcdComparison.Putter putter() {
+    Client client = newClient();
+    return (key, value) -> client
+        .put(key, value)
+        .compose(outcome ->
+            outcome.isOk() ? Future.succeededFuture() : Future.failedFuture(outcome.toString()))
+        .toCompletionStage();
   }
 
   /** Resumes a paused member, and returns how long it took until it followed the new leader. */

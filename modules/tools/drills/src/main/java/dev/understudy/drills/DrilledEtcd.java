@@ -1,40 +1,30 @@
 package dev.understudy.drills;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.understudy.cluster.Client;
 import dev.understudy.distributed.ClusterFile;
-import dev.understudy.drills.Subject.Writer;
+import dev.understudy.drills.EtcdComparison.Putter;
 import dev.understudy.launch.Program;
 import dev.understudy.service.LocalCluster;
 import dev.understudy.service.ProcessProtocol;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Three members of etcd in a {@link ProcessDrill}, with the same timeouts as ours. */
 final class DrilledEtcd implements Subject {
-  private static final ObjectMapper MAPPER = new ObjectMapper();
-
   /** The time that our own client waits for its first answer. */
   private static final Duration PATIENCE = Duration.ofMillis(200);
 
@@ -49,8 +39,7 @@ final class DrilledEtcd implements Subject {
   private final Map<String, String> peers;
   private final Map<String, String> endpoints = new TreeMap<>();
   private final Map<String, Process> running = new TreeMap<>();
-  private final HttpClient http =
-      HttpClient.newBuilder().connectTimeout(PATIENCE).build();
+  private final EtcdClient etcd;
 
   /** The path of the program, if it is installed. */
   static Optional<Path> find() {
@@ -61,6 +50,9 @@ final class DrilledEtcd implements Subject {
   }
 
   DrilledEtcd(Path program, Path folder, Duration timeout, Workspace workspace) {
+    etcd = EtcdClient.load()
+        .orElseThrow(() -> new IllegalStateException(
+            "etcd's client is not on the class path: add understudy-benchmarks"));
     this.program = program;
     this.folder = folder;
     this.timeout = timeout;
@@ -107,24 +99,20 @@ final class DrilledEtcd implements Subject {
   }
 
   private boolean leads(String member) {
-    Optional<JsonNode> status = ask(member, "/v3/maintenance/status", Map.of());
-    return status
-        .map(one -> one.path("header").path("member_id").asText())
-        .filter(id -> id.equals(status.get().path("leader").asText()))
-        .isPresent();
+    return answer(etcd.leads(endpoints.get(member), PATIENCE)).orElse(false);
   }
 
   @Override
   public Runnable killing(String member) {
-    ProcessHandle etcd = running
+    ProcessHandle process = running
         .get(member)
         .descendants()
         .filter(one -> one.info().command().filter(it -> it.endsWith("etcd")).isPresent())
         .findFirst()
         .orElseThrow(() -> new IllegalStateException(member + " of etcd does not run"));
     return () -> {
-      etcd.destroyForcibly();
-      etcd.onExit().join();
+      process.destroyForcibly();
+      process.onExit().join();
     };
   }
 
@@ -134,7 +122,7 @@ final class DrilledEtcd implements Subject {
     start(member);
     Outage.awaitSome( // a linearizable read is answered once it has caught up
         member + " of etcd does not come back: see " + folder,
-        () -> ask(member, "/v3/kv/range", Map.of("key", base64("key"))));
+        () -> answer(etcd.get(endpoints.get(member), "key", PATIENCE)));
   }
 
   /**
@@ -142,44 +130,30 @@ final class DrilledEtcd implements Subject {
    */
   @Override
   public Writer writer(int number) {
-    List<String> targets = new ArrayList<>(endpoints.keySet());
+    Deque<String> targets = new ArrayDeque<>(endpoints.values());
     return write -> {
-      Map<String, String> put =
-          Map.of("key", base64("key " + number), "value", base64("wrote " + write));
+      String value = "wrote " + write;
       long began = System.nanoTime();
-      while (ask(targets.get(0), "/v3/kv/put", put).isEmpty()) {
+      while (answer(etcd.put(targets.getFirst(), "key " + number, value, PATIENCE))
+          .isEmpty()) {
         if (System.nanoTime() - began > Client.DEADLINE.toNanos()) {
           return false;
         }
-        targets.add(targets.remove(0)); // the next one
+        targets.add(targets.removeFirst());
       }
       return true;
     };
   }
 
-  private static String base64(String text) {
-    return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+  /** Talks to the leader, as ours does, so that no member has to forward its writes. */
+  @Override
+  public Putter putter() {
+    String leader = endpoints.get(leader());
+    return (key, value) -> etcd.put(leader, key, value, Client.DEADLINE);
   }
 
-  private Optional<JsonNode> ask(String member, String path, Map<String, String> fields) {
-    var body = JsonNodeFactory.instance.objectNode();
-    fields.forEach(body::put);
-    HttpRequest request = HttpRequest.newBuilder(
-            URI.create("http://" + endpoints.get(member) + path))
-        .timeout(PATIENCE)
-        .POST(HttpRequest.BodyPublishers.ofString(body.toString()))
-        .build();
-    try {
-      HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
-      return answer.statusCode() == 200
-          ? Optional.of(MAPPER.readTree(answer.body()))
-          : Optional.empty();
-    } catch (IOException silent) {
-      return Optional.empty();
-    } catch (InterruptedException hurry) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted", hurry);
-    }
+  private static <T> Optional<T> answer(CompletableFuture<T> call) {
+    return call.handle((result, failure) -> Optional.ofNullable(result)).join();
   }
 
   private void endAll() {
@@ -188,6 +162,7 @@ final class DrilledEtcd implements Subject {
 
   @Override
   public void close() {
+    etcd.close();
     endAll();
   }
 }

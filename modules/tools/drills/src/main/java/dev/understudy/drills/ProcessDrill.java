@@ -57,7 +57,7 @@ public final class ProcessDrill implements AutoCloseable {
 
   /**
    * Kills and pauses the leader, wipes and replaces it, and restarts all members in turn. If etcd is
-   * on the PATH, its leader is killed like that of Raft.
+   * on the PATH and there is an {@link EtcdClient}, its leader is killed like that of Raft.
    */
   public Report run() {
     List<Outages> outages = new ArrayList<>();
@@ -79,9 +79,11 @@ public final class ProcessDrill implements AutoCloseable {
     }
     if (plan.protocol() == ProcessProtocol.RAFT) {
       DrilledEtcd.find()
+          .filter(etcd -> EtcdClient.load().isPresent())
           .ifPresentOrElse(
               etcd -> outages.add(killEtcd(etcd)),
-              () -> progress.accept("no etcd on the PATH to compare raft with"));
+              () -> progress.accept(
+                  "no etcd on the PATH, or no client for it, to compare raft with"));
     }
     return new Report(outages, acknowledged, violations);
   }

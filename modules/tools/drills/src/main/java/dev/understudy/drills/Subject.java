@@ -24,6 +24,9 @@ interface Subject extends AutoCloseable {
   /** Creates a client. */
   Writer writer(int number);
 
+  /** Creates a client that does not block, and whose writes are not judged. */
+  EtcdComparison.Putter putter();
+
   @Override
   void close();
 }

@@ -1,5 +1,6 @@
 package dev.understudy.lab;
 
+import dev.understudy.drills.EtcdComparison;
 import dev.understudy.lab.cli.AtomicFile;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
@@ -26,14 +27,18 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "bench",
     description = {
-      "Measures replicated writes, compared with plain event loops, plain files and MicroRaft; the"
-          + " memory that replicas need while a follower is cut off; how long a client waits when"
-          + " the leader crashes; durable records, compared with a plain file; the speed of"
-          + " virtual time; replicated data types, compared with Pekko and diamond-types; and how"
-          + " long it takes to check a recorded history.",
+      "Measures in real time, next to a floor or a peer in the same run. Run nothing else meanwhile."
+          + " The minutes are those of a machine with two cores.",
       "",
-      "This takes about twenty minutes. Run nothing else meanwhile, and compare only ratios within"
-          + " a run.",
+      "  modes        p50 and p99 of a write in each replication mode (2)",
+      "  replication  writes, against bare loops, bare files and MicroRaft (13)",
+      "  failover     the wait of a client when the leader crashes (1)",
+      "  storage      durable records and backups, against plain files (2)",
+      "  simulator    the speed of virtual time (2)",
+      "  crdt         data types, against Pekko and diamond-types (2)",
+      "  checker      the time to check a history (1)",
+      "  etcd         real processes, against the etcd on the PATH (8)",
+      "  endurance    heap, disk and restart time of members in a long run (15)",
       "",
       "The checker judges the histories in docs/histories, and those of porcupine/verdicts.csv in"
           + " the folder that UNDERSTUDY_DATA names; crdt replays traces/automerge-paper.json.gz"
@@ -49,17 +54,28 @@ final class BenchCommand implements Callable<Integer> {
   /** Classes are started by name, because the script builds the benchmarks on first use. */
   private static final String BENCHMARKS = "dev.understudy.benchmarks.";
 
-  private static final List<String> PARTS =
-      List.of("replication", "failover", "storage", "simulator", "crdt", "checker", "endurance");
+  private static final List<String> PARTS = List.of(
+      "modes",
+      "replication",
+      "failover",
+      "storage",
+      "simulator",
+      "crdt",
+      "checker",
+      "etcd",
+      "endurance");
+
+  /** Here the benchmark's JVM is only a client, which shares the processors with the members. */
+  private static final List<String> OF_PROCESSES = List.of("etcd", "endurance");
 
   @Parameters(
       paramLabel = "PART",
-      description =
-          "what to measure: replication, failover, storage, simulator, crdt, checker; all these unless"
-              + " given. Also endurance: heap, disk and restart time of real members in a long run")
-  private List<String> parts = PARTS.subList(0, PARTS.indexOf("endurance"));
+      description = "what to measure; all but etcd and endurance unless given")
+  private List<String> parts = PARTS.subList(0, PARTS.indexOf("etcd"));
 
-  @Option(names = "--quick", description = "measure less: about two minutes, rough figures")
+  @Option(
+      names = "--quick",
+      description = "measure less: about three minutes in all, rough figures")
   private boolean quick;
 
   @Mixin
@@ -95,6 +111,10 @@ final class BenchCommand implements Callable<Integer> {
     if (out != null && !Files.isDirectory(out)) {
       throw new WrongInput("--out " + out + ": give a folder that is there");
     }
+    if (parts.contains("etcd") && EtcdComparison.version().isEmpty()) {
+      throw new WrongInput("there is no etcd on the PATH to compare with: install Debian's"
+          + " etcd-server or conda-forge's etcd");
+    }
     if (fetch) {
       // If this fails, the report says what is missing.
       run(Program.java(BENCHMARKS + "DiamondTypes").with(peers()));
@@ -114,6 +134,7 @@ final class BenchCommand implements Callable<Integer> {
     // Without the flags for a quick start, which would switch the better compiler off.
     Program benchmarks = Program.of(
             Program.javaExecutable().toString(), "-XX:+UseSerialGC", "-XX:-UsePerfData")
+        .with(OF_PROCESSES.containsAll(parts) ? Program.serverFlags() : List.of())
         .with("-Djava.io.tmpdir=" + scratch, "-Djmh.ignoreLock=true")
         .with("-cp", System.getProperty("java.class.path"), BENCHMARKS + "BenchMain")
         .with(quick ? "quick" : "full", results.toString(), project.histories().toString(), peers())

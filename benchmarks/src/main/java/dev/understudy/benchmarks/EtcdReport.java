@@ -1,0 +1,87 @@
+package dev.understudy.benchmarks;
+
+import dev.understudy.display.Display;
+import dev.understudy.display.Table;
+import dev.understudy.drills.EtcdComparison.Side;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Real processes of our Raft and of etcd, measured in one run. Ours come first in each pair. */
+record EtcdReport(
+    String schema,
+    boolean quick,
+    Machine machine,
+    String etcd,
+    int clients,
+    List<Throughput> throughput,
+    long electionTimeoutMillis,
+    List<Failover> failovers,
+    List<Ratio> ratios) {
+  private static final int MEMBERS = 3;
+
+  /** The writes of all clients, with values of this length. */
+  record Throughput(
+      Side side, int bytes, Figure writesPerSecond, double p50Millis, double p99Millis) {}
+
+  /** How long a client waits when the leader is killed. */
+  record Failover(Side side, Percentiles millis) {}
+
+  static EtcdReport of(
+      Effort effort, String etcd, List<Throughput> throughput, List<Failover> failovers) {
+    List<Ratio> ratios = new ArrayList<>();
+    for (int i = 0; i < throughput.size(); i += 2) {
+      Throughput ours = throughput.get(i);
+      Throughput theirs = throughput.get(i + 1);
+      String what = ", raft / etcd, " + Kind.words(ours.bytes());
+      double rate = ours.writesPerSecond().median() / theirs.writesPerSecond().median();
+      ratios.add(Ratio.atLeast("writes/s" + what, MEMBERS, rate, 2));
+      ratios.add(Ratio.atMost("p99" + what, MEMBERS, ours.p99Millis() / theirs.p99Millis(), 1));
+    }
+    Percentiles ours = failovers.get(0).millis();
+    Percentiles theirs = failovers.get(1).millis();
+    String what = " of the wait after a kill, raft / etcd";
+    ratios.add(Ratio.atMost("p50" + what, MEMBERS, ours.p50() / theirs.p50(), 0.8));
+    ratios.add(Ratio.atMost("p95" + what, MEMBERS, ours.p95() / theirs.p95(), 1));
+    return new EtcdReport(
+        "understudy-bench-etcd-1",
+        effort.isQuick(),
+        Machine.here(),
+        etcd,
+        EtcdRun.CLIENTS,
+        throughput,
+        EtcdRun.SHORT_TIMEOUT.toMillis(),
+        failovers,
+        ratios);
+  }
+
+  static String name(Side side) {
+    return side == Side.OURS ? "raft" : "etcd";
+  }
+
+  Table throughputTable() {
+    return Display.table(
+        List.of("value", "system", "writes/s", "p50 ms", "p99 ms"),
+        throughput.stream()
+            .map(row -> Display.row(
+                Kind.words(row.bytes()),
+                name(row.side()),
+                Math.round(row.writesPerSecond().median()),
+                String.format(Locale.ROOT, "%.1f", row.p50Millis()),
+                String.format(Locale.ROOT, "%.1f", row.p99Millis())))
+            .toList());
+  }
+
+  Table failoverTable() {
+    return Display.table(
+        List.of("leader killed", "kills", "p50 ms", "p95 ms", "max ms"),
+        failovers.stream()
+            .map(row -> Display.row(
+                name(row.side()),
+                row.millis().count(),
+                Math.round(row.millis().p50()),
+                Math.round(row.millis().p95()),
+                Math.round(row.millis().max())))
+            .toList());
+  }
+}

@@ -1,0 +1,89 @@
+package dev.understudy.drills;
+
+import dev.understudy.launch.Program;
+import dev.understudy.service.ProcessProtocol;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Three processes of our Raft and three of etcd, on the same disk, on loopback and with the same
+ * timeouts. Both acknowledge a write when a majority has synced it.
+ */
+public final class EtcdComparison implements AutoCloseable {
+  /** One of the two clusters. */
+  public enum Side {
+    OURS,
+    ETCD
+  }
+
+  /** A client with one write in flight. */
+  @FunctionalInterface
+  public interface Putter {
+    /** Sets a key. The result fails unless the write is acknowledged. */
+    CompletionStage<?> put(String key, String value);
+  }
+
+  private final Workspace workspace = new Workspace();
+  private final Subject ours;
+  private final Subject etcd;
+
+  /** The first line of {@code etcd --version}; empty if there is no etcd on the PATH. */
+  public static Optional<String> version() throws InterruptedException {
+    Optional<Path> program = DrilledEtcd.find();
+    return program.isEmpty()
+        ? Optional.empty()
+        : Program.of(program.get().toString(), "--version")
+            .answer(Duration.ofMinutes(1))
+            .flatMap(text -> text.lines().findFirst());
+  }
+
+  /** Starts both clusters with this election timeout. */
+  public EtcdComparison(Duration timeout) {
+    try {
+      Path program = DrilledEtcd.find()
+          .orElseThrow(() -> new IllegalStateException("there is no etcd on the PATH"));
+      ours = new DrilledCluster(
+          workspace.resolve("ours"),
+          ProcessProtocol.RAFT,
+          timeout,
+          workspace,
+          DrilledManager.FIXED,
+          0);
+      workspace.atTheEnd(ours::close);
+      etcd = new DrilledEtcd(program, workspace.resolve("etcd"), timeout, workspace);
+      workspace.atTheEnd(etcd::close);
+    } catch (RuntimeException failed) {
+      workspace.close();
+      throw failed;
+    }
+  }
+
+  /** Creates a client. */
+  public Putter client(Side side) {
+    return of(side).putter();
+  }
+
+  /**
+   * Kills the leader while four clients write, and restarts it afterwards.
+   *
+   * @return the time until the first of them has a write acknowledged that it began after the kill
+   */
+  public Duration killLeader(Side side) {
+    Outage outage = new Outage(of(side));
+    Duration wait = outage.after(of(side)::killing);
+    of(side).restart(outage.victim());
+    return wait;
+  }
+
+  private Subject of(Side side) {
+    return side == Side.OURS ? ours : etcd;
+  }
+
+  /** Kills all processes and deletes their folders. */
+  @Override
+  public void close() {
+    workspace.close();
+  }
+}
