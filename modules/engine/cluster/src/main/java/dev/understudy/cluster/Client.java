@@ -57,6 +57,7 @@ public final class Client extends Node {
   private Position position = Position.NONE; // of the operation that was done last
   private Stamp stamp; // null unless the cluster gave one; the same for all attempts of a call
   private Duration stampedAt = Duration.ZERO;
+  private boolean wasStamped;
 
   /**
    * Creates a client that talks only to these members, for clusters in which not every member
@@ -201,11 +202,13 @@ public final class Client extends Node {
 
   /**
    * During an election, skips the member that has just been silent. It is probably the leader that
-   * failed, and asking it would cost the doubled wait while its successor is already serving.
+   * failed, and asking it would cost the doubled wait while its successor is already serving. In
+   * virtual time only clusters that give stamps get this, so that stored seeds and schedules of all
+   * others repeat their runs.
    */
   private void lookForLeader() {
-    if (targets().get((target + 1) % targets().size()).equals(silent)
-        && now().compareTo(silentUntil) < 0) {
+    boolean maySkip = (!setting.strict() || wasStamped) && now().compareTo(silentUntil) < 0;
+    if (maySkip && targets().get((target + 1) % targets().size()).equals(silent)) {
       target++;
     }
     askAnother();
@@ -234,6 +237,7 @@ public final class Client extends Node {
     if (isCurrent(given.sequence()) && stamp == null) {
       stamp = given;
       stampedAt = now();
+      wasStamped = true;
       target = Math.max(0, targets().indexOf(from));
       attempt();
     }

@@ -37,8 +37,6 @@ import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
@@ -66,7 +64,6 @@ public final class RecordCodec {
       .build();
 
   private final ObjectWriter writer = mapper.writer();
-  private final Map<Class<?>, ObjectWriter> writers = new ConcurrentHashMap<>(); // by declared type
 
   /** The format, with these limits on what is read. */
   static JsonMapper.Builder mapper(StreamReadConstraints.Builder limits) {
@@ -132,7 +129,7 @@ public final class RecordCodec {
    * Writes a value for a field of this type; if that is a sealed interface, with the record's name.
    */
   public Buffer encode(Object value, Class<?> declared) {
-    return Buffer.buffer(encode(value, writers.computeIfAbsent(declared, mapper::writerFor)));
+    return Buffer.buffer(encode(value, mapper.writerFor(declared)));
   }
 
   private static byte[] encode(Object value, ObjectWriter writer) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.understudy.cluster.ClientMessage.Done;
 import dev.understudy.cluster.ClientMessage.NotLeader;
 import dev.understudy.cluster.ClientMessage.Request;
+import dev.understudy.cluster.SessionMessage.Stamp;
+import dev.understudy.cluster.SessionMessage.Stamped;
 import io.vertx.core.Future;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
@@ -25,6 +27,10 @@ class ClientScenarioTest {
     }
 
     private void onRequest(String client, Request request) {
+      if (Stamped.parse(request.wish()).isEmpty()) {
+        reply(new Stamp(request.sequence(), 0));
+        return;
+      }
       boolean leads = now().compareTo(electedAt) >= 0;
       reply(leads ? new Done(request.sequence(), "") : new NotLeader(request.sequence(), ""));
     }

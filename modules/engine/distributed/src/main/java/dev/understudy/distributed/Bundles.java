@@ -95,7 +95,7 @@ final class Bundles {
    * @throws IllegalArgumentException if it is a bundle that is cut off
    */
   static List<Buffer> split(Buffer message) {
-    if (message.length() == 0 || message.getByte(0) != MARK) {
+    if (message.length() <= 1 || message.getByte(0) != MARK) {
       return List.of(message);
     }
     List<Buffer> envelopes = new ArrayList<>();
