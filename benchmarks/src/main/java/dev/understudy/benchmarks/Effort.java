@@ -45,10 +45,9 @@ enum Effort {
       cells.add(Cell.of(256, 1024, true).only(Mode.QUORUM));
       return cells;
     }
-    for (int members : new int[] {3, 5}) {
-      cells.add(Cell.usual(members, 1));
-      cells.add(Cell.usual(members, 256));
-    }
+    cells.add(Cell.usual(3, 1));
+    cells.add(Cell.usual(3, 256));
+    cells.add(Cell.usual(5, 256).only(Mode.QUORUM));
     cells.add(Cell.of(256, 1024, false).only(Mode.QUORUM));
     cells.add(Cell.of(1, 1024, true).only(Mode.QUORUM));
     cells.add(Cell.of(256, 1024, true).only(Mode.QUORUM));

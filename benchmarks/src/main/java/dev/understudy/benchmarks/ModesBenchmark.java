@@ -16,7 +16,11 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Measures how long a write waits in each mode, with three replicas and one write in flight. */
+/**
+ * Measures how long a write waits in each mode, with three replicas and one write in flight. Only the
+ * quick compiler runs: at a thousand writes per second the optimizing one would be busy for minutes, and
+ * would decide the 99th percentile.
+ */
 @BenchmarkMode(org.openjdk.jmh.annotations.Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
 @Fork(
@@ -26,10 +30,10 @@ import org.openjdk.jmh.annotations.Warmup;
       "-Xms512m",
       "-Xmx512m",
       "-XX:+AlwaysPreTouch",
-      "-XX:-BackgroundCompilation",
+      "-XX:TieredStopAtLevel=1",
       "-XX:-UsePerfData"
     })
-@Warmup(iterations = 2)
+@Warmup(iterations = 1)
 @Measurement(iterations = 1)
 @State(Scope.Benchmark)
 public class ModesBenchmark {
@@ -53,7 +57,7 @@ public class ModesBenchmark {
   public Mode mode;
 
   /** The length of an iteration. */
-  @Param("2600")
+  @Param("4000")
   public int millis;
 
   private Replicas replicas;

@@ -19,7 +19,7 @@ import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
  */
 final class ReplicationRun {
   private static final int WRITES = 300_000; // before the first measurement of memory
-  private static final int WARM_UP_ON_DISK = 15; // few writes run there, through much more code
+  private static final int LONG_WARM_UP = 15; // until the code of snapshots and disks is compiled
   private static final String ON_DISK = "OnDisk"; // ends the name of a benchmark
 
   private record Key(String system, String mode, Kind kind, int concurrency) {}
@@ -85,8 +85,9 @@ final class ReplicationRun {
         .param("members", "" + cell.kind().members())
         .param("bytes", "" + cell.kind().bytes())
         .param("concurrency", "" + cell.concurrency());
-    if (cell.kind().onDisk() && !effort.isQuick()) {
-      options.warmupIterations(WARM_UP_ON_DISK).measurementIterations(3 * effort.iterations());
+    boolean isSlowToWarm = cell.kind().onDisk() || benchmark.matches("raft|microRaft");
+    if (isSlowToWarm && !effort.isQuick()) {
+      options.warmupIterations(LONG_WARM_UP).measurementIterations(3 * effort.iterations());
     }
     if (modes.length > 0) {
       options.param("mode", modes);

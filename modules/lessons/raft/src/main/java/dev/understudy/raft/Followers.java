@@ -97,10 +97,14 @@ final class Followers {
     if (inFlight.values().stream().mapToLong(Long::longValue).sum() >= MOST_BATCHES * most) {
       return end;
     }
-    long bytes = 0;
-    do {
-      bytes += bytes(raft.log.get(++end).request());
-    } while (end < last && bytes + bytes(raft.log.get(end + 1).request()) <= most);
+    long bytes = bytes(raft.log.get(++end).request());
+    for (; end < last; end++) {
+      long more = bytes + bytes(raft.log.get(end + 1).request());
+      if (more > most) {
+        break;
+      }
+      bytes = more;
+    }
     inFlight.put(end, bytes);
     return end;
   }

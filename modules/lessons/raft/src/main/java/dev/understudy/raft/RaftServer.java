@@ -181,7 +181,7 @@ public final class RaftServer extends RaftNode {
 
   @Override
   protected void onRequest(String client, Request request) {
-    if (!hasLeader() && !resident().isCalled(client)) {
+    if (!isLeader() && !hasLeader() && !resident().isCalled(client)) {
       vacancy.hold(client, request);
     } else if (!isLeader()) {
       super.onRequest(client, request);
