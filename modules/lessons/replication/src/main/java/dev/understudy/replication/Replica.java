@@ -242,6 +242,9 @@ public class Replica extends HostNode {
     } else {
       traceRole(role(), epoch.number());
     }
+    if (mayHaveLost) {
+      trace("no longer leads, as it may have lost entries that it shipped: promote a leader");
+    }
     if (epoch.equals(UNKNOWN)) {
       askAround();
     }
