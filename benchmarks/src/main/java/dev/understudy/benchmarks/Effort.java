@@ -41,6 +41,7 @@ enum Effort {
   List<Cell> cells() {
     List<Cell> cells = new ArrayList<>();
     if (isQuick()) {
+      cells.add(Cell.of(1, Kind.SHORT, false).only(Mode.QUORUM));
       cells.add(Cell.of(256, Kind.SHORT, false).only(Mode.QUORUM));
       cells.add(Cell.of(256, 1024, true).only(Mode.QUORUM));
       return cells;

@@ -143,6 +143,15 @@ class ReplicationReportTest {
   }
 
   @Test
+  @DisplayName("Every effort measures the cells that the charts show")
+  void cellsOfCharts() {
+    for (Effort effort : Effort.values()) {
+      assertThat(effort.cells().stream().map(Cell::toString))
+          .contains("3 members, 1 under way, 16 B", "3 members, 256 under way, 16 B");
+    }
+  }
+
+  @Test
   @DisplayName("The median of an even number of values is the lower middle one, as in the drills")
   void median() {
     assertThat(Figure.of(List.of(4.0, 1.0, 3.0))).isEqualTo(new Figure(3, 1, 4));

@@ -30,15 +30,15 @@ import picocli.CommandLine.Parameters;
       "Measures in real time, next to a floor or a peer in the same run. Run nothing else meanwhile."
           + " The minutes are those of a machine with two cores.",
       "",
-      "  modes        p50 and p99 of a write in each replication mode (2)",
-      "  replication  writes, against bare loops, bare files and MicroRaft (13)",
-      "  failover     the wait of a client when the leader crashes (1)",
-      "  storage      durable records and backups, against plain files (2)",
-      "  simulator    the speed of virtual time (2)",
-      "  crdt         data types, against Pekko and diamond-types (2)",
-      "  checker      the time to check a history (1)",
-      "  etcd         real processes, against the etcd on the PATH (8)",
-      "  endurance    heap, disk and restart time of members in a long run (15)",
+      "  modes        p50 and p99 of a write in each replication mode (2 min)",
+      "  replication  writes, against bare loops, bare files and MicroRaft (14 min)",
+      "  failover     the wait of a client when the leader crashes",
+      "  storage      durable records and backups, against plain files",
+      "  simulator    the speed of virtual time",
+      "  crdt         data types, against Pekko and diamond-types",
+      "  checker      the time to check a history",
+      "  etcd         real processes, against the etcd on the PATH (7 min)",
+      "  endurance    heap, disk and restart time of members in a long run",
       "",
       "The checker judges the histories in docs/histories, and those of porcupine/verdicts.csv in"
           + " the folder that UNDERSTUDY_DATA names; crdt replays traces/automerge-paper.json.gz"
@@ -73,9 +73,7 @@ final class BenchCommand implements Callable<Integer> {
       description = "what to measure; all but etcd and endurance unless given")
   private List<String> parts = PARTS.subList(0, PARTS.indexOf("etcd"));
 
-  @Option(
-      names = "--quick",
-      description = "measure less: about three minutes in all, rough figures")
+  @Option(names = "--quick", description = "measure less: about six minutes in all, rough figures")
   private boolean quick;
 
   @Mixin
