@@ -26,6 +26,7 @@ import java.util.Optional;
  */
 record Endpoint(long pid, String started, long parent, int port, String token, String home) {
   private static final String NAME = "endpoint.json";
+  private static final RecordCodec CODEC = new RecordCodec();
   private static final int START = 20; // in /proc/PID/stat, behind the name of the program
 
   /** The endpoint of this process. */
@@ -63,7 +64,7 @@ record Endpoint(long pid, String started, long parent, int port, String token, S
       Files.createFile(part, ownerOnly());
       Files.write(
           part,
-          new RecordCodec()
+          CODEC
               .encode(new Endpoint(pid, started, parent, port, token, realPath(folder)))
               .getBytes());
       Files.move(part, folder.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
@@ -104,7 +105,7 @@ record Endpoint(long pid, String started, long parent, int port, String token, S
   private static Optional<Endpoint> readAny(Path folder) {
     try {
       Buffer json = Buffer.buffer(Files.readAllBytes(folder.resolve(NAME)));
-      return Optional.of(new RecordCodec().decode(json, Endpoint.class));
+      return Optional.of(CODEC.decode(json, Endpoint.class));
     } catch (IOException | IllegalArgumentException notThere) {
       return Optional.empty();
     }
