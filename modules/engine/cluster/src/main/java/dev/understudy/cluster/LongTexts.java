@@ -28,6 +28,13 @@ final class LongTexts extends StdSerializer<String> {
   private static final int LENGTH_SHIFT = 56;
   private static final VarHandle EIGHT_BYTES =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+  private static final ThreadLocal<Scratch> SCRATCH = ThreadLocal.withInitial(Scratch::new);
+
+  /** Memory that is used again stays in the processor's cache. A longer text gets its own bytes. */
+  private static final class Scratch {
+    final char[] block = new char[BLOCK];
+    final byte[] bytes = new byte[8 << 10];
+  }
 
   /** For each character: its up to six bytes in JSON, and their number in the highest byte. */
   private static final class Table { // built on first use
@@ -66,8 +73,9 @@ final class LongTexts extends StdSerializer<String> {
       to.writeString(text);
       return;
     }
-    char[] block = new char[BLOCK];
-    byte[] bytes = new byte[text.length() + text.length() / 4 + ROOM];
+    Scratch scratch = SCRATCH.get();
+    char[] block = scratch.block;
+    byte[] bytes = scratch.bytes;
     int size = 0;
     for (int begin = 0; begin < text.length(); begin += BLOCK) {
       int count = Math.min(BLOCK, text.length() - begin);

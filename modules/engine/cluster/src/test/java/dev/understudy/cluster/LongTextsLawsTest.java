@@ -43,6 +43,7 @@ class LongTextsLawsTest {
       }
       isWrittenAsByJackson(text.toString());
       isWrittenAsByJackson("\0".repeat(length));
+      isWrittenAsByJackson("\0".repeat(1200 + length)); // around the end of the first buffer
     }
   }
 }
