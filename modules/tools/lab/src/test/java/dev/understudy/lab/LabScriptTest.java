@@ -64,6 +64,16 @@ class LabScriptTest {
   private record Result(int status, String out, String err) {}
 
   @Test
+  @DisplayName("A member that is started by hand gets the compiler flags of any other")
+  void serverFlags() throws Exception {
+    List<String> flags = Program.serverFlags().stream()
+        .filter(flag -> !flag.equals("-XX:TieredStopAtLevel=4")) // the JVM's default
+        .toList();
+    assertThat(lab(java, "node").out()).contains(flags).doesNotContain("TieredStopAtLevel");
+    assertThat(Files.readString(Path.of("../../../lab.cmd"))).contains(flags);
+  }
+
+  @Test
   @DisplayName("It builds once, and again only when a source is newer or gone")
   void buildsWhatIsStale() throws Exception {
     Result first = lab(java, "sim", "a b");
