@@ -8,20 +8,19 @@ import java.util.List;
  * under way.
  *
  * @param modes our modes. Each is compared with its floor, except SEMI_SYNC, which has none, and
- *     ASYNC in memory, which waits for nothing
+ *     ASYNC, which waits for nothing. With disks there is only QUORUM
  */
 record Cell(Kind kind, int concurrency, List<Mode> modes) {
   private static final List<Mode> ALL = List.of(Mode.values());
-  private static final List<Mode> OTHERS = List.of(Mode.ASYNC, Mode.QUORUM, Mode.SYNC);
 
   /** All modes, with short values in memory. */
   static Cell usual(int members, int concurrency) {
     return new Cell(new Kind(members, Kind.SHORT, false), concurrency, ALL);
   }
 
-  /** Three members, with another length of values or with disks. */
+  /** Three members that wait for a quorum, with another length of values or with disks. */
   static Cell of(int concurrency, int bytes, boolean onDisk) {
-    return new Cell(new Kind(3, bytes, onDisk), concurrency, OTHERS);
+    return new Cell(new Kind(3, bytes, onDisk), concurrency, List.of(Mode.QUORUM));
   }
 
   /** A copy with this mode only. */
@@ -31,18 +30,13 @@ record Cell(Kind kind, int concurrency, List<Mode> modes) {
 
   String[] modesOfFloor() {
     return modes.stream()
-        .filter(mode -> mode != Mode.SEMI_SYNC && (kind.onDisk() || mode != Mode.ASYNC))
+        .filter(mode -> mode != Mode.SEMI_SYNC && mode != Mode.ASYNC)
         .map(Mode::name)
         .toArray(String[]::new);
   }
 
   String[] modesOfOurs() {
     return modes.stream().map(Mode::name).toArray(String[]::new);
-  }
-
-  /** True if MicroRaft can be compared, which keeps everything in memory. */
-  boolean hasPeer() {
-    return !kind.onDisk();
   }
 
   boolean hasClient() {

@@ -16,6 +16,8 @@ enum Effort {
   /** For figures that are kept. */
   FULL(1, 3);
 
+  static final int QUICK_WARM_UP = 2; // iterations
+
   private final int rounds;
   private final int iterations;
 
@@ -41,17 +43,17 @@ enum Effort {
   List<Cell> cells() {
     List<Cell> cells = new ArrayList<>();
     if (isQuick()) {
-      cells.add(Cell.of(1, Kind.SHORT, false).only(Mode.QUORUM));
-      cells.add(Cell.of(256, Kind.SHORT, false).only(Mode.QUORUM));
-      cells.add(Cell.of(256, 1024, true).only(Mode.QUORUM));
+      cells.add(Cell.of(1, Kind.SHORT, false));
+      cells.add(Cell.of(256, Kind.SHORT, false));
+      cells.add(Cell.of(256, 1024, true));
       return cells;
     }
     cells.add(Cell.usual(3, 1));
     cells.add(Cell.usual(3, 256));
     cells.add(Cell.usual(5, 256).only(Mode.QUORUM));
-    cells.add(Cell.of(256, 1024, false).only(Mode.QUORUM));
-    cells.add(Cell.of(1, 1024, true).only(Mode.QUORUM));
-    cells.add(Cell.of(256, 1024, true).only(Mode.QUORUM));
+    cells.add(Cell.of(256, 1024, false));
+    cells.add(Cell.of(1, 1024, true));
+    cells.add(Cell.of(256, 1024, true));
     return cells;
   }
 
@@ -69,6 +71,6 @@ enum Effort {
         .jvmArgsAppend("-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"))
         .shouldFailOnError(true)
         .verbosity(VerboseMode.SILENT);
-    return isQuick() ? options.warmupIterations(2) : options;
+    return isQuick() ? options.warmupIterations(QUICK_WARM_UP) : options;
   }
 }

@@ -22,7 +22,8 @@ final class EtcdRun {
   static final int CLIENTS = 64;
   static final Duration SHORT_TIMEOUT = Duration.ofMillis(200);
   private static final Duration USUAL_TIMEOUT = Duration.ofSeconds(1);
-  private static final Duration ROUND = Duration.ofSeconds(2);
+  private static final Duration ROUND = Duration.ofSeconds(4);
+  private static final int WARM_UP = 7; // rounds of each length, until all JVMs have compiled
   private static final List<Integer> LENGTHS = List.of(Kind.SHORT, 1024);
 
   private final Effort effort;
@@ -43,12 +44,13 @@ final class EtcdRun {
     try (EtcdComparison both = new EtcdComparison(USUAL_TIMEOUT)) {
       Map<Side, List<Putter>> clients = new EnumMap<>(Side.class);
       for (Side side : Side.values()) {
-        progress.accept("etcd: warming up " + EtcdReport.name(side));
         clients.put(
             side, Stream.generate(() -> both.client(side)).limit(CLIENTS).toList());
-        int seconds = (side == Side.ETCD ? 10 : 25) / (effort.isQuick() ? 2 : 1); // Go is compiled
+      }
+      progress.accept("etcd: warming up");
+      for (int round = 0; round < (effort.isQuick() ? 2 : WARM_UP); round++) {
         for (int bytes : LENGTHS) {
-          write(clients.get(side), bytes, Duration.ofSeconds(seconds), new ConcurrentHistogram(3));
+          clients.values().forEach(side -> write(side, bytes, ROUND, new ConcurrentHistogram(3)));
         }
       }
       LENGTHS.forEach(bytes -> rows.addAll(throughput(clients, bytes)));

@@ -1,6 +1,7 @@
 package dev.understudy.benchmarks;
 
 import dev.understudy.replication.Mode;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.openjdk.jmh.annotations.AuxCounters;
@@ -37,10 +38,12 @@ import org.openjdk.jmh.annotations.Warmup;
       "-XX:-BackgroundCompilation",
       "-XX:-UsePerfData"
     })
-@Warmup(iterations = 8, time = 1) // after three iterations it still doubled its speed
+@Warmup(iterations = ReplicationBenchmark.WARM_UP, time = 1)
 @Measurement(iterations = 2, time = 1)
 @State(Scope.Benchmark)
 public class ReplicationBenchmark {
+  static final int WARM_UP = 8; // after three iterations it still doubled its speed
+
   /** The results of an iteration, in addition to its writes per second. */
   @AuxCounters(AuxCounters.Type.EVENTS)
   @State(Scope.Thread)
@@ -61,7 +64,7 @@ public class ReplicationBenchmark {
     }
   }
 
-  /** A system under load. */
+  /** A system under load, or several that take turns by iteration. */
   @State(Scope.Benchmark)
   public abstract static class Running {
     /** The number of copies, including the leader's. */
@@ -72,11 +75,12 @@ public class ReplicationBenchmark {
     @Param({"16", "1024"})
     public int bytes;
 
-    private Replicated system;
+    private List<Replicated> systems;
+    private int iteration;
     private Load load;
     private Measured measured;
 
-    abstract Replicated open();
+    abstract List<Replicated> open();
 
     abstract int concurrency();
 
@@ -88,15 +92,16 @@ public class ReplicationBenchmark {
       return new Kind(members, bytes, isOnDisk());
     }
 
-    /** Starts the system. */
+    /** Starts the systems. */
     @Setup
-    public void startSystem() {
-      system = open();
+    public void startSystems() {
+      systems = open();
     }
 
     /** Starts the load. */
     @Setup(Level.Iteration)
     public void start() throws InterruptedException, TimeoutException {
+      Replicated system = systems.get(iteration++ % systems.size());
       load = new Load(system, concurrency(), isOnDisk() ? Load.BATCH_ON_DISK : Load.BATCH);
       load.start();
     }
@@ -108,10 +113,10 @@ public class ReplicationBenchmark {
       measured.readFrom(load);
     }
 
-    /** Stops the system. */
+    /** Stops the systems. */
     @TearDown
-    public void stopSystem() {
-      system.close();
+    public void stopSystems() {
+      systems.forEach(Replicated::close);
     }
 
     void awaitBatch(Measured into) throws InterruptedException, TimeoutException {
@@ -140,24 +145,8 @@ public class ReplicationBenchmark {
     public Mode mode;
 
     @Override
-    Replicated open() {
-      return Replicas.asked(mode, kind());
-    }
-  }
-
-  /** The same with real disks. */
-  public static class OursOnDisk extends Ours {
-    @Override
-    boolean isOnDisk() {
-      return true;
-    }
-  }
-
-  /** The same, and the leader syncs while its followers do. */
-  public static class OursInParallel extends OursOnDisk {
-    @Override
-    Replicated open() {
-      return Replicas.withParallelSync(mode, kind());
+    List<Replicated> open() {
+      return List.of(Replicas.asked(mode, kind()));
     }
   }
 
@@ -168,8 +157,8 @@ public class ReplicationBenchmark {
     public Mode mode;
 
     @Override
-    Replicated open() {
-      return new Floor(kind(), needed());
+    List<Replicated> open() {
+      return List.of(new Floor(kind(), needed()));
     }
 
     private int needed() {
@@ -182,24 +171,31 @@ public class ReplicationBenchmark {
     }
   }
 
-  /** The same with real disks. */
-  public static class HopsOnDisk extends Hops {
-    @Override
-    boolean isOnDisk() {
-      return true;
-    }
-  }
-
   /** Our Raft, which always waits for a quorum. */
   public static class OurRaft extends Concurrent {
     @Override
-    Replicated open() {
-      return new Raft(kind());
+    List<Replicated> open() {
+      return List.of(new Raft(kind()));
     }
   }
 
-  /** The same with real disks. */
-  public static class OurRaftOnDisk extends OurRaft {
+  /**
+   * The floor and our systems with real disks, all waiting for a quorum. They take turns, because the
+   * speed of a disk drifts by more than they differ.
+   */
+  public static class OnDisk extends Concurrent {
+    /** The names of the systems in the report, in the order of their turns. */
+    static final List<String> SYSTEMS = List.of("floor", "replica", "parallel", "raft");
+
+    @Override
+    List<Replicated> open() {
+      return List.of(
+          new Floor(kind(), members / 2),
+          Replicas.asked(Mode.QUORUM, kind()),
+          Replicas.withParallelSync(Mode.QUORUM, kind()),
+          new Raft(kind()));
+    }
+
     @Override
     boolean isOnDisk() {
       return true;
@@ -209,16 +205,16 @@ public class ReplicationBenchmark {
   /** MicroRaft, which always waits for a quorum. */
   public static class Peer extends Concurrent {
     @Override
-    Replicated open() {
-      return new MicroRaft(members, bytes);
+    List<Replicated> open() {
+      return List.of(new MicroRaft(members, bytes));
     }
   }
 
   /** An ordinary client, which has one operation under way. */
   public static class ThroughClient extends Running {
     @Override
-    Replicated open() {
-      return Replicas.askedByClient(Mode.QUORUM, kind());
+    List<Replicated> open() {
+      return List.of(Replicas.askedByClient(Mode.QUORUM, kind()));
     }
 
     @Override
@@ -241,40 +237,16 @@ public class ReplicationBenchmark {
     running.awaitBatch(measured);
   }
 
-  /** The same with copies that are synced to disk. */
-  @Benchmark
-  @OperationsPerInvocation(Load.BATCH_ON_DISK)
-  public void raftOnDisk(OurRaftOnDisk running, Measured measured)
-      throws InterruptedException, TimeoutException {
-    running.awaitBatch(measured);
-  }
-
   /** A write without a protocol. */
   @Benchmark
   public void floor(Hops running, Measured measured) throws InterruptedException, TimeoutException {
     running.awaitBatch(measured);
   }
 
-  /** A write that is requested on the leader's event loop, with copies that are synced to disk. */
+  /** A write with copies that are synced to disk. */
   @Benchmark
   @OperationsPerInvocation(Load.BATCH_ON_DISK)
-  public void replicaOnDisk(OursOnDisk running, Measured measured)
-      throws InterruptedException, TimeoutException {
-    running.awaitBatch(measured);
-  }
-
-  /** The same with a leader that syncs while its followers do. */
-  @Benchmark
-  @OperationsPerInvocation(Load.BATCH_ON_DISK)
-  public void parallelOnDisk(OursInParallel running, Measured measured)
-      throws InterruptedException, TimeoutException {
-    running.awaitBatch(measured);
-  }
-
-  /** A write without a protocol, with the same syncs. */
-  @Benchmark
-  @OperationsPerInvocation(Load.BATCH_ON_DISK)
-  public void floorOnDisk(HopsOnDisk running, Measured measured)
+  public void onDisk(OnDisk running, Measured measured)
       throws InterruptedException, TimeoutException {
     running.awaitBatch(measured);
   }

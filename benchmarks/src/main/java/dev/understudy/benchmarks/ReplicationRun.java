@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.openjdk.jmh.results.IterationResult;
@@ -15,12 +16,11 @@ import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
 /**
  * Runs {@link ReplicationBenchmark} in an order that makes results comparable: floor, MicroRaft and
  * our systems of the same size and concurrency run one after the other, each in a new JVM, and
- * every round repeats this.
+ * every round repeats this. With disks they take turns in one JVM.
  */
 final class ReplicationRun {
   private static final int WRITES = 300_000; // before the first measurement of memory
   private static final int LONG_WARM_UP = 15; // until the code of snapshots and disks is compiled
-  private static final String ON_DISK = "OnDisk"; // ends the name of a benchmark
 
   private record Key(String system, String mode, Kind kind, int concurrency) {}
 
@@ -64,43 +64,46 @@ final class ReplicationRun {
   }
 
   private void measure(Cell cell) throws RunnerException {
-    String end = cell.kind().onDisk() ? ON_DISK : "";
-    measure(cell, "floor" + end, cell.modesOfFloor());
-    if (cell.hasPeer()) {
-      measure(cell, "microRaft");
-    }
-    measure(cell, "replica" + end, cell.modesOfOurs());
     if (cell.kind().onDisk()) {
-      measure(cell, "parallel" + end, "QUORUM");
+      measure(cell, "onDisk", ReplicationBenchmark.OnDisk.SYSTEMS);
+      return;
     }
-    measure(cell, "raft" + end);
+    measure(cell, "floor", cell.modesOfFloor());
+    measure(cell, "microRaft");
+    measure(cell, "replica", cell.modesOfOurs());
+    measure(cell, "raft");
     if (cell.hasClient()) {
       measure(cell, "client");
     }
   }
 
-  private void measure(Cell cell, String benchmark, String... modes) throws RunnerException {
+  private void measure(Cell cell, String system, String... modes) throws RunnerException {
+    measure(cell, system, List.of(system), modes);
+  }
+
+  /** Runs a benchmark whose iterations belong to these systems in turn. */
+  private void measure(Cell cell, String benchmark, List<String> systems, String... modes)
+      throws RunnerException {
+    boolean isLong = !effort.isQuick() && benchmark.matches("onDisk|raft|microRaft");
+    int warmUp = effort.isQuick() ? Effort.QUICK_WARM_UP : ReplicationBenchmark.WARM_UP;
     ChainedOptionsBuilder options = effort
         .options("ReplicationBenchmark\\." + benchmark + "$")
+        .warmupIterations(systems.size() * (isLong ? LONG_WARM_UP : warmUp))
+        .measurementIterations(systems.size() * (isLong ? 3 : 1) * effort.iterations())
         .param("members", "" + cell.kind().members())
         .param("bytes", "" + cell.kind().bytes())
         .param("concurrency", "" + cell.concurrency());
-    boolean isSlowToWarm = cell.kind().onDisk() || benchmark.matches("raft|microRaft");
-    if (isSlowToWarm && !effort.isQuick()) {
-      options.warmupIterations(LONG_WARM_UP).measurementIterations(3 * effort.iterations());
-    }
     if (modes.length > 0) {
       options.param("mode", modes);
     }
     for (RunResult result : new Runner(options.build()).run()) {
-      String mode = result.getParams().getParam("mode");
-      Key key = new Key(
-          benchmark.replace(ON_DISK, ""),
-          mode == null ? "QUORUM" : mode,
-          cell.kind(),
-          cell.concurrency());
-      List<IterationResult> all = measured.computeIfAbsent(key, first -> new ArrayList<>());
-      result.getBenchmarkResults().forEach(fork -> all.addAll(fork.getIterationResults()));
+      String mode = Objects.requireNonNullElse(result.getParams().getParam("mode"), "QUORUM");
+      int turn = 0;
+      for (IterationResult iteration : result.getAggregatedResult().getIterationResults()) {
+        String system = systems.get(turn++ % systems.size());
+        Key key = new Key(system, mode, cell.kind(), cell.concurrency());
+        measured.computeIfAbsent(key, first -> new ArrayList<>()).add(iteration);
+      }
     }
   }
 

@@ -129,17 +129,13 @@ class ReplicationReportTest {
   }
 
   @Test
-  @DisplayName(
-      "A full run has every mode in memory, and beside what is synced the floor that is too")
+  @DisplayName("A full run has every mode in memory, next to the floors that they have")
   void cells() {
     List<String> full = Effort.FULL.cells().stream().map(Cell::toString).toList();
     assertThat(full).doesNotHaveDuplicates().contains("3 members, 256 under way, 1 KiB, on disk");
-    assertThat(Effort.FULL.cells())
-        .allSatisfy(cell -> assertThat(cell.hasPeer()).isNotEqualTo(cell.kind().onDisk()));
     assertThat(Cell.usual(3, 1).modesOfOurs())
         .containsExactly("ASYNC", "SEMI_SYNC", "QUORUM", "SYNC");
     assertThat(Cell.usual(3, 1).modesOfFloor()).containsExactly("QUORUM", "SYNC");
-    assertThat(Cell.of(1, 16, true).modesOfFloor()).containsExactly("ASYNC", "QUORUM", "SYNC");
   }
 
   @Test

@@ -15,6 +15,11 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 
 class SmokeTest {
   private static Collection<RunResult> run(String benchmarks) throws RunnerException {
+    return run(benchmarks, 1);
+  }
+
+  private static Collection<RunResult> run(String benchmarks, int iterations)
+      throws RunnerException {
     return new Runner(new OptionsBuilder()
             .include("dev.understudy.benchmarks." + benchmarks)
             .param("members", "3")
@@ -26,7 +31,7 @@ class SmokeTest {
             .param("millis", "50")
             .forks(0)
             .warmupIterations(0)
-            .measurementIterations(1)
+            .measurementIterations(iterations)
             .measurementTime(TimeValue.milliseconds(100))
             .shouldFailOnError(true)
             .verbosity(VerboseMode.SILENT)
@@ -56,7 +61,8 @@ class SmokeTest {
   @Tag("thorough")
   @DisplayName("Every benchmark of a replicated write runs, in every mode, and takes its latency")
   void replication() throws RunnerException {
-    assertThat(run("ReplicationBenchmark")).hasSize(20).allSatisfy(result -> {
+    int turns = ReplicationBenchmark.OnDisk.SYSTEMS.size();
+    assertThat(run("ReplicationBenchmark", turns)).hasSize(10).allSatisfy(result -> {
       assertThat(result.getPrimaryResult().getScore()).isPositive();
       double p50 = result.getSecondaryResults().get("p50Micros").getScore();
       double p99 = result.getSecondaryResults().get("p99Micros").getScore();
