@@ -13,7 +13,6 @@
   <description>JMH benchmarks</description>
 
   <properties>
-    <understudy.module>benchmarks</understudy.module>
     <pekko.version>1.7.0</pekko.version>
   </properties>
 

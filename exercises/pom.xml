@@ -13,54 +13,34 @@
   <description>What learners write, and the proof that its judges can tell right from wrong</description>
 
   <properties>
-    <understudy.module>exercises</understudy.module>
     <!-- Error Prone checks the folder solution instead. -->
     <exercises.folder>yours</exercises.folder>
   </properties>
 
   <dependencies>
     <dependency>
+      <!-- Brings all lessons, with the test jars in which their suites are. -->
       <groupId>dev.understudy</groupId>
-      <artifactId>understudy-stateless</artifactId>
+      <artifactId>understudy-zoo</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.understudy</groupId>
-      <artifactId>understudy-cluster</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-stateless</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-replication</artifactId>
+      <artifactId>understudy-systems</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.understudy</groupId>
-      <artifactId>understudy-replication</artifactId>
+      <artifactId>understudy-systems</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.understudy</groupId>
-      <artifactId>understudy-quorum</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-quorum</artifactId>
+      <artifactId>understudy-museum</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
@@ -68,162 +48,6 @@
     <dependency>
       <groupId>dev.understudy</groupId>
       <artifactId>understudy-suites</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-backup</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-backup</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-detection</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-detection</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-election</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-election</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-raft</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-raft</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-fencing</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-fencing</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-coordination</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-coordination</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-systems</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-systems</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-activeactive</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-activeactive</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-crdt</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-crdt</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-text</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-text</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-failover</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-museum</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-failover</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-museum</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

@@ -13,10 +13,6 @@
   <name>Understudy :: distributed</name>
   <description>The third world: nodes in processes of their own, on one machine or several</description>
 
-  <properties>
-    <understudy.module>distributed</understudy.module>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

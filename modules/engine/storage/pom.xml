@@ -13,10 +13,6 @@
   <name>Understudy :: storage</name>
   <description>Disks, the write-ahead log and the key-value state machine</description>
 
-  <properties>
-    <understudy.module>storage</understudy.module>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.vertx</groupId>

@@ -13,10 +13,6 @@
   <name>Understudy :: coach</name>
   <description>Judges exercises: stubs, solutions, mutants, and what a learner has written</description>
 
-  <properties>
-    <understudy.module>coach</understudy.module>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

@@ -13,10 +13,6 @@
   <name>Understudy :: drills</name>
   <description>Failures of real processes under load, and what they cost</description>
 
-  <properties>
-    <understudy.module>drills</understudy.module>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

@@ -13,10 +13,6 @@
   <name>Understudy :: playground</name>
   <description>A live cluster in the browser, to be broken with the mouse</description>
 
-  <properties>
-    <understudy.module>playground</understudy.module>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

@@ -13,10 +13,6 @@
   <name>Understudy :: service</name>
   <description>The key-value store as a cluster of processes, and its operator's verbs</description>
 
-  <properties>
-    <understudy.module>service</understudy.module>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

@@ -13,10 +13,6 @@
   <name>Understudy :: suites</name>
   <description>Suites of exercises about what lies below the coach, where its own module cannot know it</description>
 
-  <properties>
-    <understudy.module>suites</understudy.module>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>
