@@ -3,11 +3,11 @@ package dev.understudy.cluster;
 import dev.understudy.storage.DiskFullException;
 import dev.understudy.storage.DurableStore;
 import dev.understudy.storage.SimulatedDisk;
+import dev.understudy.storage.SlowSyncs;
 import dev.understudy.storage.SyncFailedException;
 import dev.understudy.storage.UnsyncedLoss;
 import dev.understudy.storage.WriteAheadLog;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -121,7 +121,7 @@ final class WalJournalChaos {
   private final Random random;
   private final SimulatedDisk disk;
   private final Journal journal;
-  private final List<Promise<Void>> syncs = new ArrayList<>();
+  private final SlowSyncs syncs = new SlowSyncs();
   private final List<Compaction> compactions = new ArrayList<>();
   private List<Memory> possible = new ArrayList<>(); // from what is durable for sure to the newest
   private Compaction durable; // the last one that is durable for sure, null if none is
@@ -130,7 +130,7 @@ final class WalJournalChaos {
   private WalJournalChaos(WalRules rules, long seed, Map<Seen, Integer> seen) {
     this.seen = seen;
     this.random = new Random(seed);
-    this.disk = new SimulatedDisk(random, this::delay);
+    this.disk = new SimulatedDisk(random, syncs::delay);
     WalJournal plain = new WalJournal(disk, SMALL, new RecordCodec(), rules, loss -> disk.crash());
     this.journal = seed >= 0 ? plain : plain.gathering().sharing(new RecentEntries());
   }
@@ -149,19 +149,14 @@ final class WalJournalChaos {
     }
   }
 
-  private Future<Void> delay() {
-    syncs.add(Promise.promise());
-    return syncs.get(syncs.size() - 1).future();
-  }
-
   private Memory newest() {
     return possible.get(possible.size() - 1);
   }
 
   private void step() {
     int dice = random.nextInt(100);
-    if (dice < 40 && !syncs.isEmpty()) {
-      syncs.remove(random.nextInt(syncs.size())).complete();
+    if (dice < 40 && syncs.count() > 0) {
+      syncs.end(random.nextInt(syncs.count()));
     } else if (dice >= 95) {
       UnsyncedLoss[] losses = UnsyncedLoss.values();
       crash(losses[random.nextInt(losses.length)], random.nextInt(4) - 1);
@@ -338,7 +333,7 @@ final class WalJournalChaos {
     isStopped = false;
     Future<Journal.Recovered> opening = journal.open();
     for (int ended = 0; !opening.isComplete() && ended != powerCutAfter; ended++) {
-      syncs.remove(0).complete();
+      syncs.end(0);
     }
     if (opening.failed()) {
       throw new AssertionError("the journal does not open: " + opening.cause(), opening.cause());

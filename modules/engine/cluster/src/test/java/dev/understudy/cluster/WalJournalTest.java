@@ -7,11 +7,10 @@ import dev.understudy.sim.RandomStream;
 import dev.understudy.storage.DiskFullException;
 import dev.understudy.storage.DurableStore;
 import dev.understudy.storage.SimulatedDisk;
+import dev.understudy.storage.SlowSyncs;
 import dev.understudy.storage.UnsyncedLoss;
 import dev.understudy.storage.WriteAheadLog;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -23,11 +22,8 @@ class WalJournalTest extends JournalContract {
   private static final int BLOCK = 500;
 
   private final SimulatedDisk disk = new SimulatedDisk(new RandomStream(1, "disk"));
-  private final ArrayDeque<Promise<Void>> syncs = new ArrayDeque<>();
-  private final SimulatedDisk slow = new SimulatedDisk(new RandomStream(1, "disk"), () -> {
-    syncs.add(Promise.promise());
-    return syncs.getLast().future();
-  });
+  private final SlowSyncs syncs = new SlowSyncs();
+  private final SimulatedDisk slow = new SimulatedDisk(new RandomStream(1, "disk"), syncs::delay);
 
   @Override
   Journal newJournal() {
@@ -41,7 +37,7 @@ class WalJournalTest extends JournalContract {
         new RecordCodec(),
         WalRules.KEPT,
         loss -> slow.crash());
-    finish(journal.open(), syncs);
+    syncs.finish(journal.open());
     return journal;
   }
 
@@ -51,22 +47,19 @@ class WalJournalTest extends JournalContract {
     Journal journal = newSlowJournal();
     journal.append(new Größe(1));
     journal.append(new Größe(2));
-    finish(journal.flush(), syncs);
+    syncs.finish(journal.flush());
     Future<Void> compacted = journal.compact(1, List.of(new Weight(1)));
     slow.full(slow.used());
     assertThatThrownBy(() -> journal.replace(9, List.of(new Weight(9))))
         .isInstanceOf(DiskFullException.class);
     slow.full(Long.MAX_VALUE);
-    finish(compacted, syncs);
-    while (!syncs.isEmpty()) {
-      syncs.remove().complete();
-    }
+    syncs.finish(compacted);
+    syncs.endAll();
     slow.crash();
-    Future<Journal.Recovered> found = journal.open();
-    finish(found, syncs);
-    assertThat(found.result().start()).isEqualTo(1);
-    assertThat(found.result().snapshot(Weight.class)).containsExactly(new Weight(1));
-    assertThat(found.result().log(Größe.class)).containsExactly(new Größe(2));
+    Journal.Recovered found = syncs.finish(journal.open());
+    assertThat(found.start()).isEqualTo(1);
+    assertThat(found.snapshot(Weight.class)).containsExactly(new Weight(1));
+    assertThat(found.log(Größe.class)).containsExactly(new Größe(2));
   }
 
   @Test
@@ -74,7 +67,7 @@ class WalJournalTest extends JournalContract {
   void slices() {
     Journal journal = newSlowJournal();
     journal.append(new Größe(1));
-    finish(journal.flush(), syncs);
+    syncs.finish(journal.flush());
     List<Weight> pieces = new ArrayList<>();
     for (long n = 0; n < 1000; n++) {
       pieces.add(new Weight(n));
@@ -85,17 +78,16 @@ class WalJournalTest extends JournalContract {
       long before = slow.used();
       journal.append(new Größe(2));
       long appended = slow.used() - before;
-      syncs.remove().complete();
+      syncs.end(0);
       assertThat(slow.used() - before - appended).isLessThan(2 * BLOCK);
       blocks++;
     }
     assertThat(blocks).isGreaterThan(30);
-    finish(journal.flush(), syncs);
+    syncs.finish(journal.flush());
     slow.crash();
-    Future<Journal.Recovered> found = journal.open();
-    finish(found, syncs);
-    assertThat(found.result().snapshot(Weight.class)).isEqualTo(pieces);
-    assertThat(found.result().log(Größe.class)).hasSize(blocks);
+    Journal.Recovered found = syncs.finish(journal.open());
+    assertThat(found.snapshot(Weight.class)).isEqualTo(pieces);
+    assertThat(found.log(Größe.class)).hasSize(blocks);
   }
 
   @Test
@@ -133,19 +125,18 @@ class WalJournalTest extends JournalContract {
       syncs.clear();
       Journal journal = newSlowJournal();
       List.of(1, 2, 3).forEach(n -> journal.append(new Größe(n)));
-      finish(journal.flush(), syncs);
+      syncs.finish(journal.flush());
       journal.setAside(aside);
       journal.truncate(1);
       Future<Void> flushed = journal.flush();
       for (int i = 0; i < done && !flushed.isComplete(); i++) {
-        syncs.remove().complete();
+        syncs.end(0);
       }
       slow.unsyncedLoss(loss);
       slow.crash();
       syncs.clear();
-      Future<Journal.Recovered> found = journal.open();
-      finish(found, syncs);
-      boolean isCut = found.result().log(Größe.class).size() == 1;
+      Journal.Recovered found = syncs.finish(journal.open());
+      boolean isCut = found.log(Größe.class).size() == 1;
       assertThat(isCut && journal.setAside().isEmpty()).as("after " + done).isFalse();
       assertThat(journal.setAside()).isSubsetOf(aside);
       whole += isCut ? 0 : 1;
@@ -170,12 +161,5 @@ class WalJournalTest extends JournalContract {
     assertThat(journal.open().result().log(Größe.class)).hasSize(3);
     assertThat(journal.setAside()).isEmpty();
     assertThat(disk.used()).isEqualTo(used);
-  }
-
-  private static void finish(Future<?> future, ArrayDeque<Promise<Void>> syncs) {
-    while (!future.isComplete()) {
-      syncs.remove().complete();
-    }
-    assertThat(future.succeeded()).isTrue();
   }
 }

@@ -10,7 +10,6 @@ import io.vertx.core.buffer.Buffer;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -325,42 +324,33 @@ class DurableStoreScenarioTest {
   @Test
   @DisplayName("S1: a snapshot has the state at its request, whatever happens while it is written")
   void snapshotWhileWriting() {
-    ArrayDeque<Promise<Void>> syncs = new ArrayDeque<>();
-    SimulatedDisk slow = new SimulatedDisk(new Random(1), () -> {
-      syncs.add(Promise.promise());
-      return syncs.getLast().future();
-    });
+    SlowSyncs syncs = new SlowSyncs();
+    SimulatedDisk slow = new SimulatedDisk(new Random(1), syncs::delay);
     Future<DurableStore> opening = DurableStore.open(slow, SMALL, CLOCK, SYSTEM);
-    finish(syncs);
+    syncs.endAll();
     DurableStore store = opening.result();
     for (int i = 1; i <= 20; i++) {
       put(store, i, "key " + i, "old");
     }
-    finish(syncs);
+    syncs.endAll();
     final long hash = store.stateHash();
     Future<SnapshotFile> snapshot = store.snapshot();
     assertThat(store.snapshot()).as("requested twice").isSameAs(snapshot);
     for (int i = 21; !snapshot.isComplete(); i++) {
       store.execute("alice", i, new Command.Put("key " + i % 25, "new"));
       store.execute("bob", i, new Command.Delete("key " + i % 3));
-      syncs.remove().complete();
+      syncs.end(0);
     }
     assertThat(snapshot.result().lsn()).isEqualTo(20);
     assertThat(snapshot.result().stateHash()).isEqualTo(hash);
-    finish(syncs);
+    syncs.endAll();
     assertThat(store.lastLsn()).isGreaterThan(24);
     assertThat(store.content()).containsEntry("key 22", "new").doesNotContainKey("key 1");
     final long after = store.stateHash();
     opening = DurableStore.open(slow, SMALL, CLOCK, SYSTEM);
-    finish(syncs);
+    syncs.endAll();
     assertThat(opening.result().report().snapshotLsn()).isEqualTo(20);
     assertThat(opening.result().stateHash()).isEqualTo(after);
-  }
-
-  private static void finish(ArrayDeque<Promise<Void>> syncs) {
-    while (!syncs.isEmpty()) {
-      syncs.remove().complete();
-    }
   }
 
   @Test

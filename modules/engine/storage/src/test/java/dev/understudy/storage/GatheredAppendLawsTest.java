@@ -30,17 +30,12 @@ class GatheredAppendLawsTest {
       assertThat(gathered.extents()).isEqualTo(single.extents());
     }
     assertThat(other.list()).isNotEmpty().isEqualTo(one.list());
-    one.list().forEach(name -> assertThat(bytes(other, name)).isEqualTo(bytes(one, name)));
+    assertThat(JournalFiles.bytesOf(other)).isEqualTo(JournalFiles.bytesOf(one));
   }
 
   private static Buffer record(Random random, int longest) {
     byte[] bytes = new byte[random.nextInt(longest + 1)];
     random.nextBytes(bytes);
     return Buffer.buffer(bytes);
-  }
-
-  private static byte[] bytes(Disk disk, String name) {
-    DiskFile file = disk.open(name);
-    return file.read(0, (int) file.size()).getBytes();
   }
 }

@@ -3,7 +3,10 @@ package dev.understudy.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.storage.zoo.JournalChaos;
+import dev.understudy.storage.zoo.JournalChaos.Seen;
 import dev.understudy.storage.zoo.JournalRot;
+import java.util.EnumMap;
+import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,17 +20,17 @@ class JournalChaosTest {
   @DisplayName(
       "Whatever the disk does, acknowledged records are recovered, and no others are invented")
   void chaos() {
-    JournalChaos.Seen seen = JournalChaos.NOTHING;
+    Map<Seen, Integer> seen = new EnumMap<>(Seen.class);
     for (long seed = 0; seed < 1000; seed++) {
-      seen = seen.plus(JournalChaos.run(REAL, seed));
+      JournalChaos.run(REAL, seed).forEach((what, times) -> seen.merge(what, times, Integer::sum));
     }
-    assertThat(seen.crashes()).as("crashes").isGreaterThan(1000);
-    assertThat(seen.recordsLost()).as("unacknowledged records lost").isGreaterThan(1000);
-    assertThat(seen.tornTails()).as("torn tails").isGreaterThan(300);
-    assertThat(seen.failedFlushes()).as("failed flushes").isGreaterThan(100);
-    assertThat(seen.interruptedRecoveries()).as("interrupted recoveries").isGreaterThan(100);
-    assertThat(seen.rotRefused()).as("rot refused").isGreaterThan(100);
-    assertThat(seen.rotCut()).as("rot cut").isGreaterThan(100);
+    assertThat(seen.get(Seen.CRASH)).as("crashes").isGreaterThan(1000);
+    assertThat(seen.get(Seen.LOST_RECORD)).as("unacknowledged records lost").isGreaterThan(1000);
+    assertThat(seen.get(Seen.TORN_TAIL)).as("torn tails").isGreaterThan(300);
+    assertThat(seen.get(Seen.FAILED_FLUSH)).as("failed flushes").isGreaterThan(100);
+    assertThat(seen.get(Seen.INTERRUPTED_RECOVERY)).as("interrupted").isGreaterThan(100);
+    assertThat(seen.get(Seen.ROT_REFUSED)).as("rot refused").isGreaterThan(100);
+    assertThat(seen.get(Seen.ROT_CUT)).as("rot cut").isGreaterThan(100);
   }
 
   @ParameterizedTest

@@ -1,15 +1,14 @@
 package dev.understudy.storage;
 
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 
 /** The files of a journal as bytes, to be damaged and then opened on a slow disk. */
-record JournalFiles(TreeMap<String, Buffer> bytes, WriteAheadLog.Options options) {
+public record JournalFiles(TreeMap<String, Buffer> bytes, WriteAheadLog.Options options) {
 
   /**
    * Damage to a file. Positions are fractions, from 0 to 1, of all files and of the bytes of a
@@ -30,7 +29,7 @@ record JournalFiles(TreeMap<String, Buffer> bytes, WriteAheadLog.Options options
   }
 
   /** Creates the files by letting the journal write these batches. */
-  static JournalFiles of(List<List<Buffer>> batches, int segmentBytes) {
+  public static JournalFiles of(List<List<Buffer>> batches, int segmentBytes) {
     WriteAheadLog.Options options = new WriteAheadLog.Options(segmentBytes, 1 << 20);
     SimulatedDisk disk = new SimulatedDisk(new Random(0));
     WriteAheadLog log = WriteAheadLog.open(disk, options).result().log();
@@ -41,7 +40,20 @@ record JournalFiles(TreeMap<String, Buffer> bytes, WriteAheadLog.Options options
     return new JournalFiles(bytesOf(disk), options);
   }
 
-  static TreeMap<String, Buffer> bytesOf(Disk disk) {
+  /** Fifty records of these words and their number, in batches of ten. */
+  public static List<List<Buffer>> fifty(String words) {
+    List<List<Buffer>> batches = new ArrayList<>();
+    for (int i = 1; i <= 50; i++) {
+      if (i % 10 == 1) {
+        batches.add(new ArrayList<>());
+      }
+      batches.get(batches.size() - 1).add(Buffer.buffer(words + i));
+    }
+    return batches;
+  }
+
+  /** The content of each file of a disk, by name. */
+  public static TreeMap<String, Buffer> bytesOf(Disk disk) {
     TreeMap<String, Buffer> bytes = new TreeMap<>();
     for (String name : disk.list()) {
       DiskFile file = disk.open(name);
@@ -88,28 +100,23 @@ record JournalFiles(TreeMap<String, Buffer> bytes, WriteAheadLog.Options options
 
   /** A disk whose syncs end only on request. */
   static final class OnDisk {
-    private final ArrayDeque<Promise<Void>> syncs = new ArrayDeque<>();
+    private final SlowSyncs syncs = new SlowSyncs();
     private final WriteAheadLog.Options options;
     final SimulatedDisk disk;
 
     private OnDisk(JournalFiles files, long seed) {
       options = files.options();
-      disk = new SimulatedDisk(new Random(seed), this::delay);
+      disk = new SimulatedDisk(new Random(seed), syncs::delay);
       for (String name : files.bytes().keySet()) {
         disk.open(name).append(files.bytes().get(name));
       }
     }
 
-    private Future<Void> delay() {
-      syncs.add(Promise.promise());
-      return syncs.getLast().future();
-    }
-
     /** Ends syncs, including those that are requested as a result, and returns their number. */
     int endSyncs(int most) {
       int ended = 0;
-      while (!syncs.isEmpty() && ended < most) {
-        syncs.remove().complete();
+      while (syncs.count() > 0 && ended < most) {
+        syncs.end(0);
         ended++;
       }
       return ended;

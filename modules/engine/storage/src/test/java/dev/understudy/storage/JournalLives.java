@@ -2,10 +2,7 @@ package dev.understudy.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -29,7 +26,7 @@ final class JournalLives {
 
   private final JournalTwin journal;
   private final WriteAheadLog.Options options;
-  private final ArrayDeque<Promise<Void>> syncs = new ArrayDeque<>();
+  private final SlowSyncs syncs = new SlowSyncs();
   private final SimulatedDisk disk;
   private final List<Buffer> appended = new ArrayList<>();
   private WriteAheadLog log;
@@ -38,7 +35,7 @@ final class JournalLives {
   private JournalLives(JournalTwin journal, Life life) {
     this.journal = journal;
     this.options = new WriteAheadLog.Options(life.segmentBytes(), 1 << 20);
-    this.disk = new SimulatedDisk(new Random(life.seed()), this::delay);
+    this.disk = new SimulatedDisk(new Random(life.seed()), syncs::delay);
     this.log = open().log();
     disk.unsyncedLoss(life.loss());
   }
@@ -55,17 +52,8 @@ final class JournalLives {
     }
   }
 
-  private Future<Void> delay() {
-    syncs.add(Promise.promise());
-    return syncs.getLast().future();
-  }
-
   private Recovered open() {
-    Future<Recovered> opening = journal.open(disk, options);
-    while (!opening.isComplete()) {
-      syncs.remove().complete();
-    }
-    return opening.result();
+    return syncs.finish(journal.open(disk, options));
   }
 
   private void take(Step step) {
@@ -76,8 +64,8 @@ final class JournalLives {
       log.flush().onSuccess(done -> promised = Math.max(promised, covered));
     } else if (step instanceof Step.SyncFails) {
       disk.failNextSync();
-    } else if (!syncs.isEmpty()) {
-      syncs.remove().complete();
+    } else if (syncs.count() > 0) {
+      syncs.end(0);
     }
   }
 
@@ -109,10 +97,7 @@ final class JournalLives {
   /** Checks W1 also for a recovered journal, which continues after the records found. */
   private void goOn() {
     append(Buffer.buffer("one more"));
-    Future<Void> flush = log.flush();
-    while (!flush.isComplete()) {
-      syncs.remove().complete();
-    }
+    syncs.finish(log.flush());
     disk.unsyncedLoss(UnsyncedLoss.ALL);
     disk.crash();
     syncs.clear();

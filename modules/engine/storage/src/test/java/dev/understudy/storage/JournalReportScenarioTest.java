@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -24,18 +23,11 @@ class JournalReportScenarioTest {
   private static final String FOURTH = "wal-0000000000000025.log"; // 37 to 48
   private static final String FIFTH = "wal-0000000000000031.log"; // 49 and 50
 
-  private final JournalFiles fifty = JournalFiles.of(batches("record "), SEGMENT_BYTES);
+  private final JournalFiles fifty = fifty("record ");
   private final TreeMap<String, Buffer> files = new TreeMap<>(fifty.bytes());
 
-  private static List<List<Buffer>> batches(String words) {
-    List<List<Buffer>> batches = new ArrayList<>();
-    for (int i = 1; i <= 50; i++) {
-      if (i % 10 == 1) {
-        batches.add(new ArrayList<>());
-      }
-      batches.get(batches.size() - 1).add(Buffer.buffer(words + i));
-    }
-    return batches;
+  private static JournalFiles fifty(String words) {
+    return JournalFiles.of(JournalFiles.fifty(words), SEGMENT_BYTES);
   }
 
   private void change(String name, Consumer<Buffer> change) {
@@ -130,7 +122,7 @@ class JournalReportScenarioTest {
   @Test
   @DisplayName("Refused: a record of another journal in the middle")
   void recordOfAnother() {
-    Buffer other = JournalFiles.of(batches("Record "), SEGMENT_BYTES).bytes().get(SECOND);
+    Buffer other = fifty("Record ").bytes().get(SECOND);
     change(SECOND, bytes -> bytes.setBuffer(45, other.getBuffer(45, 90)));
     isRefused(SECOND, 45, "record 14 does not follow the record before it", 14);
   }
@@ -166,7 +158,7 @@ class JournalReportScenarioTest {
   @Test
   @DisplayName("Truncated: a last segment from before an earlier recovery")
   void staleTail() {
-    files.put(FIFTH, JournalFiles.of(batches("Record "), SEGMENT_BYTES).bytes().get(FIFTH));
+    files.put(FIFTH, fifty("Record ").bytes().get(FIFTH));
     isCut(48, 90, FIFTH, 0, "record 49 does not follow the record before it");
   }
 

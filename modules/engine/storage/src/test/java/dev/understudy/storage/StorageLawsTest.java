@@ -81,7 +81,7 @@ class StorageLawsTest {
   @Property(tries = 300, seed = "3", shrinking = ShrinkingMode.OFF)
   @Label("A journal keeps its promises in any run")
   void anyLife(@ForAll long seed) {
-    assertThat(JournalChaos.run(new JournalTwin() {}, seed).crashes()).isPositive();
+    assertThat(JournalChaos.run(new JournalTwin() {}, seed)).containsKey(JournalChaos.Seen.CRASH);
   }
 
   @Property(tries = 1000, seed = "4")

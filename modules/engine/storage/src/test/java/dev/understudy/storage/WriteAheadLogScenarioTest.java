@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -17,24 +15,13 @@ class WriteAheadLogScenarioTest {
   private static final String FIRST_SEGMENT = "wal-0000000000000001.log";
   private static final WriteAheadLog.Options ONE_RECORD_EACH = new WriteAheadLog.Options(1, 100);
 
-  private final ArrayDeque<Promise<Void>> syncs = new ArrayDeque<>();
+  private final SlowSyncs syncs = new SlowSyncs();
   private final SimulatedDisk disk = new SimulatedDisk(new Random(1));
-  private final SimulatedDisk slowDisk = new SimulatedDisk(new Random(1), this::delay);
-
-  private Future<Void> delay() {
-    syncs.add(Promise.promise());
-    return syncs.getLast().future();
-  }
-
-  private void finishSyncs() {
-    while (!syncs.isEmpty()) {
-      syncs.remove().complete();
-    }
-  }
+  private final SimulatedDisk slowDisk = new SimulatedDisk(new Random(1), syncs::delay);
 
   private WriteAheadLog openSlowly() {
     Future<Recovered> opening = WriteAheadLog.open(slowDisk);
-    finishSyncs();
+    syncs.endAll();
     return opening.result().log();
   }
 
@@ -73,7 +60,7 @@ class WriteAheadLogScenarioTest {
   void groupCommit() {
     WriteAheadLog log = openSlowly();
     append(log, "first").flush();
-    finishSyncs();
+    syncs.endAll();
     long before = slowDisk.syncs();
 
     List<Future<Void>> flushes = new ArrayList<>();
@@ -81,7 +68,7 @@ class WriteAheadLogScenarioTest {
       flushes.add(append(log, "record " + i).flush());
     }
     assertThat(slowDisk.syncs() - before).isEqualTo(1);
-    finishSyncs();
+    syncs.endAll();
     assertThat(flushes).allMatch(Future::succeeded);
     assertThat(log.durableLsn()).isEqualTo(1001);
     assertThat(slowDisk.syncs() - before).isEqualTo(2);
@@ -102,9 +89,9 @@ class WriteAheadLogScenarioTest {
   void newSegment() {
     WriteAheadLog log = openSlowly();
     Future<Void> flush = append(log, "paw").flush();
-    syncs.remove().complete();
+    syncs.end(0);
     assertThat(flush.isComplete()).as("file synced, directory not").isFalse();
-    syncs.remove().complete();
+    syncs.end(0);
     assertThat(flush.succeeded()).isTrue();
   }
 

@@ -5,6 +5,7 @@ import dev.understudy.storage.DiskFile;
 import dev.understudy.storage.JournalTwin;
 import dev.understudy.storage.Recovered;
 import dev.understudy.storage.SimulatedDisk;
+import dev.understudy.storage.SlowSyncs;
 import dev.understudy.storage.SyncFailedException;
 import dev.understudy.storage.UnsyncedLoss;
 import dev.understudy.storage.WriteAheadLog;
@@ -16,12 +17,12 @@ import dev.understudy.storage.zoo.JournalStep.Flush;
 import dev.understudy.storage.zoo.JournalStep.Kill;
 import dev.understudy.storage.zoo.JournalStep.Rot;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 
 /**
@@ -33,7 +34,8 @@ public final class JournalChaos {
   private static final WriteAheadLog.Options SMALL = new WriteAheadLog.Options(300, 64);
 
   private final JournalTwin journal;
-  private final ArrayDeque<Promise<Void>> syncs = new ArrayDeque<>();
+  private final Map<Seen, Integer> seen = new EnumMap<>(Seen.class);
+  private final SlowSyncs syncs = new SlowSyncs();
   private final SimulatedDisk disk;
 
   private Random tearing = new Random(0);
@@ -45,43 +47,26 @@ public final class JournalChaos {
   private boolean flushFailed;
   private boolean syncFails; // a sync has failed or will fail, since the last power failure
 
-  /** What happened in a run: one in which nothing happened proves nothing. */
-  public record Seen(
-      int crashes,
-      int recordsLost,
-      int tornTails,
-      int failedFlushes,
-      int interruptedRecoveries,
-      int rotRefused,
-      int rotCut) {
-
-    /** The sum of both. */
-    public Seen plus(Seen other) {
-      return new Seen(
-          crashes + other.crashes,
-          recordsLost + other.recordsLost,
-          tornTails + other.tornTails,
-          failedFlushes + other.failedFlushes,
-          interruptedRecoveries + other.interruptedRecoveries,
-          rotRefused + other.rotRefused,
-          rotCut + other.rotCut);
-    }
+  /** What can happen in a run, to be counted: one in which nothing happened proves nothing. */
+  public enum Seen {
+    CRASH,
+    LOST_RECORD,
+    TORN_TAIL,
+    FAILED_FLUSH,
+    INTERRUPTED_RECOVERY,
+    ROT_REFUSED,
+    ROT_CUT
   }
-
-  /** The counts of an empty run. */
-  public static final Seen NOTHING = new Seen(0, 0, 0, 0, 0, 0, 0);
-
-  private Seen seen = NOTHING;
 
   /** Opens an empty journal. */
   public JournalChaos(JournalTwin journal) {
     this.journal = journal;
-    this.disk = new SimulatedDisk(() -> tearing.nextLong(), this::delay);
+    this.disk = new SimulatedDisk(() -> tearing.nextLong(), syncs::delay);
     reopen(-1);
   }
 
   /** Plays the run of a seed. */
-  public static Seen run(JournalTwin journal, long seed) {
+  public static Map<Seen, Integer> run(JournalTwin journal, long seed) {
     try {
       return run(journal, JournalStep.life(seed));
     } catch (AssertionError broken) {
@@ -90,15 +75,10 @@ public final class JournalChaos {
   }
 
   /** Plays these steps, and then cuts the power. */
-  public static Seen run(JournalTwin journal, List<JournalStep> steps) {
+  public static Map<Seen, Integer> run(JournalTwin journal, List<JournalStep> steps) {
     JournalChaos chaos = new JournalChaos(journal);
     steps.forEach(chaos::step);
     return chaos.end();
-  }
-
-  private Future<Void> delay() {
-    syncs.add(Promise.promise());
-    return syncs.getLast().future();
   }
 
   /** Plays one step. */
@@ -124,7 +104,7 @@ public final class JournalChaos {
   }
 
   /** Cuts the power a last time, and returns what has happened. */
-  public Seen end() {
+  public Map<Seen, Integer> end() {
     cutPower(new Crash(UnsyncedLoss.ALL, -1, 0));
     return seen;
   }
@@ -147,8 +127,8 @@ public final class JournalChaos {
   }
 
   private void endSync() {
-    if (!syncs.isEmpty()) {
-      syncs.remove().complete();
+    if (syncs.count() > 0) {
+      syncs.end(0);
     }
   }
 
@@ -157,14 +137,14 @@ public final class JournalChaos {
     try {
       log.append(Buffer.buffer("too late"));
     } catch (SyncFailedException expected) {
-      count(new Seen(0, 0, 0, 1, 0, 0, 0));
+      count(Seen.FAILED_FLUSH);
       return;
     }
     check(false, "W5: an append succeeded after a flush had failed");
   }
 
   private void cutPower(Crash crash) {
-    count(new Seen(1, 0, 0, 0, 0, 0, 0));
+    count(Seen.CRASH);
     tearing = new Random(crash.chance());
     disk.unsyncedLoss(crash.loss());
     disk.crash();
@@ -184,7 +164,7 @@ public final class JournalChaos {
     flushFailed = false;
     Future<Recovered> opening = journal.open(disk, SMALL);
     for (int ended = 0; !opening.isComplete() && ended != powerCutAfter; ended++) {
-      check(!syncs.isEmpty(), "W1: the journal does not open, although no sync is left");
+      check(syncs.count() > 0, "W1: the journal does not open, although no sync is left");
       endSync();
     }
     if (opening.succeeded()) {
@@ -194,7 +174,7 @@ public final class JournalChaos {
           !opening.failed() || opening.cause() instanceof SyncFailedException,
           "W1: the journal does not open: %s",
           opening.cause());
-      count(new Seen(0, 0, 0, 0, 1, 0, 0));
+      count(Seen.INTERRUPTED_RECOVERY);
       disk.crash();
       reopen(-1);
     }
@@ -210,8 +190,10 @@ public final class JournalChaos {
         "W1: %d records were acknowledged; %s",
         acknowledged,
         sentence);
-    int torn = found.report().isClean() ? 0 : 1;
-    count(new Seen(0, appended.size() - records.size(), torn, 0, 0, 0, 0));
+    seen.merge(Seen.LOST_RECORD, appended.size() - records.size(), Integer::sum);
+    if (!found.report().isClean()) {
+      count(Seen.TORN_TAIL);
+    }
     goOn(found);
   }
 
@@ -230,7 +212,7 @@ public final class JournalChaos {
   private void rot(Rot rot) {
     cutPower(new Crash(UnsyncedLoss.ALL, -1, 0));
     int left = rot.place();
-    long bytes = disk.list().stream().mapToLong(name -> disk.open(name).size()).sum();
+    long bytes = disk.used();
     for (String name : disk.list()) {
       DiskFile file = disk.open(name);
       int at = bytes == 0 ? 0 : (int) (left % bytes);
@@ -245,13 +227,13 @@ public final class JournalChaos {
   private void openRotten(String file, int at, int bitmask) {
     disk.corrupt(file, at, bitmask);
     Future<Recovered> opening = journal.open(disk, SMALL);
-    while (!opening.isComplete() && !syncs.isEmpty()) {
+    while (!opening.isComplete() && syncs.count() > 0) {
       endSync();
     }
     if (opening.failed()) {
       Throwable cause = opening.cause();
       check(cause instanceof CorruptJournalException, "W2: rot is not refused, but: %s", cause);
-      count(new Seen(0, 0, 0, 0, 0, 1, 0));
+      count(Seen.ROT_REFUSED);
       disk.corrupt(file, at, bitmask);
       reopen(-1);
       return;
@@ -265,12 +247,12 @@ public final class JournalChaos {
         at,
         file);
     check(left >= vouchedFor, "W2: %d records were vouched for, and %d are left", vouchedFor, left);
-    count(new Seen(0, 0, 0, 0, 0, 0, 1));
+    count(Seen.ROT_CUT);
     goOn(found);
   }
 
-  private void count(Seen more) {
-    seen = seen.plus(more);
+  private void count(Seen what) {
+    seen.merge(what, 1, Integer::sum);
   }
 
   private static void check(boolean holds, String broken, Object... details) {

@@ -2,7 +2,7 @@ package dev.understudy.storage.zoo;
 
 import dev.understudy.storage.CorruptJournalException;
 import dev.understudy.storage.Disk;
-import dev.understudy.storage.DiskFile;
+import dev.understudy.storage.JournalFiles;
 import dev.understudy.storage.JournalTwin;
 import dev.understudy.storage.Recovered;
 import dev.understudy.storage.SimulatedDisk;
@@ -25,12 +25,12 @@ public final class JournalRot {
   private final JournalTwin journal;
   private final WriteAheadLog.Options options;
   private final List<Buffer> records = new ArrayList<>();
-  private final TreeMap<String, Buffer> segments = new TreeMap<>();
+  private final TreeMap<String, Buffer> segments;
   private int highestMark;
 
   /** Creates a journal of fifty records, flushed after every tenth. */
   public JournalRot(JournalTwin journal, int segmentBytes) {
-    this(journal, segmentBytes, fifty());
+    this(journal, segmentBytes, JournalFiles.fifty("record "));
   }
 
   /**
@@ -40,29 +40,11 @@ public final class JournalRot {
   public JournalRot(JournalTwin journal, int segmentBytes, List<List<Buffer>> batches) {
     this.journal = journal;
     this.options = new WriteAheadLog.Options(segmentBytes, 1000);
-    SimulatedDisk disk = new SimulatedDisk(new Random(0));
-    WriteAheadLog log = WriteAheadLog.open(disk, options).result().log();
+    this.segments = JournalFiles.of(batches, segmentBytes).bytes();
     for (List<Buffer> batch : batches) {
       highestMark = records.size();
       records.addAll(batch);
-      batch.forEach(log::append);
-      log.flush();
     }
-    for (String name : disk.list()) {
-      DiskFile file = disk.open(name);
-      segments.put(name, file.read(0, (int) file.size()));
-    }
-  }
-
-  private static List<List<Buffer>> fifty() {
-    List<List<Buffer>> batches = new ArrayList<>();
-    for (int i = 1; i <= 50; i++) {
-      if (i % 10 == 1) {
-        batches.add(new ArrayList<>());
-      }
-      batches.get(batches.size() - 1).add(Buffer.buffer("record " + i));
-    }
-    return batches;
   }
 
   /** Flips every bit, one at a time, and returns their number. */

@@ -6,6 +6,7 @@ import dev.understudy.storage.DiskFullException;
 import dev.understudy.storage.DurableStore;
 import dev.understudy.storage.Extent;
 import dev.understudy.storage.SimulatedDisk;
+import dev.understudy.storage.SlowSyncs;
 import dev.understudy.storage.SnapshotFile;
 import dev.understudy.storage.SnapshotJournal;
 import dev.understudy.storage.StoreTwin;
@@ -13,7 +14,6 @@ import dev.understudy.storage.SyncFailedException;
 import dev.understudy.storage.UnsyncedLoss;
 import dev.understudy.storage.WriteAheadLog;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +49,7 @@ public final class SnapshotJournalChaos {
   private final StoreTwin twin;
   private final Map<Seen, Integer> seen;
   private final Random random;
-  private final List<Promise<Void>> syncs = new ArrayList<>();
+  private final SlowSyncs syncs = new SlowSyncs();
   private final SimulatedDisk disk;
   private List<Buffer> appended = new ArrayList<>();
   private SnapshotJournal journal;
@@ -60,7 +60,7 @@ public final class SnapshotJournalChaos {
     this.twin = twin;
     this.seen = seen;
     this.random = new Random(seed);
-    this.disk = new SimulatedDisk(random, this::delay);
+    this.disk = new SimulatedDisk(random, syncs::delay);
   }
 
   /** Plays the run of a seed, and counts what happens. */
@@ -78,15 +78,10 @@ public final class SnapshotJournalChaos {
     }
   }
 
-  private Future<Void> delay() {
-    syncs.add(Promise.promise());
-    return syncs.get(syncs.size() - 1).future();
-  }
-
   private void step() {
     int dice = random.nextInt(100);
-    if (dice < 30 && !syncs.isEmpty()) {
-      syncs.remove(random.nextInt(syncs.size())).complete();
+    if (dice < 30 && syncs.count() > 0) {
+      syncs.end(random.nextInt(syncs.count()));
     } else if (dice >= 96) {
       UnsyncedLoss[] losses = UnsyncedLoss.values();
       int powerCutAfter = random.nextInt(4) == 0 ? random.nextInt(4) : -1;
@@ -206,7 +201,7 @@ public final class SnapshotJournalChaos {
     isStopped = false;
     Future<SnapshotJournal.Opened> opening = twin.openJournal(disk, SMALL);
     for (int ended = 0; !opening.isComplete() && ended != powerCutAfter; ended++) {
-      syncs.remove(0).complete();
+      syncs.end(0);
     }
     return opening;
   }

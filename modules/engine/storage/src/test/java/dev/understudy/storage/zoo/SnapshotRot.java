@@ -4,8 +4,8 @@ import dev.understudy.storage.Command;
 import dev.understudy.storage.CorruptJournalException;
 import dev.understudy.storage.CorruptStoreException;
 import dev.understudy.storage.Disk;
-import dev.understudy.storage.DiskFile;
 import dev.understudy.storage.DurableStore;
+import dev.understudy.storage.JournalFiles;
 import dev.understudy.storage.SimulatedDisk;
 import dev.understudy.storage.StoreTwin;
 import dev.understudy.storage.WriteAheadLog;
@@ -32,7 +32,7 @@ public final class SnapshotRot {
   private static final int COMMITS = 24;
 
   private final StoreTwin twin;
-  private final TreeMap<String, Buffer> files = new TreeMap<>();
+  private final TreeMap<String, Buffer> files;
   private final List<Long> hashes = new ArrayList<>(List.of(0L));
 
   /** Lets the real store write its files. {@code twin} has to open them. */
@@ -47,10 +47,7 @@ public final class SnapshotRot {
         store.snapshot();
       }
     }
-    for (String name : disk.list()) {
-      DiskFile file = disk.open(name);
-      files.put(name, file.read(0, (int) file.size()));
-    }
+    files = JournalFiles.bytesOf(disk);
   }
 
   /** The names of all files. */

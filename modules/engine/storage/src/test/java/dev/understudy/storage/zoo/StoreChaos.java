@@ -11,6 +11,7 @@ import dev.understudy.storage.ExactlyOnceStore.Session;
 import dev.understudy.storage.Extent;
 import dev.understudy.storage.Hold;
 import dev.understudy.storage.SimulatedDisk;
+import dev.understudy.storage.SlowSyncs;
 import dev.understudy.storage.SnapshotFile;
 import dev.understudy.storage.StoreTwin;
 import dev.understudy.storage.SyncFailedException;
@@ -26,7 +27,6 @@ import dev.understudy.storage.zoo.StoreStep.Full;
 import dev.understudy.storage.zoo.StoreStep.RotSnapshot;
 import dev.understudy.storage.zoo.StoreStep.TakeSnapshot;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -70,7 +70,7 @@ public final class StoreChaos {
 
   private final StoreTwin twin;
   private final Map<Seen, Integer> seen;
-  private final List<Promise<Void>> syncs = new ArrayList<>();
+  private final SlowSyncs syncs = new SlowSyncs();
   private final SimulatedDisk disk;
   private final TreeMap<String, Long> sequences = new TreeMap<>();
 
@@ -88,7 +88,7 @@ public final class StoreChaos {
   public StoreChaos(StoreTwin twin, Map<Seen, Integer> seen) {
     this.twin = twin;
     this.seen = seen;
-    this.disk = new SimulatedDisk(() -> tearing.nextLong(), this::delay);
+    this.disk = new SimulatedDisk(() -> tearing.nextLong(), syncs::delay);
     reopen(-1, 0);
   }
 
@@ -110,11 +110,6 @@ public final class StoreChaos {
     chaos.end();
   }
 
-  private Future<Void> delay() {
-    syncs.add(Promise.promise());
-    return syncs.get(syncs.size() - 1).future();
-  }
-
   /** Plays one step, and checks everything that is visible afterwards. */
   public void step(StoreStep step) {
     if (step instanceof Crash crash) {
@@ -130,7 +125,7 @@ public final class StoreChaos {
     } else if (step instanceof ChangeHold) {
       changeHold();
     } else if (step instanceof Full full) {
-      disk.full(full.bytesLeft() < 0 ? Long.MAX_VALUE : bytesUsed() + full.bytesLeft());
+      disk.full(full.bytesLeft() < 0 ? Long.MAX_VALUE : disk.used() + full.bytesLeft());
     } else if (step instanceof FailSync) {
       disk.failNextSync();
     } else if (step instanceof BackUp) {
@@ -180,8 +175,8 @@ public final class StoreChaos {
   }
 
   private void endSync(EndSync end) {
-    if (!syncs.isEmpty()) {
-      syncs.remove(end.which() % syncs.size()).complete();
+    if (syncs.count() > 0) {
+      syncs.end(end.which() % syncs.count());
     }
   }
 
@@ -210,10 +205,6 @@ public final class StoreChaos {
       hold.close();
       hold = null;
     }
-  }
-
-  private long bytesUsed() {
-    return disk.list().stream().mapToLong(name -> disk.open(name).size()).sum();
   }
 
   private void checkNothingIsPromisedAnyMore() {
@@ -310,8 +301,8 @@ public final class StoreChaos {
     Clock clock = Clock.fixed(Instant.ofEpochMilli(epochMillis), ZoneOffset.UTC);
     Future<DurableStore> opening = twin.open(disk, SMALL, clock, SYSTEM);
     for (int ended = 0; !opening.isComplete() && ended != powerCutAfter; ended++) {
-      check(!syncs.isEmpty(), "W1: the store does not open, although no sync is left");
-      syncs.remove(0).complete();
+      check(syncs.count() > 0, "W1: the store does not open, although no sync is left");
+      syncs.end(0);
     }
     return opening;
   }
