@@ -12,7 +12,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-class ClientScenarioTest {
+class ClientScenarioTest extends WithCluster {
   /** Knows no leader until a time, and leads from then on. */
   private static final class Candidate extends Node {
     private final Duration electedAt;
@@ -40,46 +40,41 @@ class ClientScenarioTest {
   @DisplayName("During an election a client does not spend its doubled wait on the crashed leader")
   void skipsTheSilent() {
     for (int millis = 210; millis <= 400; millis += 10) {
-      try (Cluster cluster = Cluster.simulated(millis)) {
-        Duration electedAt = Duration.ofMillis(millis);
-        cluster.start(() -> new Candidate(electedAt), "athens", "byzantium", "cyrene");
-        cluster.crash("athens");
-        assertThat(cluster.await(cluster.client("alice").put("paw", "left")).isOk())
-            .isTrue();
-        assertThat(cluster.now()).isLessThan(electedAt.plusMillis(80));
-      }
+      useSeed(millis);
+      Duration electedAt = Duration.ofMillis(millis);
+      cluster.start(() -> new Candidate(electedAt), "athens", "byzantium", "cyrene");
+      cluster.crash("athens");
+      assertThat(cluster.await(cluster.client("alice").put("paw", "left")).isOk())
+          .isTrue();
+      assertThat(cluster.now()).isLessThan(electedAt.plusMillis(80));
     }
   }
 
   @Test
   @DisplayName("It asks the silent member again in the end, because that may be the only leader")
   void returnsToTheSilent() {
-    try (Cluster cluster = Cluster.simulated(1)) {
-      cluster.startEach(
-          name -> new Candidate(name.equals("athens") ? Duration.ZERO : Duration.ofDays(1)),
-          "athens",
-          "byzantium");
-      Client alice = cluster.client("alice");
-      cluster.cut("alice", "athens");
-      Future<Outcome<String>> put = alice.put("paw", "left");
-      cluster.runFor(Duration.ofMillis(100));
-      cluster.heal();
-      assertThat(cluster.await(put).isOk()).isTrue();
-    }
+    cluster.startEach(
+        name -> new Candidate(name.equals("athens") ? Duration.ZERO : Duration.ofDays(1)),
+        "athens",
+        "byzantium");
+    Client alice = cluster.client("alice");
+    cluster.cut("alice", "athens");
+    Future<Outcome<String>> put = alice.put("paw", "left");
+    cluster.runFor(Duration.ofMillis(100));
+    cluster.heal();
+    assertThat(cluster.await(put).isOk()).isTrue();
   }
 
   @Test
   @DisplayName("It does not wait for a member whose process has ended")
   void refused() {
-    try (Cluster cluster = Cluster.simulated(1)) {
-      cluster.outsider("athens");
-      cluster.start(() -> new Candidate(Duration.ZERO), "byzantium");
-      Future<Outcome<String>> put =
-          cluster.join("alice", new Client("athens", "byzantium")).put("paw", "left");
-      cluster.runFor(Duration.ofMillis(20));
-      cluster.tell("athens", "alice", new ConnectionRefused());
-      assertThat(cluster.await(put).isOk()).isTrue();
-      assertThat(cluster.now()).isLessThan(Duration.ofMillis(150));
-    }
+    cluster.outsider("athens");
+    cluster.start(() -> new Candidate(Duration.ZERO), "byzantium");
+    Future<Outcome<String>> put =
+        cluster.join("alice", new Client("athens", "byzantium")).put("paw", "left");
+    cluster.runFor(Duration.ofMillis(20));
+    cluster.tell("athens", "alice", new ConnectionRefused());
+    assertThat(cluster.await(put).isOk()).isTrue();
+    assertThat(cluster.now()).isLessThan(Duration.ofMillis(150));
   }
 }

@@ -7,13 +7,16 @@ import dev.understudy.cluster.trace.TraceEvent.FaultBegan;
 import dev.understudy.cluster.trace.TraceEvent.FaultEnded;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class ClusterFaultsScenarioTest {
+
+  @AutoClose
   private Cluster cluster;
+
   private Probe prober;
 
   @BeforeEach
@@ -21,11 +24,6 @@ class ClusterFaultsScenarioTest {
     cluster = Cluster.simulated(1);
     cluster.start(Probe::new, "athens", "byzantium", "cyrene");
     prober = cluster.join("prober", new Probe());
-  }
-
-  @AfterEach
-  void close() {
-    cluster.close();
   }
 
   private List<String> faults() {

@@ -6,14 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.understudy.cluster.trace.Replaced;
 import dev.understudy.cluster.trace.TraceEvent;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** What a node that shortens its log is promised in every world. */
 abstract class CompactionContract {
+  @AutoClose
   Cluster cluster;
+
   Ledger athens; // its newest life
 
   abstract Cluster newCluster();
@@ -23,11 +25,6 @@ abstract class CompactionContract {
     cluster = newCluster();
     cluster.start(() -> athens = new Ledger(), "athens");
     cluster.start(Ledger::new, "byzantium");
-  }
-
-  @AfterEach
-  void close() {
-    cluster.close();
   }
 
   private Ledger.State byzantium() {

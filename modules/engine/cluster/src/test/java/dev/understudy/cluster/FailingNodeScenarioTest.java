@@ -8,7 +8,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-class FailingNodeScenarioTest {
+class FailingNodeScenarioTest extends WithCluster {
   /** Asks for everything, and then stumbles. */
   private static final class Clumsy extends Probe {
     @Override
@@ -23,49 +23,42 @@ class FailingNodeScenarioTest {
   @Test
   @DisplayName("A turn that ends half done says nothing, ever, and its node stops")
   void halfDone() {
-    try (Cluster cluster = Cluster.simulated(1)) {
-      cluster.start(Clumsy::new, "athens");
-      Probe prober = cluster.join("prober", new Probe());
-      assertThat(cluster.await(prober.keepAt("athens", 1)).isOk()).isTrue();
-      assertThatThrownBy(() -> cluster.await(prober.keepAt("athens", 13)))
-          .hasMessageContaining("stumbled over 13")
-          .hasMessageContaining("[seed 1, virtual time ");
-      assertThat(cluster.await(prober.keepAt("athens", 2)).isOk()).isFalse();
-      assertThat(cluster.trace().text()).contains("note: stops: stumbled over 13");
-      assertThat(cluster.trace().events())
-          .filteredOn(event -> event instanceof TraceEvent.Sent s && s.from().equals("athens"))
-          .hasSize(1);
-      cluster.crash("athens");
-      cluster.restart("athens");
-      assertThat(cluster.await(prober.keepAt("athens", 3)).isOk()).isTrue();
-    }
+    cluster.start(Clumsy::new, "athens");
+    Probe prober = cluster.join("prober", new Probe());
+    assertThat(cluster.await(prober.keepAt("athens", 1)).isOk()).isTrue();
+    assertThatThrownBy(() -> cluster.await(prober.keepAt("athens", 13)))
+        .hasMessageContaining("stumbled over 13")
+        .hasMessageContaining("[seed 1, virtual time ");
+    assertThat(cluster.await(prober.keepAt("athens", 2)).isOk()).isFalse();
+    assertThat(cluster.trace().text()).contains("note: stops: stumbled over 13");
+    assertThat(cluster.trace().events())
+        .filteredOn(event -> event instanceof TraceEvent.Sent s && s.from().equals("athens"))
+        .hasSize(1);
+    crashAndRestart("athens");
+    assertThat(cluster.await(prober.keepAt("athens", 3)).isOk()).isTrue();
   }
 
   @Test
   @DisplayName("A node that was slow is quick at once, also with a turn that was due later")
   void quickAgain() {
-    try (Cluster cluster = Cluster.simulated(1)) {
-      cluster.start(Probe::new, "athens");
-      Probe prober = cluster.join("prober", new Probe());
-      cluster.slow("athens", Duration.ofMinutes(5));
-      var asked = prober.ping("athens", 1);
-      cluster.runFor(Duration.ofMillis(100));
-      cluster.slow("athens", Duration.ZERO);
-      cluster.runFor(Duration.ofMillis(100));
-      assertThat(asked.isComplete()).isTrue();
-      assertThat(asked.result().isOk()).isTrue();
-    }
+    cluster.start(Probe::new, "athens");
+    Probe prober = cluster.join("prober", new Probe());
+    cluster.slow("athens", Duration.ofMinutes(5));
+    var asked = prober.ping("athens", 1);
+    cluster.runFor(Duration.ofMillis(100));
+    cluster.slow("athens", Duration.ZERO);
+    cluster.runFor(Duration.ofMillis(100));
+    assertThat(asked.isComplete()).isTrue();
+    assertThat(asked.result().isOk()).isTrue();
   }
 
   @Test
   @DisplayName("A client that joined before any member fails its calls, and says why")
   void noMembers() {
-    try (Cluster cluster = Cluster.simulated(1)) {
-      assertThat(cluster.await(cluster.client("alice").put("toy", "here")))
-          .isEqualTo(
-              Outcome.fail(
-                  "there was no member when this client joined: start the members first, in one process with Cluster.start"));
-    }
+    assertThat(cluster.await(cluster.client("alice").put("toy", "here")))
+        .isEqualTo(
+            Outcome.fail(
+                "there was no member when this client joined: start the members first, in one process with Cluster.start"));
   }
 
   record Stranger(String from) {}
@@ -73,13 +66,11 @@ class FailingNodeScenarioTest {
   @Test
   @DisplayName("A message that no handler knows fails a simulated run, and names the message")
   void unknownMessage() {
-    try (Cluster cluster = Cluster.simulated(1)) {
-      cluster.start(Probe::new, "athens");
-      Puppet puppet = cluster.join("puppet", new Puppet());
-      cluster.await(puppet.tell("athens", new Stranger("elsewhere")));
-      assertThatThrownBy(() -> cluster.runFor(Duration.ofSeconds(1)))
-          .hasMessageContaining("node 'athens' got a Stranger from 'puppet'");
-    }
+    cluster.start(Probe::new, "athens");
+    Puppet puppet = cluster.join("puppet", new Puppet());
+    cluster.await(puppet.tell("athens", new Stranger("elsewhere")));
+    assertThatThrownBy(() -> cluster.runFor(Duration.ofSeconds(1)))
+        .hasMessageContaining("node 'athens' got a Stranger from 'puppet'");
   }
 
   @Test
@@ -96,11 +87,9 @@ class FailingNodeScenarioTest {
             pong -> reply(new Message.Ping(2)));
       }
     };
-    try (Cluster cluster = Cluster.simulated(1)) {
-      cluster.start(Probe::new, "athens");
-      cluster.join("prober", polite);
-      assertThatThrownBy(() -> cluster.runFor(Duration.ofSeconds(1)))
-          .hasMessageContaining("nobody to answer");
-    }
+    cluster.start(Probe::new, "athens");
+    cluster.join("prober", polite);
+    assertThatThrownBy(() -> cluster.runFor(Duration.ofSeconds(1)))
+        .hasMessageContaining("nobody to answer");
   }
 }

@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FaultsScenarioTest {
+  @AutoClose
+  private final FaultStage stage = new FaultStage(1);
+
+  private final Cluster cluster = stage.cluster;
+
   static List<Case> cases() {
     return FaultCases.all();
   }
@@ -38,26 +44,24 @@ class FaultsScenarioTest {
   @MethodSource("cases")
   @DisplayName("A fault does what it says, from its begin to its end, and the trace shows both")
   void everyFault(Case one) {
-    try (FaultStage stage = new FaultStage(1)) {
-      assertThat(stage.keeps("athens")).isTrue();
-      assertThat(one.shows().test(stage)).as("before").isFalse();
-      long number = stage.cluster.begin(one.fault());
-      assertThat(one.shows().test(stage)).as("while it lasts").isTrue();
-      stage.cluster.end(number);
-      stage.cluster.runFor(ofSeconds(4));
-      if (hasEnd(one.fault())) {
-        assertThat(one.shows().test(stage)).as("afterwards").isFalse();
-        FaultStage.NAMES.forEach(name -> assertThat(stage.keeps(name)).as(name).isTrue());
-      }
-      assertThat(stage.cluster.trace().events())
-          .filteredOn(event -> event instanceof FaultBegan began && began.fault() == number)
-          .singleElement()
-          .matches(event -> ((FaultBegan) event).kind() == one.fault().kind())
-          .matches(event -> ((FaultBegan) event).detail().equals(one.fault().text()));
-      assertThat(stage.cluster.trace().events())
-          .filteredOn(event -> event instanceof FaultEnded ended && ended.fault() == number)
-          .hasSize(1);
+    assertThat(stage.keeps("athens")).isTrue();
+    assertThat(one.shows().test(stage)).as("before").isFalse();
+    long number = stage.cluster.begin(one.fault());
+    assertThat(one.shows().test(stage)).as("while it lasts").isTrue();
+    stage.cluster.end(number);
+    stage.cluster.runFor(ofSeconds(4));
+    if (hasEnd(one.fault())) {
+      assertThat(one.shows().test(stage)).as("afterwards").isFalse();
+      FaultStage.NAMES.forEach(name -> assertThat(stage.keeps(name)).as(name).isTrue());
     }
+    assertThat(stage.cluster.trace().events())
+        .filteredOn(event -> event instanceof FaultBegan began && began.fault() == number)
+        .singleElement()
+        .matches(event -> ((FaultBegan) event).kind() == one.fault().kind())
+        .matches(event -> ((FaultBegan) event).detail().equals(one.fault().text()));
+    assertThat(stage.cluster.trace().events())
+        .filteredOn(event -> event instanceof FaultEnded ended && ended.fault() == number)
+        .hasSize(1);
   }
 
   private static boolean hasEnd(Fault fault) {
@@ -78,12 +82,10 @@ class FaultsScenarioTest {
   @Test
   @DisplayName("The disk that was lost comes back empty, and its node with it")
   void lostDisk() {
-    try (FaultStage stage = new FaultStage(1)) {
-      stage.keeps("athens");
-      stage.end(stage.cluster.begin(new Fault.DiskLost("athens")));
-      assertThat(stage.answers("athens")).isTrue();
-      assertThat(stage.log("athens")).isEmpty();
-    }
+    stage.keeps("athens");
+    stage.end(stage.cluster.begin(new Fault.DiskLost("athens")));
+    assertThat(stage.answers("athens")).isTrue();
+    assertThat(stage.log("athens")).isEmpty();
   }
 
   @ParameterizedTest
@@ -105,13 +107,11 @@ class FaultsScenarioTest {
   @Test
   @DisplayName("A node that crashes before it saves has nothing, and says nothing")
   void beforeSave() {
-    try (FaultStage stage = new FaultStage(1)) {
-      long number = stage.cluster.begin(new Fault.Failpoint("athens", Point.BEFORE_SAVE, 1));
-      assertThat(stage.keeps("athens")).isFalse();
-      stage.end(number);
-      assertThat(stage.answers("athens")).isTrue();
-      assertThat(stage.log("athens")).isEmpty();
-    }
+    long number = stage.cluster.begin(new Fault.Failpoint("athens", Point.BEFORE_SAVE, 1));
+    assertThat(stage.keeps("athens")).isFalse();
+    stage.end(number);
+    assertThat(stage.answers("athens")).isTrue();
+    assertThat(stage.log("athens")).isEmpty();
   }
 
   private static int indexOf(List<String> story, String words) {
@@ -156,137 +156,120 @@ class FaultsScenarioTest {
   @Test
   @DisplayName("After a pause a turn ends as it began, before what came meanwhile is heard")
   void goesOnWithOldKnowledge() {
-    try (FaultStage stage = new FaultStage(1)) {
-      long pause = stage.cluster.begin(new Fault.PauseAt("athens", Point.BEFORE_HANDLING, 2));
-      assertThat(stage.answers("athens")).as("the first turn").isTrue();
-      stage.prober.tell("athens", 1, 1);
-      stage.cluster.runFor(ofMillis(100));
-      stage.prober.tell("athens", 2, 9);
-      stage.cluster.runFor(ofMillis(100));
-      assertThat(stage.log("athens")).isEmpty();
-      stage.end(pause);
-      assertThat(stage.log("athens")).hasSize(9);
-      List<String> story = stage.cluster.trace().events().stream()
-          .filter(event -> event.where().equals("athens"))
-          .map(TraceEvent::text)
-          .toList();
-      assertThat(indexOf(story, "Kept[number=1]")).isLessThan(indexOf(story, "Keep[number=2]"));
-    }
+    long pause = stage.cluster.begin(new Fault.PauseAt("athens", Point.BEFORE_HANDLING, 2));
+    assertThat(stage.answers("athens")).as("the first turn").isTrue();
+    stage.prober.tell("athens", 1, 1);
+    stage.cluster.runFor(ofMillis(100));
+    stage.prober.tell("athens", 2, 9);
+    stage.cluster.runFor(ofMillis(100));
+    assertThat(stage.log("athens")).isEmpty();
+    stage.end(pause);
+    assertThat(stage.log("athens")).hasSize(9);
+    List<String> story = stage.cluster.trace().events().stream()
+        .filter(event -> event.where().equals("athens"))
+        .map(TraceEvent::text)
+        .toList();
+    assertThat(indexOf(story, "Kept[number=1]")).isLessThan(indexOf(story, "Keep[number=2]"));
   }
 
   @Test
   @DisplayName(
       "A node without power does not restart, whoever restarts it, until the power is back")
   void powerOff() {
-    try (FaultStage stage = new FaultStage(1)) {
-      Cluster cluster = stage.cluster;
-      stage.keeps("athens");
-      long crash = cluster.begin(new Fault.Crash("athens", null));
-      long first = cluster.begin(new Fault.PowerOff("athens"));
-      long second = cluster.begin(new Fault.PowerOff("athens"));
-      stage.end(crash);
-      assertThat(cluster.isRunning("athens")).isFalse();
-      assertThatThrownBy(() -> cluster.restart("athens"))
-          .hasMessageContaining("'athens' has no power and does not restart");
-      stage.end(first);
-      assertThat(cluster.isRunning("athens")).as("the other switch is off").isFalse();
-      stage.end(second);
-      assertThat(stage.answers("athens")).isTrue();
-      assertThat(stage.log("athens")).hasSize(1);
-      long cut = cluster.begin(new Fault.PowerOff("athens"));
-      long loop = cluster.begin(new Fault.CrashLoop("athens", ofMillis(5), ofMillis(5)));
-      stage.end(loop);
-      assertThat(cluster.isRunning("athens")).isFalse();
-      long lost = cluster.begin(new Fault.DiskLost("athens"));
-      stage.end(cut);
-      assertThat(stage.log("athens"))
-          .as("the disk went while the power was off")
-          .isEmpty();
-      cluster.end(lost);
-      assertThat(running(cluster)).isEmpty();
-    }
+    stage.keeps("athens");
+    long crash = cluster.begin(new Fault.Crash("athens", null));
+    long first = cluster.begin(new Fault.PowerOff("athens"));
+    long second = cluster.begin(new Fault.PowerOff("athens"));
+    stage.end(crash);
+    assertThat(cluster.isRunning("athens")).isFalse();
+    assertThatThrownBy(() -> cluster.restart("athens"))
+        .hasMessageContaining("'athens' has no power and does not restart");
+    stage.end(first);
+    assertThat(cluster.isRunning("athens")).as("the other switch is off").isFalse();
+    stage.end(second);
+    assertThat(stage.answers("athens")).isTrue();
+    assertThat(stage.log("athens")).hasSize(1);
+    long cut = cluster.begin(new Fault.PowerOff("athens"));
+    long loop = cluster.begin(new Fault.CrashLoop("athens", ofMillis(5), ofMillis(5)));
+    stage.end(loop);
+    assertThat(cluster.isRunning("athens")).isFalse();
+    long lost = cluster.begin(new Fault.DiskLost("athens"));
+    stage.end(cut);
+    assertThat(stage.log("athens")).as("the disk went while the power was off").isEmpty();
+    cluster.end(lost);
+    assertThat(running(cluster)).isEmpty();
   }
 
   @Test
   @DisplayName("Of two partitions each cuts, and each ends alone; healing ends all")
   void twoPartitions() {
-    try (FaultStage stage = new FaultStage(1)) {
-      long one = stage.cluster.begin(new Fault.Broken("athens", "delphi"));
-      long other = stage.cluster.begin(
-          new Fault.Partition(List.of(List.of("athens"), List.of("delphi"), List.of("cyrene"))));
-      assertThat(stage.lost()).hasSize(6);
-      stage.cluster.end(other);
-      assertThat(stage.lost()).containsExactly("athens>delphi", "delphi>athens");
-      stage.cluster.end(other);
-      assertThat(stage.lost()).hasSize(2);
-      stage.cluster.begin(new Fault.Loss(Traffic.ALL, 1));
-      long flapping = stage.cluster.begin(
-          new Fault.Flapping(new Fault.Isolate("cyrene"), ofMillis(10), ofMillis(10)));
-      stage.cluster.heal();
-      assertThat(stage.lost()).isEmpty();
-      stage.cluster.end(one);
-      stage.cluster.end(flapping);
-      assertThat(stage.lost()).isEmpty();
-    }
+    long one = stage.cluster.begin(new Fault.Broken("athens", "delphi"));
+    long other = stage.cluster.begin(
+        new Fault.Partition(List.of(List.of("athens"), List.of("delphi"), List.of("cyrene"))));
+    assertThat(stage.lost()).hasSize(6);
+    stage.cluster.end(other);
+    assertThat(stage.lost()).containsExactly("athens>delphi", "delphi>athens");
+    stage.cluster.end(other);
+    assertThat(stage.lost()).hasSize(2);
+    stage.cluster.begin(new Fault.Loss(Traffic.ALL, 1));
+    long flapping = stage.cluster.begin(
+        new Fault.Flapping(new Fault.Isolate("cyrene"), ofMillis(10), ofMillis(10)));
+    stage.cluster.heal();
+    assertThat(stage.lost()).isEmpty();
+    stage.cluster.end(one);
+    stage.cluster.end(flapping);
+    assertThat(stage.lost()).isEmpty();
   }
 
   @Test
   @DisplayName("What several faults do to one node adds up")
   void twoOfAKind() {
-    try (FaultStage stage = new FaultStage(1)) {
-      Cluster cluster = stage.cluster;
-      long pause = cluster.begin(new Fault.Pause("athens"));
-      cluster.end(cluster.begin(new Fault.Pause("athens")));
-      assertThat(stage.answers("athens")).isFalse();
-      cluster.end(pause);
-      assertThat(stage.answers("athens")).isTrue();
-      long skew = cluster.begin(new Fault.Skew("athens", ofSeconds(5)));
-      cluster.begin(new Fault.Skew("athens", ofSeconds(-2)));
-      assertThat(stage.ahead()).isEqualTo(ofSeconds(3));
-      cluster.end(skew);
-      assertThat(stage.ahead()).isEqualTo(ofSeconds(-2));
-      cluster.begin(new Fault.Drift("athens", 3));
-      cluster.begin(new Fault.Drift("athens", 0.5));
-      assertThat(stage.gains()).isEqualTo(ofMillis(500));
-    }
+    long pause = cluster.begin(new Fault.Pause("athens"));
+    cluster.end(cluster.begin(new Fault.Pause("athens")));
+    assertThat(stage.answers("athens")).isFalse();
+    cluster.end(pause);
+    assertThat(stage.answers("athens")).isTrue();
+    long skew = cluster.begin(new Fault.Skew("athens", ofSeconds(5)));
+    cluster.begin(new Fault.Skew("athens", ofSeconds(-2)));
+    assertThat(stage.ahead()).isEqualTo(ofSeconds(3));
+    cluster.end(skew);
+    assertThat(stage.ahead()).isEqualTo(ofSeconds(-2));
+    cluster.begin(new Fault.Drift("athens", 3));
+    cluster.begin(new Fault.Drift("athens", 0.5));
+    assertThat(stage.gains()).isEqualTo(ofMillis(500));
   }
 
   @Test
   @DisplayName("Clocks that several faults make absurdly fast or slow run as fast as clocks can")
   void absurdClocks() {
-    try (FaultStage stage = new FaultStage(1)) {
-      stage.cluster.begin(new Fault.Drift("athens", 100));
-      long other = stage.cluster.begin(new Fault.Drift("athens", 100));
-      assertThat(stage.gains()).isEqualTo(ofSeconds(499));
-      stage.cluster.end(other);
-      assertThat(stage.gains()).isEqualTo(ofSeconds(99));
-    }
+    stage.cluster.begin(new Fault.Drift("athens", 100));
+    long other = stage.cluster.begin(new Fault.Drift("athens", 100));
+    assertThat(stage.gains()).isEqualTo(ofSeconds(499));
+    stage.cluster.end(other);
+    assertThat(stage.gains()).isEqualTo(ofSeconds(99));
   }
 
   @Test
   @DisplayName("Of two faults of one disk the other one stays when one ends, and both go with it")
   void twoOfADisk() {
-    try (FaultStage stage = new FaultStage(1)) {
-      Cluster cluster = stage.cluster;
-      stage.keeps("athens");
-      cluster.begin(new Fault.DiskFull("athens", 10));
-      stage.end(cluster.begin(new Fault.DiskFull("athens", 0)));
-      assertThat(stage.keeps("athens")).as("the other one has ten bytes").isFalse();
-      cluster.begin(new Fault.SyncFails("byzantium"));
-      stage.end(cluster.begin(new Fault.SyncFails("byzantium")));
-      assertThat(stage.keeps("byzantium")).as("the other one waits").isFalse();
-      long slow = cluster.begin(new Fault.SlowDisk("cyrene", ofMillis(100)));
-      cluster.begin(new Fault.SlowDisk("cyrene", ofMillis(100)));
-      assertThat(stage.keepingTakes("cyrene")).isGreaterThan(ofMillis(200));
-      cluster.end(slow);
-      assertThat(stage.keepingTakes("cyrene")).isBetween(ofMillis(100), ofMillis(200));
-      for (String name : List.of("athens", "byzantium", "cyrene")) {
-        stage.end(cluster.begin(new Fault.DiskLost(name)));
-        assertThat(stage.keepingTakes(name)).as(name).isLessThan(ofMillis(20));
-        assertThat(stage.keeps(name)).as(name).isTrue();
-      }
-      assertThat(running(cluster)).isEmpty();
+    stage.keeps("athens");
+    cluster.begin(new Fault.DiskFull("athens", 10));
+    stage.end(cluster.begin(new Fault.DiskFull("athens", 0)));
+    assertThat(stage.keeps("athens")).as("the other one has ten bytes").isFalse();
+    cluster.begin(new Fault.SyncFails("byzantium"));
+    stage.end(cluster.begin(new Fault.SyncFails("byzantium")));
+    assertThat(stage.keeps("byzantium")).as("the other one waits").isFalse();
+    long slow = cluster.begin(new Fault.SlowDisk("cyrene", ofMillis(100)));
+    cluster.begin(new Fault.SlowDisk("cyrene", ofMillis(100)));
+    assertThat(stage.keepingTakes("cyrene")).isGreaterThan(ofMillis(200));
+    cluster.end(slow);
+    assertThat(stage.keepingTakes("cyrene")).isBetween(ofMillis(100), ofMillis(200));
+    for (String name : List.of("athens", "byzantium", "cyrene")) {
+      stage.end(cluster.begin(new Fault.DiskLost(name)));
+      assertThat(stage.keepingTakes(name)).as(name).isLessThan(ofMillis(20));
+      assertThat(stage.keeps(name)).as(name).isTrue();
     }
+    assertThat(running(cluster)).isEmpty();
   }
 
   /** The kinds of the faults that have not ended in the trace. */
@@ -306,88 +289,74 @@ class FaultsScenarioTest {
   @DisplayName(
       "A node is quick and awake after a crash, and a client that crashes is gone for good")
   void lives() {
-    try (FaultStage stage = new FaultStage(1)) {
-      Cluster cluster = stage.cluster;
-      long slow = cluster.begin(new Fault.Slow("athens", ofMillis(200)));
-      long pause = cluster.begin(new Fault.Pause("athens"));
-      cluster.begin(new Fault.Overload("athens", 10, ofMillis(1)));
-      stage.end(cluster.begin(new Fault.Crash("athens", null)));
-      assertThat(running(cluster)).isEmpty();
-      cluster.begin(new Fault.Slow("athens", ofMillis(20)));
-      cluster.end(slow);
-      cluster.end(pause);
-      assertThat(stage.keepingTakes("athens")).isBetween(ofMillis(20), ofMillis(60));
-      stage.end(cluster.begin(new Fault.Crash("prober", null)));
-      assertThat(cluster.isRunning("prober")).isFalse();
-      assertThat(running(cluster)).containsExactly(FaultKind.SLOW, FaultKind.CRASH);
-    }
+    long slow = cluster.begin(new Fault.Slow("athens", ofMillis(200)));
+    long pause = cluster.begin(new Fault.Pause("athens"));
+    cluster.begin(new Fault.Overload("athens", 10, ofMillis(1)));
+    stage.end(cluster.begin(new Fault.Crash("athens", null)));
+    assertThat(running(cluster)).isEmpty();
+    cluster.begin(new Fault.Slow("athens", ofMillis(20)));
+    cluster.end(slow);
+    cluster.end(pause);
+    assertThat(stage.keepingTakes("athens")).isBetween(ofMillis(20), ofMillis(60));
+    stage.end(cluster.begin(new Fault.Crash("prober", null)));
+    assertThat(cluster.isRunning("prober")).isFalse();
+    assertThat(running(cluster)).containsExactly(FaultKind.SLOW, FaultKind.CRASH);
   }
 
   @Test
   @DisplayName("A cycle that has ended does not come again")
   void endedCycle() {
-    try (FaultStage stage = new FaultStage(1)) {
-      Cluster cluster = stage.cluster;
-      long loop = cluster.begin(new Fault.CrashLoop("athens", ofMillis(50), ofMillis(50)));
-      cluster.begin(new Fault.Flapping(new Fault.Isolate("delphi"), ofMillis(50), ofMillis(50)));
-      cluster.runFor(ofMillis(170));
-      cluster.end(loop);
-      cluster.heal();
-      Duration now = cluster.now();
-      cluster.runFor(ofSeconds(1));
-      assertThat(running(cluster)).isEmpty();
-      assertThat(cluster.trace().between(now, cluster.now()).events())
-          .noneMatch(FaultBegan.class::isInstance);
-    }
+    long loop = cluster.begin(new Fault.CrashLoop("athens", ofMillis(50), ofMillis(50)));
+    cluster.begin(new Fault.Flapping(new Fault.Isolate("delphi"), ofMillis(50), ofMillis(50)));
+    cluster.runFor(ofMillis(170));
+    cluster.end(loop);
+    cluster.heal();
+    Duration now = cluster.now();
+    cluster.runFor(ofSeconds(1));
+    assertThat(running(cluster)).isEmpty();
+    assertThat(cluster.trace().between(now, cluster.now()).events())
+        .noneMatch(FaultBegan.class::isInstance);
   }
 
   @Test
   @DisplayName("What touches nothing has no number, and what has ended ends no more")
   void total() {
-    try (FaultStage stage = new FaultStage(1)) {
-      Cluster cluster = stage.cluster;
-      long crash = cluster.begin(new Fault.Crash("athens", null));
-      assertThat(cluster.begin(new Fault.Crash("athens", null))).isZero();
-      assertThat(cluster.begin(new Fault.Pause("athens"))).isZero();
-      assertThat(cluster.begin(new Fault.Slow("athens", ofMillis(5)))).isZero();
-      assertThat(cluster.begin(new Fault.Overload("athens", 5, ofMillis(5)))).isZero();
-      cluster.begin(new Fault.DiskLost("athens"));
-      assertThat(cluster.begin(new Fault.BitRot("athens")))
-          .as("of an empty disk")
-          .isZero();
-      List.of(0L, -1L, 77L).forEach(cluster::end);
-      cluster.end(crash);
-      cluster.end(crash);
-      cluster.end(crash);
-      assertThat(stage.answers("athens")).isTrue();
-      cluster.crash("prober");
-    }
+    long crash = cluster.begin(new Fault.Crash("athens", null));
+    assertThat(cluster.begin(new Fault.Crash("athens", null))).isZero();
+    assertThat(cluster.begin(new Fault.Pause("athens"))).isZero();
+    assertThat(cluster.begin(new Fault.Slow("athens", ofMillis(5)))).isZero();
+    assertThat(cluster.begin(new Fault.Overload("athens", 5, ofMillis(5)))).isZero();
+    cluster.begin(new Fault.DiskLost("athens"));
+    assertThat(cluster.begin(new Fault.BitRot("athens"))).as("of an empty disk").isZero();
+    List.of(0L, -1L, 77L).forEach(cluster::end);
+    cluster.end(crash);
+    cluster.end(crash);
+    cluster.end(crash);
+    assertThat(stage.answers("athens")).isTrue();
+    cluster.crash("prober");
   }
 
   @Test
   @DisplayName("Whatever happens to a node while it starts, it starts, and hears of it afterwards")
   void whileStarting() {
-    try (FaultStage stage = new FaultStage(1)) {
-      Cluster cluster = stage.cluster;
-      stage.keeps("athens");
-      cluster.end(cluster.begin(new Fault.Crash("athens", null)));
-      assertThat(cluster.isRunning("athens")).isFalse();
-      assertThatThrownBy(() -> cluster.state("athens", Probe.State.class))
-          .hasMessageContaining("'athens' has not started");
-      Probe athens = (Probe) cluster.nodeOf("athens");
-      athens.tell("byzantium", 7, 7);
-      long slow = cluster.begin(new Fault.Slow("athens", ofMillis(20)));
-      long pause = cluster.begin(new Fault.Pause("athens"));
-      cluster.end(pause);
-      cluster.runFor(ofNanos(1));
-      Future<Void> asked = athens.tell("byzantium", 8, 8);
-      assertThat(athens.log).as("not yet loaded").isEmpty();
-      cluster.await(asked);
-      assertThat(athens.log).as("loaded before anything else").hasSize(1);
-      cluster.end(slow);
-      assertThat(stage.answers("athens")).isTrue();
-      assertThat(stage.log("byzantium")).as("nobody heard the first one").containsExactly(8L);
-    }
+    stage.keeps("athens");
+    cluster.end(cluster.begin(new Fault.Crash("athens", null)));
+    assertThat(cluster.isRunning("athens")).isFalse();
+    assertThatThrownBy(() -> cluster.state("athens", Probe.State.class))
+        .hasMessageContaining("'athens' has not started");
+    Probe athens = (Probe) cluster.nodeOf("athens");
+    athens.tell("byzantium", 7, 7);
+    long slow = cluster.begin(new Fault.Slow("athens", ofMillis(20)));
+    long pause = cluster.begin(new Fault.Pause("athens"));
+    cluster.end(pause);
+    cluster.runFor(ofNanos(1));
+    Future<Void> asked = athens.tell("byzantium", 8, 8);
+    assertThat(athens.log).as("not yet loaded").isEmpty();
+    cluster.await(asked);
+    assertThat(athens.log).as("loaded before anything else").hasSize(1);
+    cluster.end(slow);
+    assertThat(stage.answers("athens")).isTrue();
+    assertThat(stage.log("byzantium")).as("nobody heard the first one").containsExactly(8L);
   }
 
   @Test
@@ -462,19 +431,16 @@ class FaultsScenarioTest {
   @Test
   @DisplayName("Who is not here cannot be hurt, and the message says who is")
   void unknownNames() {
-    try (FaultStage stage = new FaultStage(1)) {
-      List<Fault> wrong = List.of(
-          new Fault.Crash("sparta", null),
-          new Fault.Broken("athens", "sparta"),
-          new Fault.Loss(new Traffic("sparta", "", ""), 0.5),
-          new Fault.Flapping(new Fault.Isolate("sparta"), ofMillis(5), ofMillis(5)));
-      for (Fault fault : wrong) {
-        assertThatThrownBy(() -> stage.cluster.begin(fault))
-            .hasMessage(
-                "there is no 'sparta' here, only athens, byzantium, cyrene, delphi, prober");
-      }
-      assertThat(stage.cluster.trace().events()).noneMatch(FaultBegan.class::isInstance);
+    List<Fault> wrong = List.of(
+        new Fault.Crash("sparta", null),
+        new Fault.Broken("athens", "sparta"),
+        new Fault.Loss(new Traffic("sparta", "", ""), 0.5),
+        new Fault.Flapping(new Fault.Isolate("sparta"), ofMillis(5), ofMillis(5)));
+    for (Fault fault : wrong) {
+      assertThatThrownBy(() -> stage.cluster.begin(fault))
+          .hasMessage("there is no 'sparta' here, only athens, byzantium, cyrene, delphi, prober");
     }
+    assertThat(stage.cluster.trace().events()).noneMatch(FaultBegan.class::isInstance);
   }
 
   @Test

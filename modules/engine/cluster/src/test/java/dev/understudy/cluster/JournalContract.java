@@ -8,7 +8,7 @@ import dev.understudy.storage.UnsyncedLoss;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -23,7 +23,9 @@ abstract class JournalContract {
 
   private static final RecordCodec CODEC = new RecordCodec();
 
+  @AutoClose
   private World world;
+
   private Journal journal;
 
   abstract Journal newJournal();
@@ -34,11 +36,6 @@ abstract class JournalContract {
     world.vertx();
     journal = newJournal();
     world.await(journal.open());
-  }
-
-  @AfterEach
-  void close() {
-    world.close();
   }
 
   private Journal.Recovered reopened() {

@@ -5,14 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.storage.DiskFile;
 import dev.understudy.storage.RealDisk;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.nio.file.Path;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,33 +22,22 @@ class LivingDiskRealTimeTest {
   @TempDir
   private Path folder;
 
-  private final Vertx vertx = Vertx.vertx();
-  private final Context loop = vertx.getOrCreateContext();
-
-  @AfterEach
-  void close() {
-    vertx.close().toCompletionStage().toCompletableFuture().join();
-  }
-
-  private <T> T onLoop(Supplier<Future<T>> action) {
-    Promise<T> done = Promise.promise();
-    loop.runOnContext(now -> action.get().onComplete(done));
-    return done.future().toCompletionStage().toCompletableFuture().join();
-  }
+  @AutoClose
+  private final RealLoop loop = new RealLoop();
 
   private <T> T atOnce(Supplier<T> action) {
-    return onLoop(() -> Future.succeededFuture(action.get()));
+    return loop.await(() -> Future.succeededFuture(action.get()));
   }
 
   @Test
   @DisplayName("Of a life that has ended nothing reaches the disk, and the next one finds the rest")
   void ended() {
-    RealDisk disk = new RealDisk(vertx, folder);
+    RealDisk disk = loop.disk(folder);
     LivingDisk first = new LivingDisk(disk);
     DiskFile file = first.open("journal");
     file.append(Buffer.buffer("written"));
-    onLoop(file::sync);
-    onLoop(first::syncDirectory);
+    loop.await(file::sync);
+    loop.await(first::syncDirectory);
     file.append(Buffer.buffer(" only"));
     Future<Void> underWay = atOnce(() -> {
       Future<Void> sync = file.sync();
@@ -71,8 +57,8 @@ class LivingDiskRealTimeTest {
     assertThat(next.list()).containsExactly("journal");
     DiskFile found = next.open("journal");
     assertThat(found.read(0, (int) found.size())).hasToString("written only");
-    onLoop(found::sync);
-    onLoop(next::syncDirectory);
+    loop.await(found::sync);
+    loop.await(next::syncDirectory);
     assertThat(underWay.isComplete()).isFalse();
     assertThat(asked.isComplete()).isFalse();
     assertThat(ofNames.isComplete()).isFalse();

@@ -13,14 +13,17 @@ import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** What a node and a cluster promise in every world. */
 abstract class NodeContract {
+
+  @AutoClose
   private Cluster cluster;
+
   private Probe prober;
 
   abstract Cluster newCluster();
@@ -30,11 +33,6 @@ abstract class NodeContract {
     cluster = newCluster();
     cluster.start(Probe::new, "athens", "byzantium", "cyrene");
     prober = cluster.join("prober", new Probe());
-  }
-
-  @AfterEach
-  void close() {
-    cluster.close();
   }
 
   private Probe.State state(String name) {

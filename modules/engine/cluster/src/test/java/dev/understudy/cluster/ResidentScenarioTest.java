@@ -13,7 +13,7 @@ import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -57,20 +57,12 @@ class ResidentScenarioTest {
     }
   }
 
+  @AutoClose
   private final Cluster cluster = Cluster.simulated(7);
 
   private Resident started() {
     cluster.start(Keeper::new, "athens");
     return cluster.nodeOf("athens").resident();
-  }
-
-  @AfterEach
-  void close() {
-    cluster.close();
-  }
-
-  private static Outcome<String> outcome(Cluster cluster, Future<Outcome<String>> asked) {
-    return cluster.await(asked);
   }
 
   private List<Class<?>> happened() {
@@ -81,7 +73,7 @@ class ResidentScenarioTest {
   @DisplayName("A resident hears nothing that is not durable, and nothing of it travels")
   void durableFirst() {
     Resident resident = started();
-    assertThat(outcome(cluster, resident.execute(PUT))).isEqualTo(Outcome.ok(null));
+    assertThat(cluster.await(resident.execute(PUT))).isEqualTo(Outcome.ok(null));
     assertThat(happened())
         .containsSubsequence(
             TraceEvent.ClientCalled.class,
@@ -112,7 +104,7 @@ class ResidentScenarioTest {
     Resident resident = started();
     Future<Outcome<String>> second =
         resident.execute(PUT).compose(first -> resident.execute(new Command.Put("paw", "right")));
-    assertThat(outcome(cluster, second).isOk()).isTrue();
+    assertThat(cluster.await(second).isOk()).isTrue();
     assertThat(cluster.state("athens", Keeper.State.class).kept()).hasSize(2);
   }
 
@@ -120,9 +112,9 @@ class ResidentScenarioTest {
   @DisplayName("What its node does not do has failed, with the reason")
   void notDone() {
     Resident resident = started();
-    assertThat(outcome(cluster, resident.execute(new Command.Put("elsewhere", ""))))
+    assertThat(cluster.await(resident.execute(new Command.Put("elsewhere", ""))))
         .isEqualTo(Outcome.fail("athens does not lead: ask byzantium"));
-    assertThat(outcome(cluster, resident.execute(new Command.Put("rejected", ""))))
+    assertThat(cluster.await(resident.execute(new Command.Put("rejected", ""))))
         .isEqualTo(Outcome.fail("too long"));
   }
 
@@ -137,8 +129,8 @@ class ResidentScenarioTest {
     assertThat(write.result()).isEqualTo(Outcome.unknown("no answer within 10 s"));
     cluster.runFor(Client.DEADLINE.dividedBy(4));
     assertThat(later.isComplete()).isFalse();
-    assertThat(outcome(cluster, read)).isEqualTo(Outcome.fail("no answer within 10 s"));
-    assertThat(outcome(cluster, later)).isEqualTo(Outcome.unknown("no answer within 10 s"));
+    assertThat(cluster.await(read)).isEqualTo(Outcome.fail("no answer within 10 s"));
+    assertThat(cluster.await(later)).isEqualTo(Outcome.unknown("no answer within 10 s"));
   }
 
   @Test

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** What every scenario promises, whatever it is about. The {@code ScenarioTest} of a module extends this. */
-public abstract class ScenarioContract {
+public abstract class ScenarioContract extends WithCluster {
   /** The scenarios of the module. */
   protected abstract List<Scenario> scenarios();
 

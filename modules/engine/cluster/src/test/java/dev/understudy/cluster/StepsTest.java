@@ -9,18 +9,12 @@ import dev.understudy.storage.UnsyncedLoss;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-class StepsTest {
-  private final Cluster cluster = Cluster.simulated(1);
-  private Steps steps;
+class StepsTest extends WithCluster {
 
-  @AfterEach
-  void close() {
-    cluster.close();
-  }
+  private Steps steps;
 
   private Probe alice;
 
