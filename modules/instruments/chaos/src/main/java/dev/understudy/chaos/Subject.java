@@ -39,7 +39,10 @@ public interface Subject {
   /** The faults that its promises cover. */
   Budget budget();
 
-  /** The type of its actions: a sealed interface of records, or a single record. */
+  /**
+   * The type of its actions: a sealed interface of records, or a single record. They may be {@link
+   * Described}.
+   */
   Class<?> acts();
 
   /** Draws an action. It must not name a node, because shrinking may remove nodes. */
@@ -47,12 +50,12 @@ public interface Subject {
 
   /** An action in words, for the report: "alice appends 3 times". */
   default String words(Record act) {
-    return act.toString();
+    return act instanceof Described described ? described.words() : act.toString();
   }
 
   /** Simpler actions that may still cause the failure, the simplest first. */
   default List<Record> simpler(Record act) {
-    return List.of();
+    return act instanceof Described described ? described.simpler() : List.of();
   }
 
   /**
@@ -73,7 +76,7 @@ public interface Subject {
     void act(Record act);
 
     /** Checks what must hold at every moment. Called often. */
-    void check();
+    default void check() {}
 
     /**
      * Called when all faults have ended except the permanent ones of a minority. Waits, with a time

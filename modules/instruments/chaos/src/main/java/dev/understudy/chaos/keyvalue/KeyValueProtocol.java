@@ -67,7 +67,7 @@ public interface KeyValueProtocol {
      *
      * @throws dev.understudy.cluster.InvariantBroken if they break a promise of this protocol
      */
-    void check();
+    default void check() {}
 
     /** The log or data of a member, which must be equal on all members in the end. */
     Object content(String node);

@@ -103,9 +103,6 @@ class KeyValueSubjectTest {
       cluster.start(() -> new Primary(mistake), nodes.toArray(String[]::new));
       return new Members() {
         @Override
-        public void check() {}
-
-        @Override
         public Object content(String node) {
           return cluster.state(node, Primary.State.class);
         }

@@ -18,14 +18,6 @@ record CoordinationProtocol() implements KeyValueProtocol {
   @Override
   public Members start(Cluster cluster, List<String> nodes, Sometimes sometimes) {
     cluster.start(LockSubject::node, nodes.toArray(String[]::new));
-    return new Members() {
-      @Override
-      public void check() {}
-
-      @Override
-      public Object content(String node) {
-        return cluster.state(node, RaftNode.State.class).data();
-      }
-    };
+    return node -> cluster.state(node, RaftNode.State.class).data();
   }
 }

@@ -39,9 +39,6 @@ public final class AsyncReplicas implements KeyValueProtocol {
     Operator operator = cluster.join(OPERATOR, new Operator());
     return new Members() {
       @Override
-      public void check() {}
-
-      @Override
       public Object content(String node) {
         return state(node).data();
       }

@@ -109,9 +109,6 @@ final class TextPlay implements Play {
   }
 
   @Override
-  public void check() {}
-
-  @Override
   public void judge(List<String> core) {
     new Within(cluster, Duration.ofSeconds(10))
         .until(
