@@ -3,11 +3,13 @@ package dev.understudy.quorum;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.understudy.cluster.ClientMessage;
 import dev.understudy.cluster.ClientMessage.Done;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.Puppet;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.quorum.Change.Copy;
 import dev.understudy.quorum.QuorumMessage.Branches;
@@ -40,24 +42,24 @@ class KeeperPaperTest {
   @AutoClose
   private final Cluster cluster = Cluster.simulated(7);
 
-  private Scripted tester;
+  private final Puppet tester = new Puppet(QuorumMessage.class, ClientMessage.class);
 
   private void start(Rules rules) {
     cluster.start(() -> new Keeper(rules), "athens");
-    tester = cluster.join("tester", new Scripted());
+    cluster.join("tester", tester);
   }
 
   private void startAlone() {
     start(Rules.of(1, 1, 1).compareEvery(Duration.ZERO));
   }
 
-  private List<Record> says(Record... messages) {
-    int before = cluster.state("tester", Scripted.State.class).heard().size();
+  private List<Object> says(Record... messages) {
+    int before = tester.state().received().size();
     for (Record message : messages) {
-      tester.say("athens", message);
+      tester.tell("athens", message);
     }
     cluster.runFor(Duration.ofMillis(50));
-    List<Record> heard = cluster.state("tester", Scripted.State.class).heard();
+    List<Object> heard = tester.state().received();
     return heard.subList(before, heard.size());
   }
 
@@ -145,7 +147,6 @@ class KeeperPaperTest {
   @DisplayName(
       "Equal branches are answered by silence, different ones by what is below, down to leaves")
   void branches() {
-    tester = new Scripted();
     Iterator<Node> nodes = List.of(
             new Keeper(Rules.of(2, 1, 1).compareEvery(Duration.ZERO)), tester)
         .iterator();
@@ -185,18 +186,17 @@ class KeeperPaperTest {
   @DisplayName("More requests than a node can see to are left to others, and nothing is answered")
   void bounded() {
     cluster.start(() -> new Keeper(Rules.of(2, 2, 2)), "athens", "byzantium");
-    tester = cluster.join("tester", new Scripted());
+    cluster.join("tester", tester);
     cluster.crash("byzantium"); // so that none of them ends
     for (int i = 1; i <= Coordinator.MOST_UNDER_WAY + 5; i++) {
-      tester.say("athens", new Request("client " + i, 1, new Command.Get("toy")));
+      tester.tell("athens", new Request("client " + i, 1, new Command.Get("toy")));
     }
     cluster.runFor(Duration.ofMillis(50));
     assertThat(cluster.state("athens", Keeper.State.class).underWay())
         .hasSize(Coordinator.MOST_UNDER_WAY);
     cluster.runFor(Coordinator.PATIENCE);
     assertThat(cluster.state("athens", Keeper.State.class).underWay()).isEmpty();
-    assertThat(cluster.state("tester", Scripted.State.class).heard())
-        .noneMatch(Done.class::isInstance);
+    assertThat(tester.state().received()).noneMatch(Done.class::isInstance);
   }
 
   @Test
@@ -213,7 +213,7 @@ class KeeperPaperTest {
       "A snapshot stands for what was overwritten, and what it says is there after a crash")
   void compacts() {
     cluster.start(() -> new ShortJournal(Rules.of(1, 1, 1).compareEvery(Duration.ZERO)), "athens");
-    tester = cluster.join("tester", new Scripted());
+    cluster.join("tester", tester);
     for (long i = 1; i <= 20; i++) {
       says(new Store(copy("value " + i, new Version(i, "alice", i)), ""));
     }

@@ -1,18 +1,16 @@
 package dev.understudy.quorum.chaos;
 
+import dev.understudy.chaos.Described;
 import dev.understudy.sim.RandomStream;
 import java.util.List;
 
 /** What clients do while nodes break: one operation, when all that this client asked before has ended. */
-public sealed interface QuorumAct {
+public sealed interface QuorumAct extends Described {
   /** Who does it. */
   String client();
 
   /** At which key. */
   String key();
-
-  /** What is done, in words. */
-  String words();
 
   /** A client writes a value that nobody has written before. */
   record Write(String client, String key) implements QuorumAct {

@@ -62,11 +62,6 @@ public record QuorumNodeSubject(String name, Supplier<? extends Node> nodes) imp
   }
 
   @Override
-  public String words(Record act) {
-    return ((QuorumAct) act).words();
-  }
-
-  @Override
   public List<String> hopes() {
     return List.of(QuorumSubject.WRITTEN, QuorumSubject.READ);
   }
@@ -85,9 +80,6 @@ public record QuorumNodeSubject(String name, Supplier<? extends Node> nodes) imp
     public void act(Record act) {
       doings.add((QuorumAct) act);
     }
-
-    @Override
-    public void check() {}
 
     @Override
     public void judge(List<String> core) {

@@ -57,9 +57,6 @@ final class QuorumPlay implements Subject.Play {
   }
 
   @Override
-  public void check() {}
-
-  @Override
   public void judge(List<String> core) {
     Within within = new Within(cluster, PATIENCE);
     within.until(() -> core.stream().allMatch(cluster::isRunning), WORKS_AGAIN);

@@ -92,11 +92,6 @@ public record QuorumSubject(
   }
 
   @Override
-  public String words(Record act) {
-    return ((QuorumAct) act).words();
-  }
-
-  @Override
   public List<String> hopes() {
     return List.of(WRITTEN, READ, GONE, AGAIN);
   }

@@ -3,25 +3,26 @@ package dev.understudy.quorum.suite;
 import static dev.understudy.cluster.InvariantBroken.unless;
 
 import dev.understudy.cluster.Client;
+import dev.understudy.cluster.ClientMessage;
 import dev.understudy.cluster.ClientMessage.Done;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.Puppet;
 import dev.understudy.cluster.fault.Fault.Delay;
 import dev.understudy.cluster.fault.Fault.Loss;
 import dev.understudy.cluster.fault.Fault.Traffic;
 import dev.understudy.quorum.Ballot;
 import dev.understudy.quorum.Change.Copy;
 import dev.understudy.quorum.Keeper;
+import dev.understudy.quorum.QuorumMessage;
 import dev.understudy.quorum.QuorumMessage.Proposal;
 import dev.understudy.quorum.QuorumMessage.Store;
 import dev.understudy.quorum.QuorumMessage.Survey;
 import dev.understudy.quorum.Ring;
-import dev.understudy.quorum.Scripted;
 import dev.understudy.quorum.Version;
 import dev.understudy.storage.Command;
-import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -38,7 +39,7 @@ final class Story {
   private static final Duration A_MOMENT = Duration.ofMillis(50);
 
   private final Cluster cluster;
-  private final Scripted tester;
+  private final Puppet tester;
 
   /** Starts this many nodes. */
   Story(Cluster cluster, Supplier<? extends Node> keeper, int nodes) {
@@ -49,7 +50,7 @@ final class Story {
   Story(Cluster cluster, Function<String, Node> node, int nodes) {
     this.cluster = cluster;
     cluster.startEach(node, List.of(NODES).subList(0, nodes).toArray(String[]::new));
-    tester = cluster.join("tester", new Scripted());
+    tester = cluster.join("tester", new Puppet(QuorumMessage.class, ClientMessage.class));
     wait(A_MOMENT);
   }
 
@@ -114,9 +115,7 @@ final class Story {
 
   /** The number of answers to requests that were sent by hand. */
   long answers() {
-    return cluster.state("tester", Scripted.State.class).heard().stream()
-        .filter(Done.class::isInstance)
-        .count();
+    return tester.received(Done.class).size();
   }
 
   /** Creates a client of this node only. */
@@ -208,8 +207,6 @@ final class Story {
   }
 
   private void say(String node, Record message) {
-    Future<Void> said = tester.say(node, message);
-    cluster.await(said);
-    wait(A_MOMENT);
+    tester.exchange(cluster, node, A_MOMENT, message);
   }
 }
