@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.ClientMessage;
 import dev.understudy.cluster.ClientMessage.Request;
-import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Puppet;
 import dev.understudy.replication.ReplicationMessage.Append;
 import dev.understudy.replication.ReplicationMessage.Configured;
@@ -26,19 +25,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
  * One sentence, one handler: a replica receives or sends a snapshot; the other side is scripted.
  */
-class BootstrapPaperTest {
+class BootstrapPaperTest extends WithReplicas {
   private static final Duration SOON = Duration.ofMillis(20); // before the next heartbeat
   private static final Snapshot SNAPSHOT = snapshot(10, 1);
-
-  @AutoClose
-  private final Cluster cluster = Cluster.simulated(1);
 
   private final Puppet athens = new Puppet(
       ReplicationMessage.class, ClientMessage.class); // leads epoch 1, being the first by name
@@ -74,16 +69,7 @@ class BootstrapPaperTest {
 
   /** Sends a message to byzantium and returns the answers. */
   private List<Object> tell(Record message) {
-    int before = athens.state().received().size();
-    cluster.await(athens.tell("byzantium", message));
-    cluster.runFor(SOON);
-    List<Object> heard = athens.state().received();
-    return heard.subList(before, heard.size());
-  }
-
-  private void restart() {
-    cluster.crash("byzantium");
-    cluster.restart("byzantium");
+    return athens.exchange(cluster, "byzantium", SOON, message);
   }
 
   private List<Object> offer(long epoch, Snapshot snapshot) {
@@ -105,7 +91,7 @@ class BootstrapPaperTest {
   }
 
   private Replica.State byzantium() {
-    return cluster.state("byzantium", Replica.State.class);
+    return state("byzantium");
   }
 
   @Test
@@ -119,7 +105,7 @@ class BootstrapPaperTest {
     assertThat(offer(1, SNAPSHOT)).containsExactly(wanted(SNAPSHOT, 0));
     for (int number = 0; number < last; number++) {
       assertThat(chunk(1, SNAPSHOT, number)).containsExactly(wanted(SNAPSHOT, number + 1));
-      restart();
+      crashAndRestart("byzantium");
       assertThat(byzantium().receiving().chunks()).as("on the disk").isEqualTo(number + 1);
       assertThat(byzantium().log()).as("the old log is kept").hasSize(3);
     }
@@ -129,7 +115,7 @@ class BootstrapPaperTest {
       assertThat(byzantium().log()).isEmpty();
       assertThat(byzantium().content()).hasSize(10).containsEntry("k10", "v10");
       assertThat(byzantium().receivingUpTo()).isZero();
-      restart();
+      crashAndRestart("byzantium");
     }
     assertThat(tell(new Append(1, 10, 1, entries(1, 11, 12), 12)))
         .containsExactly(new Flushed(1, 12, 12));
@@ -160,7 +146,7 @@ class BootstrapPaperTest {
     chunk(1, SNAPSHOT, 0);
     Snapshot other = snapshot(12, 1);
     assertThat(offer(1, other)).containsExactly(wanted(other, 0));
-    restart();
+    crashAndRestart("byzantium");
     assertThat(byzantium().receivingUpTo()).as("also on the disk").isZero();
     assertThat(install(1, other)).containsExactly(new Flushed(1, 12, 12));
   }

@@ -5,7 +5,6 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.Client;
-import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.DurableBeforeVisible;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.fault.Fault;
@@ -21,7 +20,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,29 +29,20 @@ import org.junit.jupiter.params.provider.EnumSource;
  * How a follower that has missed a lot catches up: from the log, or from a snapshot and then the
  * log.
  */
-class BootstrapScenarioTest {
+class BootstrapScenarioTest extends WithReplicas {
   private static final LogBounds SHORT = new LogBounds(20, 5, 50, 2);
   private static final int FEW_SEEDS = 5;
-
-  @AutoClose
-  private Cluster cluster = Cluster.simulated(1);
 
   private Client alice;
   private Client bob;
   private Operator operator;
 
   private void start(long seed, Mode mode, LogBounds bounds) {
-    cluster.close();
-    cluster = Cluster.simulated(seed);
-    cluster.start(() -> new Bounded(mode, bounds), "athens", "byzantium", "cyrene");
-    operator = cluster.join("operator", new Operator());
+    useSeed(seed);
+    operator = startWithOperator(() -> new Bounded(mode, bounds));
     alice = cluster.client("alice");
     bob = cluster.client("bob");
     cluster.await(alice.put("toy", "here"));
-  }
-
-  private Replica.State state(String name) {
-    return cluster.state(name, Replica.State.class);
   }
 
   /** Writes this number of values one after the other, and reuses keys. */
@@ -330,8 +319,7 @@ class BootstrapScenarioTest {
     expectEqual();
     assertThat(isTold("takes a snapshot")).isTrue();
     assertThat(state("cyrene").content()).containsEntry("smiles", smiles);
-    cluster.crash("cyrene");
-    cluster.restart("cyrene");
+    crashAndRestart("cyrene");
     assertThat(state("cyrene").content()).as("also from the disk").containsEntry("smiles", smiles);
   }
 }

@@ -4,47 +4,24 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.Client;
-import dev.understudy.cluster.Cluster;
 import dev.understudy.replication.ReplicaData.Counts;
 import dev.understudy.replication.standby.Standby;
 import java.time.Duration;
-import java.util.Map;
-import java.util.TreeMap;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** The counters in the status of a replica. */
-class CountsScenarioTest {
+class CountsScenarioTest extends WithReplicas {
   private static final LogBounds SHORT = new LogBounds(20, 5, 50, 2);
 
-  @AutoClose
-  private final Cluster cluster = Cluster.simulated(1);
-
-  private final Map<String, Replica> replicas = new TreeMap<>();
   private Standby standby;
 
   private void start(Mode mode) {
-    cluster.start(
-        () -> new Replica(mode) {
-          @Override
-          protected void onStart() {
-            replicas.put(self(), this);
-            super.onStart();
-          }
-
-          @Override
-          protected LogBounds logBounds() {
-            return SHORT;
-          }
-        },
-        "athens",
-        "byzantium",
-        "cyrene");
+    startMembers(() -> new Bounded(mode, SHORT));
   }
 
   private Counts counts(String name) {
-    return cluster.await(replicas.get(name).status()).counts();
+    return status(name).counts();
   }
 
   private void write(Client client, int many) {
@@ -67,8 +44,7 @@ class CountsScenarioTest {
     cluster.runFor(ofSeconds(1));
     assertThat(counts("athens")).isEqualTo(new Counts(3, 0, 0));
     assertThat(counts("byzantium")).isEqualTo(new Counts(0, 0, 0));
-    cluster.crash("athens");
-    cluster.restart("athens");
+    crashAndRestart("athens");
     assertThat(counts("athens").setAside()).isZero();
   }
 

@@ -5,7 +5,6 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.Client;
-import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.SetAside;
 import dev.understudy.cluster.fault.Fault.DiskFull;
@@ -19,7 +18,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Entries that a deposed leader must truncate are kept in a file for its operator. */
-class CutTailScenarioTest {
+class CutTailScenarioTest extends WithReplicas {
   private static final List<String> LINES = List.of(
       "{\"index\":3,\"entry\":{\"epoch\":1,\"request\":{\"client\":\"alice\",\"sequence\":2,"
           + "\"command\":{\"Put\":{\"key\":\"toy\",\"value\":\"left\"}},\"wish\":\"\"}}}",
@@ -27,14 +26,9 @@ class CutTailScenarioTest {
           + "\"command\":{\"Put\":{\"key\":\"toy\",\"value\":\"right\"}},\"wish\":\"\"}}}");
   private static final SetAside CUT = new SetAside("cut-from-3-to-4-of-epoch-1.jsonl", LINES);
 
-  private static Replica.State athens(Cluster cluster) {
-    return cluster.state("athens", Replica.State.class);
-  }
-
   /** Athens acknowledges two writes that no other replica has; then byzantium leads. */
-  private static void loses(Cluster cluster) {
-    cluster.start(() -> new Replica(Mode.ASYNC), "athens", "byzantium", "cyrene");
-    Operator operator = cluster.join("operator", new Operator());
+  private void loses() {
+    Operator operator = startWithOperator(() -> new Replica(Mode.ASYNC));
     Client alice = cluster.client("alice");
     cluster.await(alice.put("toy", "here"));
     cluster.runFor(ofMillis(100));
@@ -47,20 +41,18 @@ class CutTailScenarioTest {
   @Test
   @DisplayName("R3 Acknowledged entries that must be truncated are first set aside, word for word")
   void setAside() {
-    try (Cluster cluster = Cluster.simulated(1)) {
-      loses(cluster);
-      assertThat(cluster.setAside("athens")).isEmpty();
-      cluster.heal();
-      cluster.runFor(ofSeconds(1));
-      assertThat(athens(cluster).content()).containsEntry("toy", "here");
-      assertThat(cluster.setAside("athens")).containsExactly(CUT);
-      assertThat(cluster.setAside("byzantium")).isEmpty();
-      assertThat(cluster.trace().events())
-          .filteredOn(TraceEvent.Saved.class::isInstance)
-          .extracting(event -> ((TraceEvent.Saved) event).saved())
-          .contains(
-              new Aside(CUT.file(), 2, LINES.stream().mapToInt(String::length).sum() + 2));
-    }
+    loses();
+    assertThat(cluster.setAside("athens")).isEmpty();
+    cluster.heal();
+    cluster.runFor(ofSeconds(1));
+    assertThat(state("athens").content()).containsEntry("toy", "here");
+    assertThat(cluster.setAside("athens")).containsExactly(CUT);
+    assertThat(cluster.setAside("byzantium")).isEmpty();
+    assertThat(cluster.trace().events())
+        .filteredOn(TraceEvent.Saved.class::isInstance)
+        .extracting(event -> ((TraceEvent.Saved) event).saved())
+        .contains(
+            new Aside(CUT.file(), 2, LINES.stream().mapToInt(String::length).sum() + 2));
   }
 
   @Test
@@ -69,23 +61,22 @@ class CutTailScenarioTest {
   void crashesBetween() {
     for (Point point : Point.values()) {
       for (int nth = 1; nth <= 8; nth++) {
-        try (Cluster cluster = Cluster.simulated(nth)) {
-          loses(cluster);
-          long crash = cluster.begin(new Failpoint("athens", point, nth));
-          cluster.heal();
-          cluster.runFor(ofMillis(300));
-          cluster.end(crash);
-          cluster.runFor(ofSeconds(1));
-          assertThat(cluster.setAside("athens"))
-              .as(point + " " + nth)
-              .isNotEmpty()
-              .allSatisfy(aside -> {
-                assertThat(aside.lines()).startsWith(LINES.toArray(String[]::new));
-                assertThat(aside.lines().subList(2, aside.lines().size()))
-                    .isSubsetOf("{\"index\":5,\"entry\":{\"epoch\":1,\"request\":null}}");
-              });
-          assertThat(athens(cluster).content()).containsEntry("toy", "here");
-        }
+        useSeed(nth);
+        loses();
+        long crash = cluster.begin(new Failpoint("athens", point, nth));
+        cluster.heal();
+        cluster.runFor(ofMillis(300));
+        cluster.end(crash);
+        cluster.runFor(ofSeconds(1));
+        assertThat(cluster.setAside("athens"))
+            .as(point + " " + nth)
+            .isNotEmpty()
+            .allSatisfy(aside -> {
+              assertThat(aside.lines()).startsWith(LINES.toArray(String[]::new));
+              assertThat(aside.lines().subList(2, aside.lines().size()))
+                  .isSubsetOf("{\"index\":5,\"entry\":{\"epoch\":1,\"request\":null}}");
+            });
+        assertThat(state("athens").content()).containsEntry("toy", "here");
       }
     }
   }
@@ -94,22 +85,20 @@ class CutTailScenarioTest {
   @DisplayName("If the disk is too full to set entries aside, none is truncated: the replica"
       + " stops, and says why")
   void noRoom() {
-    try (Cluster cluster = Cluster.simulated(1)) {
-      loses(cluster);
-      long full = cluster.begin(new DiskFull("athens", 300));
-      cluster.heal();
-      cluster.runFor(ofSeconds(1));
-      assertThat(cluster.isRunning("athens")).isFalse();
-      assertThat(cluster.trace().events())
-          .anyMatch(event -> event instanceof TraceEvent.Noted noted
-              && noted.node().equals("athens")
-              && noted.remark().startsWith("stops: disk full: no room for")
-              && noted.remark().contains(" more bytes in " + CUT.file()));
-      assertThat(cluster.setAside("athens")).isEmpty();
-      cluster.end(full);
-      cluster.runFor(ofSeconds(1));
-      assertThat(cluster.setAside("athens")).containsExactly(CUT);
-      assertThat(athens(cluster).content()).containsEntry("toy", "here");
-    }
+    loses();
+    long full = cluster.begin(new DiskFull("athens", 300));
+    cluster.heal();
+    cluster.runFor(ofSeconds(1));
+    assertThat(cluster.isRunning("athens")).isFalse();
+    assertThat(cluster.trace().events())
+        .anyMatch(event -> event instanceof TraceEvent.Noted noted
+            && noted.node().equals("athens")
+            && noted.remark().startsWith("stops: disk full: no room for")
+            && noted.remark().contains(" more bytes in " + CUT.file()));
+    assertThat(cluster.setAside("athens")).isEmpty();
+    cluster.end(full);
+    cluster.runFor(ofSeconds(1));
+    assertThat(cluster.setAside("athens")).containsExactly(CUT);
+    assertThat(state("athens").content()).containsEntry("toy", "here");
   }
 }

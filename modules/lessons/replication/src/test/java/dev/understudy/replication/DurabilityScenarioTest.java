@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.cluster.Client;
-import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.DurableBeforeVisible;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.fault.Fault.SlowDisk;
@@ -14,43 +13,30 @@ import dev.understudy.replication.Status.OfFollower;
 import dev.understudy.replication.Status.Part;
 import io.vertx.core.Future;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
  * How safe a write is when it is acknowledged: by mode, by request, and according to the status.
  */
-class DurabilityScenarioTest {
-  private static final String[] MEMBERS = {"athens", "byzantium", "cyrene"};
-
-  @AutoClose
-  private final Cluster cluster = Cluster.simulated(1);
-
-  private final List<Replica> replicas = new ArrayList<>();
+class DurabilityScenarioTest extends WithReplicas {
 
   private Client start(Mode mode) {
     return start(() -> new Replica(mode));
   }
 
-  /** The first replica that is made is athens, which leads; it does not crash in these stories. */
+  /** Athens leads; it does not crash in these stories. */
   private Client start(Supplier<Replica> replica) {
-    cluster.start(
-        () -> {
-          replicas.add(replica.get());
-          return replicas.get(replicas.size() - 1);
-        },
-        MEMBERS);
+    startMembers(replica);
     cluster.runFor(ofMillis(200));
     return cluster.client("alice");
   }
 
   private Status status() {
-    return cluster.await(replicas.get(0).status());
+    return status("athens");
   }
 
   private Duration timeOf(Future<Outcome<String>> write) {
@@ -81,7 +67,7 @@ class DurabilityScenarioTest {
   }
 
   private String content(String node) {
-    return cluster.state(node, Replica.State.class).content().get("toy");
+    return state(node).content().get("toy");
   }
 
   @Test
@@ -106,23 +92,20 @@ class DurabilityScenarioTest {
     assertThat(isLost).isTrue();
   }
 
-  private static boolean isLostWithThePower(long seed, String wish) {
-    try (Cluster power = Cluster.simulated(seed)) {
-      power.start(() -> new Replica(Mode.QUORUM), MEMBERS);
-      Operator operator = power.join("operator", new Operator());
-      power.begin(new SlowDisk("byzantium", ofMillis(100)));
-      power.begin(new SlowDisk("cyrene", ofMillis(100)));
-      power.runFor(ofMillis(500));
-      assertThat(power.await(power.client("alice").put("toy", "here", wish)).isOk())
-          .isTrue();
-      power.crash("byzantium");
-      power.crash("cyrene");
-      power.isolate("athens");
-      power.restart("byzantium");
-      power.restart("cyrene");
-      power.await(operator.promoteAfter(ofMillis(10)));
-      return power.await(power.client("bob").get("toy")).equals(Outcome.ok(null));
-    }
+  private boolean isLostWithThePower(long seed, String wish) {
+    useSeed(seed);
+    Operator operator = startWithOperator(() -> new Replica(Mode.QUORUM));
+    slowDisksOfFollowers(ofMillis(100));
+    cluster.runFor(ofMillis(500));
+    assertThat(cluster.await(cluster.client("alice").put("toy", "here", wish)).isOk())
+        .isTrue();
+    cluster.crash("byzantium");
+    cluster.crash("cyrene");
+    cluster.isolate("athens");
+    cluster.restart("byzantium");
+    cluster.restart("cyrene");
+    cluster.await(operator.promoteAfter(ofMillis(10)));
+    return cluster.await(cluster.client("bob").get("toy")).equals(Outcome.ok(null));
   }
 
   @Test
@@ -245,7 +228,7 @@ class DurabilityScenarioTest {
     assertThat(far.entries()).isEqualTo(12);
     assertThat(far.bytes()).isEqualTo(10 * "toyxxxxxxxxxx".length());
     assertThat(far.behind()).isBetween(ofMillis(2900), ofMillis(4500));
-    Status follower = cluster.await(replicas.get(1).status());
+    Status follower = status("byzantium");
     assertThat(follower.role()).isEqualTo("follower");
     assertThat(follower.followers()).isEmpty();
   }

@@ -7,17 +7,15 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.trace.TraceEvent.Noted;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** When the lag alarm is raised, when it ends, and who is told. */
-class LagAlarmScenarioTest {
+class LagAlarmScenarioTest extends WithReplicas {
   private static final Duration HEARTBEAT = ofMillis(50);
 
   /**
@@ -25,10 +23,6 @@ class LagAlarmScenarioTest {
    */
   private static final Duration EARLY = ofMillis(500);
 
-  @AutoClose
-  private final Cluster cluster = Cluster.simulated(1);
-
-  private final List<Watched> replicas = new ArrayList<>();
   private final List<LagAlarm> told = new ArrayList<>();
 
   private final class Watched extends Replica {
@@ -43,14 +37,7 @@ class LagAlarmScenarioTest {
   }
 
   private void start(Mode mode) {
-    cluster.start(
-        () -> {
-          replicas.add(new Watched(mode));
-          return replicas.get(replicas.size() - 1);
-        },
-        "athens",
-        "byzantium",
-        "cyrene");
+    startMembers(() -> new Watched(mode));
     cluster.runFor(ofMillis(200));
   }
 
@@ -62,7 +49,7 @@ class LagAlarmScenarioTest {
   }
 
   private Status.OfFollower cyrene() {
-    return cluster.await(replicas.get(0).status()).followers().get(1);
+    return status("athens").followers().get(1);
   }
 
   private List<Noted> remarks() {
@@ -97,7 +84,7 @@ class LagAlarmScenarioTest {
     assertThat(told.get(1).isRinging()).isFalse();
     assertThat(told.get(1).isLeaderGone()).isFalse();
     assertThat(cyrene().isAlarming()).isFalse();
-    assertThat(cluster.await(replicas.get(0).status()).alarms()).isEqualTo(1);
+    assertThat(status("athens").alarms()).isEqualTo(1);
     assertThat(remarks())
         .extracting(Noted::remark)
         .containsExactly(told.get(0).text(), told.get(1).text());

@@ -3,28 +3,21 @@ package dev.understudy.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.Client;
-import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.trace.Recorder;
 import java.time.Duration;
-import java.util.List;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A log of large values is limited by its size, long before it has many entries. */
-class LargeValuesScenarioTest {
+class LargeValuesScenarioTest extends WithReplicas {
   private static final String LARGE = "x".repeat(1 << 19);
-  private static final List<String> MEMBERS = List.of("athens", "byzantium", "cyrene");
-
-  @AutoClose
-  private final Cluster cluster = Cluster.simulated(1);
 
   @BeforeEach
   void start() {
     cluster.keep(Recorder.Keep.NOTHING);
-    cluster.start(() -> new Replica(Mode.QUORUM), MEMBERS.toArray(String[]::new));
+    cluster.start(() -> new Replica(Mode.QUORUM), MEMBERS);
   }
 
   @Test
@@ -56,9 +49,5 @@ class LargeValuesScenarioTest {
     assertThat(state("athens").log().size()).isLessThan(35);
     cluster.restart("byzantium");
     assertThat(cluster.await(cluster.client("alice").put("paw", "left")).isOk()).isTrue();
-  }
-
-  private Replica.State state(String name) {
-    return cluster.state(name, Replica.State.class);
   }
 }

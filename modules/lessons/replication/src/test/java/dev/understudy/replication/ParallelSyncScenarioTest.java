@@ -2,7 +2,6 @@ package dev.understudy.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.storage.UnsyncedLoss;
 import java.time.Duration;
@@ -10,32 +9,26 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-class ParallelSyncScenarioTest {
+class ParallelSyncScenarioTest extends WithReplicas {
   private static final Duration SYNC = Duration.ofMillis(60);
 
-  private static Cluster started(Supplier<Replica> replicas) {
-    Cluster cluster = Cluster.simulated(1).start(replicas, "athens", "byzantium", "cyrene");
+  private void start(Supplier<Replica> replicas) {
+    cluster.start(replicas, MEMBERS);
     cluster.await(cluster.client("alice").put("toy", "bear"));
     cluster.runFor(Duration.ofSeconds(1));
-    return cluster;
   }
 
-  private static Replica.State state(Cluster cluster, String node) {
-    return cluster.state(node, Replica.State.class);
-  }
-
-  private static Duration timeOfWrite(Supplier<Replica> replicas) {
-    try (Cluster cluster = started(replicas)) {
-      cluster.members().forEach(node -> cluster.begin(new Fault.SlowDisk(node, SYNC)));
-      Duration began = cluster.now();
-      assertThat(cluster.await(cluster.client("alice").put("paw", "left")).isOk())
-          .isTrue();
-      return cluster.now().minus(began);
-    }
+  private Duration timeOfWrite(Supplier<Replica> replicas) {
+    useSeed(1);
+    start(replicas);
+    cluster.members().forEach(node -> cluster.begin(new Fault.SlowDisk(node, SYNC)));
+    Duration began = cluster.now();
+    assertThat(cluster.await(cluster.client("alice").put("paw", "left")).isOk()).isTrue();
+    return cluster.now().minus(began);
   }
 
   /** The leader crashes in the middle of the sync of a write. */
-  private static long crashDuringSync(Cluster cluster) {
+  private long crashDuringSync() {
     long slow = cluster.begin(new Fault.SlowDisk("athens", SYNC));
     cluster.client("bob").put("paw", "left");
     cluster.runFor(SYNC.dividedBy(2));
@@ -60,29 +53,25 @@ class ParallelSyncScenarioTest {
     boolean[] isParallel = {true};
     Supplier<Replica> replicas = () ->
         isParallel[0] ? new Replica(Mode.QUORUM).withParallelSync() : new Replica(Mode.QUORUM);
-    try (Cluster cluster = started(replicas)) {
-      isParallel[0] = false;
-      cluster.end(crashDuringSync(cluster));
-      cluster.runFor(Duration.ofSeconds(1));
-      assertThat(state(cluster, "byzantium").lastIndex())
-          .isGreaterThan(state(cluster, "athens").lastIndex());
-      assertThat(state(cluster, "athens").isLeading()).isFalse();
+    start(replicas);
+    isParallel[0] = false;
+    cluster.end(crashDuringSync());
+    cluster.runFor(Duration.ofSeconds(1));
+    assertThat(state("byzantium").lastIndex()).isGreaterThan(state("athens").lastIndex());
+    assertThat(state("athens").isLeading()).isFalse();
 
-      cluster.await(cluster.join("operator", new Operator()).promoteAfter(Duration.ZERO));
-      assertThat(cluster.await(cluster.client("alice").put("ear", "right")).isOk())
-          .isTrue();
-      cluster.runFor(Duration.ofSeconds(1));
-      assertThat(state(cluster, "athens").log())
-          .isEqualTo(state(cluster, "byzantium").log());
-    }
+    cluster.await(cluster.join("operator", new Operator()).promoteAfter(Duration.ZERO));
+    assertThat(cluster.await(cluster.client("alice").put("ear", "right")).isOk())
+        .isTrue();
+    cluster.runFor(Duration.ofSeconds(1));
+    assertThat(state("athens").log()).isEqualTo(state("byzantium").log());
   }
 
   @Test
   @DisplayName("In ASYNC the leader's own copy commits an entry, so that is shipped after its sync")
   void asynchronous() {
-    try (Cluster cluster = started(() -> new Replica(Mode.ASYNC).withParallelSync())) {
-      crashDuringSync(cluster);
-      assertThat(state(cluster, "byzantium").content()).containsOnlyKeys("toy");
-    }
+    start(() -> new Replica(Mode.ASYNC).withParallelSync());
+    crashDuringSync();
+    assertThat(state("byzantium").content()).containsOnlyKeys("toy");
   }
 }

@@ -5,24 +5,19 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.Client;
-import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.replication.standby.Standby;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
  * A deposed leader continued alone, and its snapshot contains entries that no other replica has.
  */
-class PartedScenarioTest {
+class PartedScenarioTest extends WithReplicas {
   private static final LogBounds SHORT = new LogBounds(20, 5, 50, 2);
-
-  @AutoClose
-  private final Cluster cluster = Cluster.simulated(1);
 
   private Client alice;
   private Client bob;
@@ -44,10 +39,6 @@ class PartedScenarioTest {
     write(alice, 100);
     assertThat(state("athens").logStart()).isGreaterThan(50);
     leader = cluster.await(operator.promoteAfter(ofMillis(10)));
-  }
-
-  private Replica.State state(String name) {
-    return cluster.state(name, Replica.State.class);
   }
 
   private void write(Client client, int many) {

@@ -3,7 +3,6 @@ package dev.understudy.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.ClientMessage;
-import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Puppet;
 import dev.understudy.replication.Membership.Disks;
 import dev.understudy.replication.ReplicationMessage.Admit;
@@ -24,18 +23,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** What Viewstamped Replication requires of a replica that recovers without its disk. */
-class RejoinPaperTest {
+class RejoinPaperTest extends WithReplicas {
   private static final Entry FIRST = new Entry(4, null);
   private static final Configuration ALL =
       new Configuration(4, 0, Mode.QUORUM, List.of("athens", "byzantium", "cyrene"));
-
-  @AutoClose
-  private final Cluster cluster = Cluster.simulated(1);
 
   private final Puppet athens = new Puppet(ReplicationMessage.class, ClientMessage.class);
   private final Puppet cyrene = new Puppet(ReplicationMessage.class, ClientMessage.class);
@@ -44,8 +39,7 @@ class RejoinPaperTest {
     cluster.start(() -> athens, "athens");
     cluster.start(() -> new Replica(Mode.QUORUM), "byzantium");
     cluster.start(() -> cyrene, "cyrene");
-    cluster.crash("byzantium"); // it knows only who was there when it started
-    cluster.restart("byzantium");
+    crashAndRestart("byzantium"); // it knows only who was there when it started
   }
 
   private void loseDisk() {
@@ -57,17 +51,13 @@ class RejoinPaperTest {
 
   /** Sends a message to byzantium and returns the answers. */
   private List<Object> tell(Puppet who, Record message) {
-    int before = who.state().received().size();
-    cluster.await(who.tell("byzantium", message));
-    cluster.runFor(Duration.ofMillis(20));
-    List<Object> heard = who.state().received();
-    return heard.subList(before, heard.size()).stream()
+    return who.exchange(cluster, "byzantium", Duration.ofMillis(20), message).stream()
         .filter(record -> !(record instanceof Introduce))
         .toList();
   }
 
   private Replica.State byzantium() {
-    return cluster.state("byzantium", Replica.State.class);
+    return state("byzantium");
   }
 
   private static Introduced obeys(long to, long epoch) {
@@ -116,8 +106,7 @@ class RejoinPaperTest {
         .containsExactly(new CatchingUp(4, 1, 2));
     assertThat(tell(athens, new Survey(9)))
         .containsExactly(new Standing(false, 4, 4, 1, ALL, disks(2, false, Map.of())));
-    cluster.crash("byzantium");
-    cluster.restart("byzantium");
+    crashAndRestart("byzantium");
     assertThat(tell(athens, new Append(4, 1, 4, List.of(), 1)))
         .as("also after a crash")
         .containsExactly(new CatchingUp(4, 1, 2));
@@ -136,8 +125,7 @@ class RejoinPaperTest {
     assertThat(byzantium().isMember()).as("by what was said to others").isFalse();
     tell(athens, new Admit(4, 2));
     assertThat(byzantium().isMember()).isTrue();
-    cluster.crash("byzantium");
-    cluster.restart("byzantium");
+    crashAndRestart("byzantium");
     assertThat(tell(athens, new Append(4, 1, 4, List.of(), 1)))
         .containsExactly(new Flushed(4, 1, 1, 2));
     assertThat(tell(athens, new Survey(9)))
@@ -186,8 +174,7 @@ class RejoinPaperTest {
     assertThat(byzantium().committed()).as("it is not counted yet").isZero();
     tell(cyrene, new Flushed(4, 1, 0, 2));
     assertThat(byzantium().committed()).isEqualTo(1);
-    cluster.crash("byzantium");
-    cluster.restart("byzantium");
+    crashAndRestart("byzantium");
     assertThat(tell(athens, new Survey(9)))
         .as("what it knows of disks is durable")
         .contains(new Standing(true, 9, 4, 2, ALL, knows));

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.ClientMessage;
 import dev.understudy.cluster.ClientMessage.Request;
-import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Puppet;
 import dev.understudy.replication.ReplicationMessage.Append;
 import dev.understudy.replication.ReplicationMessage.Configure;
@@ -19,18 +18,14 @@ import dev.understudy.replication.ReplicationMessage.Survey;
 import dev.understudy.storage.Command;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** One sentence, one handler: a single replica; the other members are scripted. */
-class ReplicaPaperTest {
+class ReplicaPaperTest extends WithReplicas {
   private static final Entry FIRST = new Entry(1, null);
   private static final Configuration BOTH =
       new Configuration(1, 0, Mode.QUORUM, List.of("athens", "byzantium"));
-
-  @AutoClose
-  private final Cluster cluster = Cluster.simulated(1);
 
   private final Puppet athens = new Puppet(
       ReplicationMessage.class, ClientMessage.class); // leads epoch 1, being the first by name
@@ -46,15 +41,11 @@ class ReplicaPaperTest {
 
   /** Sends a message to byzantium and returns the answers. */
   private List<Object> tell(Record message) {
-    int before = athens.state().received().size();
-    cluster.await(athens.tell("byzantium", message));
-    cluster.runFor(Duration.ofMillis(20));
-    List<Object> heard = athens.state().received();
-    return heard.subList(before, heard.size());
+    return athens.exchange(cluster, "byzantium", Duration.ofMillis(20), message);
   }
 
   private Replica.State byzantium() {
-    return cluster.state("byzantium", Replica.State.class);
+    return state("byzantium");
   }
 
   @Test
@@ -102,8 +93,7 @@ class ReplicaPaperTest {
     tell(new Append(1, 0, 0, List.of(FIRST, new Entry(1, null), new Entry(1, null)), 1));
     Entry later = new Entry(2, null);
     assertThat(tell(new Append(2, 1, 1, List.of(later), 1))).containsExactly(new Flushed(2, 2, 1));
-    cluster.crash("byzantium");
-    cluster.restart("byzantium");
+    crashAndRestart("byzantium");
     assertThat(byzantium().log()).as("also on the disk").containsExactly(FIRST, later);
   }
 
@@ -113,8 +103,7 @@ class ReplicaPaperTest {
     follower();
     assertThat(tell(new Survey(3))).containsExactly(new Standing(true, 3, 0, 0, BOTH));
     assertThat(tell(new Survey(3))).containsExactly(new Standing(false, 3, 0, 0, BOTH));
-    cluster.crash("byzantium");
-    cluster.restart("byzantium");
+    crashAndRestart("byzantium");
     assertThat(tell(new Survey(3))).containsExactly(new Standing(false, 3, 0, 0, BOTH));
     assertThat(tell(new Append(2, 0, 0, List.of(FIRST), 0))).containsExactly(new Superseded(3));
   }
@@ -131,8 +120,7 @@ class ReplicaPaperTest {
         .isEmpty();
     assertThat(tell(new Promote(new Configuration(3, 0, Mode.QUORUM, List.of("byzantium")))))
         .contains(new Promoted(3));
-    cluster.crash("byzantium");
-    cluster.restart("byzantium");
+    crashAndRestart("byzantium");
     assertThat(byzantium().role()).isEqualTo("leader");
     assertThat(byzantium().epoch()).isEqualTo(3);
   }
@@ -164,8 +152,7 @@ class ReplicaPaperTest {
             tell(new Configure(new Configuration(2, 0, Mode.SYNC, List.of("athens", "byzantium")))))
         .containsExactly(new Configured(2, 0));
     assertThat(byzantium().configuration()).isEqualTo(later);
-    cluster.crash("byzantium");
-    cluster.restart("byzantium");
+    crashAndRestart("byzantium");
     assertThat(byzantium().configuration()).as("also on the disk").isEqualTo(later);
     assertThat(tell(new Configure(BOTH))).containsExactly(new Superseded(2));
   }

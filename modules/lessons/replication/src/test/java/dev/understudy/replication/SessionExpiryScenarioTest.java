@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.ClientMessage.Done;
 import dev.understudy.cluster.ClientMessage.Request;
-import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.storage.Command;
 import io.vertx.core.Future;
 import java.time.Duration;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -20,11 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replicas forget idle clients, and still apply no command twice. */
-class SessionExpiryScenarioTest {
+class SessionExpiryScenarioTest extends WithReplicas {
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
-
-  @AutoClose
-  private final Cluster cluster = Cluster.simulated(1);
 
   private Client alice;
 

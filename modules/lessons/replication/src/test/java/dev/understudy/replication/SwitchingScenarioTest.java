@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.ClientMessage;
-import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.Puppet;
 import dev.understudy.cluster.fault.Fault.Loss;
@@ -33,8 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * The mode changes while clients write, and no promised write is lost, whichever replica crashes.
  */
-class SwitchingScenarioTest {
-  private static final String[] MEMBERS = {"athens", "byzantium", "cyrene"};
+class SwitchingScenarioTest extends WithReplicas {
 
   private static Stream<Arguments> pairs() {
     return Stream.of(Mode.values())
@@ -42,131 +40,105 @@ class SwitchingScenarioTest {
             Stream.of(Mode.values()).filter(to -> to != from).map(to -> Arguments.of(from, to)));
   }
 
-  private static Operator start(Cluster cluster, Supplier<Replica> replica) {
-    cluster.start(replica, MEMBERS);
-    return cluster.join("operator", new Operator());
-  }
-
-  private static Replica.State athens(Cluster cluster) {
-    return cluster.state("athens", Replica.State.class);
-  }
-
-  private static List<Future<Outcome<String>>> writes(Cluster cluster, String client, int many) {
-    Client writer = cluster.client(client);
-    return IntStream.range(0, many)
-        .mapToObj(i -> writer.put(client + "/" + i, "here"))
-        .toList();
-  }
-
   @ParameterizedTest
   @MethodSource("pairs")
   @DisplayName("The mode can be switched from any to any other while clients write")
   void everyPair(Mode from, Mode to) {
-    try (Cluster cluster = Cluster.simulated(from.ordinal() * 4 + to.ordinal())) {
-      Operator operator = start(cluster, () -> new Replica(from));
-      List<Future<Outcome<String>>> writes = writes(cluster, "alice", 60);
-      cluster.runFor(ofMillis(100));
-      assertThat(cluster.await(operator.switchTo(to))).isEqualTo(to);
-      assertThat(writes.get(59).isComplete()).as("still writing").isFalse();
-      cluster.await(writes.get(59));
-      assertThat(writes).allMatch(write -> write.result().isOk());
-      cluster.runFor(ofMillis(200));
-      for (String member : MEMBERS) {
-        Configuration known = cluster.state(member, Replica.State.class).configuration();
-        assertThat(known.mode()).as(member).isEqualTo(to);
-        assertThat(known.members()).hasSize(3);
-      }
-      assertThat(cluster.await(operator.switchTo(to))).as("once more").isEqualTo(to);
+    useSeed(from.ordinal() * 4 + to.ordinal());
+    Operator operator = startWithOperator(() -> new Replica(from));
+    List<Future<Outcome<String>>> writes = writes("alice", 60);
+    cluster.runFor(ofMillis(100));
+    assertThat(cluster.await(operator.switchTo(to))).isEqualTo(to);
+    assertThat(writes.get(59).isComplete()).as("still writing").isFalse();
+    cluster.await(writes.get(59));
+    assertThat(writes).allMatch(write -> write.result().isOk());
+    cluster.runFor(ofMillis(200));
+    for (String member : MEMBERS) {
+      Configuration known = state(member).configuration();
+      assertThat(known.mode()).as(member).isEqualTo(to);
+      assertThat(known.members()).hasSize(3);
     }
+    assertThat(cluster.await(operator.switchTo(to))).as("once more").isEqualTo(to);
   }
 
   @Test
   @DisplayName("From the request on both modes must be satisfied; a client may still request less")
   void joint() {
-    try (Cluster cluster = Cluster.simulated(1)) {
-      Operator operator = start(cluster, () -> new Replica(Mode.ASYNC));
-      Client alice = cluster.client("alice");
-      assertThat(cluster.await(alice.put("toy", "here")).isOk()).isTrue();
-      cluster.crash("byzantium");
-      cluster.crash("cyrene");
-      Future<Mode> switched = operator.switchTo(Mode.QUORUM);
-      cluster.runFor(ofMillis(50));
-      Future<Outcome<String>> write = alice.put("toy", "there");
-      Future<Outcome<String>> wish =
-          cluster.client("bob").put("paw", "left", Durability.of(Mode.ASYNC).wish());
-      cluster.runFor(ofSeconds(2));
-      assertThat(wish.isComplete()).isTrue();
-      assertThat(write.isComplete()).isFalse();
-      assertThat(switched.isComplete()).isFalse();
-      assertThat(athens(cluster).configuration().mode()).isEqualTo(Mode.ASYNC);
-      cluster.restart("cyrene");
-      assertThat(cluster.await(switched)).isEqualTo(Mode.QUORUM);
-      assertThat(cluster.await(write).isOk()).isTrue();
-    }
+    Operator operator = startWithOperator(() -> new Replica(Mode.ASYNC));
+    Client alice = cluster.client("alice");
+    assertThat(cluster.await(alice.put("toy", "here")).isOk()).isTrue();
+    cluster.crash("byzantium");
+    cluster.crash("cyrene");
+    Future<Mode> switched = operator.switchTo(Mode.QUORUM);
+    cluster.runFor(ofMillis(50));
+    Future<Outcome<String>> write = alice.put("toy", "there");
+    Future<Outcome<String>> wish =
+        cluster.client("bob").put("paw", "left", Durability.of(Mode.ASYNC).wish());
+    cluster.runFor(ofSeconds(2));
+    assertThat(wish.isComplete()).isTrue();
+    assertThat(write.isComplete()).isFalse();
+    assertThat(switched.isComplete()).isFalse();
+    assertThat(state("athens").configuration().mode()).isEqualTo(Mode.ASYNC);
+    cluster.restart("cyrene");
+    assertThat(cluster.await(switched)).isEqualTo(Mode.QUORUM);
+    assertThat(cluster.await(write).isOk()).isTrue();
   }
 
   @Test
   @DisplayName("R1 Until a majority has saved the new configuration, writes must satisfy the old"
       + " one, too, because a replica may still be promoted by it")
   void untilItIsKnown() {
-    try (Cluster cluster = Cluster.simulated(1)) {
-      Operator operator = start(cluster, () -> new Replica(Mode.SYNC));
-      cluster.crash("cyrene");
-      assertThat(cluster.await(operator.promoteAfter(Duration.ZERO))).isEqualTo("athens");
-      cluster.runFor(ofMillis(500));
-      assertThat(athens(cluster).configuration().members()).containsExactly("athens", "byzantium");
-      long nobodyHears = cluster.begin(new Loss(new Traffic("athens", "", "Configure"), 1));
-      Future<Mode> switched = operator.switchTo(Mode.QUORUM);
-      cluster.runFor(ofMillis(100));
-      assertThat(athens(cluster).configuration().mode()).as("saved").isEqualTo(Mode.QUORUM);
-      cluster.crash("byzantium");
-      cluster.restart("cyrene");
-      Future<Outcome<String>> write = cluster.client("alice").put("toy", "here");
-      cluster.runFor(ofSeconds(2));
-      assertThat(cluster.state("cyrene", Replica.State.class).log())
-          .as("a majority has it")
-          .hasSize((int) athens(cluster).lastIndex());
-      assertThat(write.isComplete()).isFalse();
-      assertThat(switched.isComplete()).isFalse();
-      cluster.restart("byzantium");
-      assertThat(cluster.await(write).isOk()).isTrue();
-      assertThat(switched.isComplete()).isFalse();
-      cluster.end(nobodyHears);
-      assertThat(cluster.await(switched)).isEqualTo(Mode.QUORUM);
-    }
+    Operator operator = startWithOperator(() -> new Replica(Mode.SYNC));
+    cluster.crash("cyrene");
+    assertThat(cluster.await(operator.promoteAfter(Duration.ZERO))).isEqualTo("athens");
+    cluster.runFor(ofMillis(500));
+    assertThat(state("athens").configuration().members()).containsExactly("athens", "byzantium");
+    long nobodyHears = cluster.begin(new Loss(new Traffic("athens", "", "Configure"), 1));
+    Future<Mode> switched = operator.switchTo(Mode.QUORUM);
+    cluster.runFor(ofMillis(100));
+    assertThat(state("athens").configuration().mode()).as("saved").isEqualTo(Mode.QUORUM);
+    cluster.crash("byzantium");
+    cluster.restart("cyrene");
+    Future<Outcome<String>> write = cluster.client("alice").put("toy", "here");
+    cluster.runFor(ofSeconds(2));
+    assertThat(state("cyrene").log()).as("a majority has it").hasSize((int)
+        state("athens").lastIndex());
+    assertThat(write.isComplete()).isFalse();
+    assertThat(switched.isComplete()).isFalse();
+    cluster.restart("byzantium");
+    assertThat(cluster.await(write).isOk()).isTrue();
+    assertThat(switched.isComplete()).isFalse();
+    cluster.end(nobodyHears);
+    assertThat(cluster.await(switched)).isEqualTo(Mode.QUORUM);
   }
 
   @Test
   @DisplayName(
       "A follower that lags when SYNC begins is not in sync, and is added when it has caught up")
   void toSync() {
-    try (Cluster cluster = Cluster.simulated(1)) {
-      Operator operator = start(cluster, () -> new Replica(Mode.QUORUM));
-      cluster.crash("cyrene");
-      writes(cluster, "alice", 10);
-      cluster.runFor(ofMillis(300));
-      assertThat(cluster.await(operator.switchTo(Mode.SYNC))).isEqualTo(Mode.SYNC);
-      assertThat(athens(cluster).configuration().members()).containsExactly("athens", "byzantium");
-      cluster.restart("cyrene");
-      cluster.runFor(ofSeconds(1));
-      assertThat(athens(cluster).configuration().members()).containsExactly(MEMBERS);
-    }
+    Operator operator = startWithOperator(() -> new Replica(Mode.QUORUM));
+    cluster.crash("cyrene");
+    writes("alice", 10);
+    cluster.runFor(ofMillis(300));
+    assertThat(cluster.await(operator.switchTo(Mode.SYNC))).isEqualTo(Mode.SYNC);
+    assertThat(state("athens").configuration().members()).containsExactly("athens", "byzantium");
+    cluster.restart("cyrene");
+    cluster.runFor(ofSeconds(1));
+    assertThat(state("athens").configuration().members()).containsExactly(MEMBERS);
   }
 
   @Test
   @DisplayName("The new mode remains after the leader fails, and applies in the next epoch")
   void outlives() {
-    try (Cluster cluster = Cluster.simulated(1)) {
-      Operator operator = start(cluster, () -> new Replica(Mode.ASYNC));
-      cluster.await(operator.switchTo(Mode.QUORUM));
-      cluster.crash("athens");
-      cluster.await(operator.promoteAfter(ofMillis(10)));
-      cluster.restart("athens");
-      cluster.runFor(ofSeconds(1));
-      for (String member : MEMBERS) {
-        assertThat(cluster.state(member, Replica.State.class).configuration())
-            .isEqualTo(new Configuration(2, 0, Mode.QUORUM, List.of(MEMBERS)));
-      }
+    Operator operator = startWithOperator(() -> new Replica(Mode.ASYNC));
+    cluster.await(operator.switchTo(Mode.QUORUM));
+    cluster.crash("athens");
+    cluster.await(operator.promoteAfter(ofMillis(10)));
+    cluster.restart("athens");
+    cluster.runFor(ofSeconds(1));
+    for (String member : MEMBERS) {
+      assertThat(state(member).configuration())
+          .isEqualTo(new Configuration(2, 0, Mode.QUORUM, List.of(MEMBERS)));
     }
   }
 
@@ -174,32 +146,29 @@ class SwitchingScenarioTest {
   @DisplayName(
       "An operator is told why the mode is not switched: no leader, another switch, or no majority")
   void refused() {
-    try (Cluster cluster = Cluster.simulated(1)) {
-      Operator operator = start(cluster, () -> new Replica(Mode.QUORUM));
-      Operator rival = cluster.join("rival", new Operator());
-      cluster.crash("byzantium");
-      cluster.crash("cyrene");
-      Future<Mode> never = operator.switchTo(Mode.ASYNC);
-      assertThatThrownBy(() -> cluster.await(operator.switchTo(Mode.SYNC)))
-          .hasMessageContaining("operator is switching the mode already");
-      cluster.runFor(ofMillis(20));
-      assertThatThrownBy(() -> cluster.await(rival.switchTo(Mode.SYNC)))
-          .hasMessageContaining(
-              "a switch to ASYNC is under way: wait for it; no leader has switched");
-      assertThatThrownBy(() -> cluster.await(never))
-          .hasMessageContaining("no leader has switched to ASYNC within 10 s");
+    Operator operator = startWithOperator(() -> new Replica(Mode.QUORUM));
+    Operator rival = cluster.join("rival", new Operator());
+    cluster.crash("byzantium");
+    cluster.crash("cyrene");
+    Future<Mode> never = operator.switchTo(Mode.ASYNC);
+    assertThatThrownBy(() -> cluster.await(operator.switchTo(Mode.SYNC)))
+        .hasMessageContaining("operator is switching the mode already");
+    cluster.runFor(ofMillis(20));
+    assertThatThrownBy(() -> cluster.await(rival.switchTo(Mode.SYNC)))
+        .hasMessageContaining(
+            "a switch to ASYNC is under way: wait for it; no leader has switched");
+    assertThatThrownBy(() -> cluster.await(never))
+        .hasMessageContaining("no leader has switched to ASYNC within 10 s");
+
+    useSeed(2);
+    Operator alone = startWithOperator(() -> new Replica(Mode.QUORUM));
+    Puppet voice = cluster.join("voice", new Puppet(ReplicationMessage.class, ClientMessage.class));
+    for (String member : MEMBERS) {
+      cluster.await(voice.tell(member, new Survey(2)));
     }
-    try (Cluster cluster = Cluster.simulated(2)) {
-      Operator operator = start(cluster, () -> new Replica(Mode.QUORUM));
-      Puppet voice =
-          cluster.join("voice", new Puppet(ReplicationMessage.class, ClientMessage.class));
-      for (String member : MEMBERS) {
-        cluster.await(voice.tell(member, new Survey(2)));
-      }
-      cluster.runFor(ofMillis(100));
-      assertThatThrownBy(() -> cluster.await(operator.switchTo(Mode.SYNC)))
-          .hasMessageContaining("nobody leads: promote somebody, then switch the mode");
-    }
+    cluster.runFor(ofMillis(100));
+    assertThatThrownBy(() -> cluster.await(alone.switchTo(Mode.SYNC)))
+        .hasMessageContaining("nobody leads: promote somebody, then switch the mode");
   }
 
   @ParameterizedTest
@@ -215,29 +184,27 @@ class SwitchingScenarioTest {
    * Only athens is in sync and acknowledges; cyrene hears of the new configuration, but gets no
    * entry.
    */
-  private static boolean losesWhenSyncEnds(Supplier<Replica> replica, Mode to) {
-    try (Cluster cluster = Cluster.simulated(1)) {
-      Operator operator = start(cluster, replica);
-      cluster.isolate("cyrene");
-      cluster.await(operator.promoteAfter(Duration.ZERO));
-      cluster.heal();
-      cluster.begin(new Loss(new Traffic("athens", "cyrene", "Append"), 1));
-      cluster.isolate("byzantium");
-      cluster.await(operator.promoteAfter(Duration.ZERO));
-      assertThat(athens(cluster).configuration().members()).containsExactly("athens");
-      assertThat(cluster.await(cluster.client("alice").put("toy", "here")).isOk())
-          .isTrue();
-      operator.switchTo(to);
-      cluster.runFor(ofSeconds(1));
-      cluster.crash("athens");
-      cluster.heal();
-      Future<String> promoted = operator.promoteAfter(Duration.ZERO);
-      cluster.runFor(ofSeconds(2));
-      cluster.restart("athens");
-      String leader = cluster.await(promoted);
-      cluster.runFor(ofSeconds(1));
-      return !cluster.state(leader, Replica.State.class).content().containsKey("toy");
-    }
+  private boolean losesWhenSyncEnds(Supplier<Replica> replica, Mode to) {
+    useSeed(1);
+    Operator operator = startWithOperator(replica);
+    cluster.isolate("cyrene");
+    cluster.await(operator.promoteAfter(Duration.ZERO));
+    cluster.heal();
+    cluster.begin(new Loss(new Traffic("athens", "cyrene", "Append"), 1));
+    cluster.isolate("byzantium");
+    cluster.await(operator.promoteAfter(Duration.ZERO));
+    assertThat(state("athens").configuration().members()).containsExactly("athens");
+    assertThat(cluster.await(cluster.client("alice").put("toy", "here")).isOk()).isTrue();
+    operator.switchTo(to);
+    cluster.runFor(ofSeconds(1));
+    cluster.crash("athens");
+    cluster.heal();
+    Future<String> promoted = operator.promoteAfter(Duration.ZERO);
+    cluster.runFor(ofSeconds(2));
+    cluster.restart("athens");
+    String leader = cluster.await(promoted);
+    cluster.runFor(ofSeconds(1));
+    return !state(leader).content().containsKey("toy");
   }
 
   @Test
@@ -258,33 +225,32 @@ class SwitchingScenarioTest {
    * Only athens is in sync and acknowledges. Cyrene is back, but many messages to it are lost. The
    * operator requests QUORUM, and athens crashes at about that time.
    */
-  private static boolean losesInSwitch(long seed, Supplier<Replica> replica) {
+  private boolean losesInSwitch(long seed, Supplier<Replica> replica) {
     RandomStream random = new RandomStream(seed, "story");
-    try (Cluster cluster = Cluster.simulated(seed)) {
-      cluster.keep(Keep.HASH);
-      Operator operator = start(cluster, replica);
-      cluster.network().latency("athens", "cyrene", ofMillis(5), ofMillis(25));
-      cluster.isolate("cyrene");
-      cluster.await(operator.promoteAfter(Duration.ZERO));
-      cluster.heal();
-      cluster.isolate("byzantium");
-      cluster.await(operator.promoteAfter(Duration.ZERO));
-      cluster.begin(new Loss(new Traffic("athens", "cyrene", "Append"), 0.7));
-      List<Future<Outcome<String>>> writes = writes(cluster, "bob", 40);
-      cluster.runFor(random.nextDuration(Duration.ZERO, ofMillis(40)));
-      operator.switchTo(Mode.QUORUM);
-      cluster.runFor(random.nextDuration(Duration.ZERO, ofMillis(60)));
-      cluster.crash("athens");
-      cluster.heal();
-      Future<String> promoted = operator.promoteAfter(Duration.ZERO);
-      cluster.runFor(ofSeconds(2));
-      cluster.restart("athens");
-      String leader = cluster.await(promoted);
-      cluster.await(writes.get(39));
-      var content = cluster.state(leader, Replica.State.class).content();
-      return IntStream.range(0, 40)
-          .filter(i -> writes.get(i).result().isOk())
-          .anyMatch(i -> !content.containsKey("bob/" + i));
-    }
+    useSeed(seed);
+    cluster.keep(Keep.HASH);
+    Operator operator = startWithOperator(replica);
+    cluster.network().latency("athens", "cyrene", ofMillis(5), ofMillis(25));
+    cluster.isolate("cyrene");
+    cluster.await(operator.promoteAfter(Duration.ZERO));
+    cluster.heal();
+    cluster.isolate("byzantium");
+    cluster.await(operator.promoteAfter(Duration.ZERO));
+    cluster.begin(new Loss(new Traffic("athens", "cyrene", "Append"), 0.7));
+    List<Future<Outcome<String>>> writes = writes("bob", 40);
+    cluster.runFor(random.nextDuration(Duration.ZERO, ofMillis(40)));
+    operator.switchTo(Mode.QUORUM);
+    cluster.runFor(random.nextDuration(Duration.ZERO, ofMillis(60)));
+    cluster.crash("athens");
+    cluster.heal();
+    Future<String> promoted = operator.promoteAfter(Duration.ZERO);
+    cluster.runFor(ofSeconds(2));
+    cluster.restart("athens");
+    String leader = cluster.await(promoted);
+    cluster.await(writes.get(39));
+    var content = state(leader).content();
+    return IntStream.range(0, 40)
+        .filter(i -> writes.get(i).result().isOk())
+        .anyMatch(i -> !content.containsKey("bob/" + i));
   }
 }

@@ -1,16 +1,11 @@
 package dev.understudy.replication.chaos;
 
+import dev.understudy.chaos.Described;
 import java.time.Duration;
 import java.util.List;
 
 /** What people do that write to the leader and read from replicas. */
-public sealed interface ReadsAct {
-  /** What is done, in words. */
-  String words();
-
-  /** The same with less, the least first. */
-  List<Record> simpler();
-
+public sealed interface ReadsAct extends Described {
   /** A person appends to the value, this number of times. */
   record Append(String who, int times) implements ReadsAct {
     public Append {

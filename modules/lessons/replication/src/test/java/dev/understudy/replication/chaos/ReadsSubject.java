@@ -123,16 +123,6 @@ public record ReadsSubject(String name, Mode mode, Supplier<? extends Replica> r
   }
 
   @Override
-  public String words(Record act) {
-    return ((ReadsAct) act).words();
-  }
-
-  @Override
-  public List<Record> simpler(Record act) {
-    return ((ReadsAct) act).simpler();
-  }
-
-  @Override
   public List<String> hopes() {
     List<String> hopes = new ArrayList<>(List.of(READ, FRESH, STALE, REFUSED));
     if (mode == Mode.ASYNC) {

@@ -1,5 +1,6 @@
 package dev.understudy.replication.chaos;
 
+import dev.understudy.chaos.Described;
 import dev.understudy.replication.Mode;
 import java.time.Duration;
 import java.util.List;
@@ -7,15 +8,7 @@ import java.util.Locale;
 import java.util.Objects;
 
 /** What people do while replicas break. */
-public sealed interface ReplicationAct {
-  /** What is done, in words. */
-  String words();
-
-  /** The same with less, the least first. */
-  default List<Record> simpler() {
-    return List.of();
-  }
-
+public sealed interface ReplicationAct extends Described {
   /** A client appends to the value, this number of times, and requests this durability, or "". */
   record Write(String client, int times, String wish) implements ReplicationAct {
     /** Without a wish. */

@@ -138,16 +138,6 @@ public record ReplicationSubject(
   }
 
   @Override
-  public String words(Record act) {
-    return ((ReplicationAct) act).words();
-  }
-
-  @Override
-  public List<Record> simpler(Record act) {
-    return ((ReplicationAct) act).simpler();
-  }
-
-  @Override
   public List<String> hopes() {
     List<String> hopes = new ArrayList<>(List.of(
         ACKNOWLEDGED, PROMOTED, CHANGED, SWITCHED, REJOINED, SHORTENED, INTERRUPTED, REPLACED));

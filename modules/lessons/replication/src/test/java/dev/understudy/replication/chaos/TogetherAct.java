@@ -1,5 +1,6 @@
 package dev.understudy.replication.chaos;
 
+import dev.understudy.chaos.Described;
 import dev.understudy.cluster.fault.Fault;
 import java.time.Duration;
 import java.util.List;
@@ -8,15 +9,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /** What people do to members and standbys, and what happens to the standbys. */
-public sealed interface TogetherAct {
-  /** What is done, in words. */
-  String words();
-
-  /** The same with less, the least first. */
-  default List<Record> simpler() {
-    return List.of();
-  }
-
+public sealed interface TogetherAct extends Described {
   private static void checkName(String standby) {
     if (!TogetherSubject.STANDBYS.contains(standby)) {
       throw new IllegalArgumentException("there is no standby '" + standby + "', only "

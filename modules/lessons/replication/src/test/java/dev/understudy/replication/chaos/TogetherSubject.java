@@ -176,16 +176,6 @@ public record TogetherSubject(String name, Mode mode, Supplier<? extends Replica
   }
 
   @Override
-  public String words(Record act) {
-    return ((TogetherAct) act).words();
-  }
-
-  @Override
-  public List<Record> simpler(Record act) {
-    return ((TogetherAct) act).simpler();
-  }
-
-  @Override
   public List<String> hopes() {
     return List.of(
         ReplicationSubject.ACKNOWLEDGED,

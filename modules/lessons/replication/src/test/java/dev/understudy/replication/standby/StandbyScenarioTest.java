@@ -3,8 +3,8 @@ package dev.understudy.replication.standby;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.Client;
-import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.WithCluster;
 import dev.understudy.cluster.trace.TraceEvent.Sent;
 import dev.understudy.replication.Entry;
 import dev.understudy.replication.Mode;
@@ -21,21 +21,16 @@ import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scenarios with standbys below three members. */
-class StandbyScenarioTest {
+class StandbyScenarioTest extends WithCluster {
   private static final Duration MOMENT = Duration.ofMillis(1);
   private static final Duration SETTLED = Duration.ofSeconds(2);
-
-  @AutoClose
-  private Cluster cluster = Cluster.simulated(1);
 
   private void members(Mode mode) {
     members(() -> new Replica(mode));
@@ -45,8 +40,16 @@ class StandbyScenarioTest {
     cluster.start(replicas, "athens", "byzantium", "cyrene");
   }
 
-  private void standby(String name, String... upstreams) {
-    cluster.attach(() -> new Standby(upstreams), name);
+  /** Attaches a standby, and returns its first life. */
+  private Standby standby(String name, String... upstreams) {
+    List<Standby> lives = new ArrayList<>();
+    cluster.attach(
+        () -> {
+          lives.add(new Standby(upstreams));
+          return lives.get(lives.size() - 1);
+        },
+        name);
+    return lives.get(0);
   }
 
   private Standby.State state(String name) {
@@ -112,16 +115,10 @@ class StandbyScenarioTest {
   @DisplayName("The status of a standby shows its lag, in entries and in time")
   void status() {
     members(Mode.QUORUM);
-    AtomicReference<Standby> node = new AtomicReference<>();
-    cluster.attach(
-        () -> {
-          node.set(new Standby("byzantium"));
-          return node.get();
-        },
-        "delphi");
+    Standby delphi = standby("delphi", "byzantium");
     standby("ephesus", "delphi");
     settle();
-    Standby.Status even = cluster.await(node.get().status());
+    Standby.Status even = cluster.await(delphi.status());
     assertThat(even)
         .isEqualTo(new Standby.Status(
             "delphi",
@@ -138,7 +135,7 @@ class StandbyScenarioTest {
     cluster.isolate("delphi");
     cluster.await(write("alice", 5));
     cluster.runFor(SETTLED);
-    assertThat(cluster.await(node.get().status()).isCutOff()).isTrue();
+    assertThat(cluster.await(delphi.status()).isCutOff()).isTrue();
   }
 
   /** A member that keeps its log, and has few entries under way. */
@@ -278,13 +275,7 @@ class StandbyScenarioTest {
       "When all members are lost, a promoted standby serves clients, and its downstreams follow it")
   void promote() {
     members(Mode.ASYNC);
-    AtomicReference<Standby> node = new AtomicReference<>();
-    cluster.attach(
-        () -> {
-          node.set(new Standby("athens"));
-          return node.get();
-        },
-        "delphi");
+    Standby delphi = standby("delphi", "athens");
     standby("ephesus", "delphi");
     settle();
     cluster.await(write("alice", 10));
@@ -292,13 +283,12 @@ class StandbyScenarioTest {
     List.of("athens", "byzantium", "cyrene").forEach(cluster::crash);
     Client bob = cluster.join("bob", new Client("delphi"));
     assertThat(cluster.await(bob.get("toy")).isOk()).as("nobody leads").isFalse();
-    long epoch = cluster.await(node.get().promote());
+    long epoch = cluster.await(delphi.promote());
     assertThat(epoch).isGreaterThan(1);
     assertThat(cluster.await(bob.append("toy", "!"))).isEqualTo(Outcome.ok(".........."));
     settle();
     assertThat(state("ephesus").content()).containsEntry("toy", "..........!");
-    cluster.crash("delphi");
-    cluster.restart("delphi");
+    crashAndRestart("delphi");
     assertThat(state("delphi").role()).as("also after a restart").isEqualTo("leader");
     assertThat(cluster.await(bob.get("toy"))).isEqualTo(Outcome.ok("..........!"));
     settle();
@@ -310,13 +300,7 @@ class StandbyScenarioTest {
       + " downstreams truncate them")
   void promotedTooEarly() {
     members(Mode.ASYNC);
-    AtomicReference<Standby> node = new AtomicReference<>();
-    cluster.attach(
-        () -> {
-          node.set(new Standby("athens"));
-          return node.get();
-        },
-        "delphi");
+    Standby delphi = standby("delphi", "athens");
     standby("ephesus", "athens", "delphi");
     settle();
     cluster.await(write("alice", 5));
@@ -326,7 +310,7 @@ class StandbyScenarioTest {
     cluster.runFor(Duration.ofMillis(200));
     List.of("athens", "byzantium", "cyrene").forEach(cluster::crash);
     cluster.heal();
-    cluster.await(node.get().promote());
+    cluster.await(delphi.promote());
     settle();
     assertThat(state("ephesus").content()).containsEntry("toy", ".....");
     assertThat(state("ephesus").log()).isEqualTo(state("delphi").log());

@@ -2,8 +2,8 @@ package dev.understudy.replication.standby;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Puppet;
+import dev.understudy.cluster.WithCluster;
 import dev.understudy.replication.Entry;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Replica;
@@ -14,28 +14,20 @@ import dev.understudy.replication.standby.StandbyMessage.Subscribe;
 import dev.understudy.replication.standby.StandbyMessage.Unsubscribe;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** One sentence, one handler: the replica above or below is scripted. */
-class TreePaperTest {
+class TreePaperTest extends WithCluster {
   private static final Entry FIRST = new Entry(1, null);
   private static final Entry SECOND = new Entry(1, null);
   private static final Label FRESH = new Label(1, 0, 1000, 0);
-
-  @AutoClose
-  private final Cluster cluster = Cluster.simulated(1);
 
   private final Puppet delphi = new Puppet(StandbyMessage.class);
 
   /** Delphi sends a message, and returns what it receives within this number of milliseconds. */
   private List<Object> tell(String to, Record message, int millis) {
-    int before = delphi.state().received().size();
-    cluster.await(delphi.tell(to, message));
-    cluster.runFor(Duration.ofMillis(millis));
-    List<Object> heard = delphi.state().received();
-    return heard.subList(before, heard.size());
+    return delphi.exchange(cluster, to, Duration.ofMillis(millis), message);
   }
 
   private List<Object> tell(String to, Record message) {
@@ -169,8 +161,7 @@ class TreePaperTest {
     assertThat(tell("ephesus", new Subscribe(Label.NONE, 0, 0)))
         .as("whom it feeds goes by a worse one")
         .anyMatch(said -> said instanceof Feed feed && feed.label().equals(FRESH.deeper()));
-    cluster.crash("ephesus");
-    cluster.restart("ephesus");
+    crashAndRestart("ephesus");
     assertThat(ephesus().bound().isBetterThan(FRESH.deeper())).isTrue();
     assertThat(ephesus().label().isKnown()).isFalse();
     int before = delphi.state().received().size();

@@ -5,6 +5,7 @@ import static dev.understudy.cluster.InvariantBroken.unless;
 import dev.understudy.cluster.ClientMessage.Done;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.Puppet;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.ReplicationMessage.Append;
@@ -31,7 +32,7 @@ final class Audience {
 
   private final Cluster cluster;
   private final AcknowledgementSuite suite;
-  private final Map<String, Listener> listeners = new LinkedHashMap<>();
+  private final Map<String, Puppet> listeners = new LinkedHashMap<>();
   private final List<String> followers;
   private long orders;
 
@@ -41,13 +42,13 @@ final class Audience {
     this.suite = suite;
     followers = FOLLOWERS.subList(0, many);
     for (String name : followers) {
-      Listener listener = new Listener();
+      Puppet listener = Rehearsal.listener();
       listeners.put(name, listener);
       cluster.start(() -> listener, name);
     }
     cluster.start(() -> suite.replica(mode, semiSync), LEADER);
     for (String name : List.of(CLIENT, OPERATOR)) {
-      listeners.put(name, cluster.join(name, new Listener()));
+      listeners.put(name, cluster.join(name, Rehearsal.listener()));
     }
     wait(A_MOMENT);
   }
@@ -59,7 +60,7 @@ final class Audience {
 
   /** Alice asks for this write while the follower confirms all earlier ones. */
   void asksAheadOf(String follower, int number) {
-    listeners.get(follower).say(LEADER, List.of(new Flushed(epoch(), end())));
+    listeners.get(follower).tell(LEADER, List.of(new Flushed(epoch(), end())));
     asks(number);
   }
 
@@ -84,9 +85,8 @@ final class Audience {
     for (String follower : followers) {
       say(
           follower,
-          heardBy(follower).stream()
-              .filter(Configure.class::isInstance)
-              .map(message -> ((Configure) message).configuration())
+          heardBy(follower, Configure.class)
+              .map(Configure::configuration)
               .map(heard -> new Configured(heard.epoch(), heard.version()))
               .toList());
     }
@@ -94,10 +94,7 @@ final class Audience {
 
   /** The numbers of the writes that alice was told are done, as she was told. */
   List<Long> told() {
-    return heardBy(CLIENT).stream()
-        .filter(Done.class::isInstance)
-        .map(message -> ((Done) message).sequence())
-        .toList();
+    return heardBy(CLIENT, Done.class).map(Done::sequence).toList();
   }
 
   /** Alice was told of so many of her writes, for this reason. */
@@ -152,19 +149,18 @@ final class Audience {
   /** The epoch of the leader, as it says. */
   private long epoch() {
     return followers.stream()
-        .flatMap(follower -> heardBy(follower).stream())
-        .filter(Append.class::isInstance)
-        .mapToLong(message -> ((Append) message).epoch())
+        .flatMap(follower -> heardBy(follower, Append.class))
+        .mapToLong(Append::epoch)
         .max()
         .orElse(1);
   }
 
-  private List<Object> heardBy(String name) {
-    return cluster.state(name, Listener.State.class).heard();
+  private <M> Stream<M> heardBy(String name, Class<M> type) {
+    return listeners.get(name).received(type).stream();
   }
 
   private void say(String name, List<? extends Record> messages) {
-    cluster.await(listeners.get(name).say(LEADER, messages));
+    cluster.await(listeners.get(name).tell(LEADER, messages));
     wait(A_MOMENT);
   }
 }

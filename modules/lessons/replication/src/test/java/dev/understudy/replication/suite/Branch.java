@@ -3,6 +3,7 @@ package dev.understudy.replication.suite;
 import static dev.understudy.cluster.InvariantBroken.unless;
 
 import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.Puppet;
 import dev.understudy.cluster.Wiretap;
 import dev.understudy.replication.Entry;
 import dev.understudy.replication.standby.Label;
@@ -27,7 +28,7 @@ final class Branch {
 
   private final Cluster cluster;
   private final FeedingSuite suite;
-  private final Map<String, Listener> listeners = new LinkedHashMap<>();
+  private final Map<String, Puppet> listeners = new LinkedHashMap<>();
   private int askedAtFirst;
 
   Branch(Cluster cluster, FeedingSuite suite) {
@@ -38,12 +39,12 @@ final class Branch {
     this.cluster = cluster;
     this.suite = suite;
     for (String name : upstreams) {
-      Listener listener = new Listener();
+      Puppet listener = Rehearsal.listener();
       listeners.put(name, listener);
       cluster.start(() -> listener, name);
     }
     cluster.attach(() -> suite.standby(upstreams.toArray(String[]::new)), ON_TRIAL);
-    listeners.put(BELOW, cluster.join(BELOW, new Listener()));
+    listeners.put(BELOW, cluster.join(BELOW, Rehearsal.listener()));
     wait(Duration.ofMillis(200));
     for (int i = 0; i < 100 && !isAsking(ABOVE); i++) { // a search may begin with any upstream
       wait(A_MOMENT);
@@ -107,14 +108,11 @@ final class Branch {
 
   /** Sends it a message; returns what the sender hears afterwards. */
   List<Object> says(String name, Record message) {
-    int before = heardBy(name).size();
-    cluster.await(listeners.get(name).say(ON_TRIAL, List.of(message)));
-    wait(A_MOMENT);
-    return heardSince(name, before);
+    return listeners.get(name).exchange(cluster, ON_TRIAL, A_MOMENT, message);
   }
 
   List<Object> heardBy(String name) {
-    return cluster.state(name, Listener.State.class).heard();
+    return cluster.state(name, Puppet.State.class).received();
   }
 
   List<Object> heardSince(String name, int before) {

@@ -3,7 +3,6 @@ package dev.understudy.replication.suite;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.chaos.Batch;
-import dev.understudy.chaos.Report;
 import dev.understudy.chaos.Swarm;
 import dev.understudy.cluster.Node;
 import dev.understudy.replication.LogBounds;
@@ -36,11 +35,7 @@ class CascadingStandbyChaosTest {
   @DisplayName("Our standby keeps its promises, and every kind of fault really began")
   void promisesHold() {
     Batch batch = Batch.of(of(Standby::new), FIRST_SEED, SEEDS);
-    assertThat(batch.failed())
-        .extracting(run ->
-            new Report(batch.subject(), run.schedule(), run.violation().orElseThrow()).text())
-        .isEmpty();
-    assertThat(batch.neverSeen()).isEmpty();
+    assertThat(batch.problems()).isEmpty();
     assertThat(batch.faults().keySet())
         .containsExactlyInAnyOrderElementsOf(
             batch.subject().budget().kinds().stream().map(Class::getSimpleName).toList());

@@ -19,20 +19,17 @@ import dev.understudy.sim.RandomStream;
 import java.time.Duration;
 import java.util.List;
 
-/** A client appends to one value, and standbys follow the leader and each other. */
-final class CascadingStandbySubject implements Subject {
+/**
+ * A client appends to one value, and standbys follow the leader and each other.
+ *
+ * @param suite has the class on trial
+ */
+record CascadingStandbySubject(CascadingStandbySuite suite) implements Subject {
   static final String MOVED = "a standby follows somebody else";
   static final String BEHIND = "a standby lacks entries of the leader";
 
   private static final String KEPT =
       "a standby that has lost its disk is started under another name";
-
-  private final CascadingStandbySuite suite;
-
-  /** The class on trial of this suite. */
-  CascadingStandbySubject(CascadingStandbySuite suite) {
-    this.suite = suite;
-  }
 
   @Override
   public String name() {
@@ -72,16 +69,6 @@ final class CascadingStandbySubject implements Subject {
   @Override
   public Record drawAct(RandomStream random) {
     return new Write("alice", 1 + random.nextInt(5));
-  }
-
-  @Override
-  public String words(Record act) {
-    return ((ReplicationAct) act).words();
-  }
-
-  @Override
-  public List<Record> simpler(Record act) {
-    return ((ReplicationAct) act).simpler();
   }
 
   @Override

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.chaos.Batch;
-import dev.understudy.chaos.Report;
 import dev.understudy.cluster.Node;
 import dev.understudy.coach.Trial;
 import dev.understudy.coach.TrialFailure;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Replica;
+import dev.understudy.replication.zoo.AcknowledgesBeforeFlush;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -20,17 +20,6 @@ class LogShippingChaosTest {
 
   /** The suite itself plays those before. */
   private static final long FIRST_SEED = 21;
-
-  private static final class Hasty extends Replica {
-    Hasty() {
-      super(Mode.ASYNC);
-    }
-
-    @Override
-    protected boolean speaksBeforeFlush() {
-      return true;
-    }
-  }
 
   private static LogShippingSubject of(Supplier<Node> replica) {
     return new LogShippingSubject(new ReplicaLogShippingTest() {
@@ -45,11 +34,7 @@ class LogShippingChaosTest {
   @DisplayName("Our replica keeps its promises, and every kind of fault really began")
   void promisesHold() {
     Batch batch = Batch.of(of(() -> new Replica(Mode.ASYNC)), FIRST_SEED, SEEDS);
-    assertThat(batch.failed())
-        .extracting(run ->
-            new Report(batch.subject(), run.schedule(), run.violation().orElseThrow()).text())
-        .isEmpty();
-    assertThat(batch.neverSeen()).isEmpty();
+    assertThat(batch.problems()).isEmpty();
     assertThat(batch.faults().keySet())
         .containsExactlyInAnyOrderElementsOf(
             batch.subject().budget().kinds().stream().map(Class::getSimpleName).toList());
@@ -58,7 +43,7 @@ class LogShippingChaosTest {
   @Test
   @DisplayName("R1 A leader that answers before its flush is told so in words and in few steps")
   void answersBeforeFlush() {
-    LogShippingSubject twin = of(Hasty::new);
+    LogShippingSubject twin = of(() -> new AcknowledgesBeforeFlush(Mode.ASYNC));
     assertThatThrownBy(() -> Trial.underChaos(20, twin))
         .isInstanceOf(TrialFailure.class)
         .hasMessageStartingWith("R")

@@ -14,20 +14,17 @@ import dev.understudy.replication.chaos.ReplicationAct.Write;
 import dev.understudy.sim.RandomStream;
 import java.util.List;
 
-/** Two clients append to one value, of which the first member ships the log to the others. */
-final class LogShippingSubject implements Subject {
+/**
+ * Two clients append to one value, of which the first member ships the log to the others.
+ *
+ * @param suite has the class on trial
+ */
+record LogShippingSubject(LogShippingSuite suite) implements Subject {
   static final String ACKNOWLEDGED = "a write is acknowledged";
   static final String RESTARTED = "a member is down for a time";
   static final String BEHIND = "a follower lacks entries of the leader";
 
   private static final String NO_OTHER = "the leader's disk is the only one that must have a write";
-
-  private final LogShippingSuite suite;
-
-  /** The class on trial of this suite. */
-  LogShippingSubject(LogShippingSuite suite) {
-    this.suite = suite;
-  }
 
   @Override
   public String name() {
@@ -65,16 +62,6 @@ final class LogShippingSubject implements Subject {
   @Override
   public Record drawAct(RandomStream random) {
     return new Write(random.nextBoolean() ? "alice" : "bob", 1 + random.nextInt(5));
-  }
-
-  @Override
-  public String words(Record act) {
-    return ((ReplicationAct) act).words();
-  }
-
-  @Override
-  public List<Record> simpler(Record act) {
-    return ((ReplicationAct) act).simpler();
   }
 
   @Override

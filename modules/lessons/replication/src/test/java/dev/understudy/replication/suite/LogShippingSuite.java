@@ -27,6 +27,7 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.Puppet;
 import dev.understudy.cluster.fault.Fault.SlowDisk;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.coach.Trial;
@@ -126,10 +127,9 @@ public abstract class LogShippingSuite {
   void followerTakesNoWrite() {
     Trial.withSeeds(FEW, cluster -> {
       Rehearsal.ofFollower(cluster, this::replica);
-      Listener alice = cluster.join("alice", new Listener());
-      cluster.await(alice.say("byzantium", List.of(new Request("alice", 7, TOY))));
-      cluster.runFor(A_WHILE);
-      List<Object> answers = alice.state().heard();
+      Puppet alice = cluster.join("alice", Rehearsal.listener());
+      List<Object> answers =
+          alice.exchange(cluster, "byzantium", A_WHILE, new Request("alice", 7, TOY));
       InvariantBroken.unless(
           answers.equals(List.of(new NotLeader(7, "athens")))
               && logOf(cluster, "byzantium").isEmpty(),

@@ -1,9 +1,13 @@
 package dev.understudy.replication.suite;
 
+import dev.understudy.cluster.ClientMessage;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
+import dev.understudy.cluster.Puppet;
+import dev.understudy.replication.ReplicationMessage;
 import dev.understudy.replication.ReplicationMessage.Append;
+import dev.understudy.replication.standby.StandbyMessage;
 import dev.understudy.storage.Command;
 import java.time.Duration;
 import java.util.List;
@@ -14,26 +18,31 @@ import java.util.stream.IntStream;
 final class Rehearsal {
   private final Cluster cluster;
   private final String onTrial;
-  private final Listener voice;
+  private final Puppet voice;
 
-  private Rehearsal(Cluster cluster, String onTrial, Listener voice) {
+  private Rehearsal(Cluster cluster, String onTrial, Puppet voice) {
     this.cluster = cluster;
     this.onTrial = onTrial;
     this.voice = voice;
   }
 
+  /** A member without a will. It knows all messages, also those that no class on trial needs. */
+  static Puppet listener() {
+    return new Puppet(ReplicationMessage.class, StandbyMessage.class, ClientMessage.class);
+  }
+
   /** Athens leads, being the first by name; its followers byzantium and cyrene only listen. */
   static Rehearsal ofLeader(Cluster cluster, Supplier<Node> leader) {
-    Listener byzantium = new Listener();
+    Puppet byzantium = listener();
     cluster.start(() -> byzantium, "byzantium");
-    cluster.start(Listener::new, "cyrene");
+    cluster.start(Rehearsal::listener, "cyrene");
     cluster.start(leader, "athens");
     return new Rehearsal(cluster, "athens", byzantium);
   }
 
   /** Byzantium follows athens, which says what it is told. */
   static Rehearsal ofFollower(Cluster cluster, Supplier<Node> follower) {
-    Listener athens = new Listener();
+    Puppet athens = listener();
     cluster.start(() -> athens, "athens");
     cluster.start(follower, "byzantium");
     return new Rehearsal(cluster, "byzantium", athens);
@@ -41,20 +50,12 @@ final class Rehearsal {
 
   /** Says this to the class on trial, waits a little, and returns what was heard since. */
   List<Object> tell(Record... messages) {
-    return tell(List.of(messages));
-  }
-
-  List<Object> tell(List<? extends Record> messages) {
-    int before = voice.state().heard().size();
-    cluster.await(voice.say(onTrial, messages));
-    cluster.runFor(Duration.ofMillis(20));
-    List<Object> heard = voice.state().heard();
-    return heard.subList(before, heard.size());
+    return voice.exchange(cluster, onTrial, Duration.ofMillis(20), messages);
   }
 
   /** Asks for so many writes at once, as a client called byzantium. */
   List<Object> write(int many) {
-    return tell(requests(many));
+    return tell(requests(many).toArray(Record[]::new));
   }
 
   /** What {@link #write} asks for. */
@@ -66,7 +67,7 @@ final class Rehearsal {
 
   /** The messages with entries that a listener has heard so far. */
   List<Append> appendsHeardBy(String listener) {
-    return appends(cluster.state(listener, Listener.State.class).heard());
+    return appends(cluster.state(listener, Puppet.State.class).received());
   }
 
   static List<Append> appends(List<Object> heard) {

@@ -3,13 +3,13 @@ package dev.understudy.replication.suite;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.chaos.Batch;
-import dev.understudy.chaos.Report;
 import dev.understudy.chaos.Swarm;
 import dev.understudy.cluster.Node;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Replica;
 import dev.understudy.replication.SemiSync;
 import dev.understudy.replication.chaos.Sweep;
+import dev.understudy.replication.zoo.AcknowledgesBeforeFlush;
 import dev.understudy.replication.zoo.AdmitsWhoIsBehind;
 import dev.understudy.replication.zoo.GoesOnSilently;
 import dev.understudy.replication.zoo.NeverWaitsAgain;
@@ -27,22 +27,11 @@ class SemiSyncAndSyncChaosTest {
   /** The suite itself plays those before. */
   private static final long FIRST_SEED = 21;
 
-  private static final class Hasty extends Replica {
-    Hasty() {
-      super(Mode.SYNC);
-    }
-
-    @Override
-    protected boolean speaksBeforeFlush() {
-      return true;
-    }
-  }
-
   enum Twin {
     GOES_ON_SILENTLY(Mode.SEMI_SYNC, GoesOnSilently::new, Acknowledged.SEMI_SYNC),
     NEVER_WAITS_AGAIN(Mode.SEMI_SYNC, NeverWaitsAgain::new, Acknowledged.TOGETHER),
     ADMITS_WHO_IS_BEHIND(Mode.SYNC, AdmitsWhoIsBehind::new, Acknowledged.SYNC),
-    SPEAKS_BEFORE_FLUSH(Mode.SYNC, Hasty::new, "R1");
+    SPEAKS_BEFORE_FLUSH(Mode.SYNC, () -> new AcknowledgesBeforeFlush(Mode.SYNC), "R1");
 
     private final Mode mode;
     private final Supplier<Node> replica;
@@ -71,11 +60,7 @@ class SemiSyncAndSyncChaosTest {
   @DisplayName("Our replica keeps its promises, and every kind of fault really began")
   void promisesHold(Mode mode) {
     Batch batch = Batch.of(of(Replica::new, mode), FIRST_SEED, SEEDS);
-    assertThat(batch.failed())
-        .extracting(run ->
-            new Report(batch.subject(), run.schedule(), run.violation().orElseThrow()).text())
-        .isEmpty();
-    assertThat(batch.neverSeen()).isEmpty();
+    assertThat(batch.problems()).isEmpty();
     assertThat(batch.faults().keySet())
         .containsExactlyInAnyOrderElementsOf(
             batch.subject().budget().kinds().stream().map(Class::getSimpleName).toList());

@@ -8,6 +8,7 @@ import dev.understudy.chaos.Within;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.Puppet;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.SemiSync;
 import dev.understudy.replication.suite.AcknowledgementSuite.View;
@@ -47,7 +48,7 @@ final class SemiSyncAndSyncPlay implements Subject.Play {
   private final List<String> members;
   private final String leader;
   private final Sometimes sometimes;
-  private final Listener operator;
+  private final Puppet operator;
   private final List<Write> writes = new ArrayList<>();
   private long starts; // of replicas: one may come and go between two looks
   private long startsSeen;
@@ -75,7 +76,7 @@ final class SemiSyncAndSyncPlay implements Subject.Play {
         members.toArray(String[]::new));
     cluster.client("alice");
     cluster.client("bob");
-    operator = cluster.join("operator", new Listener());
+    operator = cluster.join("operator", Rehearsal.listener());
   }
 
   @Override
@@ -92,7 +93,7 @@ final class SemiSyncAndSyncPlay implements Subject.Play {
   }
 
   private void inSyncAre(List<String> names) {
-    operator.say(leader, suite.removal(++orders, names));
+    operator.tell(leader, suite.removal(++orders, names));
   }
 
   @Override

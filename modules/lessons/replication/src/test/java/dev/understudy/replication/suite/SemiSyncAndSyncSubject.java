@@ -16,8 +16,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/** Two clients append to one value; with SYNC an operator removes the last member again and again. */
-final class SemiSyncAndSyncSubject implements Subject {
+/**
+ * Two clients append to one value; with SYNC an operator removes the last member again and again.
+ *
+ * @param suite has the class on trial, which runs in this mode
+ */
+record SemiSyncAndSyncSubject(AcknowledgementSuite suite, Mode mode) implements Subject {
   static final String ACKNOWLEDGED = "a write is acknowledged by the mode's rule";
   static final String ALONE = "semi-sync goes on alone";
   static final String OUT = "a member is not in sync";
@@ -33,15 +37,6 @@ final class SemiSyncAndSyncSubject implements Subject {
 
     /** The operator says that the last member is not in sync. */
     record Remove() implements Act {}
-  }
-
-  private final AcknowledgementSuite suite;
-  private final Mode mode;
-
-  /** The class on trial of this suite, in this mode. */
-  SemiSyncAndSyncSubject(AcknowledgementSuite suite, Mode mode) {
-    this.suite = suite;
-    this.mode = mode;
   }
 
   @Override

@@ -6,7 +6,11 @@ import dev.understudy.replication.Replica;
 /** Z14: followers acknowledge entries before their disk has them. */
 public final class AcknowledgesBeforeFlush extends Replica {
   public AcknowledgesBeforeFlush() {
-    super(Mode.QUORUM);
+    this(Mode.QUORUM);
+  }
+
+  public AcknowledgesBeforeFlush(Mode mode) {
+    super(mode);
   }
 
   @Override

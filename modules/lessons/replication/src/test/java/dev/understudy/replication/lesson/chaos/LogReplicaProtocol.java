@@ -70,9 +70,6 @@ public record LogReplicaProtocol(Mode mode) implements KeyValueProtocol {
     }
 
     @Override
-    public void check() {}
-
-    @Override
     public Object content(String node) {
       return cluster.state(node, LogReplica.State.class).log();
     }

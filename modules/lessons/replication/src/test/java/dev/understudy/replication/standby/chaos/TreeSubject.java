@@ -104,16 +104,6 @@ public record TreeSubject(
   }
 
   @Override
-  public String words(Record act) {
-    return ((ReplicationAct) act).words();
-  }
-
-  @Override
-  public List<Record> simpler(Record act) {
-    return ((ReplicationAct) act).simpler();
-  }
-
-  @Override
   public List<String> hopes() {
     List<String> hopes =
         new ArrayList<>(List.of(ACKNOWLEDGED, PROMOTED, MOVED, ASKS_BELOW, SNAPSHOT, DEEP));
