@@ -9,7 +9,7 @@ import io.vertx.core.Future;
 import java.util.SortedMap;
 
 /** Our own client and database before the suite that judges the exercise on asking again. */
-class DatabaseRetrySafelyTest extends RetrySafelySuite {
+public class DatabaseRetrySafelyTest extends RetrySafelySuite {
   @Override
   protected Node client() {
     return new Client();

@@ -6,7 +6,6 @@ import dev.understudy.cluster.fault.Fault.BitRot;
 import dev.understudy.cluster.fault.Fault.DiskLost;
 import dev.understudy.sim.RandomStream;
 import dev.understudy.stateless.chaos.StatelessAct.Append;
-import java.util.List;
 
 /** The bystanders are clients, who append to one value that a lone node holds. */
 public interface AppendingSubject extends Subject {
@@ -26,15 +25,5 @@ public interface AppendingSubject extends Subject {
   @Override
   default Record drawAct(RandomStream random) {
     return new Append(random.pick(bystanders()), 1 + random.nextInt(3));
-  }
-
-  @Override
-  default String words(Record act) {
-    return ((StatelessAct) act).words();
-  }
-
-  @Override
-  default List<Record> simpler(Record act) {
-    return ((StatelessAct) act).simpler();
   }
 }

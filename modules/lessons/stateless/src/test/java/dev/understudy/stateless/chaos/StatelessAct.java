@@ -1,15 +1,10 @@
 package dev.understudy.stateless.chaos;
 
+import dev.understudy.chaos.Described;
 import java.util.List;
 
 /** What clients do while nodes break. */
-public sealed interface StatelessAct {
-  /** What is done, in words. */
-  String words();
-
-  /** The same with less, the least first. */
-  List<Record> simpler();
-
+public sealed interface StatelessAct extends Described {
   /** A client appends so many times to the one value. */
   record Append(String client, int times) implements StatelessAct {
     private static final int MOST_TIMES = 1000;

@@ -52,9 +52,6 @@ final class StatelessPlay implements Subject.Play {
     }
   }
 
-  @Override
-  public void check() {}
-
   /** Of the lone nodes nothing is demanded when they stay broken: then nobody can be asked either. */
   @Override
   public void judge(List<String> core) {

@@ -4,21 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.chaos.Batch;
-import dev.understudy.chaos.Report;
-import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Node;
-import dev.understudy.cluster.Outcome;
 import dev.understudy.coach.Trial;
 import dev.understudy.coach.TrialFailure;
 import dev.understudy.stateless.Database;
+import dev.understudy.stateless.DatabaseRetrySafelyTest;
 import dev.understudy.stateless.zoo.AcceptsOlder;
 import dev.understudy.stateless.zoo.AcknowledgesBeforeFlush;
 import dev.understudy.stateless.zoo.ForgetsResult;
 import dev.understudy.stateless.zoo.NoSessionTable;
 import dev.understudy.stateless.zoo.TableNotSaved;
-import dev.understudy.storage.Command;
-import io.vertx.core.Future;
-import java.util.SortedMap;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -46,25 +41,10 @@ class RetrySafelyChaosTest {
   }
 
   private static RetrySafelySubject of(Supplier<Database> database) {
-    return new RetrySafelySubject(new RetrySafelySuite() {
-      @Override
-      protected Node client() {
-        return new Client();
-      }
-
-      @Override
-      protected Future<Outcome<String>> execute(Node client, Command command) {
-        return ((Client) client).execute(command);
-      }
-
+    return new RetrySafelySubject(new DatabaseRetrySafelyTest() {
       @Override
       protected Node store() {
         return database.get();
-      }
-
-      @Override
-      protected SortedMap<String, String> content(Record state) {
-        return ((Database.State) state).content();
       }
     });
   }
@@ -73,11 +53,7 @@ class RetrySafelyChaosTest {
   @DisplayName("Our database keeps its promises, and every kind of fault really began")
   void promisesHold() {
     Batch batch = Batch.of(of(Database::new), 1, SEEDS);
-    assertThat(batch.failed())
-        .extracting(run ->
-            new Report(batch.subject(), run.schedule(), run.violation().orElseThrow()).text())
-        .isEmpty();
-    assertThat(batch.neverSeen()).isEmpty();
+    assertThat(batch.problems()).isEmpty();
     assertThat(batch.faults()).containsKeys("Crash", "Failpoint", "Partition", "OneWay", "Loss");
   }
 

@@ -11,11 +11,13 @@ import static dev.understudy.stateless.suite.Promises.OWN_NUMBERS;
 import static dev.understudy.stateless.suite.Promises.SAME_NUMBER;
 import static dev.understudy.stateless.suite.Promises.STAYS;
 
+import dev.understudy.cluster.ClientMessage;
 import dev.understudy.cluster.ClientMessage.Done;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.Puppet;
 import dev.understudy.coach.Trial;
 import dev.understudy.storage.Command;
 import dev.understudy.storage.KeyValueStore;
@@ -74,10 +76,10 @@ public abstract class RetrySafelySuite {
   @DisplayName("A client without an answer retries, and the command keeps its number")
   void asksAgain() {
     Trial.withSeeds(FEW, cluster -> {
-      Voice athens = silentStore(cluster);
+      Puppet athens = silentStore(cluster);
       execute(cluster.join("alice", client()), TOY);
       cluster.runFor(A_WHILE);
-      List<Request> heard = athens.requests();
+      List<Request> heard = athens.received(Request.class);
       unless(
           heard.size() > 2,
           ASKS_AGAIN,
@@ -101,7 +103,7 @@ public abstract class RetrySafelySuite {
   @DisplayName("Each command has its own number, and only one is in progress")
   void ownNumber() {
     Trial.withSeeds(FEW, cluster -> {
-      Voice athens = silentStore(cluster);
+      Puppet athens = silentStore(cluster);
       Node alice = cluster.join("alice", client());
       List.of("a", "b", "c").forEach(suffix -> execute(alice, entry(suffix)));
       long before = 0;
@@ -114,12 +116,12 @@ public abstract class RetrySafelySuite {
             "after number " + before + " the next command is '" + suffix + "', and alice sends "
                 + newest);
         before = newest.sequence();
-        athens.tell(cluster, "alice", new Done(before, suffix));
+        tell(cluster, athens, "alice", new Done(before, suffix));
       }
-      int heard = athens.requests().size();
+      int heard = athens.received(Request.class).size();
       cluster.runFor(A_WHILE);
       unless(
-          athens.requests().size() == heard,
+          athens.received(Request.class).size() == heard,
           ASKS_AGAIN,
           "everything is answered, and alice still sends " + newest(athens) + "");
     });
@@ -131,23 +133,23 @@ public abstract class RetrySafelySuite {
   @DisplayName("A late or repeated answer is not taken for the answer to another command")
   void itsAnswer() {
     Trial.withSeeds(FEW, cluster -> {
-      Voice athens = silentStore(cluster);
+      Puppet athens = silentStore(cluster);
       Node alice = cluster.join("alice", client());
       Future<Outcome<String>> first = execute(alice, entry("a"));
       Future<Outcome<String>> second = execute(alice, entry("b"));
       cluster.runFor(A_WHILE);
       Done answer = new Done(newest(athens).sequence(), "first");
-      athens.tell(cluster, "alice", answer);
+      tell(cluster, athens, "alice", answer);
       expectOutcome(first, "first");
-      athens.tell(cluster, "alice", answer, answer);
+      tell(cluster, athens, "alice", answer, answer);
       unless(
           !second.isComplete(),
           ITS_ANSWER,
           "the second command is in progress, " + answer
               + " is repeated, and is taken for its answer");
-      athens.tell(cluster, "alice", new Done(newest(athens).sequence(), "second"));
+      tell(cluster, athens, "alice", new Done(newest(athens).sequence(), "second"));
       expectOutcome(second, "second");
-      athens.tell(cluster, "alice", answer, new Done(newest(athens).sequence(), "again"));
+      tell(cluster, athens, "alice", answer, new Done(newest(athens).sequence(), "again"));
       expectOutcome(second, "second");
     });
   }
@@ -158,7 +160,7 @@ public abstract class RetrySafelySuite {
   @DisplayName("Without an answer the outcome of a write is unknown, and a read has failed")
   void unknown() {
     Trial.withSeeds(FEW, cluster -> {
-      Voice athens = silentStore(cluster);
+      Puppet athens = silentStore(cluster);
       Node alice = cluster.join("alice", client());
       Future<Outcome<String>> write = execute(alice, TOY);
       Future<Outcome<String>> read = execute(alice, new Command.Get("toy"));
@@ -189,21 +191,21 @@ public abstract class RetrySafelySuite {
   @DisplayName("Reads and writes are retried until the deadline, with a pause between attempts")
   void untilTheDeadline() {
     Trial.withSeeds(1, cluster -> {
-      Voice athens = silentStore(cluster);
+      Puppet athens = silentStore(cluster);
       Node alice = cluster.join("alice", client());
       for (Command command : List.of(TOY, new Command.Get("toy"))) {
         Future<Outcome<String>> outcome = execute(alice, command);
         for (int seconds = 0; seconds < 9; seconds += 3) {
-          int before = athens.requests().size();
+          int before = athens.received(Request.class).size();
           cluster.runFor(A_WHILE);
-          int sent = athens.requests().size() - before;
+          int sent = athens.received(Request.class).size() - before;
           unless(
               sent >= 1 && sent <= 60,
               ASKS_AGAIN,
               "after " + seconds + " s without an answer to " + command + ", alice sends " + sent
                   + " requests in 3 s");
         }
-        athens.tell(cluster, "alice", new Done(newest(athens).sequence(), "at last"));
+        tell(cluster, athens, "alice", new Done(newest(athens).sequence(), "at last"));
         expectOutcome(outcome, "at last");
       }
     });
@@ -215,7 +217,7 @@ public abstract class RetrySafelySuite {
   @DisplayName("Every kind of write is unknown at the deadline, and its late answer is ignored")
   void lateAnswer() {
     Trial.withSeeds(1, cluster -> {
-      Voice athens = silentStore(cluster);
+      Puppet athens = silentStore(cluster);
       Node alice = cluster.join("alice", client());
       for (Command command : WRITES) {
         Future<Outcome<String>> write = execute(alice, command);
@@ -226,10 +228,10 @@ public abstract class RetrySafelySuite {
             "after 30 s without an answer alice says of " + command + ": " + write.result());
         Done late = new Done(newest(athens).sequence(), "late");
         Future<Outcome<String>> next = execute(alice, TOY);
-        athens.tell(cluster, "alice", late);
+        tell(cluster, athens, "alice", late);
         long number = newest(athens).sequence();
-        athens.tell(cluster, "alice", new Done(number + 1, "of another number"));
-        athens.tell(cluster, "alice", new Done(number, "its own"));
+        tell(cluster, athens, "alice", new Done(number + 1, "of another number"));
+        tell(cluster, athens, "alice", new Done(number, "its own"));
         expectOutcome(next, "its own");
       }
     });
@@ -242,7 +244,7 @@ public abstract class RetrySafelySuite {
       "Each of many equal commands is sent at once with a new number, and null is a result")
   void manyCommands() {
     Trial.withSeeds(1, cluster -> {
-      Voice athens = silentStore(cluster);
+      Puppet athens = silentStore(cluster);
       Node alice = cluster.join("alice", client());
       long before = 0;
       for (int i = 0; i < 140; i++) { // equal Longs are the same object only up to 127
@@ -255,7 +257,7 @@ public abstract class RetrySafelySuite {
             "100 ms after the command that follows number " + before + ", the latest request is "
                 + sent);
         before = sent.sequence();
-        athens.tell(cluster, "alice", new Done(before, null));
+        tell(cluster, athens, "alice", new Done(before, null));
         expectOutcome(outcome, null);
       }
     });
@@ -267,9 +269,9 @@ public abstract class RetrySafelySuite {
   @DisplayName("A command is applied, and answered with its result")
   void applies() {
     Trial.withSeeds(FEW, cluster -> {
-      Voice alice = voice(cluster, "alice");
-      expectAnswer(new Done(1, null), alice.tell(cluster, STORE, request("alice", 1)), ONCE);
-      expectAnswer(new Done(2, "<1>"), alice.tell(cluster, STORE, request("alice", 2)), ONCE);
+      Puppet alice = voice(cluster, "alice");
+      expectAnswer(new Done(1, null), tell(cluster, alice, STORE, request("alice", 1)), ONCE);
+      expectAnswer(new Done(2, "<1>"), tell(cluster, alice, STORE, request("alice", 2)), ONCE);
       expectDiary(cluster, "<1><2>", ONCE);
     });
   }
@@ -280,12 +282,12 @@ public abstract class RetrySafelySuite {
   @DisplayName("A repeated request is applied once, and gets the same answer again")
   void repeated() {
     Trial.withSeeds(FEW, cluster -> {
-      Voice alice = voice(cluster, "alice");
-      alice.tell(cluster, STORE, request("alice", 1));
+      Puppet alice = voice(cluster, "alice");
+      tell(cluster, alice, STORE, request("alice", 1));
       Request second = request("alice", 2);
-      alice.tell(cluster, STORE, second, second);
+      tell(cluster, alice, STORE, second, second);
       expectDiary(cluster, "<1><2>", ONCE);
-      expectAnswer(new Done(2, "<1>"), alice.tell(cluster, STORE, second), AS_BEFORE);
+      expectAnswer(new Done(2, "<1>"), tell(cluster, alice, STORE, second), AS_BEFORE);
       expectDiary(cluster, "<1><2>", ONCE);
     });
   }
@@ -296,12 +298,12 @@ public abstract class RetrySafelySuite {
   @DisplayName("Each client has its own numbers")
   void ownNumbers() {
     Trial.withSeeds(FEW, cluster -> {
-      Voice alice = voice(cluster, "alice");
-      Voice bob = cluster.join("bob", new Voice());
-      alice.tell(cluster, STORE, request("alice", 1), request("alice", 2));
-      bob.tell(cluster, STORE, request("bob", 1));
+      Puppet alice = voice(cluster, "alice");
+      Puppet bob = cluster.join("bob", new Puppet(ClientMessage.class));
+      tell(cluster, alice, STORE, request("alice", 1), request("alice", 2));
+      tell(cluster, bob, STORE, request("bob", 1));
       expectDiary(cluster, "<1><2><1>", OWN_NUMBERS);
-      expectAnswer(new Done(2, "<1>"), alice.tell(cluster, STORE, request("alice", 2)), AS_BEFORE);
+      expectAnswer(new Done(2, "<1>"), tell(cluster, alice, STORE, request("alice", 2)), AS_BEFORE);
       expectDiary(cluster, "<1><2><1>", ONCE);
     });
   }
@@ -312,20 +314,20 @@ public abstract class RetrySafelySuite {
   @DisplayName("An old number changes nothing, and the store does not wait for a missing one")
   void late() {
     Trial.withSeeds(FEW, cluster -> {
-      Voice alice = voice(cluster, "alice");
-      alice.tell(cluster, STORE, request("alice", 1));
-      alice.tell(cluster, STORE, request("alice", 2));
-      List<Done> late = alice.tell(cluster, STORE, request("alice", 1));
+      Puppet alice = voice(cluster, "alice");
+      tell(cluster, alice, STORE, request("alice", 1));
+      tell(cluster, alice, STORE, request("alice", 2));
+      List<Done> late = tell(cluster, alice, STORE, request("alice", 1));
       expectDiary(cluster, "<1><2>", ONCE);
       unless(
           List.of(new Done(1, null), new Done(2, "<1>")).containsAll(late),
           AS_BEFORE,
           "number 1 was answered with null, and now, after number 2, with " + late);
-      expectAnswer(new Done(2, "<1>"), alice.tell(cluster, STORE, request("alice", 2)), AS_BEFORE);
+      expectAnswer(new Done(2, "<1>"), tell(cluster, alice, STORE, request("alice", 2)), AS_BEFORE);
       expectDiary(cluster, "<1><2>", ONCE);
       expectAnswer(
-          new Done(7, "<1><2>"), alice.tell(cluster, STORE, request("alice", 7)), OWN_NUMBERS);
-      alice.tell(cluster, STORE, request("alice", 5), request("alice", 1));
+          new Done(7, "<1><2>"), tell(cluster, alice, STORE, request("alice", 7)), OWN_NUMBERS);
+      tell(cluster, alice, STORE, request("alice", 5), request("alice", 1));
       expectDiary(cluster, "<1><2><7>", ONCE);
     });
   }
@@ -337,17 +339,17 @@ public abstract class RetrySafelySuite {
       "After a crash, the store has all acknowledged commands, and still recognises retries")
   void crash() {
     Trial.withSeeds(FEW, cluster -> {
-      Voice alice = voice(cluster, "alice");
-      alice.tell(cluster, STORE, request("alice", 1));
-      alice.tell(cluster, STORE, request("alice", 2));
+      Puppet alice = voice(cluster, "alice");
+      tell(cluster, alice, STORE, request("alice", 1));
+      tell(cluster, alice, STORE, request("alice", 2));
       for (int crashes = 0; crashes < 2; crashes++) {
         cluster.crash(STORE);
         cluster.restart(STORE);
         expectDiary(cluster, "<1><2>", STAYS);
-        List<Done> again = alice.tell(cluster, STORE, request("alice", 2));
+        List<Done> again = tell(cluster, alice, STORE, request("alice", 2));
         expectDiary(cluster, "<1><2>", ONCE);
         expectAnswer(new Done(2, "<1>"), again, AS_BEFORE);
-        alice.tell(cluster, STORE, request("alice", 1));
+        tell(cluster, alice, STORE, request("alice", 1));
         expectDiary(cluster, "<1><2>", ONCE);
       }
     });
@@ -360,19 +362,19 @@ public abstract class RetrySafelySuite {
       "Every kind of write keeps its effect and its answer, with a retry and a crash after each")
   void everyWrite() {
     Trial.withSeeds(1, cluster -> {
-      Voice alice = voice(cluster, "alice");
+      Puppet alice = voice(cluster, "alice");
       KeyValueStore expected = new KeyValueStore();
       long number = Integer.MAX_VALUE;
       for (Command command : WRITES) {
         number += 2; // the command in between never arrived
         Request request = new Request("alice", number, command);
         Done done = new Done(number, expected.apply(command));
-        expectAnswer(done, alice.tell(cluster, STORE, request), ONCE);
-        expectAnswer(done, alice.tell(cluster, STORE, request), AS_BEFORE);
+        expectAnswer(done, tell(cluster, alice, STORE, request), ONCE);
+        expectAnswer(done, tell(cluster, alice, STORE, request), AS_BEFORE);
         cluster.crash(STORE);
         cluster.restart(STORE);
         expectDiary(cluster, expected.snapshot().getOrDefault("diary", ""), STAYS);
-        expectAnswer(done, alice.tell(cluster, STORE, request), AS_BEFORE);
+        expectAnswer(done, tell(cluster, alice, STORE, request), AS_BEFORE);
       }
     });
   }
@@ -388,15 +390,19 @@ public abstract class RetrySafelySuite {
         new Command.Delete("diary"),
         new Command.CompareAndSet("diary", "<1>", "mine"))) {
       Trial.withSeeds(1, cluster -> {
-        Voice alice = voice(cluster, "alice");
+        Puppet alice = voice(cluster, "alice");
         Request request = new Request("alice", 1, command);
-        alice.tell(cluster, STORE, request);
-        cluster.join("bob", new Voice()).tell(cluster, STORE, request("bob", 1));
+        tell(cluster, alice, STORE, request);
+        tell(
+            cluster,
+            cluster.join("bob", new Puppet(ClientMessage.class)),
+            STORE,
+            request("bob", 1));
         if (!command.isReadOnly()) { // a read need not be on the disk
           cluster.crash(STORE);
           cluster.restart(STORE);
         }
-        expectAnswer(new Done(1, null), alice.tell(cluster, STORE, request), AS_BEFORE);
+        expectAnswer(new Done(1, null), tell(cluster, alice, STORE, request), AS_BEFORE);
         expectDiary(cluster, "<1>", ONCE);
       });
     }
@@ -408,8 +414,12 @@ public abstract class RetrySafelySuite {
   @DisplayName("A request belongs to the client that it names, even if another node passes it on")
   void passedOn() {
     Trial.withSeeds(1, cluster -> {
-      voice(cluster, "alice").tell(cluster, STORE, request("alice", 1));
-      cluster.join("proxy", new Voice()).tell(cluster, STORE, request("alice", 1));
+      tell(cluster, voice(cluster, "alice"), STORE, request("alice", 1));
+      tell(
+          cluster,
+          cluster.join("proxy", new Puppet(ClientMessage.class)),
+          STORE,
+          request("alice", 1));
       expectDiary(cluster, "<1>", ONCE);
     });
   }
@@ -422,15 +432,23 @@ public abstract class RetrySafelySuite {
     Trial.underChaos(MANY, new RetrySafelySubject(this));
   }
 
-  private static Voice silentStore(Cluster cluster) {
-    Voice athens = new Voice();
+  private static Puppet silentStore(Cluster cluster) {
+    Puppet athens = new Puppet(ClientMessage.class);
     cluster.start(() -> athens, STORE);
     return athens;
   }
 
-  private Voice voice(Cluster cluster, String name) {
+  private Puppet voice(Cluster cluster, String name) {
     cluster.start(this::store, STORE);
-    return cluster.join(name, new Voice());
+    return cluster.join(name, new Puppet(ClientMessage.class));
+  }
+
+  /** Sends these messages in one turn, waits a moment, and returns the answers since then. */
+  private static List<Done> tell(Cluster cluster, Puppet who, String to, Record... messages) {
+    return who.exchange(cluster, to, Duration.ofMillis(30), messages).stream()
+        .filter(Done.class::isInstance)
+        .map(Done.class::cast)
+        .toList();
   }
 
   private static Command entry(String suffix) {
@@ -442,9 +460,10 @@ public abstract class RetrySafelySuite {
     return new Request(name, number, entry("<" + number + ">"));
   }
 
-  private static Request newest(Voice athens) {
-    unless(!athens.requests().isEmpty(), ASKS_AGAIN, "athens has received no request at all");
-    return athens.newest();
+  private static Request newest(Puppet athens) {
+    List<Request> requests = athens.received(Request.class);
+    unless(!requests.isEmpty(), ASKS_AGAIN, "athens has received no request at all");
+    return requests.get(requests.size() - 1);
   }
 
   private static void expectOutcome(Future<Outcome<String>> command, String result) {
