@@ -26,15 +26,7 @@ class RaftServerChaosTest {
       RaftOptions options = Group.OPTIONS.withSnapshotEvery(3);
       cluster.start(
           () -> new RaftServer(new KeyValueMachine(), options), nodes.toArray(String[]::new));
-      return new Members() {
-        @Override
-        public void check() {}
-
-        @Override
-        public Object content(String node) {
-          return cluster.state(node, RaftNode.State.class).data();
-        }
-      };
+      return node -> cluster.state(node, RaftNode.State.class).data();
     }
   }
 

@@ -2,7 +2,7 @@ package dev.understudy.systems;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.WithCluster;
 import dev.understudy.replication.Failure;
 import dev.understudy.replication.Mode;
 import java.time.Duration;
@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-class PostgresPatroniScenarioTest {
+class PostgresPatroniScenarioTest extends WithCluster {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
   @Test
@@ -29,17 +29,15 @@ class PostgresPatroniScenarioTest {
   @Test
   @DisplayName("Without etcd there is no primary")
   void withoutEtcd() {
-    try (Cluster cluster = Cluster.simulated(1)) {
-      new PostgresPatroni(Mode.ASYNC).start(cluster, List.of());
-      cluster.runFor(MINUTE);
-      assertThat(cluster.await(cluster.client("alice").put("x", "1")).isOk()).isTrue();
-      cluster.crash("etcd");
-      cluster.runFor(MINUTE);
-      assertThat(cluster.await(cluster.client("alice").put("x", "2")).isOk()).isFalse();
-      cluster.restart("etcd");
-      cluster.runFor(MINUTE);
-      assertThat(cluster.await(cluster.client("alice").put("x", "3")).isOk()).isTrue();
-    }
+    new PostgresPatroni(Mode.ASYNC).start(cluster, List.of());
+    cluster.runFor(MINUTE);
+    assertThat(cluster.await(cluster.client("alice").put("x", "1")).isOk()).isTrue();
+    cluster.crash("etcd");
+    cluster.runFor(MINUTE);
+    assertThat(cluster.await(cluster.client("alice").put("x", "2")).isOk()).isFalse();
+    cluster.restart("etcd");
+    cluster.runFor(MINUTE);
+    assertThat(cluster.await(cluster.client("alice").put("x", "3")).isOk()).isTrue();
   }
 
   @Test
@@ -47,15 +45,14 @@ class PostgresPatroniScenarioTest {
   void mostRecent() {
     PostgresPatroni system = new PostgresPatroni(Mode.ASYNC);
     for (String behind : List.of("byzantium", "cyrene")) {
-      try (Cluster cluster = Cluster.simulated(1)) {
-        system.start(cluster, List.of());
-        cluster.cut("athens", behind);
-        assertThat(cluster.await(cluster.client("alice").put("x", "1")).isOk()).isTrue();
-        cluster.runFor(Duration.ofSeconds(1));
-        cluster.crash("athens");
-        cluster.runFor(MINUTE);
-        assertThat(system.leader(cluster)).isNotIn("athens", behind, "");
-      }
+      useSeed(1);
+      system.start(cluster, List.of());
+      cluster.cut("athens", behind);
+      assertThat(cluster.await(cluster.client("alice").put("x", "1")).isOk()).isTrue();
+      cluster.runFor(Duration.ofSeconds(1));
+      cluster.crash("athens");
+      cluster.runFor(MINUTE);
+      assertThat(system.leader(cluster)).isNotIn("athens", behind, "");
     }
   }
 
@@ -67,17 +64,16 @@ class PostgresPatroniScenarioTest {
     assertThat(leaderWithoutTheSynchronousStandby(Mode.ASYNC)).isEqualTo("byzantium");
   }
 
-  private static String leaderWithoutTheSynchronousStandby(Mode mode) {
+  private String leaderWithoutTheSynchronousStandby(Mode mode) {
     PostgresPatroni system = new PostgresPatroni(mode);
-    try (Cluster cluster = Cluster.simulated(1)) {
-      system.start(cluster, List.of());
-      cluster.cut("athens", "byzantium");
-      assertThat(cluster.await(cluster.client("alice").put("x", "1")).isOk()).isTrue();
-      cluster.crash("athens");
-      cluster.crash("cyrene");
-      cluster.runFor(MINUTE);
-      return system.leader(cluster);
-    }
+    useSeed(1);
+    system.start(cluster, List.of());
+    cluster.cut("athens", "byzantium");
+    assertThat(cluster.await(cluster.client("alice").put("x", "1")).isOk()).isTrue();
+    cluster.crash("athens");
+    cluster.crash("cyrene");
+    cluster.runFor(MINUTE);
+    return system.leader(cluster);
   }
 
   @Test

@@ -2,23 +2,22 @@ package dev.understudy.systems;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.WithCluster;
 import dev.understudy.cluster.trace.TraceEvent.RoleChanged;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-class StuffedAnimalsScenarioTest {
+class StuffedAnimalsScenarioTest extends WithCluster {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
-  private static String leaderAfterOneObserverLostIt(StuffedAnimals system) {
-    try (Cluster cluster = Cluster.simulated(1)) {
-      system.start(cluster, List.of());
-      cluster.cut("athens", "aunt");
-      cluster.runFor(MINUTE);
-      return system.leader(cluster);
-    }
+  private String leaderAfterOneObserverLostIt(StuffedAnimals system) {
+    useSeed(1);
+    system.start(cluster, List.of());
+    cluster.cut("athens", "aunt");
+    cluster.runFor(MINUTE);
+    return system.leader(cluster);
   }
 
   @Test
@@ -32,47 +31,41 @@ class StuffedAnimalsScenarioTest {
   @DisplayName("If the first replica is gone too, the second one is promoted")
   void secondReplica() {
     StuffedAnimals system = new StuffedAnimals();
-    try (Cluster cluster = Cluster.simulated(1)) {
-      system.start(cluster, List.of());
-      cluster.crash("athens");
-      cluster.crash("byzantium");
-      cluster.runFor(MINUTE);
-      assertThat(system.leader(cluster)).isEqualTo("cyrene");
-    }
+    system.start(cluster, List.of());
+    cluster.crash("athens");
+    cluster.crash("byzantium");
+    cluster.runFor(MINUTE);
+    assertThat(system.leader(cluster)).isEqualTo("cyrene");
   }
 
   @Test
   @DisplayName("The replicas take turns, so that they wear out evenly")
   void rotation() {
     StuffedAnimals system = new StuffedAnimals();
-    try (Cluster cluster = Cluster.simulated(1)) {
-      system.start(cluster, List.of());
-      for (String next : List.of("byzantium", "cyrene", "athens")) {
-        String primary = system.leader(cluster);
-        cluster.crash(primary);
-        cluster.runFor(MINUTE);
-        cluster.restart(primary);
-        cluster.runFor(Duration.ofSeconds(1));
-        assertThat(system.leader(cluster)).isEqualTo(next);
-      }
+    system.start(cluster, List.of());
+    for (String next : List.of("byzantium", "cyrene", "athens")) {
+      String primary = system.leader(cluster);
+      cluster.crash(primary);
+      cluster.runFor(MINUTE);
+      cluster.restart(primary);
+      cluster.runFor(Duration.ofSeconds(1));
+      assertThat(system.leader(cluster)).isEqualTo(next);
     }
   }
 
-  private static String promoterAfterRestartOf(String observer, long seed) {
-    try (Cluster cluster = Cluster.simulated(seed)) {
-      new StuffedAnimals().start(cluster, List.of());
-      cluster.runFor(Duration.ofSeconds(5)); // a whole number, so that all still check together
-      cluster.crash(observer);
-      cluster.restart(observer);
-      cluster.runFor(Duration.ofSeconds(5));
-      cluster.crash("athens");
-      cluster.runFor(MINUTE);
-      return cluster.trace().events().stream()
-          .filter(event -> event instanceof RoleChanged change && change.role().equals("promote"))
-          .map(event -> ((RoleChanged) event).node())
-          .findFirst()
-          .orElse("nobody");
-    }
+  private String promoterAfterRestartOf(String observer, long seed) {
+    useSeed(seed);
+    new StuffedAnimals().start(cluster, List.of());
+    cluster.runFor(Duration.ofSeconds(5)); // a whole number, so that all still check together
+    crashAndRestart(observer);
+    cluster.runFor(Duration.ofSeconds(5));
+    cluster.crash("athens");
+    cluster.runFor(MINUTE);
+    return cluster.trace().events().stream()
+        .filter(event -> event instanceof RoleChanged change && change.role().equals("promote"))
+        .map(event -> ((RoleChanged) event).node())
+        .findFirst()
+        .orElse("nobody");
   }
 
   @Test

@@ -80,11 +80,7 @@ final class Clients {
   List<Object> tell(String client, String node, Record message) {
     Puppet puppet = clients.computeIfAbsent(
         client, name -> cluster.join(name, new Puppet(ActiveActiveMessage.class)));
-    int before = puppet.state().received().size();
-    cluster.await(puppet.tell(node, message));
-    cluster.runFor(SOON);
-    List<Object> received = puppet.state().received();
-    return received.subList(before, received.size());
+    return puppet.exchange(cluster, node, SOON, message);
   }
 
   /** Expects that a client reads exactly these carts at this node, in any order. */

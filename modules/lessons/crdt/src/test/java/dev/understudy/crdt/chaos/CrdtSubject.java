@@ -133,9 +133,6 @@ public record CrdtSubject<S extends Record & Crdt<S>>(
     }
 
     @Override
-    public void check() {}
-
-    @Override
     public void judge(List<String> core) {
       new Within(cluster, Duration.ofSeconds(30))
           .until(() -> areEqual(core), "D1 replicas with the same changes have the same value");

@@ -213,9 +213,6 @@ public final class SetSubject<N extends Node> implements Subject {
     }
 
     @Override
-    public void check() {}
-
-    @Override
     public void judge(List<String> core) {
       Within soon = new Within(cluster, Duration.ofSeconds(30));
       soon.until(

@@ -150,9 +150,8 @@ public abstract class RaftReplicationSuite {
       long term = stage.elect();
       stage.tell(stage.cyrene, new AppendEntriesReply(term, false, 0));
       stage.tell(stage.cyrene, new AppendEntriesReply(term, true, 2));
-      List<Entry> got = stage.cyrene.state().received().stream()
-          .filter(AppendEntries.class::isInstance)
-          .flatMap(message -> ((AppendEntries) message).entries().stream())
+      List<Entry> got = stage.cyrene.received(AppendEntries.class).stream()
+          .flatMap(message -> message.entries().stream())
           .toList();
       stage.expect(
           got.containsAll(log(1, 1, 1)),
