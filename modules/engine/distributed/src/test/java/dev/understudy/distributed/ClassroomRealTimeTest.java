@@ -9,7 +9,6 @@ import dev.understudy.distributed.FaultMessage.Inspect;
 import dev.understudy.distributed.FaultMessage.Kill;
 import dev.understudy.distributed.FaultMessage.Pause;
 import dev.understudy.distributed.FaultMessage.Resume;
-import dev.understudy.raft.RaftMessage;
 import dev.understudy.raft.RaftNode;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,7 +35,7 @@ class ClassroomRealTimeTest {
   private CompletableFuture<String> run(String name, ClusterFile cluster, boolean obeysClients) {
     Path own = data.resolve("machine of " + name);
     cluster.write(own);
-    JoinOptions options = JoinOptions.member(name, cluster, own.resolve(name), RaftMessage.class);
+    JoinOptions options = TestMember.options(name, cluster, own);
     MemberProcess member = new MemberProcess(own, options);
     if (obeysClients) {
       member.obeyingClients();

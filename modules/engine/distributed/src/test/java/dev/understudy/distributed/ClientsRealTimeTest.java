@@ -15,7 +15,6 @@ import dev.understudy.coordination.CoordinationNode;
 import dev.understudy.coordination.Session;
 import dev.understudy.crdt.CrdtNode;
 import dev.understudy.crdt.GSet;
-import dev.understudy.raft.RaftMessage;
 import dev.understudy.raft.RaftNode;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -57,7 +56,7 @@ class ClientsRealTimeTest {
   }
 
   private Cluster member(String name, ClusterFile of) {
-    return join(JoinOptions.member(name, of, data.resolve(name), RaftMessage.class));
+    return join(TestMember.options(name, of, data));
   }
 
   @Test

@@ -7,7 +7,6 @@ import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Envelope;
 import dev.understudy.cluster.RecordCodec;
-import dev.understudy.raft.RaftMessage;
 import dev.understudy.raft.RaftMessage.AppendEntries;
 import dev.understudy.raft.RaftMessage.Entry;
 import dev.understudy.raft.RaftNode;
@@ -56,9 +55,7 @@ class FrameLimitRealTimeTest {
   private void assertLimited(Optional<Tls> tls) throws Exception {
     ClusterFile file = ClusterFile.local(TestMember.RAFT, TestMember.TIMEOUT, List.of("athens"), 1);
     file.write(data);
-    JoinOptions athens = JoinOptions.member(
-            "athens", file, data.resolve("athens"), RaftMessage.class)
-        .with(tls);
+    JoinOptions athens = TestMember.options("athens", file, data).with(tls);
     int port = file.address("athens").port();
     try (Cluster member = DistributedCluster.join(athens)) {
       member.start(() -> new RaftNode(TestMember.TIMEOUT), "athens");
@@ -95,10 +92,9 @@ class FrameLimitRealTimeTest {
   void longestArrives() throws Exception {
     ClusterFile file = ClusterFile.local(
         TestMember.RAFT, SeveralPlacements.SILENCE, List.of("athens", "byzantium"), 1);
-    BusPlacement athens = DistributedCluster.placement(
-        JoinOptions.member("athens", file, data.resolve("athens"), RaftMessage.class));
-    BusPlacement byzantium = DistributedCluster.placement(
-        JoinOptions.member("byzantium", file, data.resolve("byzantium"), RaftMessage.class));
+    BusPlacement athens = DistributedCluster.placement(TestMember.options("athens", file, data));
+    BusPlacement byzantium =
+        DistributedCluster.placement(TestMember.options("byzantium", file, data));
     CompletableFuture<Envelope> heard = new CompletableFuture<>();
     byzantium.onArrival(heard::complete);
     try {
@@ -108,10 +104,7 @@ class FrameLimitRealTimeTest {
       athens.send(new Envelope(1, "athens", "byzantium", 0, longest));
       assertThat(heard.get().message().equals(longest)).isTrue();
     } finally {
-      for (BusPlacement each : List.of(athens, byzantium)) {
-        each.vertx("").close().toCompletionStage().toCompletableFuture().join();
-        each.close();
-      }
+      SeveralPlacements.close(athens, byzantium);
     }
   }
 }

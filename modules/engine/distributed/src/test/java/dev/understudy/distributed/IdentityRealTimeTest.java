@@ -12,7 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -66,6 +66,8 @@ class IdentityRealTimeTest {
 
   private final ClusterFile list =
       ClusterFile.local("notes", Duration.ofSeconds(10), List.of("a", "b"), 0);
+
+  @AutoClose
   private Cluster witness;
 
   private Cluster join(String name, String machine, ClusterFile with) {
@@ -95,11 +97,6 @@ class IdentityRealTimeTest {
       b.runUntil(() -> b.failure("b").isPresent() && !b.isRunning("b"), PATIENCE);
       return b.failure("b").orElseThrow();
     }
-  }
-
-  @AfterEach
-  void close() {
-    witness.close();
   }
 
   @Test

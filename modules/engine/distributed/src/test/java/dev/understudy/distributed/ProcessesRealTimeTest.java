@@ -8,7 +8,6 @@ import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Envelope;
 import dev.understudy.storage.Command;
-import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -30,10 +29,6 @@ class ProcessesRealTimeTest {
   @TempDir
   private Path data;
 
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(120, TimeUnit.SECONDS);
-  }
-
   @Test
   @DisplayName("A client that cannot reach a member is told to ask another one")
   void unreachable() throws Exception {
@@ -46,8 +41,7 @@ class ProcessesRealTimeTest {
       here.send(new Envelope(1, "client-1/x", "athens", 0, request));
       assertThat(answer.get(120, TimeUnit.SECONDS).message()).isEqualTo(new NotLeader(7, ""));
     } finally {
-      await(here.vertx("client-1").close());
-      here.close();
+      SeveralPlacements.close(here);
     }
   }
 

@@ -30,7 +30,7 @@ import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -50,6 +50,7 @@ class SecurityRealTimeTest {
   @TempDir
   private static Path cluster;
 
+  @AutoClose
   private static ProcessCluster processes;
 
   @TempDir
@@ -62,11 +63,6 @@ class SecurityRealTimeTest {
     processes = new ProcessCluster(
         cluster, file, name -> TestMember.java(TestMember.class, cluster.toString(), name));
     processes.startAll();
-  }
-
-  @AfterAll
-  static void stop() {
-    processes.close();
   }
 
   private static void assertWorks(DistributedCluster.Client here) {
@@ -119,18 +115,14 @@ class SecurityRealTimeTest {
       members.put("athens", "127.0.0.1:10001");
       members.put("byzantium", host + ":10002");
       ClusterFile file = new ClusterFile("raft", TestMember.TIMEOUT, members, new TreeMap<>());
-      JoinOptions options =
-          JoinOptions.member("athens", file, data.resolve("athens"), RaftMessage.class);
+      JoinOptions options = TestMember.options("athens", file, data);
       assertThatThrownBy(() -> DistributedCluster.join(options))
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageContaining("mutual TLS")
           .hasMessageContaining("tls.crt");
       members.remove("byzantium");
-      JoinOptions bound = JoinOptions.member(
-              "athens",
-              new ClusterFile("raft", TestMember.TIMEOUT, members, new TreeMap<>()),
-              data.resolve("athens"),
-              RaftMessage.class)
+      JoinOptions bound = TestMember.options(
+              "athens", new ClusterFile("raft", TestMember.TIMEOUT, members, new TreeMap<>()), data)
           .boundTo(Optional.of(host));
       assertThatThrownBy(() -> DistributedCluster.join(bound)).hasMessageContaining("mutual TLS");
     }
@@ -148,8 +140,7 @@ class SecurityRealTimeTest {
         data.resolve("tls/ca.crt"), strange.resolve("ca.crt"), StandardCopyOption.REPLACE_EXISTING);
     ClusterFile file = ClusterFile.local(TestMember.RAFT, TestMember.TIMEOUT, List.of("athens"), 3);
     file.write(data);
-    JoinOptions athens =
-        JoinOptions.member("athens", file, data.resolve("athens"), RaftMessage.class);
+    JoinOptions athens = TestMember.options("athens", file, data);
     try (Cluster member = DistributedCluster.join(athens.with(Tls.in(data)));
         Cluster open = DistributedCluster.join(JoinOptions.client("client-2", file));
         Cluster other = DistributedCluster.join(
@@ -226,8 +217,7 @@ class SecurityRealTimeTest {
   void strangersHaveNoVote() {
     ClusterFile file = ClusterFile.local(
         TestMember.RAFT, SeveralPlacements.SILENCE, List.of("athens", "byzantium"), 2);
-    BusPlacement athens = DistributedCluster.placement(
-        JoinOptions.member("athens", file, data.resolve("athens"), RaftMessage.class));
+    BusPlacement athens = DistributedCluster.placement(TestMember.options("athens", file, data));
     BusPlacement stranger =
         DistributedCluster.placement(JoinOptions.client("client-1", file, RaftMessage.class));
     var heard = new java.util.concurrent.LinkedBlockingQueue<Envelope>();
@@ -252,10 +242,7 @@ class SecurityRealTimeTest {
     } catch (InterruptedException hurry) {
       throw new IllegalStateException(hurry);
     } finally {
-      for (BusPlacement each : List.of(athens, stranger)) {
-        each.vertx("").close().toCompletionStage().toCompletableFuture().join();
-        each.close();
-      }
+      SeveralPlacements.close(athens, stranger);
     }
   }
 

@@ -93,9 +93,14 @@ public final class SeveralPlacements implements Placement {
 
   @Override
   public void close() {
-    byName.forEach((name, one) -> {
-      one.vertx(name).close().toCompletionStage().toCompletableFuture().join();
+    close(byName.values().toArray(BusPlacement[]::new));
+  }
+
+  /** Closes each placement after its Vertx. */
+  static void close(BusPlacement... placements) {
+    for (BusPlacement one : placements) {
+      one.vertx("").close().toCompletionStage().toCompletableFuture().join();
       one.close();
-    });
+    }
   }
 }

@@ -1,6 +1,7 @@
 package dev.understudy.distributed;
 
 import dev.understudy.cluster.Node;
+import dev.understudy.launch.Program;
 import dev.understudy.raft.RaftMessage;
 import dev.understudy.raft.RaftNode;
 import dev.understudy.replication.Mode;
@@ -27,18 +28,14 @@ public final class TestMember {
     return protocol.equals(RAFT) ? new RaftNode(TIMEOUT) : new LogReplica(Mode.QUORUM);
   }
 
+  /** The options of a member of Raft, whose folder is below this one. */
+  static JoinOptions options(String name, ClusterFile list, Path data) {
+    return JoinOptions.member(name, list, data.resolve(name), RaftMessage.class);
+  }
+
   /** The command that starts one of these classes, with its arguments. */
   static List<String> java(Class<?> main, String... arguments) {
-    List<String> command = new java.util.ArrayList<>(List.of(
-        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-XX:TieredStopAtLevel=1",
-        "-XX:+UseSerialGC",
-        "-Xmx128m",
-        "-cp",
-        System.getProperty("java.class.path"),
-        main.getName()));
-    command.addAll(List.of(arguments));
-    return command;
+    return Program.java(main, "-Xmx128m").with(arguments).command();
   }
 
   /** A cluster of such members, which are not started yet. */
