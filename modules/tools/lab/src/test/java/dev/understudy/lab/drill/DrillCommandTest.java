@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.checker.DrillRun;
-import dev.understudy.lab.CommandLineOnTrial;
+import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.Screen;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Interruption;
@@ -21,10 +21,9 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-class DrillCommandTest {
+class DrillCommandTest extends InEmptyProject {
   private static final String[] FIELDS = {
     "schema",
     "mode",
@@ -42,15 +41,8 @@ class DrillCommandTest {
     "violations"
   };
 
-  @TempDir
-  private Path folder;
-
   private final Screen screen = new Screen();
   private final Interruption interruption = new Interruption(screen.console());
-
-  private CommandLineOnTrial.Result lab(String... arguments) {
-    return new CommandLineOnTrial(folder).call(arguments);
-  }
 
   /** The command over runs that are made up. */
   private int call(Drills drills, String... arguments) {
@@ -79,7 +71,7 @@ class DrillCommandTest {
   @Test
   @DisplayName("A drill says what was done, what it cost, and in its last line whether it holds")
   void text() {
-    var result = lab("drill", "--mode", "quorum", "--seeds", "3");
+    var result = lab.call("drill", "--mode", "quorum", "--seeds", "3");
     assertThat(result.out())
         .startsWith("drill: quorum replication, the leader crashes; seeds 1 to 3,");
     assertThat(result.out()).contains("RPO    0 of ").contains("every run recovered");
@@ -92,7 +84,7 @@ class DrillCommandTest {
   @DisplayName("What asynchronous replication loses is a figure, not a broken promise")
   void asyncLossIsNoViolation() throws IOException {
     var result =
-        lab("drill", "--mode", "async", "--failure", "partition", "--seeds", "5", "--json");
+        lab.call("drill", "--mode", "async", "--failure", "partition", "--seeds", "5", "--json");
     JsonNode json = result.json();
     assertThat(json.path("lost").asLong()).isPositive();
     assertThat(json.path("rpoMillis").path("max").asDouble()).isGreaterThan(1000);
@@ -103,7 +95,8 @@ class DrillCommandTest {
   @Test
   @DisplayName("JSON has exactly these fields, in one line")
   void json() throws IOException {
-    var result = lab("drill", "--mode", "sync", "--victim", "follower", "--seeds", "2", "--json");
+    var result =
+        lab.call("drill", "--mode", "sync", "--victim", "follower", "--seeds", "2", "--json");
     assertThat(result.out().lines()).hasSize(1);
     JsonNode json = result.json();
     assertThat(fields(json)).containsExactly(FIELDS);
@@ -130,7 +123,7 @@ class DrillCommandTest {
     call(drills, "--mode", "async", "--seeds", "3", "--json");
     assertThat(new ObjectMapper().readTree(screen.out()).path("setAside").asLong())
         .isEqualTo(6);
-    JsonNode json = lab(
+    JsonNode json = lab.call(
             "drill", "--mode", "async", "--failure", "partition", "--seeds", "5", "--json")
         .json();
     assertThat(json.path("setAside").asLong()).isPositive();
@@ -173,9 +166,9 @@ class DrillCommandTest {
   @Test
   @DisplayName("A seed alone is that one run, with the figures it has among others")
   void oneSeed() {
-    String one = lab("drill", "--mode", "async", "--seed", "-7").out();
+    String one = lab.call("drill", "--mode", "async", "--seed", "-7").out();
     assertThat(one).contains("; seed -7, ");
-    assertThat(lab("drill", "--mode", "async", "--seed", "-7")
+    assertThat(lab.call("drill", "--mode", "async", "--seed", "-7")
             .out()
             .lines()
             .skip(1)
@@ -187,7 +180,7 @@ class DrillCommandTest {
   @DisplayName("A picture shows the time around the failure")
   void picture() throws IOException {
     Path picture = folder.resolve("drill.svg");
-    var result = lab("drill", "--mode", "sync", "--seed", "3", "--svg", picture.toString());
+    var result = lab.call("drill", "--mode", "sync", "--seed", "3", "--svg", picture.toString());
     assertThat(result.err()).isEqualTo("wrote " + picture + "\n");
     assertThat(Files.readString(picture)).startsWith("<svg").contains("leader crashes, seed 3");
   }
@@ -196,7 +189,7 @@ class DrillCommandTest {
   @DisplayName("However much happens until the cluster recovers: the failure is in the picture")
   void pictureOfMuch() throws IOException {
     Path picture = folder.resolve("drill.svg");
-    lab(
+    lab.call(
         "drill",
         "--mode",
         "async",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.lab.CommandLineOnTrial;
+import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.cli.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,17 +12,14 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Drills in which nobody has to press a button. */
-class FailoverDrillCommandTest {
-  @TempDir
-  private Path folder;
+class FailoverDrillCommandTest extends InEmptyProject {
 
   private CommandLineOnTrial.Result drill(String arguments) {
-    return new CommandLineOnTrial(folder).call(("drill " + arguments).split(" "));
+    return lab.call(("drill " + arguments).split(" "));
   }
 
   @Test
@@ -89,9 +87,6 @@ class FailoverDrillCommandTest {
   @DisplayName("Wrong input gets one line that helps, and exit code 2")
   void wrongInput(String line) {
     String[] parts = line.split(" \\| ");
-    var result = drill(parts[0]);
-    assertThat(result.err().lines()).hasSize(1);
-    assertThat(result.err()).contains(parts[1].replace("'is no duration'", "no duration"));
-    assertThat(result.status()).isEqualTo(2);
+    drill(parts[0]).assertRefused(parts[1].replace("'is no duration'", "no duration"));
   }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.activeactive.skew.SkewTable;
 import dev.understudy.activeactive.skew.Strategy;
 import dev.understudy.lab.CommandLineOnTrial;
+import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.Screen;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Output;
@@ -15,18 +16,14 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("thorough")
-class SkewDrillTest {
-  @TempDir
-  private Path folder;
+class SkewDrillTest extends InEmptyProject {
 
   private CommandLineOnTrial.Result drill(String options) {
-    return new CommandLineOnTrial(folder)
-        .call(("drill --mode active-active " + options).split(" "));
+    return lab.call(("drill --mode active-active " + options).split(" "));
   }
 
   @Test
@@ -97,9 +94,6 @@ class SkewDrillTest {
       })
   @DisplayName("What makes no sense here is refused in one line, and exits with 2")
   void wrongInput(String options, String words) {
-    var result = drill(options);
-    assertThat(result.err().lines()).hasSize(1);
-    assertThat(result.err()).contains(words);
-    assertThat(result.status()).isEqualTo(Exit.WRONG_INPUT);
+    drill(options).assertRefused(words);
   }
 }

@@ -5,31 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.lab.CommandLineOnTrial;
+import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.cli.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @Execution(ExecutionMode.CONCURRENT)
-class ExercisesCommandTest {
+class ExercisesCommandTest extends InEmptyProject {
   private static final String RIGHT = "return 2 * number;";
 
-  @TempDir
-  private Path folder;
-
-  private CommandLineOnTrial lab;
   private TinyExercise tiny;
 
   @BeforeEach
   void writeExercise() {
-    lab = new CommandLineOnTrial(folder);
     tiny = TinyExercise.in(folder);
   }
 
@@ -78,9 +72,7 @@ class ExercisesCommandTest {
   @Test
   @DisplayName("A pass opens the solution, which --spoil opens before")
   void passOpensSolution() {
-    var closed = exercises("solution", "01");
-    assertThat(closed.err()).contains("is available when you have passed");
-    assertThat(closed.status()).isEqualTo(Exit.WRONG_INPUT);
+    exercises("solution", "01").assertRefused("is available when you have passed");
     String spoiled = exercises("solution", "01", "--spoil").out();
     assertThat(spoiled).contains("return number + number;").doesNotContain("yours", "// >");
     tiny.learnerWrites(RIGHT);
@@ -130,14 +122,9 @@ class ExercisesCommandTest {
   @DisplayName("A file that is missing or empty is told in one line, with what to do")
   void noFile() throws IOException {
     tiny.write("yours/Tiny.java", " \n");
-    var empty = exercises("run", "01");
-    assertThat(empty.err()).contains("Tiny.java is empty; ./lab exercises reset 01");
-    assertThat(empty.status()).isEqualTo(Exit.WRONG_INPUT);
+    exercises("run", "01").assertRefused("Tiny.java is empty; ./lab exercises reset 01");
     Files.delete(tiny.yours());
-    var missing = exercises("run", "01");
-    assertThat(missing.err()).contains("Tiny.java is missing; ./lab exercises reset 01");
-    assertThat(missing.err().lines()).hasSize(1);
-    assertThat(missing.status()).isEqualTo(Exit.WRONG_INPUT);
+    exercises("run", "01").assertRefused("Tiny.java is missing; ./lab exercises reset 01");
     assertThat(exercises("reset", "01").status()).isEqualTo(Exit.HOLDS);
     assertThat(tiny.yours()).hasContent(TinyExercise.STUB);
   }
@@ -199,10 +186,7 @@ class ExercisesCommandTest {
     assertThat(result.out()).contains("\"seeds\":\"secret\"", "[seed 1,").doesNotContain("471");
     assertThat(exercises("run", "01").out()).contains("[seed 1,");
     lab.with("UNDERSTUDY_SEEDS", "47,eleven");
-    var wrong = exercises("grade");
-    assertThat(wrong.err()).contains("UNDERSTUDY_SEEDS: 'eleven' is not a seed");
-    assertThat(wrong.err().lines()).hasSize(1);
-    assertThat(wrong.status()).isEqualTo(Exit.WRONG_INPUT);
+    exercises("grade").assertRefused("UNDERSTUDY_SEEDS: 'eleven' is not a seed");
   }
 
   @Test

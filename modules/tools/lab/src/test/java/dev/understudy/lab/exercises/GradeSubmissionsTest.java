@@ -94,12 +94,9 @@ class GradeSubmissionsTest {
   @DisplayName("A folder without submissions, or none at all, is refused in one line")
   void nothing() throws IOException {
     Files.writeString(submissions.resolve("readme.txt"), "unpack me");
-    var empty = grade();
-    assertThat(empty.err()).contains("there are no submissions in").hasLineCount(1);
-    assertThat(empty.status()).isEqualTo(Exit.WRONG_INPUT);
-    var missing = lab.call("exercises", "grade", "--submissions", folder + "/nowhere");
-    assertThat(missing.err()).contains("cannot read").hasLineCount(1);
-    assertThat(missing.status()).isEqualTo(Exit.WRONG_INPUT);
+    grade().assertRefused("there are no submissions in");
+    lab.call("exercises", "grade", "--submissions", folder + "/nowhere")
+        .assertRefused("cannot read");
     assertThat(lab.call("exercises", "grade", "--csv").status()).isEqualTo(Exit.WRONG_INPUT);
   }
 }

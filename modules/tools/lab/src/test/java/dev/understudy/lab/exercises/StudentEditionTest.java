@@ -95,9 +95,7 @@ class StudentEditionTest {
     assertThat(students.call("exercises", "reset", "01").status()).isEqualTo(Exit.HOLDS);
     assertThat(yours).hasContent(TinyExercise.STUB);
     for (String needsSolution : List.of("solution", "check")) {
-      var refused = students.call("exercises", needsSolution, "01");
-      assertThat(refused.err()).contains("this is a student edition").hasLineCount(1);
-      assertThat(refused.status()).isEqualTo(Exit.WRONG_INPUT);
+      students.call("exercises", needsSolution, "01").assertRefused("this is a student edition");
     }
     assertThat(students.call("exercises", "student-edition", folder + "/copy").status())
         .as("it can be copied again")

@@ -2,7 +2,7 @@ package dev.understudy.lab.exercises;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.understudy.lab.CommandLineOnTrial;
+import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.cli.Exit;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,17 +13,11 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 @Isolated("it counts the children of the JVM")
-class WatchRealTimeTest {
+class WatchRealTimeTest extends InEmptyProject {
   private static final long PATIENCE_SECONDS = 600;
-
-  @TempDir
-  private Path folder;
-
-  private CommandLineOnTrial lab;
 
   private void await(String text) throws InterruptedException {
     await("'" + text + "'", () -> lab.printed().contains(text));
@@ -42,7 +36,6 @@ class WatchRealTimeTest {
   @DisplayName(
       "Every save is judged, in place or by a new file, also while a loop without end runs")
   void judgesEverySave() throws Exception {
-    lab = new CommandLineOnTrial(folder);
     TinyExercise tiny = TinyExercise.in(folder);
     var watching =
         CompletableFuture.supplyAsync(() -> lab.call("exercises", "watch").status());
