@@ -76,7 +76,9 @@ final class BackupExhibits {
   }
 
   private static Lives<BackupStep> backup(String name, Supplier<BackupTwin> twin) {
-    return new Lives<>(
-        name, KIND, () -> new BackupChaos(twin.get(), new EnumMap<>(BackupChaos.Seen.class))::step);
+    return new Lives<>(name, KIND, () -> {
+      BackupChaos chaos = new BackupChaos(twin.get(), new EnumMap<>(BackupChaos.Seen.class));
+      return new Lives.Life<>(chaos::step, () -> {});
+    });
   }
 }

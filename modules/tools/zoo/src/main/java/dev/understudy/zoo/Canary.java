@@ -88,9 +88,6 @@ public final class Canary implements Subject {
       public void act(Record act) {}
 
       @Override
-      public void check() {}
-
-      @Override
       public void judge(List<String> core) {
         long seed = cluster.trace().seed();
         InvariantBroken.unless(seed % EVERY != 0, PROMISE, () -> "not with seed " + seed);

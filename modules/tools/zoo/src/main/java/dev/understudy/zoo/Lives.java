@@ -14,6 +14,7 @@ import dev.understudy.sim.RandomStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -35,14 +36,11 @@ record Lives<S>(String name, Kind<S> kind, Supplier<Life<S>> begin) implements S
 
   /**
    * One run. A broken promise is thrown as an {@link AssertionError} that begins with its number.
+   *
+   * @param step takes one step
+   * @param end is called after the last step
    */
-  interface Life<S> {
-    /** Takes one step. */
-    void step(S step);
-
-    /** Called after the last step. */
-    default void end() {}
-  }
+  record Life<S>(Consumer<S> step, Runnable end) {}
 
   /**
    * A kind of run.
@@ -125,15 +123,12 @@ record Lives<S>(String name, Kind<S> kind, Supplier<Life<S>> begin) implements S
       public void act(Record act) {
         watcher.watch(words(act));
         cluster.runFor(APART);
-        judged(() -> life.step(kind.steps().cast(act)));
+        judged(() -> life.step().accept(kind.steps().cast(act)));
       }
 
       @Override
-      public void check() {}
-
-      @Override
       public void judge(List<String> core) {
-        judged(life::end);
+        judged(life.end());
       }
     };
   }

@@ -136,17 +136,7 @@ final class StorageExhibits {
   private static Lives<JournalStep> journal(String name, Supplier<JournalTwin> twin) {
     return new Lives<>(name, JOURNAL, () -> {
       JournalChaos chaos = new JournalChaos(twin.get());
-      return new Lives.Life<JournalStep>() {
-        @Override
-        public void step(JournalStep step) {
-          chaos.step(step);
-        }
-
-        @Override
-        public void end() {
-          chaos.end();
-        }
-      };
+      return new Lives.Life<>(chaos::step, chaos::end);
     });
   }
 
@@ -157,17 +147,7 @@ final class StorageExhibits {
   private static Lives<StoreStep> store(String name, Supplier<StoreTwin> twin) {
     return new Lives<>(name, STORE, () -> {
       StoreChaos chaos = new StoreChaos(twin.get(), new EnumMap<>(StoreChaos.Seen.class));
-      return new Lives.Life<StoreStep>() {
-        @Override
-        public void step(StoreStep step) {
-          chaos.step(step);
-        }
-
-        @Override
-        public void end() {
-          chaos.end();
-        }
-      };
+      return new Lives.Life<>(chaos::step, chaos::end);
     });
   }
 }
