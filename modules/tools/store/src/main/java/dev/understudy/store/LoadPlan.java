@@ -37,10 +37,6 @@ public final class LoadPlan {
     return records;
   }
 
-  long keys() {
-    return keys;
-  }
-
   int concurrency() {
     return concurrency;
   }
