@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -34,12 +34,8 @@ class ExercisesTest {
   /** For a suite that hangs; all others are only slow where the machine is busy. */
   private static final Duration LIMIT = Duration.ofMinutes(10);
 
+  @AutoClose
   private static final TwoWayCheck CHECK = new TwoWayCheck(LIMIT);
-
-  @AfterAll
-  static void endJvms() {
-    CHECK.close();
-  }
 
   /** {@code -Dunderstudy.exercise=05} judges only that one. */
   private static List<Exercise> exercises() {

@@ -99,8 +99,6 @@ class TrialTest {
   }
 
   private static final class Stumbling extends Node {
-    record State() {}
-
     private final RuntimeException thrown;
 
     Stumbling(RuntimeException thrown) {
@@ -117,11 +115,6 @@ class TrialTest {
       setTimer("stumble", Duration.ofMillis(1), () -> {
         throw thrown;
       });
-    }
-
-    @Override
-    public State state() {
-      return new State();
     }
   }
 }

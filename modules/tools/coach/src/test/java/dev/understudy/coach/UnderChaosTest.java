@@ -93,16 +93,9 @@ class UnderChaosTest {
   }
 
   private static final class Idle extends Node {
-    record State() {}
-
     @Override
     protected Handlers handlers() {
       return Handlers.of();
-    }
-
-    @Override
-    public State state() {
-      return new State();
     }
   }
 
@@ -165,9 +158,6 @@ class UnderChaosTest {
           NOBODY,
           node + " is called and is down");
     }
-
-    @Override
-    public void check() {}
 
     @Override
     public void judge(List<String> core) {}

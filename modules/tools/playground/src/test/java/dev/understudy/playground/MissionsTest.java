@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,12 +12,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class MissionsTest {
-  private final Table table = new Table();
 
-  @AfterEach
-  void close() {
-    table.close();
-  }
+  @AutoClose
+  private final Table table = new Table();
 
   static Stream<String> missions() {
     return Mission.ALL.stream().map(Mission::name);

@@ -10,7 +10,7 @@ import dev.understudy.zoo.games.Game;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,12 +24,8 @@ class PlaygroundTest {
           + "600:clock:byzantium,610:behind:cyrene,650:isolate:alice,700:reconnect:alice,720:cut:athens:byzantium,"
           + "800:partition:athens:cyrene_operator,900:crash:athens,900:act:0,1500:heal";
 
+  @AutoClose
   private final Table table = new Table();
-
-  @AfterEach
-  void close() {
-    table.close();
-  }
 
   @Test
   @DisplayName("A link gives the same scene, whether it is played frame by frame or at once")

@@ -7,12 +7,15 @@ import dev.understudy.sim.World;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class ReadinessTest {
+
+  @AutoClose
   private final World world = World.fromSeed(1);
+
   private final Promise<Position> read = Promise.promise();
   private LogStatus log = log(true, 7);
   private final Readiness readiness =
@@ -20,11 +23,6 @@ class ReadinessTest {
 
   private static LogStatus log(boolean votes, long applied) {
     return new LogStatus(votes, applied, applied, Position.NONE);
-  }
-
-  @AfterEach
-  void close() {
-    world.close();
   }
 
   @Test
