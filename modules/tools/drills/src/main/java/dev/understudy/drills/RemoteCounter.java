@@ -8,11 +8,16 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 
 /** A client of the counter that Vert.x's high availability keeps running. */
 final class RemoteCounter implements AutoCloseable {
   private static final DeliveryOptions PATIENCE = new DeliveryOptions().setSendTimeout(500);
   private static final DeliveryOptions TO_DEPLOY = new DeliveryOptions().setSendTimeout(10_000);
+
+  /** It prints a stack trace for each call to a dead process. Kept, or its level would be lost. */
+  private static final Logger BUS = Logger.getLogger("io.vertx.core.eventbus.impl.clustered");
 
   /** The process that answered, and its count. */
   record Answer(long process, long count) {}
@@ -20,6 +25,7 @@ final class RemoteCounter implements AutoCloseable {
   private final Vertx vertx;
 
   RemoteCounter(List<String> addresses) {
+    BUS.setLevel(Level.SEVERE);
     vertx = OtherManagers.load().joinHaAsClient(addresses);
   }
 

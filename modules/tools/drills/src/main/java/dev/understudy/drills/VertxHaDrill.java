@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Compares Vert.x's own high availability with Raft. Both run in the same three processes, and the
@@ -108,7 +109,9 @@ final class VertxHaDrill {
           failing.run();
           next.add(CompletableFuture.supplyAsync(() -> {
             Optional<Answer> answer = awaitCounter();
-            ofCounter.millis().add((System.nanoTime() - failedAt[0]) / 1_000_000);
+            if (answer.isPresent()) {
+              ofCounter.millis().add((System.nanoTime() - failedAt[0]) / 1_000_000);
+            }
             return answer;
           }));
         };
@@ -124,7 +127,8 @@ final class VertxHaDrill {
      */
     private Optional<Answer> awaitCounter() {
       try {
-        return Optional.of(Outage.awaitSome("the counter does not come back", counter::count));
+        return Optional.of(
+            Outage.awaitSome("the counter was not back in two minutes", counter::count));
       } catch (IllegalStateException never) {
         lines.accept("  " + kind + ": " + never.getMessage());
         return Optional.empty();
@@ -132,9 +136,10 @@ final class VertxHaDrill {
     }
 
     void tell() {
-      if (!ofRaft.millis().isEmpty()) {
-        lines.accept(ofCounter.text());
-        lines.accept(ofRaft.text());
+      Stream.of(ofCounter, ofRaft)
+          .filter(outages -> !outages.millis().isEmpty())
+          .forEach(outages -> lines.accept(outages.text()));
+      if (!countsAfter.isEmpty()) {
         lines.accept("  " + kind + ": the counter had counted to " + COUNTED
             + ", and then began at " + countsAfter);
       }
