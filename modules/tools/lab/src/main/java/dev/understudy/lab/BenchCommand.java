@@ -37,8 +37,8 @@ import picocli.CommandLine.Parameters;
       "  simulator    the speed of virtual time",
       "  crdt         data types, against Pekko and diamond-types",
       "  checker      the time to check a history",
-      "  etcd         real processes, against the etcd on the PATH (7 min)",
-      "  endurance    heap, disk and restart time of members in a long run",
+      "  etcd         real processes, against the etcd on the PATH (9 min)",
+      "  endurance    heap, disk and restart time of members in a long run (10 min)",
       "",
       "The checker judges the histories in docs/histories, and those of porcupine/verdicts.csv in"
           + " the folder that UNDERSTUDY_DATA names; crdt replays traces/automerge-paper.json.gz"
