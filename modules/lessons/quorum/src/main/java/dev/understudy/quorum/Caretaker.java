@@ -11,6 +11,8 @@ import dev.understudy.quorum.QuorumMessage.Stored;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The part of a node that makes copies equal in the background. It hands over hints, compares its
@@ -24,6 +26,7 @@ final class Caretaker {
   private final Rules rules;
   private final Shelf shelf;
   private final List<String> peers;
+  private final Map<String, MerkleTree> trees = new TreeMap<>(); // by peer, until a copy changes
   private long compared;
 
   Caretaker(Keeper keeper, Rules rules, Shelf shelf, List<String> peers) {
@@ -81,8 +84,19 @@ final class Caretaker {
     return copy.isTombstone() && keeper.mayDrop(copy, keeper.age(copy));
   }
 
+  /** Forgets the trees if this change outdates them. */
+  void onChange(Change change) {
+    if (change instanceof Copy || change instanceof Dropped) {
+      trees.clear();
+    }
+  }
+
   /** The Merkle tree of the keys that this node and the peer both own. */
   private MerkleTree tree(String peer) {
+    return trees.computeIfAbsent(peer, this::buildTree);
+  }
+
+  private MerkleTree buildTree(String peer) {
     List<Copy> shared = shelf.copies().values().stream()
         .filter(copy -> keeper.owns(peer, copy.key()) && keeper.owns(keeper.self(), copy.key()))
         .toList();

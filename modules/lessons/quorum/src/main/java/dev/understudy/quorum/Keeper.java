@@ -190,6 +190,7 @@ public class Keeper extends Node {
     append(new Change.Entry(change));
     lastIndex++;
     shelf.apply(change);
+    caretaker.onChange(change);
   }
 
   /**

@@ -25,6 +25,7 @@ import dev.understudy.quorum.QuorumMessage.Survey;
 import dev.understudy.quorum.chaos.ShortJournal;
 import dev.understudy.storage.Command;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.TreeMap;
@@ -165,6 +166,46 @@ class KeeperPaperTest {
         .containsExactly(new Leaves(List.of(leaf), List.of(copy("two", TWO)), true));
     assertThat(says(new Leaves(List.of(leaf), List.of(copy("one", ONE)), true)))
         .containsExactly(new Leaves(List.of(leaf), List.of(copy("two", TWO)), false));
+  }
+
+  @Test
+  @DisplayName("A comparison hashes each copy once, and again only after a copy has changed")
+  void keepsItsTree() {
+    List<Copy> hashed = new ArrayList<>();
+    Keeper counting = new Keeper(Rules.of(2, 1, 1).compareEvery(Duration.ZERO)) {
+      @Override
+      protected long leafHash(Copy copy) {
+        hashed.add(copy);
+        return super.leafHash(copy);
+      }
+    };
+    Iterator<Node> nodes = List.of(counting, tester).iterator();
+    cluster.start(nodes::next, "athens", "tester");
+    Branches empty = new Branches("", new TreeMap<>());
+    says(new Store(copy("one", ONE), ""));
+    says(empty, empty, empty);
+    says(new Store(copy("two", TWO), ""));
+    says(empty, empty);
+    assertThat(hashed).containsExactly(copy("one", ONE), copy("two", TWO));
+  }
+
+  @Test
+  @DisplayName("A tombstone that was removed is no longer in the tree")
+  void treeWithoutDropped() {
+    Rules rules = Rules.of(2, 1, 1).compareEvery(Duration.ofSeconds(1));
+    Keeper hasty = new Keeper(rules) {
+      @Override
+      protected boolean mayDrop(Copy tombstone, Duration age) {
+        return true;
+      }
+    };
+    Iterator<Node> nodes = List.of(hasty, tester).iterator();
+    cluster.start(nodes::next, "athens", "tester");
+    Branches empty = new Branches("", new TreeMap<>());
+    says(new Store(new Copy("toy", null, ONE, 1), ""));
+    assertThat(says(empty)).hasSize(1);
+    cluster.runFor(Duration.ofSeconds(1));
+    assertThat(tester.state().received()).endsWith(empty);
   }
 
   @Test
