@@ -95,10 +95,15 @@ public final class Program {
         "-XX:InlineSmallCode=600");
   }
 
-  /** Like {@link #java(Class, String...)}, with the {@link #serverFlags}. */
+  /**
+   * Like {@link #java(Class, String...)}, with the {@link #serverFlags}. Its Vert.x makes no cache
+   * folder, which every kill would leave behind.
+   */
   public static Program server(Class<?> main, String... flags) {
-    return java(
-        main, Stream.concat(serverFlags().stream(), Stream.of(flags)).toArray(String[]::new));
+    List<String> all = new ArrayList<>(serverFlags());
+    all.add("-Dvertx.disableFileCPResolving=true");
+    all.addAll(List.of(flags));
+    return java(main, all.toArray(String[]::new));
   }
 
   /** A word as it is typed into a shell, for commands in messages. */
