@@ -223,11 +223,11 @@ public final class ClusterCommand {
         } else {
           console.answer(String.format(
               Locale.ROOT,
-              "%-14s %-18s term %-4d process %-7d %s",
+              "%-14s %-18s term %-4s process %-7s %s",
               name,
               role,
-              term,
-              pid,
+              condition.isPresent() ? term : "-",
+              process.isPresent() ? pid : "-",
               address));
         }
       });

@@ -95,7 +95,9 @@ class ProcessesRealTimeTest {
     assertThat(cluster("cut", "byzantium", "cyrene")).as(printed()).isZero();
     assertThat(cluster("heal")).isZero();
     assertThat(cluster("status")).isZero();
-    assertThat(printed()).hasLineCount(3).containsPattern("athens +not running");
+    assertThat(printed())
+        .hasLineCount(3)
+        .containsPattern("athens +not running +term - +process - ");
     assertThat(cluster("stop")).isZero();
     assertThat(cluster("status")).isEqualTo(Exit.WRONG_INPUT);
     assertThat(cluster("start", "--nodes", "5")).isEqualTo(Exit.WRONG_INPUT);
