@@ -130,7 +130,7 @@ public final class ValueCodec<T> {
 
   private static IllegalArgumentException refusal(String what, IOException cause) {
     String why = cause instanceof JsonProcessingException json
-        ? json.getOriginalMessage()
+        ? json.getOriginalMessage().replaceFirst("; `DeserializationFeature.*", "")
         : cause.toString();
     return new IllegalArgumentException(what + ": " + why, cause);
   }

@@ -95,7 +95,8 @@ public final class RaftServer extends RaftNode {
    * Creates a member.
    *
    * @param machine a new instance for each member and each start, always in the same initial state
-   * @throws IllegalArgumentException if a type of the machine cannot be encoded
+   * @throws IllegalArgumentException if a type of the machine cannot be encoded, or another server
+   *     has just got this instance
    */
   public RaftServer(StateMachine<?, ?, ?> machine, RaftOptions options) {
     super(options.electionTimeout(), options.heartbeat(), MAX_BATCH);

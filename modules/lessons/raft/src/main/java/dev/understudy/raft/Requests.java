@@ -63,7 +63,7 @@ final class Requests {
     boolean isReadOnly;
     try {
       isReadOnly = raft.machine.isReadOnly(request);
-    } catch (RuntimeException unreadable) {
+    } catch (RuntimeException | AssertionError | StackOverflowError unreadable) {
       raft.refuse(request, unreadable.toString());
       return;
     }

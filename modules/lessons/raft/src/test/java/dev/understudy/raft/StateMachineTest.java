@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.cluster.Client;
+import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.ValueCodec;
@@ -141,6 +142,52 @@ class StateMachineTest {
       }
     });
     assertThatThrownBy(() -> write("a", 1)).hasStackTraceContaining(".snapshot failed with");
+  }
+
+  @Test
+  @DisplayName("A stack overflow in apply stops the member and names the command")
+  void applyOverflows() {
+    start(() -> new Diary() {
+      @Override
+      public List<String> apply(Note note) {
+        throw new StackOverflowError();
+      }
+    });
+    assertThatThrownBy(() -> write("deep", 1))
+        .hasStackTraceContaining(
+            ".apply failed with java.lang.StackOverflowError for {\"title\":\"deep\"")
+        .hasStackTraceContaining("correct the class");
+  }
+
+  @Test
+  @DisplayName("An error in isReadOnly refuses the command, which is not yet in the log")
+  void isReadOnlyThrows() {
+    start(() -> new Diary() {
+      @Override
+      public boolean isReadOnly(Note note) {
+        assertThat(note.length()).isPositive();
+        return false;
+      }
+    });
+    assertThat(write("a", 0).cause()).isInstanceOf(RefusedException.class);
+    assertThat(write("b", 1).succeeded()).isTrue();
+  }
+
+  @Test
+  @DisplayName("A stored command whose record has changed is quoted, with the field and the repair")
+  void changedRecord() {
+    Request old = new Request("alice", 1, Encoding.pack("{\"title\":\"old\",\"length\":1}"), "");
+    assertThatThrownBy(() -> new EncodedMachine<>(new Diary()).apply(old))
+        .hasMessageContainingAll("Diary cannot read", "\"old\"", "'at'", "journal is intact")
+        .hasMessageNotContaining("DeserializationFeature");
+  }
+
+  @Test
+  @DisplayName("One instance for several members is refused")
+  void sharedInstance() {
+    Diary shared = new Diary();
+    assertThatThrownBy(() -> cluster.start(() -> new RaftServer(shared), "athens", "byzantium"))
+        .hasStackTraceContaining("create a new one for each member");
   }
 
   @Test
