@@ -19,19 +19,24 @@ final class Reference<C, R, S> {
       "M2 every member has the state of one machine that never fails";
   private static final String UNCHANGED = "M3 a read-only or refused command changes nothing";
   private static final String REPLACED = "M5 restore replaces the whole state";
+  private static final String COMPLETE = "M6 a snapshot holds the whole state";
   private static final String ADVICE =
       ". Does apply use only its command, and do snapshot and restore cover the whole state?";
 
   final ValueCodec<C> commands;
   private final ValueCodec<R> results;
   private final ValueCodec<S> states;
+  private final Supplier<? extends StateMachine<C, R, S>> machines;
   private final StateMachine<C, R, S> machine;
+  private final StateMachine<C, R, S> twin; // gets the same commands
   private final StateMachine<C, R, S> restored; // gets every state as a snapshot, over the last
   private final Map<String, Predicate<S>> invariants;
 
   Reference(
       Supplier<? extends StateMachine<C, R, S>> machines, Map<String, Predicate<S>> invariants) {
+    this.machines = machines;
     machine = machines.get();
+    twin = machines.get();
     restored = machines.get();
     this.invariants = invariants;
     commands = ValueCodec.ofArgument(machine.getClass(), StateMachine.class, 0);
@@ -41,8 +46,8 @@ final class Reference<C, R, S> {
 
   /** Applies the next command, and compares with the cluster's result or refusal. */
   void checkAnswer(C command, Future<R> answer) {
-    S before = states.decode(states.encode(machine.snapshot()));
-    Future<R> expected = apply(command);
+    S before = copy(states, machine.snapshot());
+    Future<R> expected = apply(machine, command);
     S after = machine.snapshot();
     boolean mayChange = expected.succeeded() && !machine.isReadOnly(command);
     unless(
@@ -51,15 +56,36 @@ final class Reference<C, R, S> {
         () -> command + " changed " + before + " to " + after);
     invariants.forEach(
         (invariant, holds) -> unless(holds.test(after), invariant, () -> "the state is " + after));
-    unless(
-        expected.failed() == answer.failed() && isSame(results, expected.result(), answer.result()),
-        SAME_ANSWER,
-        () -> command + " got " + words(answer) + " instead of " + words(expected) + ADVICE);
-    restored.restore(states.decode(states.encode(after)));
+    restored.restore(copy(states, after));
     unless(
         isSame(states, after, restored.snapshot()),
         REPLACED,
         () -> "restoring " + after + " over " + before + " gave " + restored.snapshot());
+    if (actsAlike(twin, apply(twin, command), expected)) { // or else apply is to blame
+      checkSnapshot(before, command, expected);
+    }
+    unless(
+        isSame(expected, answer),
+        SAME_ANSWER,
+        () -> command + " got " + words(answer) + " instead of " + words(expected) + ADVICE);
+  }
+
+  /** A new machine that has only the snapshot from before a command must execute it alike. */
+  private void checkSnapshot(S before, C command, Future<R> expected) {
+    StateMachine<C, R, S> fresh = machines.get();
+    fresh.restore(copy(states, before));
+    Future<R> answer = apply(fresh, command);
+    unless(actsAlike(fresh, answer, expected), COMPLETE, () -> {
+      String difference = isSame(expected, answer)
+          ? " left " + fresh.snapshot() + " instead of " + machine.snapshot()
+          : " got " + words(answer) + " instead of " + words(expected);
+      return "on a new machine restored from " + before + ", " + command + difference
+          + ". Which field is missing from snapshot or restore?";
+    });
+  }
+
+  private boolean actsAlike(StateMachine<C, R, S> other, Future<R> answer, Future<R> expected) {
+    return isSame(expected, answer) && isSame(states, machine.snapshot(), other.snapshot());
   }
 
   void checkState(String member, S state) {
@@ -70,9 +96,9 @@ final class Reference<C, R, S> {
         () -> member + " has " + state + " instead of " + expected + ADVICE);
   }
 
-  private Future<R> apply(C command) {
+  private Future<R> apply(StateMachine<C, R, S> instance, C command) {
     try {
-      return Future.succeededFuture(machine.apply(command));
+      return Future.succeededFuture(instance.apply(copy(commands, command)));
     } catch (NullPointerException
         | IndexOutOfBoundsException
         | ClassCastException
@@ -82,6 +108,14 @@ final class Reference<C, R, S> {
     } catch (RuntimeException refusal) {
       return Future.failedFuture(refusal);
     }
+  }
+
+  private static <T> T copy(ValueCodec<T> codec, T value) {
+    return codec.decode(codec.encode(value));
+  }
+
+  private boolean isSame(Future<R> one, Future<R> other) {
+    return one.failed() == other.failed() && isSame(results, one.result(), other.result());
   }
 
   /** Equal hash maps may differ as JSON, and arrays are equal only as JSON. */

@@ -64,12 +64,21 @@ class MachineChaosTest {
   @Tag("thorough")
   @DisplayName("A field that the snapshot lacks is found, and a restore that keeps the old state")
   void incompleteSnapshots() {
-    catches("M1", () -> new Numbers() {
+    Supplier<Numbers> counting = () -> new Numbers() {
       private int calls;
 
       @Override
       public Integer apply(Integer number) {
         return ++calls;
+      }
+    };
+    assertThatThrownBy(() -> chaos(counting).run(1)).hasMessageContainingAll("M6", "to 2 steps");
+    catches("M6", () -> new Numbers() {
+      private int calls;
+
+      @Override
+      public Integer apply(Integer number) {
+        return super.apply(++calls); // only the state shows it
       }
     });
     catches("M5", () -> new Numbers() {
@@ -83,8 +92,14 @@ class MachineChaosTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "A state that differs between members is found, and a write that claims to be a read")
+      "An answer or state that differs between members is found, and a write that claims to be a read")
   void wrongApply() {
+    catches("M1", () -> new Numbers() {
+      @Override
+      public Integer apply(Integer number) {
+        return hashCode();
+      }
+    });
     catches("M2", () -> new Numbers() {
       @Override
       public Integer apply(Integer number) {
