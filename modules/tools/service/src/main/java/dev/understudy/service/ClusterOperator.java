@@ -113,10 +113,10 @@ public final class ClusterOperator {
       steps.repeat("/transfer", name, leader -> leader.name().equals(name));
       return Optional.of(name);
     } catch (IllegalArgumentException refused) {
-      if (steps
+      View view = steps
           .view(name)
-          .filter(view -> view.counts() && view.voters().contains(name))
-          .isEmpty()) {
+          .orElseThrow(() -> new IllegalStateException(refused.getMessage(), refused));
+      if (!view.counts() || !view.voters().contains(name)) {
         throw refused;
       }
       return Optional.empty();

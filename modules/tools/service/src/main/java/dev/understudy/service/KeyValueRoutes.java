@@ -3,19 +3,22 @@ package dev.understudy.service;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.RecordCodec;
 import dev.understudy.http.Exchange;
 import dev.understudy.http.GuardedServer;
 import dev.understudy.storage.Command;
 import io.vertx.core.Future;
-import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -28,6 +31,10 @@ final class KeyValueRoutes {
 
   private static final String CAS_BODY =
       "the body must be {\"expected\": TEXT or null, \"value\": TEXT}";
+  private static final JsonMapper STRICT = JsonMapper.builder()
+      .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+      .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+      .build();
 
   private final RecordCodec codec = new RecordCodec();
   private final Function<Command, Future<Outcome<String>>> store;
@@ -95,21 +102,21 @@ final class KeyValueRoutes {
 
   private static Command.CompareAndSet compareAndSet(String key, String body) {
     try {
-      JsonObject json = new JsonObject(body.replaceFirst("^\uFEFF", ""));
-      if (json.fieldNames().equals(Set.of("expected", "value"))
-          && isText(json.getValue("value"))
-          && (json.getValue("expected") == null || isText(json.getValue("expected")))) {
-        return new Command.CompareAndSet(key, json.getString("expected"), json.getString("value"));
+      JsonNode json = STRICT.readTree(body.replaceFirst("^\uFEFF", ""));
+      JsonNode expected = json.path("expected");
+      JsonNode value = json.path("value");
+      if (json.size() == 2 && isText(value) && (expected.isNull() || isText(expected))) {
+        return new Command.CompareAndSet(key, expected.textValue(), value.textValue());
       }
       throw new IllegalArgumentException(CAS_BODY);
-    } catch (DecodeException noJson) {
+    } catch (JsonProcessingException noJson) {
       throw new IllegalArgumentException(CAS_BODY, noJson);
     }
   }
 
   /** JSON can spell half a surrogate pair, which UTF-8 cannot store. */
-  private static boolean isText(Object value) {
-    return value instanceof String text && UTF_8.newEncoder().canEncode(text);
+  private static boolean isText(JsonNode value) {
+    return value.isTextual() && UTF_8.newEncoder().canEncode(value.textValue());
   }
 
   /** The path after its first segment. Only percent signs are decoded, so "a+b//c" stays as it is. */

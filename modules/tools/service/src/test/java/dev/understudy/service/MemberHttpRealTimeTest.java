@@ -109,6 +109,7 @@ class MemberHttpRealTimeTest {
         "[]",
         "{\"value\":\"v\"}",
         "{\"expected\":null,\"value\":1}",
+        "{\"expected\":\"old\",\"expected\":null,\"value\":\"v\"}",
         "{\"expected\":null,\"value\":\"\\ud800\"}",
         "{\"expected\":null,\"value\":\"v\"} x")) {
       assertThat(ask("POST", "/cas/r", body)).as(body).startsWith("400");

@@ -29,6 +29,7 @@ import dev.understudy.service.ProcessProtocol;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -200,11 +201,14 @@ public final class ClusterCommand {
   @Command(description = "Shows the role of each member.")
   int status(@Option(names = "--json", description = "print one JSON object a line") boolean json) {
     return done(() -> {
-      ClusterFile.read(data).members().forEach((name, address) -> {
+      ClusterFile list = ClusterFile.read(data);
+      List<String> roles = new ArrayList<>();
+      list.members().forEach((name, address) -> {
         Optional<RunningMember> process = member(name);
         Optional<Condition> condition = process.isPresent()
             ? process.flatMap(RunningMember::status).map(it -> new Condition(it.role(), it.term()))
             : remotely(name, new Inspect());
+        condition.map(Condition::role).ifPresent(roles::add);
         String silent = Files.exists(data.resolve(name)) ? "not running" : "no answer";
         String role = condition
             .map(Condition::role)
@@ -231,6 +235,11 @@ public final class ClusterCommand {
               address));
         }
       });
+      boolean electsNobody = list.protocol().equals(ProcessProtocol.REPLICATION.word());
+      if (electsNobody && roles.contains("follower") && !roles.contains("leader")) {
+        console.tell("no leader answers, and replication elects none: if it is lost, run"
+            + " ./lab cluster promote --data " + Program.quoted(data));
+      }
     });
   }
 

@@ -91,6 +91,7 @@ class ProcessesRealTimeTest {
     assertThat(cluster("pause", "athens")).isEqualTo(Exit.WRONG_INPUT);
     assertThat(printed()).contains("athens does not run: ./lab node athens").hasLineCount(1);
     clientDoes("put", "paw", "right");
+    assertThat(cluster("transfer", "athens")).as(printed()).isEqualTo(Exit.DOES_NOT_HOLD);
     assertThat(cluster("cut", "byzantium", "sparta")).isEqualTo(Exit.WRONG_INPUT);
     assertThat(cluster("cut", "byzantium", "cyrene")).as(printed()).isZero();
     assertThat(cluster("heal")).isZero();
@@ -128,6 +129,8 @@ class ProcessesRealTimeTest {
     assertThat(cluster("start", "--protocol", "replication", "--timeout", "2s")).isZero();
     clientDoes("put", "paw", "left");
     assertThat(cluster("kill", "athens")).isZero();
+    assertThat(cluster("status")).isZero();
+    assertThat(printed()).contains("./lab cluster promote");
     assertThat(cluster("promote")).as(printed()).isZero();
     assertThat(printed()).containsPattern("(byzantium|cyrene) leads");
     clientDoes("get", "paw");
