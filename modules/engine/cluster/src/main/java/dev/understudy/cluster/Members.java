@@ -164,8 +164,14 @@ final class Members {
   }
 
   private Node incarnate(Member member) {
+    Node node = member.factory.get();
+    Member owner = node.setting == null ? null : find(node.self());
+    if (owner != null && !owner.name.equals(member.name) && owner.node == node) {
+      throw new IllegalArgumentException("'" + member.name + "' was given the node of '"
+          + owner.name + "': create a new node for each member and each start");
+    }
     member.previous = member.lastStarted();
-    member.node = member.factory.get();
+    member.node = node;
     member.incarnation = world.incarnation(member.name, member.incarnation + 1);
     member.node.prepare(setting(member));
     return member.node;

@@ -173,13 +173,18 @@ public final class RecordCodec {
       return value;
     } catch (JsonProcessingException wrong) {
       throw new IllegalArgumentException(
-          "not a " + type.getSimpleName() + ": " + wrong.getOriginalMessage(), wrong);
+          "not a " + type.getSimpleName() + ": " + reason(wrong), wrong);
     } catch (CharConversionException wrong) {
       throw new IllegalArgumentException(
           "not a " + type.getSimpleName() + ": " + wrong.getMessage(), wrong);
     } catch (IOException impossible) {
       throw new IllegalStateException("reading from memory failed", impossible);
     }
+  }
+
+  /** Jackson's message without its hint at a setting that users cannot change. */
+  static String reason(JsonProcessingException problem) {
+    return problem.getOriginalMessage().replaceFirst("; `DeserializationFeature.*", "");
   }
 
   /** Reads times only as text such as {@code "PT0.25S"}, because a bare number has no unit. */

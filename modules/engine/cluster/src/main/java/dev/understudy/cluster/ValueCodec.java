@@ -129,9 +129,8 @@ public final class ValueCodec<T> {
   }
 
   private static IllegalArgumentException refusal(String what, IOException cause) {
-    String why = cause instanceof JsonProcessingException json
-        ? json.getOriginalMessage().replaceFirst("; `DeserializationFeature.*", "")
-        : cause.toString();
+    String why =
+        cause instanceof JsonProcessingException json ? RecordCodec.reason(json) : cause.toString();
     return new IllegalArgumentException(what + ": " + why, cause);
   }
 

@@ -61,6 +61,14 @@ class FailingNodeScenarioTest extends WithCluster {
                 "there was no member when this client joined: start the members first, in one process with Cluster.start"));
   }
 
+  @Test
+  @DisplayName("One node for two members is refused with both names")
+  void sharedNode() {
+    Probe shared = new Probe();
+    assertThatThrownBy(() -> cluster.start(() -> shared, "athens", "byzantium"))
+        .hasMessageContaining("'byzantium' was given the node of 'athens'");
+  }
+
   record Stranger(String from) {}
 
   @Test

@@ -159,6 +159,14 @@ class RecordCodecTest {
   }
 
   @Test
+  @DisplayName("A missing field is named, without Jackson's settings")
+  void missingField() {
+    assertThatThrownBy(() -> codec.decode(Buffer.buffer("{\"width\":2}"), Area.class))
+        .hasMessageContaining("'height'")
+        .hasMessageNotContaining("DeserializationFeature");
+  }
+
+  @Test
   @DisplayName("Bytes in another encoding are refused like any others that are no record")
   void otherEncoding() {
     Buffer wide = Buffer.buffer(new byte[] {0, 0, 0, '{', 0, 0, 0});
