@@ -53,7 +53,7 @@ set "compiler=-XX:TieredStopAtLevel=1"
 if "%~1"=="store" set "compiler=-XX:+TieredCompilation"
 if "%~1"=="backup" set "compiler=-XX:+TieredCompilation"
 if "%~1"=="explore" set "compiler=-XX:+TieredCompilation"
-if "%~1"=="node" set "compiler=-XX:Tier3DelayOn=1 -XX:Tier3DelayOff=0 -XX:MaxInlineLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=600"
+if "%~1"=="node" set "compiler=-XX:Tier3DelayOn=1 -XX:Tier3DelayOff=0 -XX:MaxInlineLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=600 -Dvertx.disableFileCPResolving=true"
 "%java%" %compiler% -XX:+UseSerialGC -XX:-UsePerfData -Xshare:auto "-Djava.io.tmpdir=%private%\tmp" -cp "%class_path%" "-Dunderstudy.home=%root%" "-Dunderstudy.private=%private%" dev.understudy.lab.Lab %*
 exit /b %errorlevel%
 

@@ -92,18 +92,14 @@ public final class Program {
         "-XX:Tier3DelayOff=0",
         "-XX:MaxInlineLevel=4",
         "-XX:FreqInlineSize=80",
-        "-XX:InlineSmallCode=600");
+        "-XX:InlineSmallCode=600",
+        "-Dvertx.disableFileCPResolving=true"); // or each kill leaves a cache folder behind
   }
 
-  /**
-   * Like {@link #java(Class, String...)}, with the {@link #serverFlags}. Its Vert.x makes no cache
-   * folder, which every kill would leave behind.
-   */
+  /** Like {@link #java(Class, String...)}, with the {@link #serverFlags}. */
   public static Program server(Class<?> main, String... flags) {
-    List<String> all = new ArrayList<>(serverFlags());
-    all.add("-Dvertx.disableFileCPResolving=true");
-    all.addAll(List.of(flags));
-    return java(main, all.toArray(String[]::new));
+    return java(
+        main, Stream.concat(serverFlags().stream(), Stream.of(flags)).toArray(String[]::new));
   }
 
   /** A word as it is typed into a shell, for commands in messages. */
