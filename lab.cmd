@@ -65,13 +65,14 @@ set "stamp=%private%\%3"
 if defined class_path set "class_path=%class_path%;"
 set "class_path=%class_path%%jars%\*"
 if not exist "%stamp%" goto :build
-powershell -NoProfile -Command "$built = (Get-Item -LiteralPath $env:stamp).LastWriteTime; $sources = @(Get-Item $env:root\pom.xml, $env:root\modules\*\pom.xml, $env:root\modules\*\*\pom.xml, $env:module\pom.xml) + @(Get-Item $env:root\modules\*\*\src, $env:module\src | Get-ChildItem -Recurse); if ($sources | Where-Object { $_.LastWriteTime -gt $built } | Select-Object -First 1) { exit 1 } else { exit 0 }"
+powershell -NoProfile -Command "$built = (Get-Item -LiteralPath $env:stamp).LastWriteTime; $sources = @(Get-Item $env:root\pom.xml, $env:root\modules\*\pom.xml, $env:root\modules\*\*\pom.xml, $env:module\pom.xml) + @(Get-Item $env:root\modules\*\*\src\main, $env:module\src\main | Get-ChildItem -Recurse); if ($sources | Where-Object { $_.LastWriteTime -gt $built } | Select-Object -First 1) { exit 1 } else { exit 0 }"
 if not errorlevel 1 exit /b 0
 
 :build
 echo building...>&2
 type nul >"%private%\begun"
 if exist "%module%\target\lab\lib" rmdir /s /q "%module%\target\lab\lib"
+del /q "%module%\target\lab\understudy-*.jar" 2>nul
 pushd "%root%"
 call mvnw.cmd -B -ntp -Dlab -pl %1 -am package 1>&2
 if errorlevel 1 (

@@ -30,11 +30,10 @@
     <module>modules/instruments/chaos</module>
     <module>modules/instruments/explorer</module>
     <module>modules/tools/coach</module>
+    <module>modules/lessons</module>
     <module>modules/lessons/stateless</module>
     <module>modules/lessons/backup</module>
-    <module>modules/tools/suites</module>
     <module>modules/lessons/recovery</module>
-    <module>modules/lessons</module>
     <module>modules/lessons/reads</module>
     <module>modules/lessons/replication</module>
     <module>modules/lessons/quorum</module>
@@ -59,6 +58,7 @@
     <module>modules/tools/service</module>
     <module>modules/tools/drills</module>
     <module>modules/tools/zoo</module>
+    <module>modules/tools/suites</module>
     <module>modules/tools/notebook</module>
     <module>modules/tools/editor</module>
     <module>benchmarks</module>
@@ -472,13 +472,16 @@
       </properties>
     </profile>
     <profile>
-      <!-- The build of the script lab: no checks, and of the test sources only suites, subjects and twins. -->
+      <!-- The build of the script lab: no checks and no tests. -->
       <id>lab</id>
       <activation>
         <property>
           <name>lab</name>
         </property>
       </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
       <build>
         <directory>${project.basedir}/target/lab</directory>
         <plugins>
@@ -486,11 +489,13 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <compilerArgs combine.self="override"/>
-              <testExcludes>
-                <exclude>**/*Test.java</exclude>
-                <exclude>**/ZooKeeperSession.java</exclude>
-              </testExcludes>
             </configuration>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
           </plugin>
           <plugin>
             <artifactId>maven-surefire-plugin</artifactId>
@@ -572,6 +577,20 @@
       <properties>
         <test.tags>thorough</test.tags>
         <test.tags.left.out/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- -Dlesson=raft runs the tests of that lesson in all modules, the thorough ones too. -->
+      <id>one-lesson</id>
+      <activation>
+        <property>
+          <name>lesson</name>
+        </property>
+      </activation>
+      <properties>
+        <test>dev/understudy/${lesson}/**/*Test,LessonsChaosTest,LessonsBrokenTwinTest</test>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <test.tags.left.out>browser</test.tags.left.out>
       </properties>
     </profile>
     <profile>

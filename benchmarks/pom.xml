@@ -53,13 +53,6 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
-      <!-- Reads recorded editing histories. -->
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-text</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-    </dependency>
-    <dependency>
       <groupId>dev.understudy</groupId>
       <artifactId>understudy-checker</artifactId>
       <version>${project.version}</version>

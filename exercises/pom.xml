@@ -19,42 +19,9 @@
 
   <dependencies>
     <dependency>
-      <!-- Brings all lessons, with the test jars in which their suites are. -->
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-zoo</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-systems</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-systems</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-museum</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
+      <!-- Brings all lessons, and the coach. -->
       <groupId>dev.understudy</groupId>
       <artifactId>understudy-suites</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-coach</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>

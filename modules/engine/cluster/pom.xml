@@ -48,7 +48,8 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <id>broken-twins</id>
+            <!-- ScenarioContract and its like, for the tests of other modules only. -->
+            <id>test-contracts</id>
             <goals>
               <goal>test-jar</goal>
             </goals>

@@ -31,8 +31,8 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The broken twins, for the bug zoo. -->
-            <id>twins</id>
+            <!-- DiskContract and its like, for the tests of other modules only. -->
+            <id>test-contracts</id>
             <goals>
               <goal>test-jar</goal>
             </goals>

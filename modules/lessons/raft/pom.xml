@@ -14,10 +14,11 @@
 
   <dependencies>
     <dependency>
+      <!-- Only for ServerSubject, which needs package-private state of RaftServer. -->
       <groupId>dev.understudy</groupId>
-      <artifactId>understudy-explorer</artifactId>
+      <artifactId>understudy-chaos</artifactId>
       <version>${project.version}</version>
-      <scope>test</scope>
+      <optional>true</optional>
     </dependency>
   </dependencies>
 </project>

@@ -33,7 +33,7 @@
       <artifactId>understudy-checker</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <!-- Brings all lessons, with the test jars in which their subjects, twins and suites are. -->
+    <!-- Brings all lessons, with their subjects and twins. -->
     <dependency>
       <groupId>dev.understudy</groupId>
       <artifactId>understudy-zoo</artifactId>
@@ -111,23 +111,8 @@
     </dependency>
     <dependency>
       <groupId>dev.understudy</groupId>
-      <artifactId>understudy-systems</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-museum</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
       <artifactId>understudy-suites</artifactId>
       <version>${project.version}</version>
-      <type>test-jar</type>
       <scope>runtime</scope>
     </dependency>
     <dependency>
@@ -218,17 +203,6 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
-    </profile>
-    <profile>
-      <id>lab</id>
-      <activation>
-        <property>
-          <name>lab</name>
-        </property>
-      </activation>
-      <properties>
-        <maven.test.skip>true</maven.test.skip>
-      </properties>
     </profile>
   </profiles>
 </project>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>understudy-suites</artifactId>
   <name>Understudy :: suites</name>
-  <description>Suites of exercises about what lies below the coach, where its own module cannot know it</description>
+  <description>The suites that judge the exercises, and our own classes alike</description>
 
   <dependencies>
     <dependency>
@@ -19,21 +19,21 @@
       <artifactId>understudy-coach</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>dev.understudy</groupId>
+      <artifactId>understudy-zoo</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.understudy</groupId>
+      <artifactId>understudy-systems</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <!-- The suites are JUnit classes. -->
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>compile</scope>
+    </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>suites</id>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -6,7 +6,6 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.coordination.Coordination.Change;
 import dev.understudy.coordination.Coordination.SessionExpired;
-import dev.understudy.coordination.chaos.LockSubject;
 import dev.understudy.raft.RaftNode;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -23,7 +22,8 @@ class CoordinationPaperTest {
   private static void withNodes(Consumer<Cluster> story) {
     for (long seed = 1; seed <= SEEDS; seed++) {
       try (Cluster cluster = Cluster.simulated(seed)) {
-        cluster.start(LockSubject::node, NODES.toArray(String[]::new));
+        cluster.start(
+            () -> new CoordinationNode(Duration.ofMillis(150)), NODES.toArray(String[]::new));
         story.accept(cluster);
       } catch (AssertionError wrong) {
         throw new AssertionError("seed " + seed + ": " + wrong.getMessage(), wrong);

@@ -1,7 +1,6 @@
 package dev.understudy.coordination;
 
 import dev.understudy.cluster.Cluster;
-import dev.understudy.coordination.chaos.LockSubject;
 import dev.understudy.coordination.suite.CoordinationSuite;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -10,8 +9,8 @@ import org.junit.jupiter.api.AutoClose;
 /** {@link Session} keeps the promises of {@link Coordination}, as ZooKeeper does. */
 class SessionTest extends CoordinationSuite {
   @AutoClose
-  private final Cluster cluster =
-      Cluster.simulated(1).start(LockSubject::node, "athens", "byzantium", "cyrene");
+  private final Cluster cluster = Cluster.simulated(1)
+      .start(() -> new CoordinationNode(Duration.ofMillis(150)), "athens", "byzantium", "cyrene");
 
   @Override
   protected Coordination join(String name) {

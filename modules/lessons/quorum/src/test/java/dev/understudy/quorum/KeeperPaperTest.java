@@ -22,7 +22,6 @@ import dev.understudy.quorum.QuorumMessage.Standing;
 import dev.understudy.quorum.QuorumMessage.Store;
 import dev.understudy.quorum.QuorumMessage.Stored;
 import dev.understudy.quorum.QuorumMessage.Survey;
-import dev.understudy.quorum.chaos.ShortJournal;
 import dev.understudy.storage.Command;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -253,7 +252,14 @@ class KeeperPaperTest {
   @DisplayName(
       "A snapshot stands for what was overwritten, and what it says is there after a crash")
   void compacts() {
-    cluster.start(() -> new ShortJournal(Rules.of(1, 1, 1).compareEvery(Duration.ZERO)), "athens");
+    cluster.start(
+        () -> new Keeper(Rules.of(1, 1, 1).compareEvery(Duration.ZERO)) {
+          @Override
+          protected int changesKept() {
+            return 6;
+          }
+        },
+        "athens");
     cluster.join("tester", tester);
     for (long i = 1; i <= 20; i++) {
       says(new Store(copy("value " + i, new Version(i, "alice", i)), ""));

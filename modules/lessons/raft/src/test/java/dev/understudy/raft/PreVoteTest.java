@@ -8,7 +8,6 @@ import dev.understudy.cluster.Puppet;
 import dev.understudy.raft.RaftMessage.AppendEntries;
 import dev.understudy.raft.RaftMessage.PreVote;
 import dev.understudy.raft.RaftMessage.PreVoteReply;
-import dev.understudy.raft.chaos.RaftProtocol;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -16,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PreVoteTest {
+  private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(150);
   private static final Duration MOMENT = Duration.ofMillis(10);
 
   @ParameterizedTest
@@ -30,13 +30,13 @@ class PreVoteTest {
           name -> switch (name) {
             case "leader" -> leader;
             case "candidate" -> candidate;
-            default -> new RaftNode(RaftProtocol.ELECTION_TIMEOUT);
+            default -> new RaftNode(ELECTION_TIMEOUT);
           },
           "leader",
           "candidate",
           "voter");
       cluster.await(leader.tell("voter", new AppendEntries(1, 0, 0, List.of(), 0)));
-      cluster.runFor(RaftProtocol.ELECTION_TIMEOUT.minus(MOMENT));
+      cluster.runFor(ELECTION_TIMEOUT.minus(MOMENT));
       cluster.await(candidate.tell("voter", new PreVote(0, 0)));
       cluster.runFor(MOMENT.multipliedBy(2));
       cluster.await(candidate.tell("voter", new PreVote(0, 0)));

@@ -6,14 +6,10 @@ import dev.understudy.checker.DrillReport;
 import dev.understudy.checker.DrillRun;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.trace.Trace;
-import dev.understudy.replication.zoo.AcknowledgesAlone;
-import dev.understudy.replication.zoo.CutsToCommitted;
-import dev.understudy.replication.zoo.PromotesStalest;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -26,8 +22,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class ReplicationDrillTest {
   private static final int SEEDS = Integer.getInteger("understudy.drill.seeds", 2);
-  private static final int MOST_SEEDS = 300;
-  private static final long FIRST_SEED = 170; // any would do: near a find the wait is short
 
   private static Stream<Arguments> drills() {
     return Stream.of(Mode.values())
@@ -77,44 +71,6 @@ class ReplicationDrillTest {
         .runs(1, 5)
         .rtoMillis();
     assertThat(follower.max().getAsDouble()).isLessThan(300);
-  }
-
-  enum Twin {
-    ACKNOWLEDGES_ALONE(Failure.PARTITION, AcknowledgesAlone::new, Operator::new, "R1"),
-    CUTS_TO_COMMITTED(Failure.CRASH, CutsToCommitted::new, Operator::new, "R1"),
-    PROMOTES_STALEST(
-        Failure.CRASH, () -> new Replica(Mode.QUORUM), PromotesStalest::new, "R1|linearizable");
-
-    private final Failure failure;
-    private final Supplier<Replica> replica;
-    private final Supplier<Operator> operator;
-    private final String words;
-
-    Twin(Failure failure, Supplier<Replica> replica, Supplier<Operator> operator, String words) {
-      this.failure = failure;
-      this.replica = replica;
-      this.operator = operator;
-      this.words = words;
-    }
-  }
-
-  @ParameterizedTest
-  @Tag("thorough")
-  @EnumSource(Twin.class)
-  @DisplayName(
-      "The drill reports the promise that a replica or an operator with one rule removed breaks")
-  void brokenTwins(Twin twin) {
-    var drill =
-        new ReplicationDrill(Mode.QUORUM, twin.failure, Victim.LEADER, twin.replica, twin.operator);
-    for (long seed = FIRST_SEED; seed < FIRST_SEED + MOST_SEEDS; seed++) {
-      DrillRun run = drill.run(seed);
-      if (!run.violations().isEmpty()) {
-        assertThat(run.violations().get(0)).startsWith("seed " + seed + ": ");
-        assertThat(run.violations().toString()).containsPattern(twin.words);
-        return;
-      }
-    }
-    throw new AssertionError(twin + " was not caught by " + MOST_SEEDS + " seeds");
   }
 
   private static final class Asleep extends Operator {

@@ -17,6 +17,8 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.understudy.zoo.Lesson;
 import dev.understudy.zoo.Lessons;
 import java.io.IOException;
@@ -59,6 +61,7 @@ class ArchitectureTest {
       "testkit",
       "coach",
       "zoo",
+      "suites",
       "notebook",
       "metrics",
       "editor",
@@ -98,7 +101,7 @@ class ArchitectureTest {
   private static final Pattern INTERNAL =
       Pattern.compile("io\\.vertx\\.core\\.(.*\\.)?(impl|internal)(\\..*)?");
 
-  private static final JavaClasses MAIN = new ClassFileImporter()
+  static final JavaClasses MAIN = new ClassFileImporter()
       .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
       .withImportOption(location -> !location.contains("-tests.jar"))
       .importPackages("dev.understudy");
@@ -123,7 +126,7 @@ class ArchitectureTest {
       .because("infrastructure knows no concept, and no concept knows the front");
 
   private static final ArchRule NO_CYCLES =
-      slices().matching("dev.understudy.(*)..").should().beFreeOfCycles();
+      slices().assignedFrom(new ByModule()).should().beFreeOfCycles();
 
   /** Vert.x has no public call that resolves a name as its connections do. */
   private static final String HOST_NAMES = "dev.understudy.distributed.HostNames";
@@ -236,7 +239,7 @@ class ArchitectureTest {
   @DisplayName("They are caught in every package that the seed rules")
   void everywhere() {
     String body = "; class Wrong { long x() { return System.nanoTime(); } }";
-    for (String place : List.of("cluster", "cluster.trace", "storage", "storage.deep")) {
+    for (String place : List.of("cluster.trace", "storage", "raft.zoo", "raft.suite", "suites")) {
       catches(DETERMINISM, "package dev.understudy." + place + body);
     }
     DETERMINISM.allowEmptyShould(true).check(compiled("package dev.understudy.notebook" + body));
@@ -319,11 +322,8 @@ class ArchitectureTest {
   }
 
   private static boolean isRuledByTheSeed(JavaClass type) {
-    boolean isProtocol = isLesson(module(type))
-        || module(type).equals("testkit")
-        || module(type).equals("chaos")
-        || module(type).equals("cluster")
-        || module(type).equals("storage");
+    boolean isProtocol = isLesson(topPackage(type))
+        || List.of("testkit", "suites", "chaos", "cluster", "storage").contains(topPackage(type));
     return isProtocol && !REAL.contains(outermost(type));
   }
 
@@ -381,8 +381,32 @@ class ArchitectureTest {
     };
   }
 
-  /** {@code storage} for {@code dev.understudy.storage.zoo.Twin}. */
+  private static final class ByModule implements SliceAssignment {
+    @Override
+    public SliceIdentifier getIdentifierOf(JavaClass type) {
+      return type.getPackageName().startsWith("dev.understudy.")
+          ? SliceIdentifier.of(module(type))
+          : SliceIdentifier.ignore();
+    }
+
+    @Override
+    public String getDescription() {
+      return "modules";
+    }
+  }
+
+  /** The suites, subjects and twins of a lesson have its package, but are not in its module. */
   private static String module(JavaClass type) {
+    String top = topPackage(type);
+    String name = type.getPackageName();
+    if (name.endsWith(".suite")) {
+      return "suites";
+    }
+    return isLesson(top) && name.matches(".*\\.(chaos|zoo)") ? "zoo" : top;
+  }
+
+  /** {@code storage} for {@code dev.understudy.storage.zoo.Twin}. */
+  private static String topPackage(JavaClass type) {
     String[] parts = type.getPackageName().split("\\.");
     return parts.length > 2 ? parts[2] : "";
   }

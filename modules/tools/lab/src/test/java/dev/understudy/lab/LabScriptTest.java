@@ -90,10 +90,10 @@ class LabScriptTest {
         project.resolve(".lab/built"), FileTime.from(Instant.EPOCH.plusSeconds(9)));
     Files.delete(source);
     assertThat(lab(java).err()).contains("building...");
-    Path suite = write(project.resolve("modules/engine/storage/src/test/java/Suite.java"), "");
-    Files.setLastModifiedTime(suite, FileTime.from(Instant.now().plusSeconds(5)));
-    assertThat(lab(java).err()).as("suites are tests").contains("building...");
-    assertThat(Files.readAllLines(project.resolve("maven-calls"))).hasSize(4);
+    Path test = write(project.resolve("modules/engine/storage/src/test/java/ATest.java"), "");
+    Files.setLastModifiedTime(test, FileTime.from(Instant.now().plusSeconds(5)));
+    assertThat(lab(java).err()).as("no test ships").isEmpty();
+    assertThat(Files.readAllLines(project.resolve("maven-calls"))).hasSize(3);
   }
 
   @Test

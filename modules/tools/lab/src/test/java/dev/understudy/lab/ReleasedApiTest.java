@@ -2,6 +2,7 @@ package dev.understudy.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import java.io.IOException;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Member;
@@ -10,18 +11,34 @@ import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 /**
  * What was released is still there. A line of {@code members.txt} has a class and its members, and
- * one of {@code flags.txt} a command and its flags. A release adds to both; nothing is removed.
+ * one of {@code flags.txt} a command and its flags. Nothing is removed from them. For a
+ * release, {@code -Dunderstudy.released.update=true} adds all that is public now.
  */
 class ReleasedApiTest {
   private static final Path RELEASED = Path.of("src/test/resources/released");
+
+  @BeforeAll
+  static void update(@TempDir Path project) throws IOException {
+    if (Boolean.getBoolean("understudy.released.update")) {
+      Stream<Class<?>> types = ArchitectureTest.MAIN.stream().map(JavaClass::reflect);
+      add("members.txt", "; ", types.filter(ReleasedApiTest::isApi).map(ReleasedApiTest::line));
+      add("flags.txt", " ", lines(new CommandLineOnTrial(project).commands(List.of()).line()));
+    }
+  }
 
   @Test
   @DisplayName("No released class or member has disappeared")
@@ -63,21 +80,65 @@ class ReleasedApiTest {
     } catch (ClassNotFoundException gone) {
       return List.of(parts[0]);
     }
-    if (!Modifier.isPublic(type.getModifiers())) {
+    if (!isApi(type)) {
       return List.of(parts[0]);
     }
-    int visible =
-        Modifier.PUBLIC | (Modifier.isFinal(type.getModifiers()) ? 0 : Modifier.PROTECTED);
-    List<String> present = Stream.concat(
-            Stream.of(type.getDeclaredConstructors()), withInherited(type))
-        .filter(member -> (member.getModifiers() & visible) != 0)
-        .map(member -> signature(member).replace("dev.understudy.", "").replace("java.lang.", ""))
-        .toList();
+    List<String> present = visible(type).map(ReleasedApiTest::signature).toList();
     return Stream.of(parts)
         .skip(1)
         .filter(member -> !present.contains(member))
         .map(member -> parts[0] + " " + member)
         .toList();
+  }
+
+  /** The programs lab and benchmarks have none: their interface is the command line. */
+  private static boolean isApi(Class<?> type) {
+    return Modifier.isPublic(type.getModifiers())
+        && !type.getName().matches("dev\\.understudy\\.(lab|benchmarks)\\..*")
+        && (type.getEnclosingClass() == null || isApi(type.getEnclosingClass()));
+  }
+
+  private static String line(Class<?> type) {
+    Stream<String> members = visible(type)
+        .filter(member -> member.getDeclaringClass().getName().startsWith("dev.understudy."))
+        .filter(member ->
+            !member.isSynthetic() && !member.getName().matches("equals|hashCode|toString"))
+        .map(member -> "; " + signature(member));
+    return shortened(type.getName()) + members.collect(Collectors.joining());
+  }
+
+  private static Stream<String> lines(CommandLine command) {
+    Stream<String> flags = command.getCommandSpec().options().stream()
+        .filter(option -> !option.hidden() && !option.usageHelp() && !option.versionHelp())
+        .map(option -> " " + option.longestName());
+    String name = command.getCommandSpec().qualifiedName().replaceFirst("lab ?", "");
+    return Stream.concat(
+        Stream.of(name + ":" + flags.collect(Collectors.joining())),
+        command.getSubcommands().values().stream().flatMap(ReleasedApiTest::lines));
+  }
+
+  /** Merges lines that begin with a name and go on with its parts into a file of such lines. */
+  private static void add(String file, String separator, Stream<String> lines) throws IOException {
+    Map<String, Set<String>> parts = new TreeMap<>();
+    Path path = RELEASED.resolve(file);
+    Stream.concat(Files.readAllLines(path).stream(), lines).forEach(line -> {
+      String name = line.replaceFirst("(;|(?<=:)).*", "");
+      parts
+          .computeIfAbsent(name, first -> new TreeSet<>(Set.of("")))
+          .addAll(List.of(line.substring(name.length()).split(separator)));
+    });
+    Files.write(
+        path,
+        parts.keySet().stream()
+            .map(name -> name + String.join(separator, parts.get(name)))
+            .toList());
+  }
+
+  private static Stream<Member> visible(Class<?> type) {
+    int visible =
+        Modifier.PUBLIC | (Modifier.isFinal(type.getModifiers()) ? 0 : Modifier.PROTECTED);
+    return Stream.concat(Stream.of(type.getDeclaredConstructors()), withInherited(type))
+        .filter(member -> (member.getModifiers() & visible) != 0);
   }
 
   private static Stream<Member> withInherited(Class<?> type) {
@@ -95,8 +156,13 @@ class ReleasedApiTest {
     String parameters = Stream.of(executable.getParameterTypes())
         .map(Class::getTypeName)
         .collect(Collectors.joining(",", "(", ")"));
-    return member instanceof Method method
-        ? method.getName() + parameters + " " + method.getReturnType().getTypeName()
-        : "new" + parameters;
+    return shortened(
+        member instanceof Method method
+            ? method.getName() + parameters + " " + method.getReturnType().getTypeName()
+            : "new" + parameters);
+  }
+
+  private static String shortened(String names) {
+    return names.replace("dev.understudy.", "").replace("java.lang.", "");
   }
 }

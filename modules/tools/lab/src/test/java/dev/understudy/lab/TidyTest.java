@@ -166,6 +166,30 @@ class TidyTest {
   }
 
   @Test
+  @DisplayName("A new public class has a name of its own, so that imports with * do not collide")
+  void ownNames() {
+    String released = FILES.get("modules/tools/lab/src/test/resources/released/members.txt");
+    assertThat(collisions(List.of("a.Report", "b.Report", "b.Toy"), "a.Report; size() int\n"))
+        .containsExactly("b.Report");
+    List<String> types = MAIN_SOURCES.entrySet().stream()
+        .filter(file -> !file.getKey().contains("/lab/") && file.getValue().contains("\npublic "))
+        .map(file -> file.getKey().replaceAll(".*/understudy/|\\.java", "").replace('/', '.'))
+        .toList();
+    assertThat(collisions(types, released)).as("give these another name").isEmpty();
+  }
+
+  private static List<String> collisions(List<String> types, String released) {
+    List<String> older = released.lines().map(line -> line.split(";")[0]).toList();
+    return types.stream()
+        .filter(type -> !older.contains(type))
+        .filter(type -> types.stream()
+                .filter(other -> other.endsWith(type.substring(type.lastIndexOf('.'))))
+                .count()
+            > 1)
+        .toList();
+  }
+
+  @Test
   @DisplayName("No file knows the machine on which it was written")
   void machines() {
     Pattern pattern = Pattern.compile(
@@ -234,7 +258,7 @@ class TidyTest {
         .map(match -> match.group(1))
         .toList();
     List<String> usable = modules(FILES.get("pom.xml")).stream()
-        .filter(module -> !List.of("lab", "suites").contains(module))
+        .filter(module -> !module.equals("lab"))
         .toList();
     assertThat(managed).containsExactlyInAnyOrderElementsOf(usable);
   }

@@ -9,7 +9,6 @@ import dev.understudy.chaos.ScheduleFile;
 import dev.understudy.chaos.Step;
 import dev.understudy.chaos.Subject;
 import dev.understudy.chaos.Swarm;
-import dev.understudy.detection.zoo.DetectionExhibits;
 import dev.understudy.sim.RandomStream;
 import java.util.List;
 import java.util.Optional;
@@ -20,63 +19,35 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Execution(ExecutionMode.CONCURRENT)
 class ZooTest {
-  private static final List<List<Exhibit>> PROTOCOLS = List.of(
-      StorageExhibits.all(),
-      HostExhibits.all(),
-      StatelessExhibits.all(),
-      BackupExhibits.all(),
-      ReplicationExhibits.all(),
-      ReadsExhibits.all(),
-      TreeExhibits.all(),
-      QuorumExhibits.all(),
-      DetectionExhibits.all());
-
-  static Stream<Arguments> all() {
-    return PROTOCOLS.stream().flatMap(List::stream).map(ZooTest::named);
-  }
-
-  static Stream<Arguments> oneOfEach() {
-    return PROTOCOLS.stream().map(exhibits -> named(exhibits.get(0)));
-  }
-
-  private static Arguments named(Exhibit exhibit) {
-    return Arguments.of(exhibit.number() + " " + exhibit.twin(), exhibit);
-  }
-
-  /** One search, where the command line makes nine. */
-  private static Quarry caught(String name, Exhibit exhibit, int mostTries) {
-    Quarry quarry = new Hunt(1, 500, mostTries).of(exhibit);
-    assertThat(quarry.isCaught()).as("%s: %s", name, quarry.why()).isTrue();
-    return quarry;
-  }
-
-  /** For the command: the module of each protocol has a test of its own for these twins. */
   @ParameterizedTest(name = "{0}")
   @Tag("thorough")
-  @MethodSource("all")
-  @DisplayName("M5 A twin breaks its promise, and the sound one none")
-  void isCaught(String name, Exhibit exhibit) {
-    caught(name, exhibit, 1);
-  }
-
-  @ParameterizedTest(name = "{0}")
-  @Tag("thorough")
-  @MethodSource("oneOfEach")
+  @ValueSource(
+      strings = {"Z14.1", "Z14.2", "Z14.4", "Z18", "Z1", "reads-1", "cascade-1", "Z14.5", "Z23"})
   @DisplayName("M6 The run that catches a twin shrinks to a few steps in a file, which fail again")
-  void shrinks(String name, Exhibit exhibit) {
-    Quarry quarry = caught(name, exhibit, 100);
+  void shrinks(String number) {
+    Exhibit exhibit = Lessons.twin(number);
+    Quarry quarry = new Hunt(1, 500, 100).of(exhibit);
+    assertThat(quarry.isCaught()).as(quarry.why()).isTrue();
     Failure failure = quarry.finding().orElseThrow().failure();
     Schedule read = new ScheduleFile().read(failure.file(), Zoo::broken);
     assertThat(read).isEqualTo(failure.schedule());
     assertThat(ChaosRun.of(exhibit.broken(), read).violation())
         .hasValueSatisfying(again -> assertThat(again.invariant()).isEqualTo(exhibit.invariant()));
     assertThat(quarry.steps()).isLessThanOrEqualTo(25);
+  }
+
+  @Test
+  @DisplayName("Without terms of their own there are two coordinators at once, after one fault")
+  void oneFault() {
+    assertThat(Lessons.named("election").twins())
+        .isNotEmpty()
+        .map(new Hunt(1, 100)::of)
+        .allMatch(found -> found.isCaught() && found.steps() <= 1);
   }
 
   @Test

@@ -1,0 +1,2 @@
+/** The suite that judges exercise 01, and also our own classes. */
+package dev.understudy.stateless.suite;
