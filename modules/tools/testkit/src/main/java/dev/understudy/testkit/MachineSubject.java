@@ -32,7 +32,7 @@ final class MachineSubject<C, R, S> implements Subject {
   static final String APPLIED = "a command is applied";
 
   private static final String CLIENT = "alice";
-  private static final String WORKS = "M4 the cluster works when the faults have ended";
+  private static final String WORKS = "SM4 the cluster works when the faults have ended";
   private static final RaftOptions OPTIONS =
       RaftOptions.defaults().withElectionTimeout(Duration.ofMillis(150)).withSnapshotEvery(2);
 

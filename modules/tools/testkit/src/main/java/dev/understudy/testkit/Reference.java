@@ -14,12 +14,12 @@ import java.util.function.Supplier;
 /** One instance of a machine that never fails and is never restored. A cluster must behave like it. */
 final class Reference<C, R, S> {
   private static final String SAME_ANSWER =
-      "M1 the cluster answers like one machine that never fails";
+      "SM1 the cluster answers like one machine that never fails";
   private static final String SAME_STATE =
-      "M2 every member has the state of one machine that never fails";
-  private static final String UNCHANGED = "M3 a read-only or refused command changes nothing";
-  private static final String REPLACED = "M5 restore replaces the whole state";
-  private static final String COMPLETE = "M6 a snapshot holds the whole state";
+      "SM2 every member has the state of one machine that never fails";
+  private static final String UNCHANGED = "SM3 a read-only or refused command changes nothing";
+  private static final String REPLACED = "SM5 restore replaces the whole state";
+  private static final String COMPLETE = "SM6 a snapshot holds the whole state";
   private static final String ADVICE =
       ". Does apply use only its command, and do snapshot and restore cover the whole state?";
 

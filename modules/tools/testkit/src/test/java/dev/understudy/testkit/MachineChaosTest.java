@@ -72,8 +72,8 @@ class MachineChaosTest {
         return ++calls;
       }
     };
-    assertThatThrownBy(() -> chaos(counting).run(1)).hasMessageContainingAll("M6", "to 2 steps");
-    catches("M6", () -> new Numbers() {
+    assertThatThrownBy(() -> chaos(counting).run(1)).hasMessageContainingAll("SM6", "to 2 steps");
+    catches("SM6", () -> new Numbers() {
       private int calls;
 
       @Override
@@ -81,7 +81,7 @@ class MachineChaosTest {
         return super.apply(++calls); // only the state shows it
       }
     });
-    catches("M5", () -> new Numbers() {
+    catches("SM5", () -> new Numbers() {
       @Override
       public void restore(List<Integer> state) {
         numbers.addAll(state);
@@ -94,19 +94,19 @@ class MachineChaosTest {
   @DisplayName(
       "An answer or state that differs between members is found, and a write that claims to be a read")
   void wrongApply() {
-    catches("M1", () -> new Numbers() {
+    catches("SM1", () -> new Numbers() {
       @Override
       public Integer apply(Integer number) {
         return hashCode();
       }
     });
-    catches("M2", () -> new Numbers() {
+    catches("SM2", () -> new Numbers() {
       @Override
       public Integer apply(Integer number) {
         return super.apply(hashCode());
       }
     });
-    catches("M3", () -> new Numbers() {
+    catches("SM3", () -> new Numbers() {
       @Override
       public boolean isReadOnly(Integer number) {
         return number == 1;

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 final class Clients {
   static final List<String> NODES = List.of("athens", "byzantium", "cyrene");
 
-  private static final String ANSWERS = "A1 a node answers each request";
+  private static final String ANSWERS = "C9 a node answers each request";
   private static final Duration SOON = Duration.ofMillis(20);
   private static final int MOST_ROUNDS = 100;
 

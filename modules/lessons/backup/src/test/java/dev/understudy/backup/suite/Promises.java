@@ -16,7 +16,7 @@ final class Promises {
   static final String VERIFIED = "B6 only a restore that was executed verifies a backup";
   static final String EMPTY_PLACE = "B7 a restore goes to an empty place, and touches no other";
   static final String ONE_MOMENT =
-      "A1 the restored store is there at one moment, whole and durable, or not at all";
+      "B8 the restored store is there at one moment, whole and durable, or not at all";
   static final String LIVE = "L when the disk has done all that it was asked, the restore ends";
 
   private Promises() {}

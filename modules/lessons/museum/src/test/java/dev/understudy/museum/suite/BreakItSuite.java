@@ -32,10 +32,10 @@ public abstract class BreakItSuite {
   private static final Duration LONGEST = Duration.ofSeconds(30);
   private static final Subject SUBJECT = new KeyValueSubject("async-replicas", new AsyncReplicas());
 
-  private static final String PLAYABLE = "B1 the schedule can be played";
-  private static final String FAIR = "B2 the schedule has only faults that a cluster must survive";
-  private static final String LOSES = "B3 the schedule loses an acknowledged write";
-  private static final String SMALL = "B4 each step of the schedule is needed";
+  private static final String PLAYABLE = "G1 the schedule can be played";
+  private static final String FAIR = "G2 the schedule has only faults that a cluster must survive";
+  private static final String LOSES = "G3 the schedule loses an acknowledged write";
+  private static final String SMALL = "G4 each step of the schedule is needed";
 
   /** The schedule under test. */
   protected abstract List<Step> steps();

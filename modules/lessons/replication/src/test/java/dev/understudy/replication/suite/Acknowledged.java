@@ -9,7 +9,7 @@ final class Acknowledged {
       "R1 with sync the disks of all members in sync have what is acknowledged";
   static final String STAYS = Promises.STAYS;
   static final String NO_LONGER = "L a write is acknowledged as soon as enough disks have it";
-  static final String ONCE = "A1 each client is told once, in the order of the log";
+  static final String ONCE = "R10 each client is told once, in the order of the log";
   static final String PATIENT =
       "R1 semi-sync goes on alone when its patience is over, and not before";
   static final String SAID = "R1 semi-sync says when it goes on alone, and when it waits again";

@@ -17,15 +17,15 @@ final class Promises {
       "R3 an asynchronous write waits for the leader's disk and nothing else";
   static final String STAYS = "R1 what was acknowledged stays while the leader's disk does";
   static final String ONE_LEADER = "O1 only the leader takes writes";
-  static final String ORDER = "A1 the leader's log has each request once, in the order of arrival";
+  static final String ORDER = "R10 the leader's log has each request once, in the order of arrival";
   static final String PREFIX = "R4 a follower's log is a prefix of its leader's";
   static final String APPLIED = "R6 what is committed is applied, in order and once";
   static final String POSITION = "R4 a follower says truly up to where its disk holds the log";
   static final String BOUNDED = "R9 what is under way to a follower is bounded";
   static final String LIVE = "L after the faults every follower gets the whole log";
-  static final String FROM_WHERE_IT_STANDS = "C1 a follower catches up from where it stands";
+  static final String FROM_WHERE_IT_STANDS = "R11 a follower catches up from where it stands";
   static final String NOT_AGAIN = "R9 entries are sent again only if a follower misses them";
-  static final String ANSWERED = "A1 each request gets one answer, and a retry gets the same";
+  static final String ANSWERED = "R10 each request gets one answer, and a retry gets the same";
 
   private Promises() {}
 
