@@ -44,7 +44,6 @@ class ReadmeExampleTest {
   }
 
   // @formatter:off
-  // example
   @Test
   void theGuestAsksUntilTheGreeterIsBack() {
     try (World world = World.fromSeed(42)) {
@@ -60,6 +59,5 @@ class ReadmeExampleTest {
       assertThat(guest.greeting).isEqualTo("hello alice");
     }
   }
-  // /example
   // @formatter:on
 }

@@ -72,7 +72,6 @@ class OwnNodeExampleTest {
   }
 
   // @formatter:off
-  // example
   /** Gives out numbers, no number twice. */
   static class Office extends Node {
     record Given(long last) {}
@@ -143,7 +142,6 @@ class OwnNodeExampleTest {
             new Bounds(20, 0, 1, 0, false)))
         .run();
   }
-  // /example
   // @formatter:on
 
   /** The one that keeps what it has given. */

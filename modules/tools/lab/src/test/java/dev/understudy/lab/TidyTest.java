@@ -181,49 +181,34 @@ class TidyTest {
   // ----------------------------------------------------------------------------------
 
   @Test
-  @DisplayName("The example in a document is a test that runs, byte for byte")
+  @DisplayName("Each example on the page about testing is a piece of a test that runs")
   void examples() {
-    String readme = "<!-- example -->\n```java\nint x;\n\n  x++;\n```\n<!-- /example -->\n";
-    String test = "class A {\n  // example\n  int x;\n\n    x++;\n  // /example\n}\n";
-    assertThat(exampleIn(readme)).contains("int x;\n\n  x++;\n").isEqualTo(exampleOf(test));
-    assertThat(exampleIn(readme)).isNotEqualTo(exampleOf(test.replace("x++", "x--")));
-    assertThat(exampleIn("nothing")).isEmpty();
+    String test = "class A {\n  int x;\n\n    x++;\n}\n";
+    assertThat(unindented(test)).contains(unindented("int x;\n\n  x++;\n"));
+    assertThat(unindented(test)).doesNotContain(unindented("int x;\n\n  x--;\n"));
 
-    assertExample(
-        "README.md", "modules/engine/sim/src/test/java/dev/understudy/sim/ReadmeExampleTest.java");
-    assertExample(
-        "docs/ARCHITECTURE.md",
-        "modules/tools/lab/src/test/java/dev/understudy/lab/OwnNodeExampleTest.java");
+    List<String> tests = only("(modules|\\.ci)/.*/src/test/java/.*").values().stream()
+        .map(TidyTest::unindented)
+        .toList();
+    assertThat(javaIn("docs/TESTING.md").map(TidyTest::unindented))
+        .isNotEmpty()
+        .allMatch(example -> tests.stream().anyMatch(source -> source.contains(example)));
   }
 
   @Test
   @DisplayName("Each program of the library's page is a whole file of the consumer project")
   void programs() {
-    assertThat(matches("(?s)```java\n(.*?)```", FILES.get("docs/LIBRARY.md")).map(m -> m.group(1)))
+    assertThat(javaIn("docs/LIBRARY.md"))
         .isNotEmpty()
         .isSubsetOf(only("\\.ci/consumer/.*").values());
   }
 
-  private static void assertExample(String document, String test) {
-    assertThat(exampleIn(FILES.get(document))).as(document).isPresent();
-    String source = FILES.get(test);
-    if (source != null) {
-      assertThat(exampleOf(source)).as(test).isPresent();
-      assertThat(exampleIn(FILES.get(document))).as(document).isEqualTo(exampleOf(source));
-    }
+  private static Stream<String> javaIn(String document) {
+    return matches("(?s)```java\n(.*?)```", FILES.get(document)).map(match -> match.group(1));
   }
 
-  private static Optional<String> exampleIn(String readme) {
-    return matches("(?s)<!-- example -->\n```java\n(.*?)```\n<!-- /example -->", readme)
-        .map(match -> match.group(1))
-        .findFirst();
-  }
-
-  /** The lines between the markers, without the indentation that they share. */
-  private static Optional<String> exampleOf(String source) {
-    return matches("(?s)[ ]*// example\n(.*?)\n[ ]*// /example", source)
-        .map(match -> match.group(1).stripIndent() + "\n")
-        .findFirst();
+  private static String unindented(String code) {
+    return code.replaceAll("(?m)^ +", "");
   }
 
   @Test
