@@ -1,7 +1,7 @@
 /**
  * Start here: {@link dev.understudy.quorum.lesson.QuorumNode}. The rest of this package removes its
- * restrictions: {@link Keeper} is a node for clients that may ask any node, with repair, sloppy quorums
- * and keys that are spread over many nodes.
+ * restrictions: {@link Keeper} is a node for clients that may ask any node, with repair, sloppy quorums,
+ * log compaction and keys that are spread over many nodes.
  *
  * <p><b>Problem.</b> While a leader is down nobody can write, and if it is far away everybody waits. But
  * without a leader nothing orders the writes, nobody knows which node has missed one, and a retry at
@@ -13,7 +13,7 @@
  * copies. If r + w &gt; n, each read meets each write in at least one node; {@link Rules} names what
  * each setting promises.
  *
- * <p><b>Promises.</b> K1 to K5 are each broken by a twin in the package {@code zoo} of the tests.
+ * <p><b>Promises.</b> K1 to K5 are each broken by a twin in the module {@code zoo}.
  *
  * <ol>
  *   <li>Q1 Every r owners of a key share one with every w of them exactly if r + w &gt; n.
@@ -44,7 +44,7 @@
  * "Flexible Paxos", 2016 (only quorums of different phases need to meet).
  *
  * <p><b>Left out.</b> Membership changes, so keys never move; several values of a key that readers merge
- * (module activeactive); writes that depend on the previous value; log compaction; sessions that expire.
+ * (module activeactive); writes that depend on the previous value; sessions that expire.
  * A Merkle tree has 4096 leaves and a message carries the copies of at most 16 of them, which is little
  * only if there are not many more keys than that.
  */

@@ -10,7 +10,7 @@
  * replace. Each request carries the name of its client and a sequence number. The database stores the
  * last number and answer of each client together with its content, so a retry is harmless.
  *
- * <p><b>Promises.</b> Each is broken by a twin in the package {@code zoo} of the tests.
+ * <p><b>Promises.</b> Each is broken by a twin in the module {@code zoo}.
  *
  * <ol>
  *   <li>X1 A command is applied once, however often it is sent.

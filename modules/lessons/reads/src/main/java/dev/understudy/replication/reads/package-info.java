@@ -16,7 +16,7 @@
  * Serving} (the part of the replica); {@code Ages} (how a replica learns how old its data is). {@link
  * ReadRules} contains the rules that must never be left out.
  *
- * <p><b>Promises.</b> Each is broken by twins in the package {@code zoo} of the tests.
+ * <p><b>Promises.</b> Each is broken by twins in the module {@code zoo}.
  *
  * <ol>
  *   <li>V1 A client finds what it has read before and what it was told of (monotonic reads, read

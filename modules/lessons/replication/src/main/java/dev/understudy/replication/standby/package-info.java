@@ -17,8 +17,7 @@
  * {@code Place} (which upstream a standby follows); {@code Standby} (the node). {@link TreeRules}
  * contains the rules that must never be left out.
  *
- * <p><b>Promises.</b> R4, R5 and R7 are each broken by a twin in the package {@code zoo} of the
- * tests.
+ * <p><b>Promises.</b> R4, R5 and R7 are each broken by a twin in the module {@code zoo}.
  *
  * <ol>
  *   <li>R4 At every moment a standby's log is a prefix of its upstream's, except for entries that a
