@@ -1,7 +1,7 @@
 /**
  * Start here: {@link dev.understudy.quorum.lesson.QuorumNode}. The rest of this package removes its
- * restrictions: {@link Keeper} is a node for clients that may ask any node, with repair, sloppy quorums,
- * log compaction and keys that are spread over many nodes.
+ * restrictions: {@link Keeper} is a node for clients that may ask any node, with repair, sloppy
+ * quorums, log compaction and keys that are spread over many nodes.
  *
  * <p><b>Problem.</b> While a leader is down nobody can write, and if it is far away everybody waits. But
  * without a leader nothing orders the writes, nobody knows which node has missed one, and a retry at

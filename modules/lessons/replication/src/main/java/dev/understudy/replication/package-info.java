@@ -19,7 +19,8 @@
  * in which mode?); {@code Membership} (a replica that lost its disk); {@code Operator} (who leads?). {@code
  * Rules} contains the rules that must never be left out.
  *
- * <p><b>Promises.</b> R1 to R6, S1, S3, S4, O1 and O3 are each broken by a twin in the module {@code zoo}.
+ * <p><b>Promises.</b> R1 to R6, S1, S3, S4, O1 and O3 are each broken by a twin in the module
+ * {@code zoo}.
  *
  * <ol>
  *   <li>R1, R2 With SYNC and QUORUM an acknowledged write survives the loss of the leader: with QUORUM as
