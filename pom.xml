@@ -72,6 +72,7 @@
   <properties>
     <maven.compiler.source>17</maven.compiler.source>
     <maven.compiler.target>17</maven.compiler.target>
+    <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- The last part of the automatic module name. A module sets it if its folder has a hyphen. -->
@@ -261,7 +262,6 @@
             <parameters>true</parameters>
             <compilerArgs>
               <arg>-Xlint:all,-classfile,-processing</arg>
-              <arg>-Werror</arg>
             </compilerArgs>
           </configuration>
         </plugin>
@@ -462,13 +462,16 @@
 
   <profiles>
     <profile>
-      <!-- A JDK 17 has the right API anyway, and compiles faster without this option. -->
       <id>later-jdk</id>
       <activation>
         <jdk>[18,)</jdk>
       </activation>
       <properties>
+        <!-- A JDK 17 has the right API anyway, and compiles faster without this option. -->
         <maven.compiler.release>17</maven.compiler.release>
+        <!-- Warnings and format are judged on JDK 17, so that a new compiler fails no build. -->
+        <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
+        <spotless.check.skip>true</spotless.check.skip>
       </properties>
     </profile>
     <profile>
@@ -481,6 +484,7 @@
       </activation>
       <properties>
         <maven.test.skip>true</maven.test.skip>
+        <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
       </properties>
       <build>
         <directory>${project.basedir}/target/lab</directory>
@@ -531,8 +535,12 @@
     <profile>
       <!-- Error Prone. The script .ci/lint runs it, and says which files are left out. -->
       <id>lint</id>
+      <properties>
+        <!-- Apart from the usual build, whose classes Maven would not compile again. -->
+        <lint.folder>target/lint</lint.folder>
+      </properties>
       <build>
-        <directory>${project.basedir}/target/lint</directory>
+        <directory>${project.basedir}/${lint.folder}</directory>
         <plugins>
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>

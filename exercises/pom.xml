@@ -13,7 +13,6 @@
   <description>What learners write, and the proof that its judges can tell right from wrong</description>
 
   <properties>
-    <!-- Error Prone checks the folder solution instead. -->
     <exercises.folder>yours</exercises.folder>
   </properties>
 
@@ -128,6 +127,35 @@
       </build>
     </profile>
     <profile>
+      <!-- Error Prone checks solutions and trials. Their classes stay off the class path of the judges. -->
+      <id>lint</id>
+      <properties>
+        <exercises.folder>solution</exercises.folder>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>solutions</id>
+                <goals>
+                  <goal>testCompile</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/solutions</outputDirectory>
+                  <testExcludes combine.self="override"/>
+                  <testIncludes>
+                    <include>*.java</include>
+                  </testIncludes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- -Dtrial=LogShipping compiles that learner's class and runs its suite as a plain JUnit test. -->
       <id>one-trial</id>
       <activation>
@@ -141,6 +169,7 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <compilerArgs combine.self="override"/>
+              <failOnWarning>false</failOnWarning>
               <testExcludes combine.self="override"/>
               <testIncludes>
                 <include>${trial}.java</include>

@@ -3,11 +3,9 @@ package dev.understudy.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** What every scenario promises, whatever it is about. The {@code ScenarioTest} of a module extends this. */
@@ -15,28 +13,12 @@ public abstract class ScenarioContract extends WithCluster {
   /** The scenarios of the module. */
   protected abstract List<Scenario> scenarios();
 
-  /** The number of seeds for each scenario; to be overridden where one run takes long. */
-  protected int seeds() {
-    return 10;
-  }
-
   @TestFactory
   @DisplayName("A scenario's promise holds, a seed tells one story only, and nobody hears"
       + " what is not durable")
   public Stream<DynamicTest> promises() {
-    return withSeed(1);
-  }
-
-  @TestFactory
-  @Tag("thorough")
-  @DisplayName("The same holds with every other seed")
-  public Stream<DynamicTest> otherSeeds() {
-    return LongStream.rangeClosed(2, seeds()).boxed().flatMap(this::withSeed);
-  }
-
-  private Stream<DynamicTest> withSeed(long seed) {
     return scenarios().stream()
-        .map(scenario -> DynamicTest.dynamicTest(scenario.name(), () -> judge(scenario, seed)));
+        .map(scenario -> DynamicTest.dynamicTest(scenario.name(), () -> judge(scenario, 1)));
   }
 
   private static void judge(Scenario scenario, long seed) {

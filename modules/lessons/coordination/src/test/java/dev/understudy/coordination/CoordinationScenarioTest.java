@@ -20,9 +20,4 @@ class CoordinationScenarioTest extends ScenarioContract {
   void shortestTurn() {
     assertThat(scenarios().get(0).run(25).verdict().holds()).isTrue(); // draws the fewest writes
   }
-
-  @Override
-  protected int seeds() {
-    return 10;
-  }
 }

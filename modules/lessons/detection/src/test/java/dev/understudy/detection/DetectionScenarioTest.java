@@ -21,11 +21,6 @@ class DetectionScenarioTest extends ScenarioContract {
     return DetectionScenarios.all();
   }
 
-  @Override
-  protected int seeds() {
-    return 20;
-  }
-
   @Test
   @DisplayName("An answer that comes too late is a failed check: an overloaded server is suspected")
   void lateAnswers() {

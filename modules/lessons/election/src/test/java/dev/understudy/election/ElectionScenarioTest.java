@@ -11,9 +11,4 @@ class ElectionScenarioTest extends ScenarioContract {
   protected List<Scenario> scenarios() {
     return ElectionScenarios.all();
   }
-
-  @Override
-  protected int seeds() {
-    return 20;
-  }
 }

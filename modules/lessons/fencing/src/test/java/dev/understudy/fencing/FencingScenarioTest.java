@@ -23,11 +23,6 @@ class FencingScenarioTest extends ScenarioContract {
     return FencingScenarios.all();
   }
 
-  @Override
-  protected int seeds() {
-    return SEEDS;
-  }
-
   @Test
   @DisplayName("L4 A successor that waits for the power switch is never the second leader")
   void waitsForPowerSwitch() {

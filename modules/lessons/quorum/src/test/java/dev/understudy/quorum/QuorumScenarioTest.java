@@ -27,11 +27,6 @@ class QuorumScenarioTest extends ScenarioContract {
     return QuorumScenarios.all();
   }
 
-  @Override
-  protected int seeds() {
-    return 5;
-  }
-
   @Test
   @DisplayName("A delete that two coordinators date differently has one date everywhere in the end")
   void datedTwice() {

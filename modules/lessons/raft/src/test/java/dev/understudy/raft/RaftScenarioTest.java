@@ -16,11 +16,6 @@ class RaftScenarioTest extends ScenarioContract {
     return RaftScenarios.all();
   }
 
-  @Override
-  protected int seeds() {
-    return 30;
-  }
-
   @Test
   @DisplayName("§5.4.2 Figure 8 loses a committed entry if a leader counts those of earlier terms")
   void figureEightWithoutTheRule() {

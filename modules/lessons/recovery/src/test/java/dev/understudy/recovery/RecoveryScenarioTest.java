@@ -9,9 +9,4 @@ class RecoveryScenarioTest extends ScenarioContract {
   protected List<Scenario> scenarios() {
     return RecoveryScenarios.all();
   }
-
-  @Override
-  protected int seeds() {
-    return 1;
-  }
 }

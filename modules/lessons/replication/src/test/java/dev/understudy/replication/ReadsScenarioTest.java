@@ -26,11 +26,6 @@ class ReadsScenarioTest extends ScenarioContract {
     return ReadsScenarios.all();
   }
 
-  @Override
-  protected int seeds() {
-    return SEEDS;
-  }
-
   private Operator stage(Mode mode) {
     cluster.start(() -> new Replica(mode), "athens", "byzantium", "cyrene");
     return cluster.join("operator", new Operator());

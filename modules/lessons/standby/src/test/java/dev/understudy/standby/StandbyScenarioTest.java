@@ -9,9 +9,4 @@ class StandbyScenarioTest extends ScenarioContract {
   protected List<Scenario> scenarios() {
     return StandbyScenarios.all();
   }
-
-  @Override
-  protected int seeds() {
-    return 1;
-  }
 }

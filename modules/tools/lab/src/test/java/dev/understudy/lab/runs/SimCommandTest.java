@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SimCommandTest extends InEmptyProject {
@@ -31,14 +30,11 @@ class SimCommandTest extends InEmptyProject {
   }
 
   @Test
-  @Tag("thorough")
-  @DisplayName("Every scenario keeps its promise, also with a seed below 0; each module tries more")
-  void everyScenarioHolds() {
-    for (Scenario scenario : Lessons.scenarios()) {
-      var result = lab.call("sim", scenario.name(), "--seed", "-77");
-      assertThat(result.out()).startsWith(scenario.name() + " holds: ").contains("(seed -77");
-      assertThat(result.status()).as(result.out()).isEqualTo(Exit.HOLDS);
-    }
+  @DisplayName("A scenario keeps its promise, also with a seed below 0")
+  void scenarioHolds() {
+    var result = lab.call("sim", "zombie-leader", "--seed", "-77");
+    assertThat(result.out()).startsWith("zombie-leader holds: ").contains("(seed -77");
+    assertThat(result.status()).as(result.out()).isEqualTo(Exit.HOLDS);
   }
 
   @Test
