@@ -91,8 +91,10 @@ final class Bus {
       });
     } catch (CompletionException failed) {
       Throwable cause = failed.getCause();
-      if (cause instanceof BindException
-          && !String.valueOf(cause.getMessage()).contains("denied")) {
+      String reason = String.valueOf(cause.getMessage()); // may be in the user's language
+      boolean isDenied =
+          reason.contains("denied") || (own.port() < 1024 && !reason.contains("in use"));
+      if (cause instanceof BindException && !isDenied) {
         throw new AddressTakenException(own, cause);
       }
       throw new IllegalStateException("cannot listen at " + own + ": " + cause.getMessage(), cause);

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -156,7 +157,19 @@ public final class RealDisk implements Disk {
     try {
       return action.call();
     } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      throw new UncheckedIOException(e + (isReadOnly(e) ? " (Read-only file system)" : ""), e);
+    }
+  }
+
+  /** Asks the file system, because the reason in the exception is in the user's language. */
+  private static boolean isReadOnly(IOException failure) {
+    try {
+      return failure instanceof FileSystemException named
+          && !failure.toString().contains("Read-only")
+          && named.getReason() != null
+          && Files.getFileStore(known(Path.of(named.getFile()))).isReadOnly();
+    } catch (IOException unknown) {
+      return false;
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.understudy.backup;
 
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -20,7 +21,7 @@ final class FileNames {
   private FileNames() {}
 
   static String id(long number, Kind kind) {
-    return "%06d-%s".formatted(number, kind.word());
+    return String.format(Locale.ROOT, "%06d-%s", number, kind.word());
   }
 
   /** The number in an id, or in a name that begins with one. */

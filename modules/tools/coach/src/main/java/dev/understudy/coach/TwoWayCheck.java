@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -31,7 +32,7 @@ public final class TwoWayCheck implements AutoCloseable {
     /** {@code 05-log-shipping, mutant: It puts entries behind a gap}. */
     public String name() {
       String what =
-          kind == Kind.MUTANT ? "mutant: " + mutant.title() : kind.name().toLowerCase();
+          kind == Kind.MUTANT ? "mutant: " + mutant.title() : kind.name().toLowerCase(Locale.ROOT);
       return exercise.id() + ", " + what;
     }
   }

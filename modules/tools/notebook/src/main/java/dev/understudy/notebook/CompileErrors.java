@@ -80,7 +80,7 @@ final class CompileErrors {
    * snippet.
    */
   private static List<String> message(Diag error) {
-    return Tracebacks.withoutWrapper(error.getMessage(Locale.ENGLISH))
+    return Tracebacks.withoutWrapper(error.getMessage(Locale.ROOT))
         .lines()
         .filter(line -> !line.isBlank() && !line.matches("\\s*location:\\s*class\\s*"))
         .map(String::strip)

@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
@@ -130,8 +131,12 @@ final class WorldExtension implements TestTemplateInvocationContextProvider {
       if (lastMessages.size() == MOST_MESSAGES) {
         lastMessages.remove();
       }
-      lastMessages.add("  %10.3f ms  to %s: %s"
-          .formatted(world.nowNanos() / 1e6, delivery.message().address(), delivery.body()));
+      lastMessages.add(String.format(
+          Locale.ROOT,
+          "  %10.3f ms  to %s: %s",
+          world.nowNanos() / 1e6,
+          delivery.message().address(),
+          delivery.body()));
       delivery.next();
     }
 

@@ -135,7 +135,7 @@ public final class ReviewCommand implements Callable<Integer> {
   }
 
   private String command(Run run) {
-    return "./lab review %s --run %s --seed %d"
+    return "./lab review %s --run %s --seed %s"
         .formatted(
             Program.quoted(file.toString()), Program.quoted(run.incident().word()), run.seed());
   }
