@@ -92,7 +92,8 @@
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.20</slf4j.version>
     <!-- Modules that no test of ours should need JIT tiers or a big heap for: short runs, many of them. -->
-    <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx2g</test.jvm.flags>
+    <!-- Tests run in the user's locale. Only its digits are fixed, since tests compare the numbers in messages. -->
+    <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx2g -Duser.extensions=u-nu-latn</test.jvm.flags>
     <!-- false in a module whose tests share what a JVM has only one of. -->
     <test.classes.at.once>true</test.classes.at.once>
     <!-- More in a module whose tests mostly wait for other processes. -->
@@ -273,6 +274,8 @@
             <groups>${test.tags}</groups>
             <excludedGroups>${test.tags.left.out}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
+            <!-- What would change the output of a process that a test starts. Only thorough tests read our other variables. -->
+            <excludedEnvironmentVariables>UNDERSTUDY_SEEDS,JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS,CLICOLOR_FORCE,JPY_PARENT_PID,TAR_OPTIONS</excludedEnvironmentVariables>
             <properties>
               <!-- Several classes at once; within a class one test after the other. -->
               <configurationParameters>

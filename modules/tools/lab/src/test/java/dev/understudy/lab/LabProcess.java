@@ -4,6 +4,7 @@ import dev.understudy.notebook.JavaCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -123,7 +124,7 @@ public final class LabProcess implements AutoCloseable {
   }
 
   private void read() {
-    try (BufferedReader out = process.inputReader()) {
+    try (BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
       StringBuilder line = new StringBuilder();
       for (int letter = out.read(); letter >= 0; letter = out.read()) {
         if (letter != '\n') {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisabledOnOs(OS.WINDOWS)
 class LabScriptTest {
   private static final String TOOLS =
-      "cat cmp cp dirname find flock head ls mkdir mv readlink rm sed sh sleep tr";
+      "cat cmp cp dirname find flock head id locale ls mkdir mv readlink rm sed sh sleep tr";
 
   @TempDir
   private Path folder;
@@ -34,6 +34,7 @@ class LabScriptTest {
   private Path project;
   private Path java;
   private Path source;
+  private Path tools;
 
   @BeforeEach
   void writeScarecrows() throws IOException {
@@ -54,6 +55,7 @@ class LabScriptTest {
         echo jar >"$2/target/lab/understudy-${2##*/}-1.jar"
         """);
     java = java("17.0.1");
+    tools = tools();
     Instant past = Instant.parse("2020-01-01T00:00:00Z");
     for (Path file :
         List.of(project.resolve("pom.xml"), project.resolve("modules/tools/lab/pom.xml"))) {
@@ -104,6 +106,8 @@ class LabScriptTest {
     assertThat(lab(java, "drill", "--manager=hazelcast").out()).contains(".lab/managers/*|");
     assertThat(lab(java, "drill", "--vertx-ha").out()).contains(".lab/managers/*|");
     assertThat(lab(java, "bench").out()).contains(".lab/lib/*:", ".lab/benchmarks/*|");
+    program(tools.resolve("etcd"), "");
+    assertThat(lab(java, "drill", "--processes").out()).contains(".lab/benchmarks/*|");
     assertThat(Files.readAllLines(project.resolve("maven-calls")))
         .containsExactly("modules/tools/lab", "modules/engine/managers", "benchmarks");
     assertThat(project.resolve(".lab/managers").toFile().list())
@@ -155,10 +159,8 @@ class LabScriptTest {
   }
 
   private Result withFolders(String home, String temporary) throws Exception {
-    return run(
-        project.resolve("lab"),
-        Map.of(
-            "JAVA_HOME", java.toString(), "XDG_STATE_HOME", "", "HOME", home, "TMPDIR", temporary));
+    var environment = Map.of("JAVA_HOME", java.toString(), "HOME", home, "TMPDIR", temporary);
+    return run(project.resolve("lab"), environment);
   }
 
   @Test
@@ -209,12 +211,11 @@ class LabScriptTest {
   @Test
   @DisplayName("Where there is no flock, the lock of a lab that has died holds nobody up")
   void deadHolderIsNoHolder() throws Exception {
-    Path tools = tools("flock");
+    Files.deleteIfExists(tools.resolve("flock"));
     Process gone = new ProcessBuilder("true").start();
     gone.waitFor();
     write(project.resolve(".lab/build.lock.d/pid"), gone.pid() + "\n");
-    var environment = Map.of("JAVA_HOME", java.toString(), "PATH", tools.toString());
-    Result result = run(project.resolve("lab"), environment);
+    Result result = lab(java);
     assertThat(result.err()).contains("building...");
     assertThat(result.status()).isZero();
     assertThat(project.resolve(".lab/build.lock.d")).doesNotExist();
@@ -228,8 +229,7 @@ class LabScriptTest {
         .contains("17 or later");
     assertThat(lab(java("11.0.2")).err()).contains("is version 11.0.2");
     assertThat(lab(folder.resolve("nowhere")).err()).contains("no bin/java");
-    var noJava = Map.of("PATH", tools("java").toString());
-    assertThat(run(project.resolve("lab"), noJava).err()).contains("no java on the PATH");
+    assertThat(run(project.resolve("lab"), Map.of()).err()).contains("no java on the PATH");
     Files.delete(java.resolve("bin/javac"));
     Result result = lab(java);
     assertThat(result.err()).contains("has no compiler");
@@ -269,20 +269,19 @@ class LabScriptTest {
         .directory(folder.toFile())
         .redirectOutput(folder.resolve("out").toFile())
         .redirectError(folder.resolve("err").toFile());
-    builder.environment().remove("JAVA_HOME");
+    builder.environment().clear();
+    builder.environment().put("PATH", tools.toString());
     builder.environment().putAll(environment);
     return builder.start();
   }
 
-  /** A folder for a PATH with all that the script needs but one program. */
-  private Path tools(String missing) throws IOException {
-    Path tools = Files.createDirectories(folder.resolve("tools without " + missing));
+  /** The script's whole PATH: what it needs, and nothing else that this machine has. */
+  private Path tools() throws IOException {
+    Path tools = Files.createDirectories(folder.resolve("tools"));
     for (String tool : TOOLS.split(" ")) {
-      for (String place : List.of("/bin/", "/usr/bin/")) {
-        Path program = Path.of(place + tool);
-        if (!tool.equals(missing) && Files.exists(program) && !Files.exists(tools.resolve(tool))) {
-          program(tools.resolve(tool), "#!/bin/sh\nexec " + program + " \"$@\"\n");
-        }
+      Path program = Path.of(Files.exists(Path.of("/usr/bin", tool)) ? "/usr/bin" : "/bin", tool);
+      if (Files.exists(program)) {
+        program(tools.resolve(tool), "#!/bin/sh\nexec " + program + " \"$@\"\n");
       }
     }
     return tools;
