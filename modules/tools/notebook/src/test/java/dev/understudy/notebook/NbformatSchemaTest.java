@@ -1,7 +1,6 @@
 package dev.understudy.notebook;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.networknt.schema.JsonSchema;
@@ -11,28 +10,25 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("thorough")
+@EnabledIfEnvironmentVariable(named = "UNDERSTUDY_DATA", matches = ".+")
 class NbformatSchemaTest {
   @TempDir
   private Path folder;
-
-  private static Path schemaFile() {
-    String data = System.getenv("UNDERSTUDY_DATA");
-    Path folder = data == null ? Path.of("../../../../shared/data") : Path.of(data);
-    return folder.resolve("nbformat/nbformat.v4.5.schema.json");
-  }
 
   @Test
   @DisplayName(
       "What the runner writes is what Jupyter's own schema allows, also for cells that fail")
   void valid() throws Exception {
-    assumeTrue(
-        Files.isRegularFile(schemaFile()),
-        "no nbformat schema: set UNDERSTUDY_DATA to the folder that holds nbformat/nbformat.v4.5.schema.json");
+    Path file = Path.of(System.getenv("UNDERSTUDY_DATA"), "nbformat/nbformat.v4.5.schema.json");
+    assertThat(file).as("in the folder UNDERSTUDY_DATA").isRegularFile();
     JsonSchema schema =
-        JsonSchemaFactory.getInstance(VersionFlag.V4).getSchema(Files.readString(schemaFile()));
+        JsonSchemaFactory.getInstance(VersionFlag.V4).getSchema(Files.readString(file));
     NotebookRunner runner = new NotebookRunner(RunMode.RUN, Duration.ofMinutes(10));
     for (String name : new String[] {"healthy.ipynb", "throws.ipynb", "does-not-compile.ipynb"}) {
       NotebookOutcome outcome = runner.run(Notebooks.copy(name, folder));

@@ -1,7 +1,6 @@
 package dev.understudy.checker.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.understudy.checker.Linearizability;
 import dev.understudy.checker.OffendingPart;
@@ -10,14 +9,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Histories of real systems, with verdicts from other tools. */
+@Tag("thorough")
+@EnabledIfEnvironmentVariable(named = "UNDERSTUDY_DATA", matches = ".+")
 class OutsideHistoriesTest {
   private static Path folder() {
-    String data = System.getenv("UNDERSTUDY_DATA");
-    return (data == null ? Path.of("../../../../shared/data") : Path.of(data)).resolve("porcupine");
+    return Path.of(System.getenv("UNDERSTUDY_DATA"), "porcupine");
   }
 
   @ParameterizedTest
@@ -25,9 +27,7 @@ class OutsideHistoriesTest {
   @DisplayName("The verdicts on histories of real systems equal those of other tools")
   void agreesWithOthers(String kind, int atLeast) throws IOException, UnreadableHistoryException {
     Path verdicts = folder().resolve("verdicts.csv");
-    assumeTrue(
-        Files.isRegularFile(verdicts),
-        "no outside histories: set UNDERSTUDY_DATA to the folder that holds porcupine/verdicts.csv");
+    assertThat(verdicts).as("in the folder UNDERSTUDY_DATA").isRegularFile();
     Dialect<?, ?, ?> dialect =
         Dialect.ALL.stream().filter(one -> one.name().equals(kind)).findFirst().orElseThrow();
     int judged = 0;

@@ -1,7 +1,6 @@
 package dev.understudy.text.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.understudy.text.SharedText;
 import dev.understudy.text.SimpleText;
@@ -16,21 +15,20 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Traces of real editors, whose final text others recorded. */
+@Tag("thorough")
+@EnabledIfEnvironmentVariable(named = "UNDERSTUDY_DATA", matches = ".+")
 class OutsideTracesTest {
   private static List<Trace> read(String name) throws IOException {
-    String data = System.getenv("UNDERSTUDY_DATA");
-    Path file = (data == null ? Path.of("../../../../shared/data") : Path.of(data))
-        .resolve("traces")
-        .resolve(name + ".json.gz");
-    assumeTrue(
-        Files.isRegularFile(file),
-        "no outside traces: set UNDERSTUDY_DATA to the folder that holds traces/" + name);
+    Path file = Path.of(System.getenv("UNDERSTUDY_DATA"), "traces", name + ".json.gz");
+    assertThat(file).as("in the folder UNDERSTUDY_DATA").isRegularFile();
     try (InputStream in = Files.newInputStream(file)) {
       return Trace.read(in);
     }
