@@ -1,6 +1,7 @@
 package dev.understudy.exercises;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.understudy.coach.Catalogue;
@@ -139,6 +140,9 @@ class ExercisesTest {
         .filter(one -> name.equals(one.className() + ".java"))
         .findFirst()
         .orElseThrow(() -> new AssertionError("no exercise asks for " + name + " any more"));
+    Path solution = exercise.folder().resolve("solution").resolve(name);
+    assumeTrue(
+        Files.mismatch(file, solution) >= 0, "it is today's solution, which is judged anyway");
     Case finished = new Case(exercise, Kind.SOLUTION, Files.readString(file), null);
     Verdict verdict = CHECK.verdict(finished, Question.FIRST_FAILURE);
     assertThat(verdict.problems()).isEmpty();

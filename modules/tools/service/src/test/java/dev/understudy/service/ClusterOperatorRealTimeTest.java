@@ -3,6 +3,8 @@ package dev.understudy.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.understudy.backup.DirectoryTarget;
+import dev.understudy.backup.Restore;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.distributed.ClusterFile;
@@ -12,6 +14,7 @@ import dev.understudy.distributed.ProcessCluster;
 import dev.understudy.distributed.RunningMember;
 import dev.understudy.launch.Program;
 import dev.understudy.raft.RaftAdmin;
+import dev.understudy.store.StoreLoop;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -31,13 +34,17 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Real processes on the folders that an earlier release wrote, changed while a client writes. */
+/** Clusters on the folders that earlier releases wrote; some are changed while a client writes. */
 @Tag("real-time")
 @Tag("thorough")
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(900)
 class ClusterOperatorRealTimeTest {
+  private static final Path RELEASED = Path.of("src/test/resources/released");
+
   @TempDir
   private Path temporary;
 
@@ -62,18 +69,14 @@ class ClusterOperatorRealTimeTest {
     }
   }
 
-  private void unpack(String protocol) throws IOException {
-    Path zip = temporary.resolve("clusters.zip");
-    try (var released = getClass().getResourceAsStream("/released/clusters.zip")) {
-      Files.copy(released, zip);
-    }
-    try (FileSystem archive = FileSystems.newFileSystem(zip);
+  private void unpack(String zip, String folder) throws IOException {
+    try (FileSystem archive = FileSystems.newFileSystem(RELEASED.resolve(zip));
         Stream<Path> files = Files.walk(archive.getPath(""))) {
       for (Path file : files.skip(1).toList()) {
         Files.copy(file, temporary.resolve(file.toString()));
       }
     }
-    data = temporary.resolve(protocol);
+    data = temporary.resolve(folder);
     cluster = new LocalCluster(
         data,
         name ->
@@ -119,13 +122,50 @@ class ClusterOperatorRealTimeTest {
 
   @AfterEach
   void stop() {
-    cluster.stop();
+    if (ClusterFile.existsIn(data)) {
+      cluster.stop();
+    }
+  }
+
+  /** Raft's members have snapshots, and one was replaced. The first leader of replication lags. */
+  @ParameterizedTest
+  @CsvSource({"RAFT, raft", "RAFT, restored", "REPLICATION, replication", "REPLICATION, restored"})
+  @DisplayName("A cluster of release 0.3 continues from its folders, and from its backup")
+  void continues(ProcessProtocol protocol, String folder) throws Exception {
+    unpack("0.3/" + protocol.word() + ".zip", folder);
+    try (StoreLoop loop = new StoreLoop()) {
+      if (folder.equals("restored")) {
+        Path store = temporary.resolve("store");
+        loop.await(() -> Restore.from(DirectoryTarget.in(loop.vertx(), temporary.resolve("backup")))
+            .into(loop.vertx(), store));
+        ClusterBackup.found(store, temporary, data);
+      }
+      plan().write();
+      ClusterFile list = ClusterFile.read(data);
+      for (String name : list.members().keySet()) { // in this process, which is faster
+        loop.await(() -> DistributedCluster.join(loop.vertx(), protocol.options(data, name, list))
+            .compose(member -> member.deploy(name, protocol.node(list, credential -> false))));
+      }
+      try (var here = DistributedCluster.joinAsClient(data)) {
+        write(here.next(), 0);
+        assertNothingIsLost(here);
+      }
+    }
+  }
+
+  @Test
+  @DisplayName("An application of release 0.3 compiles, and its own state machines continue")
+  void application() throws Exception {
+    unpack("0.3/shops.zip", "");
+    Program shops = Program.java(RELEASED.resolve("0.3/Shops.java").toString());
+    assertThat(shops.with("read", data.toString()).output(Duration.ofMinutes(10)))
+        .contains("1275 bears of 1275; the books agree: true");
   }
 
   @Test
   @DisplayName("Raft keeps every write through add, replace and remove, which no client may order")
   void raft() throws IOException {
-    unpack("raft");
+    unpack("clusters.zip", "raft");
     cluster.start(plan());
     try (var here = DistributedCluster.joinAsClient(data)) {
       write(here.next(), 0);
@@ -146,7 +186,7 @@ class ClusterOperatorRealTimeTest {
   @Test
   @DisplayName("Replication refuses a wiped member, rebuilds it, and says what it cannot do")
   void replication() throws IOException {
-    unpack("replication");
+    unpack("clusters.zip", "replication");
     new ClusterFolder(data).setAside("byzantium");
     assertThatThrownBy(this::plan).hasMessageContaining("./lab cluster replace byzantium");
     cluster.startOthers("byzantium");

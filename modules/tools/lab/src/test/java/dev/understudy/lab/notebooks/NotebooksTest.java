@@ -1,6 +1,7 @@
 package dev.understudy.lab.notebooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.understudy.notebook.Notebook;
 import dev.understudy.notebook.NotebookCell;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs the notebooks of the course, and the released ones. Learners change those of the course, so
@@ -52,15 +54,19 @@ class NotebooksTest {
         .matches(notebooks().size() + " notebooks, [1-9][0-9]* cells, 0 errors");
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(strings = {"version-1", "0.3"})
   @Tag("thorough")
   @Execution(ExecutionMode.CONCURRENT)
   @DisplayName("The notebooks of a released version still run")
-  void released() throws IOException {
+  void released(String release) throws IOException {
     Path copies = folder.resolve("notebooks"); // what they write stays out of the sources
-    copy(Path.of("src/test/resources/released/version-1/notebooks"), copies);
+    copy(Path.of("src/test/resources/released", release, "notebooks"), copies);
     copy(Path.of("../../../benchmarks/results"), folder.resolve("benchmarks/results"));
-    List<Path> released = in(copies);
+    List<List<String>> today = notebooks().stream().map(NotebooksTest::code).toList();
+    List<Path> released =
+        in(copies).stream().filter(file -> !today.contains(code(file))).toList();
+    assumeFalse(released.isEmpty(), "their code is that of today's notebooks, which run anyway");
     assertThat(NotebooksJvm.run(RunMode.RUN, released))
         .matches(released.size() + " notebooks, [1-9][0-9]* cells, 0 errors");
   }
@@ -73,10 +79,10 @@ class NotebooksTest {
   }
 
   private static void copy(Path from, Path to) throws IOException {
-    Files.createDirectories(to);
-    try (Stream<Path> files = Files.list(from)) {
+    Files.createDirectories(to.getParent());
+    try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.toList()) {
-        Files.copy(file, to.resolve(file.getFileName()));
+        Files.copy(file, to.resolve(from.relativize(file)));
       }
     }
   }
