@@ -32,6 +32,12 @@
 set -euf
 [ "${MVNW_VERBOSE-}" != debug ] || set -x
 
+# Added for Understudy: some class files have names that Java can write only in a UTF-8 locale.
+case $(locale charmap 2>/dev/null) in
+UTF-8 | '') ;;
+*) export LC_ALL=C.UTF-8 ;;
+esac
+
 # OS specific support.
 native_path() { printf %s\\n "$1"; }
 case "$(uname)" in

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisabledOnOs(OS.WINDOWS)
 class MavenWrapperTest {
   private static final String TOOLS =
-      "basename cat dirname gzip ls mkdir mktemp mv rm sh sha256sum tar tr uname";
+      "basename cat dirname gzip locale ls mkdir mktemp mv rm sh sha256sum tar tr uname";
 
   @TempDir
   private Path folder;
@@ -29,7 +29,7 @@ class MavenWrapperTest {
   @BeforeEach
   void makeArchive() throws Exception {
     Path maven = Files.createDirectories(folder.resolve("apache-maven-1/bin")).resolve("mvn");
-    program(maven, "#!/bin/sh\necho maven is called with $1\n");
+    program(maven, "#!/bin/sh\necho maven is called with $1 in $LC_ALL\n");
     archive = folder.resolve("archive");
     assertThat(new ProcessBuilder(
                 "tar", "czf", archive.toString(), "-C", folder.toString(), "apache-maven-1")
@@ -46,10 +46,11 @@ class MavenWrapperTest {
   }
 
   @Test
-  @DisplayName("Each archive of Maven is checked against its own checksum")
+  @DisplayName(
+      "Each archive of Maven is checked against its own checksum; Maven gets a UTF-8 locale")
   void checksums() throws Exception {
     byte[] sum = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(archive));
-    assertThat(mvnw(HexFormat.of().formatHex(sum))).contains("maven is called with verify");
+    assertThat(mvnw(HexFormat.of().formatHex(sum))).contains("called with verify in C.UTF-8");
     assertThat(mvnw("0".repeat(64))).contains("Failed to validate").doesNotContain("is called");
   }
 
