@@ -77,19 +77,19 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- The last part of the automatic module name. A module sets it if its folder has a hyphen. -->
     <understudy.module>${project.basedir.name}</understudy.module>
-    <vertx.version>5.2.0</vertx.version>
-    <jackson.version>2.21.6</jackson.version>
-    <junit.version>5.14.4</junit.version>
+    <vertx.version>5.2.5</vertx.version>
+    <jackson.version>2.23.1</jackson.version>
+    <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <!-- The last one that runs on JDK 17. -->
     <errorprone.version>2.42.0</errorprone.version>
     <edn-java.version>0.7.1</edn-java.version>
     <jmh.version>1.37</jmh.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <microraft.version>0.7</microraft.version>
-    <micrometer.version>1.16.0</micrometer.version>
+    <microraft.version>0.9</microraft.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.20</slf4j.version>
     <!-- Modules that no test of ours should need JIT tiers or a big heap for: short runs, many of them. -->
@@ -144,12 +144,7 @@
           </exclusion>
         </exclusions>
       </dependency>
-      <!-- The newest that can be had; they work with the core above. -->
-      <dependency>
-        <groupId>io.vertx</groupId>
-        <artifactId>vertx-hazelcast</artifactId>
-        <version>5.1.5</version>
-      </dependency>
+      <!-- The newest that can be had; it works with the core above. -->
       <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-zookeeper</artifactId>

@@ -13,7 +13,7 @@
   <description>JMH benchmarks</description>
 
   <properties>
-    <pekko.version>1.7.0</pekko.version>
+    <pekko.version>1.7.1</pekko.version>
   </properties>
 
   <dependencies>
@@ -109,7 +109,7 @@
       <!-- The gRPC layer of etcd's Java client, without its retries and its threads. -->
       <groupId>io.etcd</groupId>
       <artifactId>jetcd-grpc</artifactId>
-      <version>0.8.6</version>
+      <version>0.8.7</version>
       <exclusions>
         <exclusion>
           <groupId>io.vertx</groupId>

@@ -14,7 +14,7 @@
   <description>Vert.x's cluster managers and its own high availability, to be compared with ours</description>
 
   <properties>
-    <zookeeper.version>3.9.3</zookeeper.version>
+    <zookeeper.version>3.9.6</zookeeper.version>
   </properties>
 
   <dependencies>
@@ -57,7 +57,7 @@
     <dependency>
       <groupId>org.xerial.snappy</groupId>
       <artifactId>snappy-java</artifactId>
-      <version>1.1.10.5</version>
+      <version>1.1.10.12</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>

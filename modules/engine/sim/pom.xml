@@ -21,7 +21,6 @@
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-circuit-breaker</artifactId>
-      <version>5.1.6</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -193,13 +193,13 @@
         <dependency>
           <groupId>io.kubernetes</groupId>
           <artifactId>client-java-api</artifactId>
-          <version>24.0.0</version>
+          <version>27.0.1</version>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>org.yaml</groupId>
           <artifactId>snakeyaml</artifactId>
-          <version>2.4</version>
+          <version>2.7</version>
           <scope>test</scope>
         </dependency>
       </dependencies>

@@ -16,8 +16,8 @@
   <properties>
     <!-- A notebook that runs owns the standard streams of the JVM. -->
     <test.classes.at.once>false</test.classes.at.once>
-    <asm.version>9.9.1</asm.version>
-    <commonmark.version>0.27.1</commonmark.version>
+    <asm.version>9.11.1</asm.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <jeromq.version>0.6.0</jeromq.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
   </properties>
@@ -27,7 +27,7 @@
     <dependency>
       <groupId>org.jsoup</groupId>
       <artifactId>jsoup</artifactId>
-      <version>1.21.2</version>
+      <version>1.24.1</version>
     </dependency>
     <dependency>
       <groupId>dev.understudy</groupId>

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * MicroRaft 0.7 for comparison, as its users run it in one JVM: with its own executors, a thread
+ * MicroRaft 0.9 for comparison, as its users run it in one JVM: with its own executors, a thread
  * for each node, and its default batch sizes and snapshots. It runs in memory, passes messages as
  * objects, and has our key-value store as its state machine.
  */

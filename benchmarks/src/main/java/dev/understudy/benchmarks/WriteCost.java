@@ -58,7 +58,7 @@ public record WriteCost(
       case "raft" -> "raft";
       case "client" -> words + ", through a client";
       case "floor" -> "floor, " + (mode.equals("SYNC") ? "all" : words);
-      default -> "MicroRaft 0.7";
+      default -> "MicroRaft 0.9";
     };
   }
 }

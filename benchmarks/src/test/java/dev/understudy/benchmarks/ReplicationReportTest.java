@@ -161,7 +161,7 @@ class ReplicationReportTest {
     assertThat(report.ratioTable().text()).contains("1.20", "at most 1.25", "reached", "missed");
     assertThat(report.latency().svg()).contains("3 × async", "3 × floor, quorum", ">30<");
     assertThat(report.throughput().svg())
-        .contains("3 × MicroRaft 0.7", ">1,280<")
+        .contains("3 × MicroRaft 0.9", ">1,280<")
         .doesNotContain("async");
   }
 

@@ -252,6 +252,7 @@ public final class RecordCodec {
     private static final long serialVersionUID = 1;
 
     @Override
+    @SuppressWarnings("deprecation") // its successor is missing in the Jackson of Vert.x's own BOM
     public JsonTypeInfo.Value findPolymorphicTypeInfo(MapperConfig<?> config, Annotated annotated) {
       return isFamily(annotated.getRawType())
           ? JsonTypeInfo.Value.construct(
