@@ -104,6 +104,19 @@ class CrdtPaperTest {
   }
 
   @Test
+  @DisplayName(
+      "D4 No replica can count under the name that stored counters use for a cleared count")
+  void reservesClearedNames() {
+    GCounter stored = new GCounter(Map.of("athens", 10L, "cleared:athens", 3L));
+    assertThat(stored.value()).isEqualTo(7);
+    assertThat(stored.clear().counts()).isEqualTo(Map.of("athens", 10L, "cleared:athens", 10L));
+    assertThatThrownBy(() -> stored.increment("cleared:athens", 3))
+        .hasMessageContaining("'cleared:athens' another name");
+    assertThatThrownBy(() -> PnCounter.ZERO.add("cleared:athens", -3))
+        .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  @Test
   @DisplayName("A map that was stored without versions is read")
   void readsMapWithoutVersions() {
     RecordCodec codec = new RecordCodec();
