@@ -48,15 +48,15 @@ final class Admission {
   }
 
   void askToJoin(String leader) {
-    raft.tell(leader, new Join(nonce));
+    raft.host.send(leader, new Join(nonce));
   }
 
   void onWelcome(String leader, Welcome welcome) {
     if (isWaiting() && welcome.nonce() == nonce) {
       origin = new Origin(List.of(), welcome.position());
       raft.observeTerm(welcome.position().epoch()); // earlier leaders may count it as the old voter
-      raft.store(origin);
-      raft.note("is admitted by " + leader);
+      raft.host.save(origin);
+      raft.host.trace("is admitted by " + leader);
     }
   }
 
@@ -68,7 +68,7 @@ final class Admission {
       raft.followers.reset(node);
       raft.reads.whenConfirmed(() -> {
         if (raft.isLeader() && isLearner(node)) {
-          raft.tell(node, new Welcome(join.nonce(), raft.position()));
+          raft.host.send(node, new Welcome(join.nonce(), raft.position()));
         }
       });
     }

@@ -75,7 +75,7 @@ final class CatchUp {
       send(follower, outgoing.get(follower));
     } else {
       Position at = raft.position();
-      raft.tell(
+      raft.host.send(
           follower,
           new AppendEntries(raft.currentTerm, at.index(), at.epoch(), List.of(), at.index()));
     }
@@ -87,7 +87,7 @@ final class CatchUp {
     int offset = snapshot.received();
     String data = snapshot.pieces().get(offset).text();
     boolean done = offset + 1 == snapshot.pieces().size();
-    raft.tell(
+    raft.host.send(
         follower,
         new InstallSnapshot(raft.currentTerm, last.index(), last.epoch(), offset, data, done));
   }
@@ -122,7 +122,7 @@ final class CatchUp {
   /** The numbers are those of the receiver's rules in Figure 13. */
   void onInstallSnapshot(String leader, InstallSnapshot request) {
     if (request.term() < raft.currentTerm) { // 1
-      raft.tell(leader, new AppendEntriesReply(raft.currentTerm, false, 0));
+      raft.host.send(leader, new AppendEntriesReply(raft.currentTerm, false, 0));
       return;
     }
     raft.follow(leader, request.term());
@@ -132,14 +132,14 @@ final class CatchUp {
     } else if (collect(request) && request.done()) { // 2, 3
       raft.log.replace(index, incoming.pieces()); // 5, 7
       raft.snapshots.restore(incoming.pieces()); // 8
-      raft.note("installs a snapshot up to entry " + index);
+      raft.host.trace("installs a snapshot up to entry " + index);
     } else { // 4
-      raft.tell(
+      raft.host.send(
           leader,
           new InstallSnapshotReply(request.term(), index, incoming.pieces().size()));
       return;
     }
-    raft.tell(leader, new AppendEntriesReply(raft.currentTerm, true, index));
+    raft.host.send(leader, new AppendEntriesReply(raft.currentTerm, true, index));
   }
 
   private boolean hasEntry(long index, long term) {

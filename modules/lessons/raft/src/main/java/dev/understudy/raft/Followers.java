@@ -36,7 +36,7 @@ final class Followers {
   }
 
   void becomeLeader() {
-    byName.replaceAll((follower, old) -> new Progress(raft.time()));
+    byName.replaceAll((follower, old) -> new Progress(raft.host.now()));
   }
 
   void followConfiguration() {
@@ -48,7 +48,7 @@ final class Followers {
 
   /** Forgets what this follower has acknowledged. */
   void reset(String follower) {
-    byName.put(follower, new Progress(raft.time()));
+    byName.put(follower, new Progress(raft.host.now()));
     raft.nextIndex.put(follower, raft.log.lastIndex() + 1);
     raft.matchIndex.put(follower, 0L);
   }
@@ -56,12 +56,12 @@ final class Followers {
   /** Counts rounds: one ends when the follower has all that the leader had at its beginning. */
   void heard(String follower) {
     Progress progress = byName.get(follower);
-    progress.heardAt = raft.time();
+    progress.heardAt = raft.host.now();
     boolean hasEnded = raft.matchIndex.get(follower) >= progress.goal;
     if (hasEnded || progress.goal == Long.MAX_VALUE) {
       progress.wasQuick = hasEnded && raft.isWithin(1, progress.roundBeganAt);
       progress.goal = raft.log.lastIndex();
-      progress.roundBeganAt = raft.time();
+      progress.roundBeganAt = raft.host.now();
     }
   }
 

@@ -124,11 +124,11 @@ final class Membership {
     Optional<Answer> known = raft.sessions.known(request);
     String objection = objection(change);
     if (known.isPresent()) {
-      raft.tell(request.client(), known.get().to(request, raft.position()));
+      raft.host.send(request.client(), known.get().to(request, raft.position()));
     } else if (!mayChange()
         || isBehind(change)
         || (objection.isEmpty() && awaitsVoters(request, change))) {
-      raft.tell(request.client(), new Busy(request.sequence(), 1));
+      raft.host.send(request.client(), new Busy(request.sequence(), 1));
     } else if (objection.isEmpty()) {
       decide(request, AGREED, Configuration.CODEC.encode(latest().after(change)));
     } else {
@@ -164,7 +164,7 @@ final class Membership {
     if (!(change instanceof Remove)) {
       return false;
     }
-    Duration askedAt = removalsAskedAt.computeIfAbsent(request, first -> raft.time());
+    Duration askedAt = removalsAskedAt.computeIfAbsent(request, first -> raft.host.now());
     List<String> voters = latest().after(change).voters();
     long alive = voters.stream()
         .filter(voter -> voter.equals(raft.self()) || raft.followers.wasHeardAfter(askedAt, voter))

@@ -67,6 +67,7 @@ public final class RaftServer extends RaftNode {
       boolean isJoining,
       boolean isReady) {}
 
+  final Host host = new Host();
   final RaftOptions options;
   final EncodedMachine<?, ?, ?> machine;
   final Sessions sessions = new Sessions();
@@ -314,7 +315,7 @@ public final class RaftServer extends RaftNode {
     return isMember && hasLeader() && hasCommittedInTerm() && isCurrent;
   }
 
-  // For the additions, which cannot call the protected methods of Node
+  // For the additions
 
   boolean hasCommittedInTerm() {
     return termAt(commitIndex) == currentTerm;
@@ -334,28 +335,31 @@ public final class RaftServer extends RaftNode {
     send(request.client(), new Rejected(request.sequence(), reason));
   }
 
-  void tell(String to, Record message) {
-    send(to, message);
-  }
-
-  void store(Record state) {
-    save(state);
-  }
-
-  Duration time() {
-    return now();
-  }
-
   boolean isWithin(int electionTimeouts, Duration since) {
     return now().minus(since).toNanos()
         < electionTimeouts * options.electionTimeout().toNanos();
   }
 
-  void after(String timer, Duration delay, Runnable action) {
-    setTimer(timer, delay, action);
-  }
+  /** The protected methods of {@code Node} that the additions need. */
+  final class Host {
+    void send(String to, Record message) {
+      RaftServer.this.send(to, message);
+    }
 
-  void note(String remark) {
-    trace(remark);
+    void save(Record state) {
+      RaftServer.this.save(state);
+    }
+
+    Duration now() {
+      return RaftServer.this.now();
+    }
+
+    void setTimer(String name, Duration delay, Runnable action) {
+      RaftServer.this.setTimer(name, delay, action);
+    }
+
+    void trace(String remark) {
+      RaftServer.this.trace(remark);
+    }
   }
 }

@@ -30,7 +30,7 @@ final class ReadIndex {
   }
 
   void answer(Request request, Supplier<Record> answer) {
-    whenConfirmed(() -> raft.tell(
+    whenConfirmed(() -> raft.host.send(
         request.client(), raft.isLeader() ? answer.get() : new NotLeader(request.sequence(), "")));
   }
 
@@ -55,8 +55,8 @@ final class ReadIndex {
       confirmed.put(raft.self(), ++round);
       raft.others.stream()
           .filter(raft.followers::isResponsive)
-          .forEach(other -> raft.tell(other, new Confirm(raft.currentTerm, round)));
-      raft.after("confirm", raft.options.electionTimeout().dividedBy(3), this::beginRound);
+          .forEach(other -> raft.host.send(other, new Confirm(raft.currentTerm, round)));
+      raft.host.setTimer("confirm", raft.options.electionTimeout().dividedBy(3), this::beginRound);
     }
   }
 
@@ -70,7 +70,7 @@ final class ReadIndex {
   void onConfirm(String leader, Confirm request) {
     raft.observeTerm(request.term());
     if (request.term() == raft.currentTerm && !raft.admission.isWaiting()) {
-      raft.tell(leader, new ConfirmReply(request.term(), request.round()));
+      raft.host.send(leader, new ConfirmReply(request.term(), request.round()));
     }
   }
 

@@ -42,10 +42,10 @@ final class Requests {
 
   /** The commit index of a new leader may be so old that the stamp would count as expired. */
   private void giveStamp(Request request) {
-    raft.tell(request.client(), new Roster(raft.voters));
+    raft.host.send(request.client(), new Roster(raft.voters));
     Supplier<Record> stamp = () -> new Stamp(request.sequence(), raft.commitIndex);
     if (raft.hasCommittedInTerm()) {
-      raft.tell(request.client(), stamp.get());
+      raft.host.send(request.client(), stamp.get());
     } else {
       raft.reads.answer(request, stamp);
     }
@@ -82,7 +82,7 @@ final class Requests {
   /** Sessions that are not used between two rounds expire. */
   private void expireLater() {
     long idleUpTo = raft.commitIndex;
-    raft.after("sessions", raft.options.sessionTimeout(), () -> {
+    raft.host.setTimer("sessions", raft.options.sessionTimeout(), () -> {
       if (raft.isLeader()) {
         proposeExpiry(idleUpTo);
         expireLater();

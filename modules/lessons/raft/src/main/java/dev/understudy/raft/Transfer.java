@@ -32,12 +32,12 @@ final class Transfer {
    */
   void onHandOver(Request request, String node) {
     if (node.equals(raft.self()) || !raft.voters.contains(node) || request.equals(tried)) {
-      raft.tell(request.client(), answer(request, node));
+      raft.host.send(request.client(), answer(request, node));
     } else {
       successor = node;
       isTold = false;
       tried = request;
-      raft.after("transfer", raft.options.electionTimeout(), () -> successor = "");
+      raft.host.setTimer("transfer", raft.options.electionTimeout(), () -> successor = "");
     }
   }
 
@@ -57,7 +57,7 @@ final class Transfer {
     } else if (isInProgress()
         && !isTold
         && raft.matchIndex.get(successor) == raft.log.lastIndex()) {
-      raft.tell(successor, new TimeoutNow(raft.currentTerm));
+      raft.host.send(successor, new TimeoutNow(raft.currentTerm));
       isTold = true;
     }
   }
@@ -65,14 +65,14 @@ final class Transfer {
   /** A leader that has removed itself spares the others the election timeout. */
   void resign() {
     String best = Collections.max(raft.voters, Comparator.comparing(raft.matchIndex::get));
-    raft.tell(best, new TimeoutNow(raft.currentTerm));
+    raft.host.send(best, new TimeoutNow(raft.currentTerm));
     raft.becomeFollower("");
   }
 
   /** Asks for no pre-votes: the others still hear their leader and would refuse. */
   void onTimeoutNow(String leader, TimeoutNow request) {
     if (request.term() == raft.currentTerm && raft.mayLead()) {
-      raft.note("takes over from " + leader);
+      raft.host.trace("takes over from " + leader);
       raft.becomeFollower("");
       raft.startElection();
     }

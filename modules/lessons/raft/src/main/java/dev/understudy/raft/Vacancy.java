@@ -35,13 +35,13 @@ final class Vacancy {
         .filter(voter -> !voter.equals(member) && voter.compareTo(raft.self()) < 0)
         .count();
     Duration delay = raft.options.electionTimeout().multipliedBy(1 + 5 * before).dividedBy(20);
-    raft.after("election", delay, raft::onElectionTimeout);
+    raft.host.setTimer("election", delay, raft::onElectionTimeout);
   }
 
   /** Keeps a request while no leader is known, so that its client learns of the next one at once. */
   void hold(String client, Request request) {
     if (held.isEmpty()) {
-      raft.after("vacancy", LONGEST_HOLD, this::release);
+      raft.host.setTimer("vacancy", LONGEST_HOLD, this::release);
     }
     held.add(new Held(client, request));
   }
@@ -59,7 +59,7 @@ final class Vacancy {
       if (raft.hasLeader()) {
         raft.onRequest(one.client(), one.request());
       } else {
-        raft.tell(one.client(), new NotLeader(one.request().sequence(), ""));
+        raft.host.send(one.client(), new NotLeader(one.request().sequence(), ""));
       }
     }
   }
