@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * The current addresses of host names. The JDK keeps an answer for 30 s, and only a setting for the
  * whole JVM changes that. So this class asks Vert.x's resolver, and the JDK only for names that are
- * neither in the hosts file nor in the DNS.
+ * neither in the hosts file nor in the DNS, or if the module path hides that resolver.
  */
 final class HostNames {
   private static final long PATIENCE_MILLIS = 1000;
@@ -63,7 +63,9 @@ final class HostNames {
         ? askJdk(host)
         : Future.succeededFuture(host)
             .compose(this::askResolver)
-            .recover(unknown -> hostsFile == null ? askJdk(host) : Future.failedFuture(unknown));
+            .recover(unknown -> hostsFile == null || unknown instanceof IllegalAccessError
+                ? askJdk(host)
+                : Future.failedFuture(unknown));
   }
 
   private Future<InetAddress> askResolver(String host) {

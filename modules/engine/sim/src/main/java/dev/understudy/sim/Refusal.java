@@ -2,11 +2,36 @@ package dev.understudy.sim;
 
 import io.vertx.core.ThreadingModel;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 
 /** The exceptions for code that needs what a simulated world does not have. */
 final class Refusal {
   private Refusal() {}
+
+  /** Exports are not enough, because a world reads private fields in these packages. */
+  static void checkModulePath() {
+    Module sim = Refusal.class.getModule();
+    String reader = sim.isNamed() ? sim.getName() : "ALL-UNNAMED";
+    String options = "";
+    for (String needed : List.of(
+        "io.vertx.core/io.vertx.core.impl",
+        "io.vertx.core/io.vertx.core.eventbus.impl",
+        "io.netty.common/io.netty.util.concurrent",
+        "io.vertx.circuitbreaker/io.vertx.circuitbreaker.impl")) {
+      String[] names = needed.split("/", 2);
+      if (ModuleLayer.boot()
+          .findModule(names[0])
+          .filter(it -> !it.isOpen(names[1], sim))
+          .isPresent()) {
+        options += " --add-opens=" + needed + "=" + reader;
+      }
+    }
+    if (!options.isEmpty()) {
+      throw new IllegalStateException("a simulated world uses internals that the module path hides:"
+          + " put Vert.x and Netty on the class path, or start java with" + options);
+    }
+  }
 
   static UnsupportedOperationException sockets() {
     return new UnsupportedOperationException(

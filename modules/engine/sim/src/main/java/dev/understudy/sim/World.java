@@ -86,8 +86,13 @@ public final class World implements AutoCloseable {
     interceptor = new NetworkInterceptor(this, vertx, network, addresses, wire);
   }
 
-  /** Creates a world in which the seed decides everything that is left to chance. */
+  /**
+   * Creates a world in which the seed decides everything that is left to chance.
+   *
+   * @throws IllegalStateException on the module path, if JVM options are missing; it names them
+   */
   public static World fromSeed(long seed) {
+    Refusal.checkModulePath();
     return new World(seed);
   }
 

@@ -1,6 +1,7 @@
 package dev.understudy.sim;
 
 import static dev.understudy.sim.WorldTest.verticle;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,6 +11,10 @@ import io.vertx.core.Future;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
+import java.io.File;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.DisplayName;
@@ -103,6 +108,33 @@ class VertxInternalsTest {
     assertThat(ExtensionOnClassPath.INITIALISED.get()).isFalse();
     Vertx.vertx().close().await();
     assertThat(ExtensionOnClassPath.INITIALISED.get()).isTrue();
+  }
+
+  @Test
+  @DisplayName("With Vert.x on the module path a world names the options with which it runs")
+  void modulePath() throws IOException {
+    String refusal = runOnModulePath("");
+    assertThat(refusal).contains("class path", "start java with --add-opens");
+    assertThat(runOnModulePath(refusal.split("start java with|\\R\\s+at ")[1])).endsWith("it ran");
+  }
+
+  private static String runOnModulePath(String options) throws IOException {
+    String path = System.getProperty("java.class.path");
+    List<String> jars = new ArrayList<>(List.of(path.split(File.pathSeparator)));
+    jars.removeIf(jar -> !jar.matches(".*(vertx-core|netty-)[\\w.-]*jar"));
+    String java = System.getProperty("java.home") + "/bin/java";
+    String modules = String.join(File.pathSeparator, jars);
+    var jvm =
+        new ProcessBuilder(java, "-p", modules, "-cp", path, VertxInternalsTest.class.getName());
+    jvm.environment().put("JDK_JAVA_OPTIONS", "--add-modules=io.vertx.core " + options);
+    return new String(jvm.redirectErrorStream(true).start().getInputStream().readAllBytes(), UTF_8);
+  }
+
+  public static void main(String[] arguments) {
+    try (World world = World.fromSeed(1)) {
+      world.node("rome").deploy(verticle(vertx -> System.out.print("it ran")));
+      world.runFor(ofSeconds(1));
+    }
   }
 
   private static String words(Throwable thrown) {

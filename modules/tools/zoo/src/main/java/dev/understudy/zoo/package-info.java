@@ -10,7 +10,8 @@
  * that the rule protects, and the correct class must break none. {@link Hunt} counts how many seeds
  * that takes, from several first seeds, and shrinks the run. A twin is a few lines of code in its
  * module, and an entry in the catalogue. {@code Hunt} is part of the module {@code chaos}, so
- * that every module can hunt its own twins.
+ * that every module can hunt its own twins. Both jars have the package {@code dev.understudy.zoo},
+ * which the module path forbids, so {@code zoo} needs the class path.
  *
  * <p><b>Promises.</b>
  *
