@@ -2,6 +2,8 @@ package dev.understudy.benchmarks;
 
 import dev.understudy.benchmarks.ReplicationBenchmark.Measured;
 import dev.understudy.replication.Mode;
+import dev.understudy.replication.Replica;
+import dev.understudy.replication.lesson.LogReplica;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -52,6 +54,10 @@ public class ModesBenchmark {
   @Param
   public Setting setting;
 
+  /** The class of the replicas: that of the lesson, or the full one. */
+  @Param({"LogReplica", "Replica"})
+  public String implementation;
+
   /** What a write waits for. */
   @Param({"ASYNC", "SEMI_SYNC", "QUORUM", "SYNC"})
   public Mode mode;
@@ -65,7 +71,10 @@ public class ModesBenchmark {
   /** Starts the replicas. */
   @Setup
   public void start() {
-    replicas = Replicas.asked(mode, new Kind(3, BYTES, setting != Setting.MEMORY));
+    replicas = new Replicas(
+        () -> implementation.equals("Replica") ? new Replica(mode) : new LogReplica(mode),
+        new Kind(3, BYTES, setting != Setting.MEMORY),
+        false);
     if (setting == Setting.DISTANT) {
       replicas.moveLastAway(ROUND_TRIP);
     }

@@ -6,9 +6,9 @@ import java.util.Locale;
 
 /** Draws p50 and p99 of each mode on one logarithmic axis, because they span four decades. */
 final class ModesChart {
-  private static final int WIDTH = 540;
-  private static final int LEFT = 150; // of the axis
-  private static final int RIGHT = 400;
+  private static final int WIDTH = 630;
+  private static final int LEFT = 240; // of the axis
+  private static final int RIGHT = 490;
   private static final int LINE = 22;
   private static final String COLOUR = "#0072b2";
 
@@ -60,6 +60,7 @@ final class ModesChart {
     add("<path d='M%.1f %d H%.1f' stroke='%s' stroke-width='2'/>", p50, y - 4, p99, COLOUR);
     add("<circle cx='%.1f' cy='%d' r='4' fill='#fff' stroke='%s'/>", p99, y - 4, COLOUR);
     add("<circle cx='%.1f' cy='%d' r='5' fill='%s'/>", p50, y - 4, COLOUR);
+    text(12, y, "start", "normal", row.implementation());
     text(LEFT - 10, y, "end", "normal", ModesReport.words(row.mode()));
     text(RIGHT + 60, y, "end", "normal", ModesReport.time(row.p50Micros()));
     text(WIDTH - 12, y, "end", "normal", ModesReport.time(row.p99Micros()));

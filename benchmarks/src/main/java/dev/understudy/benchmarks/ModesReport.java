@@ -14,7 +14,7 @@ import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
 
-/** The results of {@link ModesBenchmark}, by setting and then by mode. */
+/** The results of {@link ModesBenchmark}, by setting, class and mode. */
 record ModesReport(
     String schema,
     boolean quick,
@@ -23,7 +23,8 @@ record ModesReport(
     long roundTripMillis,
     List<Row> rows) {
   /** The latency of a write. */
-  record Row(Setting setting, Mode mode, double p50Micros, double p99Micros) {}
+  record Row(
+      Setting setting, String implementation, Mode mode, double p50Micros, double p99Micros) {}
 
   static ModesReport measure(Effort effort, Consumer<String> progress) throws RunnerException {
     List<Row> rows = new ArrayList<>();
@@ -39,6 +40,7 @@ record ModesReport(
       for (RunResult result : new Runner(options.build()).run()) {
         rows.add(new Row(
             setting,
+            result.getParams().getParam("implementation"),
             Mode.valueOf(result.getParams().getParam("mode")),
             result.getSecondaryResults().get("p50Micros").getScore(),
             result.getSecondaryResults().get("p99Micros").getScore()));
@@ -55,10 +57,11 @@ record ModesReport(
 
   Table table() {
     return Display.table(
-        List.of("copies", "mode", "p50", "p99"),
+        List.of("copies", "class", "mode", "p50", "p99"),
         rows.stream()
             .map(row -> Display.row(
                 words(row.setting()),
+                row.implementation(),
                 words(row.mode()),
                 time(row.p50Micros()),
                 time(row.p99Micros())))

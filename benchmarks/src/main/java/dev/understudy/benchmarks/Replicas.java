@@ -2,6 +2,7 @@ package dev.understudy.benchmarks;
 
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.trace.Recorder;
@@ -29,10 +30,10 @@ final class Replicas implements Replicated {
   private final boolean onDisk;
   private final Cluster cluster;
   private final Writes writes;
-  private final List<Replica> replicas = new ArrayList<>();
+  private final List<Node> replicas = new ArrayList<>();
   private final Function<Command, Future<Outcome<String>>> asked;
 
-  private Replicas(Supplier<Replica> factory, Kind kind, boolean throughClient) {
+  Replicas(Supplier<Node> factory, Kind kind, boolean throughClient) {
     onDisk = kind.onDisk();
     cluster = onDisk ? Cluster.local(scratch.make()) : Cluster.local();
     writes = new Writes(kind.bytes());
@@ -78,7 +79,7 @@ final class Replicas implements Replicated {
 
   /** The status of the leader. */
   Status status() {
-    return cluster.await(replicas.get(0).status());
+    return cluster.await(((Replica) replicas.get(0)).status());
   }
 
   @Override

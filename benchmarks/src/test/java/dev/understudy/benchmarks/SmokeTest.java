@@ -75,7 +75,7 @@ class SmokeTest {
   @Tag("thorough")
   @DisplayName("Every mode is measured in every setting, and SYNC waits for the distant follower")
   void modes() throws RunnerException {
-    assertThat(run("ModesBenchmark")).hasSize(12).allSatisfy(result -> {
+    assertThat(run("ModesBenchmark")).hasSize(24).allSatisfy(result -> {
       boolean waits = result.getParams().getParam("mode").equals("SYNC")
           && result.getParams().getParam("setting").equals("DISTANT");
       assertThat(result.getSecondaryResults().get("p50Micros").getScore())

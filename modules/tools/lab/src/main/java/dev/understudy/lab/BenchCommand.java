@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
       "Measures in real time, next to a floor or a peer in the same run. Run nothing else meanwhile."
           + " The minutes are those of a machine with two cores.",
       "",
-      "  modes        p50 and p99 of a write in each replication mode (2 min)",
+      "  modes        p50 and p99 of a write in each replication mode (4 min)",
       "  replication  writes, against bare loops, bare files and MicroRaft (14 min)",
       "  failover     the wait of a client when the leader crashes",
       "  storage      durable records and backups, against plain files",
