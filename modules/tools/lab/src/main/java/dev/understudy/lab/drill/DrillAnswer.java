@@ -41,7 +41,7 @@ record DrillAnswer(
       phases.addTo(object);
     }
     objectives.addTo(object, report);
-    return object;
+    return object.put("class", task.memberClass());
   }
 
   static ObjectNode json(Distribution distribution) {
@@ -89,6 +89,7 @@ record DrillAnswer(
     if (phases != null) {
       text.append(line("%s", phases.text()));
     }
+    text.append(line("CLASS  %s", task.memberClass()));
     appendViolations(text);
     return text + verdict();
   }

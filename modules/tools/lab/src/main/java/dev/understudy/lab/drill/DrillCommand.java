@@ -3,6 +3,8 @@ package dev.understudy.lab.drill;
 import dev.understudy.activeactive.skew.SkewTable;
 import dev.understudy.checker.DrillReport;
 import dev.understudy.checker.DrillRun;
+import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.Node;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.display.DiagramOptions;
@@ -213,8 +215,16 @@ public final class DrillCommand implements Callable<Integer> {
         protocol.map(FailoverDrill.Protocol::mode).orElseGet(this::replicationMode),
         mode,
         takeover.typed(),
+        protocol.map(DrillCommand::memberClass).orElse("Replica"),
         EnumNames.named("failure", failure, Failure.values()),
         EnumNames.named("victim", victim, Victim.values()));
+  }
+
+  private static String memberClass(FailoverDrill.Protocol protocol) {
+    try (Cluster cluster = Cluster.simulated(1)) {
+      protocol.start(cluster, List.of());
+      return cluster.read(cluster.members().get(0), Node.class, Node::getClass).getSimpleName();
+    }
   }
 
   private Mode replicationMode() {

@@ -12,7 +12,13 @@ import dev.understudy.replication.Victim;
  *     Mode#QUORUM}
  * @param takeover the options about the replacement of the leader, each preceded by a space
  */
-record DrillTask(Mode mode, String typedMode, String takeover, Failure failure, Victim victim) {
+record DrillTask(
+    Mode mode,
+    String typedMode,
+    String takeover,
+    String memberClass,
+    Failure failure,
+    Victim victim) {
   /** The task in words, as the title of a report or a picture. */
   String title() {
     String happens = switch (failure) {

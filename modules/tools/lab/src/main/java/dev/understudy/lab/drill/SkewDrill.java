@@ -44,7 +44,7 @@ final class SkewDrill {
   private static String text(SkewTable table) {
     StringBuilder text = new StringBuilder("Acknowledged writes that were lost, by how far one of"
         + " three clocks is ahead; " + table.runs() + (table.runs() == 1 ? " run" : " runs")
-        + " for each cell\n\n" + table.table().text() + "\n\n");
+        + " of ActiveActiveNode for each cell\n\n" + table.table().text() + "\n\n");
     for (Strategy strategy : List.of(Strategy.WALL_CLOCK, Strategy.HYBRID_CLOCK)) {
       long lost = table.of(strategy).stream().mapToLong(SkewCell::lost).sum();
       long inOrder = table.of(strategy).stream().mapToLong(SkewCell::inOrder).sum();
@@ -83,6 +83,6 @@ final class SkewDrill {
             .put("lostInOrder", cell.inOrder()));
     ArrayNode violations = object.putArray("violations");
     table.broken().forEach(cell -> violations.add(cell.violation().orElseThrow()));
-    return object;
+    return object.put("class", "ActiveActiveNode");
   }
 }

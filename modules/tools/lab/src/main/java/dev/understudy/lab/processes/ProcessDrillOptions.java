@@ -85,7 +85,10 @@ public final class ProcessDrillOptions {
           return Exit.of(drill.compareVertxHa(console::answer));
         }
         Report report = managers.isEmpty() ? drill.run() : drill.compareManagers(managers);
-        output.answer(() -> json(plan, report), () -> text(report));
+        String member = plan.protocol() == ProcessProtocol.RAFT ? "RaftServer" : "Replica";
+        output.answer(
+            () -> json(plan, report).put("class", member),
+            () -> "CLASS  " + member + "\n" + text(report));
         return Exit.of(report.violations().isEmpty());
       }
     });

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.checker.History;
 import dev.understudy.checker.file.JsonLines;
+import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
@@ -16,8 +18,10 @@ import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.Seed;
 import dev.understudy.lab.cli.WrongInput;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -57,6 +61,7 @@ public final class SimCommand implements Callable<Integer> {
   private Path history;
 
   private final Choices<Scenario> scenarios;
+  private final Set<String> classes = new LinkedHashSet<>(); // of the nodes that ran, not clients
 
   public SimCommand(Console console, List<Scenario> scenarios) {
     this.output = new Output(console);
@@ -78,7 +83,7 @@ public final class SimCommand implements Callable<Integer> {
     Scenario scenario = scenarios.find(name);
     AtomicFile.checkPlace(svg);
     AtomicFile.checkPlace(history);
-    Scenario.Run run = scenario.run(seed.value());
+    Scenario.Run run = new Scenario(name, "", cluster -> play(scenario, cluster)).run(seed.value());
     String title = scenario.name() + ", seed " + seed.value();
     output.write(svg, () -> Display.diagram(run.trace(), title).svg());
     output.write(history, () -> JsonLines.text(History.of(run.trace())));
@@ -86,6 +91,16 @@ public final class SimCommand implements Callable<Integer> {
         () -> json(scenario, run),
         () -> (trace ? run.trace().text() : "") + verdict(scenario, run));
     return Exit.of(run.verdict().holds());
+  }
+
+  private Scenario.Verdict play(Scenario scenario, Cluster cluster) {
+    cluster.listen(event -> {
+      if (event instanceof TraceEvent.Started started && !started.client()) {
+        Class<?> type = cluster.read(started.node(), Node.class, Node::getClass);
+        classes.add((type.isAnonymousClass() ? type.getSuperclass() : type).getSimpleName());
+      }
+    });
+    return scenario.story().play(cluster);
   }
 
   private ObjectNode listJson() {
@@ -98,14 +113,15 @@ public final class SimCommand implements Callable<Integer> {
   private String verdict(Scenario scenario, Scenario.Run run) {
     return String.format(
         Locale.ROOT,
-        "%s %s: %s (seed %d, trace %s, %.3f virtual seconds, %d events)",
+        "%s %s: %s (seed %d, trace %s, %.3f virtual seconds, %d events); classes: %s",
         scenario.name(),
         run.verdict().holds() ? "holds" : "DOES NOT HOLD",
         run.verdict().seen(),
         seed.value(),
         hash(run.trace()),
         virtualSeconds(run.trace()),
-        run.trace().events().size());
+        run.trace().events().size(),
+        classes.isEmpty() ? "none" : String.join(", ", classes));
   }
 
   private ObjectNode json(Scenario scenario, Scenario.Run run) {
@@ -118,6 +134,7 @@ public final class SimCommand implements Callable<Integer> {
         .put("traceHash", hash(run.trace()))
         .put("virtualSeconds", virtualSeconds(run.trace()))
         .put("events", run.trace().events().size());
+    classes.forEach(object.putArray("classes")::add);
     if (trace) {
       addEvents(object.putArray("trace"), run.trace());
     }

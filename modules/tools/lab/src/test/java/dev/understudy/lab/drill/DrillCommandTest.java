@@ -38,7 +38,8 @@ class DrillCommandTest extends InEmptyProject {
     "notRecovered",
     "simulatedSeconds",
     "wallSeconds",
-    "violations"
+    "violations",
+    "class"
   };
 
   private final Screen screen = new Screen();
@@ -74,7 +75,9 @@ class DrillCommandTest extends InEmptyProject {
     var result = lab.call("drill", "--mode", "quorum", "--seeds", "3");
     assertThat(result.out())
         .startsWith("drill: quorum replication, the leader crashes; seeds 1 to 3,");
-    assertThat(result.out()).contains("RPO    0 of ").contains("every run recovered");
+    assertThat(result.out())
+        .contains("RPO    0 of ")
+        .contains("every run recovered", "CLASS  Replica");
     assertThat(result.lastLine()).startsWith("holds: no acknowledged write was lost");
     assertThat(result.status()).isEqualTo(Exit.HOLDS);
   }

@@ -55,7 +55,8 @@ class FailoverDrillCommandTest extends InEmptyProject {
         + phases.path("reconnect").asLong();
     assertThat((double) sum).isBetween(1.0, json.path("rtoMillis").path("max").asDouble() + 3);
     assertThat(Files.readString(picture)).startsWith("<svg").contains("reconnect");
-    assertThat(drill("--mode raft --seed 1").out()).contains("PHASES mean in seconds: detect ");
+    assertThat(drill("--mode raft --seed 1").out())
+        .contains("PHASES mean in seconds: detect ", "CLASS  RaftNode");
   }
 
   @Test

@@ -76,10 +76,11 @@ class SimCommandTest extends InEmptyProject {
     assertThat(json.path("schema").asText()).isEqualTo("understudy-sim-1");
     assertThat(json.path("seed").asLong()).isEqualTo(3);
     assertThat(json.path("holds").asBoolean()).isTrue();
+    assertThat(json.path("classes")).hasToString("[\"Replica\"]");
     assertThat(json.path("trace").size()).isEqualTo(json.path("events").asInt()).isPositive();
     String plain = lab.call("sim", "quorum-failover", "--seed", "3").out();
     assertThat(plain)
-        .contains(json.path("traceHash").asText(), json.path("seen").asText());
+        .contains(json.path("traceHash").asText(), json.path("seen").asText(), "classes: Replica");
   }
 
   @Test
