@@ -17,6 +17,7 @@ import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.Seed;
 import dev.understudy.lab.cli.WrongInput;
+import java.lang.reflect.Modifier;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -97,7 +98,10 @@ public final class SimCommand implements Callable<Integer> {
     cluster.listen(event -> {
       if (event instanceof TraceEvent.Started started && !started.client()) {
         Class<?> type = cluster.read(started.node(), Node.class, Node::getClass);
-        classes.add((type.isAnonymousClass() ? type.getSuperclass() : type).getSimpleName());
+        while (!Modifier.isPublic(type.getModifiers()) && type.getSuperclass() != Node.class) {
+          type = type.getSuperclass(); // a scenario's own variant is named after what it extends
+        }
+        classes.add(type.getSimpleName());
       }
     });
     return scenario.story().play(cluster);
