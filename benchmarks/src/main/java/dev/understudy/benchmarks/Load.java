@@ -50,10 +50,10 @@ final class Load {
     awaitBatch();
   }
 
-  /** Starts the load, and stops it after this time. */
+  /** Starts the load, and stops it after this time or the first batch, whichever comes first. */
   void runFor(Duration time) throws InterruptedException {
     begin();
-    TimeUnit.MILLISECONDS.sleep(time.toMillis());
+    var unused = batches.tryAcquire(time.toMillis(), TimeUnit.MILLISECONDS);
     stop();
   }
 

@@ -40,6 +40,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @State(Scope.Benchmark)
 public class ModesBenchmark {
   static final int BYTES = 1024;
+  private static final int MAX_WRITES = 20_000; // of an iteration: LogReplica keeps its whole log
   static final Duration ROUND_TRIP = Duration.ofMillis(10);
 
   /** Where the copies are. */
@@ -80,10 +81,10 @@ public class ModesBenchmark {
     }
   }
 
-  /** Writes one value after the other for the length of an iteration. */
+  /** Writes one value after the other for the length of an iteration, or up to the limit. */
   @Benchmark
   public void write(Measured measured) throws InterruptedException {
-    Load load = new Load(replicas, 1, Integer.MAX_VALUE);
+    Load load = new Load(replicas, 1, MAX_WRITES);
     load.runFor(Duration.ofMillis(millis));
     measured.readFrom(load);
   }
