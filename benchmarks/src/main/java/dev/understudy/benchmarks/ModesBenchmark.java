@@ -2,6 +2,8 @@ package dev.understudy.benchmarks;
 
 import dev.understudy.benchmarks.ReplicationBenchmark.Measured;
 import dev.understudy.replication.Mode;
+import dev.understudy.replication.Replica;
+import dev.understudy.replication.lesson.LogReplica;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -38,6 +40,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @State(Scope.Benchmark)
 public class ModesBenchmark {
   static final int BYTES = 1024;
+  private static final int MAX_WRITES = 20_000; // of an iteration: LogReplica keeps its whole log
   static final Duration ROUND_TRIP = Duration.ofMillis(10);
 
   /** Where the copies are. */
@@ -52,6 +55,10 @@ public class ModesBenchmark {
   @Param
   public Setting setting;
 
+  /** The class of the replicas: that of the lesson, or the full one. */
+  @Param({"LogReplica", "Replica"})
+  public String implementation;
+
   /** What a write waits for. */
   @Param({"ASYNC", "SEMI_SYNC", "QUORUM", "SYNC"})
   public Mode mode;
@@ -65,16 +72,19 @@ public class ModesBenchmark {
   /** Starts the replicas. */
   @Setup
   public void start() {
-    replicas = Replicas.asked(mode, new Kind(3, BYTES, setting != Setting.MEMORY));
+    replicas = new Replicas(
+        () -> implementation.equals("Replica") ? new Replica(mode) : new LogReplica(mode),
+        new Kind(3, BYTES, setting != Setting.MEMORY),
+        false);
     if (setting == Setting.DISTANT) {
       replicas.moveLastAway(ROUND_TRIP);
     }
   }
 
-  /** Writes one value after the other for the length of an iteration. */
+  /** Writes one value after the other for the length of an iteration, or up to the limit. */
   @Benchmark
   public void write(Measured measured) throws InterruptedException {
-    Load load = new Load(replicas, 1, Integer.MAX_VALUE);
+    Load load = new Load(replicas, 1, MAX_WRITES);
     load.runFor(Duration.ofMillis(millis));
     measured.readFrom(load);
   }
