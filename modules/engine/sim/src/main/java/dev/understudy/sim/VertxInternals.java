@@ -214,7 +214,10 @@ final class VertxInternals {
   private static final class RefusingExecutor extends AbstractExecutorService {
     @Override
     public void execute(Runnable command) {
-      throw Refusal.blocking();
+      // Vert.x looks a host name up in this pool, before it asks the transport for a socket.
+      boolean isLookUp = StackWalker.getInstance()
+          .walk(frames -> frames.anyMatch(at -> at.getClassName().startsWith("io.netty.resolver")));
+      throw isLookUp ? Refusal.sockets() : Refusal.blocking();
     }
 
     @Override

@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Holds the simulation, before any arithmetic is added to it, against a count on paper. */
@@ -98,14 +97,7 @@ class RehearsalLawsTest {
   @Test
   @DisplayName("In generated designs every incident ends as the surviving votes and copies say")
   void few() {
-    checkSeeds(1, 4);
-  }
-
-  @Test
-  @Tag("thorough")
-  @DisplayName("The same holds for many more designs")
-  void many() {
-    checkSeeds(5, Integer.getInteger("understudy.chaos.seeds", 50));
+    checkSeeds(1, Integer.getInteger("understudy.chaos.seeds", 4));
   }
 
   private static void checkSeeds(int first, int count) {

@@ -36,7 +36,10 @@ class ReleasedApiTest {
     if (Boolean.getBoolean("understudy.released.update")) {
       Stream<Class<?>> types = ArchitectureTest.MAIN.stream().map(JavaClass::reflect);
       add("members.txt", "; ", types.filter(ReleasedApiTest::isApi).map(ReleasedApiTest::line));
-      add("flags.txt", " ", lines(new CommandLineOnTrial(project).commands(List.of()).line()));
+      add(
+          "flags.txt",
+          " ",
+          lines(new CommandLineOnTrial(project).commands(List.of()).line()));
     }
   }
 

@@ -157,7 +157,10 @@ class ClusterOperatorRealTimeTest {
   @DisplayName("An application of release 0.3 compiles, and its own state machines continue")
   void application() throws Exception {
     unpack("0.3/shops.zip", "");
-    Program shops = Program.java(RELEASED.resolve("0.3/Shops.java").toString());
+    // Its fixed ports move below those from which other tests draw theirs meanwhile.
+    String source = Files.readString(RELEASED.resolve("0.3/Shops.java")).replace(", 273", ", 73");
+    Program shops =
+        Program.java(Files.writeString(data.resolve("Shops.java"), source).toString());
     assertThat(shops.with("read", data.toString()).output(Duration.ofMinutes(10)))
         .contains("1275 bears of 1275; the books agree: true");
   }
