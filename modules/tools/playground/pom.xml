@@ -25,6 +25,13 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <!-- An exercise is compiled together with its suite's classes. -->
+      <groupId>dev.understudy</groupId>
+      <artifactId>understudy-suites</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>dev.understudy</groupId>
       <artifactId>understudy-coach</artifactId>
       <version>${project.version}</version>
