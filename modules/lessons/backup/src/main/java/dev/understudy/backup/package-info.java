@@ -1,5 +1,6 @@
 /**
  * Start here: {@link Manifest}, {@link BackupWriter}, {@link Restore}, {@link CheckedChain}.
+ * The notebook calls the writer through {@link Backups}.
  *
  * <p><b>Problem.</b> Replicas copy mistakes at once, and a disk, a fire or a person can destroy all
  * copies in one place. A backup elsewhere helps only if it shows a single moment, if every file

@@ -16,6 +16,7 @@ import java.util.Set;
 public final class StudentEdition {
   /** The parts of a project. Other files in its folder, such as submissions, are not copied. */
   public static final List<String> PARTS = List.of(
+      ".ci/consumer", // the examples of the documents
       ".gitattributes",
       ".gitignore",
       ".mvn",

@@ -1,9 +1,6 @@
-package dev.understudy.suites;
+package dev.understudy.storage;
 
-import dev.understudy.storage.CorruptJournalException;
-import dev.understudy.storage.Disk;
-import dev.understudy.storage.Recovered;
-import dev.understudy.storage.WriteAheadLog;
+import dev.understudy.suites.JournalSuite;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
