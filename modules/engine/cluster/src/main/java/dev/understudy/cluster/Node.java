@@ -390,11 +390,9 @@ public abstract non-sealed class Node extends DurableNode {
     return open.future();
   }
 
-  /** Fails a start that is still in progress. A simulated world reports the cause itself. */
-  final void failStart(Throwable cause) {
-    if (!setting.strict()) {
-      open.tryFail(cause);
-    }
+  /** Fails a start that is in progress, and says so. A simulated world reports the cause itself. */
+  final boolean failStart(Throwable cause) {
+    return !setting.strict() && open.tryFail(cause);
   }
 
   @Override

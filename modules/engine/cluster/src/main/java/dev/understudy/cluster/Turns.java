@@ -130,7 +130,9 @@ final class Turns {
       stop(disk);
       return;
     } catch (RuntimeException | Error broken) {
-      stop(broken);
+      if (stop(broken)) {
+        return; // a second report, through Vert.x, would race with that of the failed start
+      }
       throw broken;
     }
     node.setting.world().turnEnded();
@@ -176,12 +178,12 @@ final class Turns {
 
   /**
    * Stops the node in the middle of a turn. None of its messages leave, and only a restart can find
-   * out which of its records are on the disk.
+   * out which of its records are on the disk. Returns true if this fails the node's start.
    */
-  private void stop(Throwable reason) {
+  private boolean stop(Throwable reason) {
     node.life.fail(reason);
     node.trace("stops: " + reason.getMessage());
-    node.failStart(reason);
+    return node.failStart(reason);
   }
 
   private void flush() {

@@ -132,7 +132,8 @@ class LocalWorldRealTimeTest {
   void closeAfterFailedStart() {
     Cluster cluster = Cluster.local();
     assertThatThrownBy(() -> cluster.start(Stillborn::new, "athens"))
-        .hasMessage("a node failed: cannot start");
+        .hasMessage("a node failed: 'athens' does not start: cannot start");
+    cluster.runFor(MS); // the failure is reported once
     cluster.close();
   }
 
