@@ -49,7 +49,7 @@
         <executions>
           <execution>
             <!-- ScenarioContract and its like, for the tests of other modules only. -->
-            <id>test-contracts</id>
+            <id>test-jar</id>
             <goals>
               <goal>test-jar</goal>
             </goals>

@@ -133,7 +133,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <id>browser</id>
+            <id>test-jar</id>
             <goals>
               <goal>test-jar</goal>
             </goals>
