@@ -93,7 +93,7 @@ class LabScriptTest {
     Files.delete(source);
     assertThat(lab(java).err()).contains("building...");
     Path test = write(project.resolve("modules/engine/storage/src/test/java/ATest.java"), "");
-    Files.setLastModifiedTime(test, FileTime.from(Instant.now().plusSeconds(5)));
+    Files.setLastModifiedTime(test, FileTime.from(Instant.parse("2100-01-01T00:00:00Z")));
     assertThat(lab(java).err()).as("no test ships").isEmpty();
     assertThat(Files.readAllLines(project.resolve("maven-calls"))).hasSize(3);
   }
