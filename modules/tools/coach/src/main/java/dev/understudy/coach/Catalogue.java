@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 /**
  * The exercises of the project.
  *
- * @param folder contains each exercise in a subfolder {@code NN-words}
+ * @param folder contains each exercise in a subfolder {@code NN-words}, and each project in {@code
+ *     pN-words}
  */
 public record Catalogue(Path folder) {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -44,7 +45,7 @@ public record Catalogue(Path folder) {
   }
 
   /**
-   * Finds an exercise by its number (05, 5, E05), its full name, or its name without the number.
+   * Finds an exercise by its number (05, 5, E05, p1), its full name, or its name without the number.
    */
   public Optional<Exercise> find(String name) {
     return all().stream().filter(exercise -> answersTo(exercise, name)).findFirst();
@@ -54,7 +55,9 @@ public record Catalogue(Path folder) {
     Matcher number = NUMBER.matcher(name);
     return exercise.id().equals(name)
         || exercise.id().substring(3).equals(name)
+        || exercise.number().equalsIgnoreCase(name)
         || (number.matches()
+            && !exercise.isProject()
             && Integer.parseInt(number.group(1)) == Integer.parseInt(exercise.number()));
   }
 

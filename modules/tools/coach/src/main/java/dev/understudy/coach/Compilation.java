@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
 import javax.tools.JavaCompiler.CompilationTask;
@@ -14,7 +15,7 @@ import javax.tools.SimpleJavaFileObject;
 /**
  * The result of compiling the class under test and the test that passes it to the suite.
  *
- * @param problems the compiler's errors, as javac shows them, or else the lesson classes in use
+ * @param problems the compiler's errors, as javac shows them, or else what the file must not use
  */
 record Compilation(List<String> problems) {
   private static final int MOST_PROBLEMS = 20;
@@ -70,8 +71,13 @@ record Compilation(List<String> problems) {
     try {
       CompilationTask task = javac.task(sources, classes, collector);
       Borrowing borrowing = Borrowing.in(task, exercise);
+      Separation separation = Separation.in(task, exercise);
       return new Compilation(
-          task.call() ? borrowing.problems() : problems(exercise, learners, trial, collector));
+          task.call()
+              ? Stream.concat(borrowing.problems().stream(), separation.problems().stream())
+                  .limit(MOST_PROBLEMS)
+                  .toList()
+              : problems(exercise, learners, trial, collector));
     } catch (java.io.IOException failure) {
       throw new ExerciseException("cannot write to " + classes, failure);
     }

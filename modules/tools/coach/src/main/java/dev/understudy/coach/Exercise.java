@@ -5,12 +5,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * An exercise and its folder.
  *
- * @param folder {@code exercises/05-log-shipping}
+ * @param folder {@code exercises/05-log-shipping}, or {@code exercises/p1-store} for a project
  * @param title its subject, in a few words
  * @param minutes how long it takes a learner
  * @param className the class that the learner completes; it has no package
@@ -27,7 +29,10 @@ public record Exercise(
     List<Group> groups,
     List<String> lessonClasses,
     Optional<Foundation> foundation) {
-  static final String FOLDER_NAME = "\\d{2}-[a-z0-9]+(-[a-z0-9]+)*";
+  static final String FOLDER_NAME = "[\\dp]\\d-[a-z0-9]+(-[a-z0-9]+)*";
+
+  /** The tag of a project's tests that follow a pass and earn no points. */
+  public static final String FINALE = "finale";
 
   /**
    * A group of tests, which earns its points only if all of them pass.
@@ -85,14 +90,37 @@ public record Exercise(
     return folder.getFileName().toString();
   }
 
-  /** {@code 05}, as users type it. */
+  /** True if the learner designs the whole class. The groups of a project are its levels. */
+  public boolean isProject() {
+    return id().startsWith("p");
+  }
+
+  /** This project with one of its levels, or with nothing but its {@link #FINALE}. */
+  public Exercise only(String group) {
+    List<Group> one = group.equals(FINALE)
+        ? List.of(new Group(FINALE, FINALE, 0))
+        : groups.stream().filter(its -> its.name().equals(group)).toList();
+    return new Exercise(folder, title, minutes, className, one, lessonClasses, foundation);
+  }
+
+  /** The tags of the tests to run; empty for all. */
+  Set<String> tags() {
+    return isProject() ? groups.stream().map(Group::name).collect(Collectors.toSet()) : Set.of();
+  }
+
+  /** {@code 05} or {@code p1}, as users type it. */
   public String number() {
     return id().substring(0, 2);
   }
 
+  /** {@code E05} or {@code P1}, as texts name it. */
+  public String label() {
+    return isProject() ? "P" + number().substring(1) : "E" + number();
+  }
+
   /** {@code E05 log shipping}. */
   public String name() {
-    return "E" + number() + " " + title;
+    return label() + " " + title;
   }
 
   /** The points of all groups. */
@@ -140,7 +168,7 @@ public record Exercise(
     return Files.exists(kept) ? read(kept) : solution().stub();
   }
 
-  /** The initial file in a student edition. */
+  /** The initial file of a project, and of every exercise in a student edition. */
   public Path stubFile() {
     return folder.resolve("stub").resolve(className + ".java");
   }
@@ -153,10 +181,16 @@ public record Exercise(
           "this is a student edition, which has no solutions; your instructor has the full one");
     }
     try {
-      return Solution.of(read(file));
+      return isProject() ? new Solution(read(file), stub()) : Solution.of(read(file));
     } catch (ExerciseException wrongMarks) {
       throw new ExerciseException(file + ": " + wrongMarks.getMessage(), wrongMarks);
     }
+  }
+
+  /** A second solution, of another design. Only projects have one. */
+  public Optional<Solution> otherSolution() {
+    Path file = folder.resolve("solution/other").resolve(className + ".java");
+    return Files.exists(file) ? Optional.of(new Solution(read(file), stub())) : Optional.empty();
   }
 
   /** False in a student edition. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -12,7 +13,7 @@ import java.util.Set;
  * time. If a call is interrupted, that JVM is killed.
  */
 public final class Judge implements AutoCloseable {
-  /** The default time limit for all tests of a suite together. */
+  /** The default time limit for all tests of a suite together, and for each run of a project. */
   public static final Duration DEFAULT_LIMIT = Duration.ofSeconds(60);
 
   /** Spends the second core and some memory: compiles earlier, and collects garbage less often. */
@@ -26,6 +27,7 @@ public final class Judge implements AutoCloseable {
   private final boolean keepsJvm;
   private final List<String> jvmFlags;
   private Witness next;
+  private boolean judgesProject;
 
   private Judge(Duration limit, boolean keepsJvm, List<String> jvmFlags) {
     this.limit = limit;
@@ -81,7 +83,11 @@ public final class Judge implements AutoCloseable {
   /** Starts a JVM for the next call in advance, so that it is ready by then. */
   public synchronized void prepare() {
     if (next == null) {
-      next = Witness.start(jvmFlags);
+      List<String> flags = new ArrayList<>(jvmFlags);
+      if (judgesProject) {
+        flags.add("-XX:TieredStopAtLevel=4"); // it runs long enough for the optimizing compiler
+      }
+      next = Witness.start(flags);
     }
   }
 
@@ -100,7 +106,13 @@ public final class Judge implements AutoCloseable {
   /** Judges class files, which need not come from a source. */
   Verdict judge(Exercise exercise, ClassFiles files, Question question)
       throws InterruptedException {
-    return run(exercise, files, question, List.of(), Set.of());
+    return run(exercise, files, question, List.of(), Set.of(), true);
+  }
+
+  /** Finds the first test that fails with this seed, and spends no time on explaining it. */
+  Verdict glance(Exercise exercise, String text, long seed) throws InterruptedException {
+    ClassFiles files = compiled(exercise, text, exercise.className() + ".java");
+    return run(exercise, files, new Question(List.of(seed), true), List.of(), Set.of(), false);
   }
 
   /**
@@ -111,10 +123,10 @@ public final class Judge implements AutoCloseable {
       throws InterruptedException {
     Question all = new Question(List.of(), false);
     ClassFiles files = compiled(exercise, text, shownAs);
-    Verdict verdict = run(exercise, files, all, secretSeeds, Set.of());
+    Verdict verdict = run(exercise, files, all, secretSeeds, Set.of(), true);
     for (int runs = 1; runs < exercise.groups().size() && verdict.hasUndecidedGroups(); runs++) {
-      verdict =
-          verdict.continuedBy(run(exercise, files, all, secretSeeds, verdict.decidedGroups()));
+      verdict = verdict.continuedBy(
+          run(exercise, files, all, secretSeeds, verdict.decidedGroups(), true));
     }
     return verdict;
   }
@@ -129,10 +141,10 @@ public final class Judge implements AutoCloseable {
       ClassFiles files,
       Question question,
       List<Long> secretSeeds,
-      Set<String> skippedGroups)
+      Set<String> skippedGroups,
+      boolean explains)
       throws InterruptedException {
-    prepare();
-    Witness witness = take();
+    Witness witness = take(exercise);
     boolean stays = false;
     try {
       Path place = Files.createTempDirectory(witness.folder(), "order");
@@ -153,11 +165,14 @@ public final class Judge implements AutoCloseable {
           exercise.name(),
           question.seeds(),
           secretSeeds,
+          exercise.tags(),
           skippedGroups,
           question.stopsAtFirst(),
+          explains,
           limit.toMillis(),
           !keepsJvm);
-      Verdict verdict = witness.hear(order, limit);
+      Verdict verdict =
+          witness.hear(order, judgesProject ? limit.multipliedBy(1 + secretSeeds.size()) : limit);
       stays = witness.isFree() && verdict.problems().isEmpty();
       return verdict;
     } catch (IOException failure) {
@@ -167,7 +182,9 @@ public final class Judge implements AutoCloseable {
     }
   }
 
-  private synchronized Witness take() {
+  private synchronized Witness take(Exercise exercise) {
+    judgesProject = exercise.isProject();
+    prepare();
     Witness taken = next;
     next = null;
     return taken;

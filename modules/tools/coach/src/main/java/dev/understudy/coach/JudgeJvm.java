@@ -76,10 +76,11 @@ public final class JudgeJvm {
     try {
       System.setProperty(Seeds.PROPERTY, Seeds.text(order.seeds()));
       System.setProperty(Seeds.SECRET_PROPERTY, Seeds.text(order.secretSeeds()));
+      System.setProperty(Trial.GLANCE_PROPERTY, String.valueOf(!order.explains()));
       OwnClasses own = OwnClasses.in(order.classes());
       Thread.currentThread().setContextClassLoader(own); // JUnit loads the suite again through it
       Class<?> suite = Class.forName(order.suite(), false, own);
-      SuiteRun run = SuiteRun.of(launcher, suite);
+      SuiteRun run = SuiteRun.of(launcher, suite, order.groups());
       testimony.planned(run);
       for (int test = 0; test < run.size(); test++) {
         if (order.skippedGroups().contains(run.group(test))) {
@@ -93,7 +94,7 @@ public final class JudgeJvm {
           break;
         }
       }
-      testimony.done();
+      testimony.done(run.published());
     } catch (Throwable broken) { // anything: without a report it would look as if the JVM had died
       String advice = broken instanceof OutOfMemoryError ? "; look for an infinite loop" : "";
       testimony.broke(broken + advice, Failures.place(broken, order.className()));
@@ -130,8 +131,13 @@ public final class JudgeJvm {
   private static void awaitLimit(Thread judged, Duration limit) throws InterruptedException {
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     long beforeNanos = threads.getThreadCpuTime(judged.getId());
+    long runs = Trial.RUNS.get();
     for (long usedNanos = 0; usedNanos < limit.toNanos(); ) {
       Thread.sleep(TICK.toMillis());
+      if (runs != Trial.RUNS.get()) {
+        runs = Trial.RUNS.get();
+        usedNanos = 0;
+      }
       long nowNanos = threads.getThreadCpuTime(judged.getId());
       boolean computes = nowNanos > beforeNanos && judged.getState() == Thread.State.RUNNABLE;
       usedNanos += computes ? nowNanos - beforeNanos : TICK.toNanos();

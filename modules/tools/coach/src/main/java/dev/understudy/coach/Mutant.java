@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  *
  * @param title the mistake
  * @param why its consequence
- * @param expected a text that the failure message must contain
+ * @param expected a text that the failure message must contain, or {@code it is right too}
  * @param changes the differences from the solution
  */
 public record Mutant(String title, String why, String expected, List<Change> changes) {
@@ -55,6 +55,16 @@ public record Mutant(String title, String why, String expected, List<Change> cha
     }
     return new Mutant(
         parts.group(1).strip(), parts.group(2).strip(), parts.group(3).strip(), changes);
+  }
+
+  /** True if the change looks like a mistake and breaks no promise; {@link #why} has the reason. */
+  public boolean isRightToo() {
+    return expected.equals("it is right too");
+  }
+
+  /** True if this solution has the lines to replace. */
+  boolean fits(Solution solution) {
+    return changes.stream().allMatch(change -> solution.text().contains(change.find()));
   }
 
   /** The solution with this mistake. */

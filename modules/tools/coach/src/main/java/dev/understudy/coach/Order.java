@@ -16,9 +16,12 @@ import java.util.Set;
  * @param title the name of the exercise, for pictures
  * @param seeds the seeds to use; empty for the suite's own
  * @param secretSeeds the seeds to use in addition
+ * @param groups the groups whose tests count; empty for all
  * @param skippedGroups the groups whose tests do not run
  * @param stopsAtFirst whether to stop after the first failed test
- * @param limitMillis the time limit for all tests together, without waits for a free core
+ * @param explains whether a failing run of a storyline is shrunk and drawn
+ * @param limitMillis the time limit for all tests together, or for each run of a storyline,
+ *     without waits for a free core
  * @param isLast whether no other job follows; otherwise the JVM reports when it has finished this
  *     one
  */
@@ -30,8 +33,10 @@ record Order(
     String title,
     List<Long> seeds,
     List<Long> secretSeeds,
+    Set<String> groups,
     Set<String> skippedGroups,
     boolean stopsAtFirst,
+    boolean explains,
     long limitMillis,
     boolean isLast) {
   private static final ObjectMapper JSON = new ObjectMapper();

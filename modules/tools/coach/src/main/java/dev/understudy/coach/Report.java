@@ -18,7 +18,9 @@ public final class Report {
   }
 
   private static String passed(Exercise exercise, Verdict verdict) {
-    return exercise.name() + ": passed, all " + verdict.tests().size() + " tests.";
+    return exercise.isProject()
+        ? levels(verdict) + exercise.name() + ": " + earned(exercise, verdict)
+        : exercise.name() + ": passed, all " + verdict.tests().size() + " tests.";
   }
 
   private static String notPassed(Exercise exercise, Verdict verdict) {
@@ -27,8 +29,29 @@ public final class Report {
           + many(verdict.problems().size(), "problem") + ".";
     }
     Test test = verdict.firstFailure().get();
+    if (exercise.isProject()) {
+      return levels(verdict) + exercise.name() + ": " + earned(exercise, verdict)
+          + " This level failed:\n\n" + indented(failure(exercise, test));
+    }
     return exercise.name() + ": " + verdict.passes() + " of " + verdict.tests().size()
         + " tests passed, then this one did not:\n\n" + indented(failure(exercise, test));
+  }
+
+  /** A line for each level that ran. */
+  private static String levels(Verdict verdict) {
+    return verdict.tests().stream()
+        .filter(test -> test.result() != Verdict.Result.NOT_RUN)
+        .map(test -> (test.failure().isEmpty() ? "passed  " : "FAILED  ") + test.moral() + "\n")
+        .collect(Collectors.joining("", "", "\n"));
+  }
+
+  private static String earned(Exercise project, Verdict verdict) {
+    int points = project.groups().stream()
+        .filter(verdict::hasEarned)
+        .mapToInt(Exercise.Group::points)
+        .sum();
+    return points + " of " + project.points() + " points"
+        + (project.groups().size() == 1 ? " for this level." : ".");
   }
 
   /** The moral of a failed test, the reason, and the command that reproduces it. */
@@ -38,10 +61,11 @@ public final class Report {
     if (!failure.place().isEmpty()) {
       text.append("\nat ").append(failure.place());
     }
-    if (!failure.lastEvents().isEmpty()) {
+    if (!failure.lastEvents().isEmpty() && !exercise.isProject()) { // its evidence is in the text
       text.append("\n\nthe last events were\n").append(failure.lastEvents());
     }
-    failure.seed().ifPresent(seed -> text.append("\n\nreplay   ").append(replay(exercise, seed)));
+    String level = exercise.isProject() ? test.group().replace("level", " --level ") : "";
+    failure.seed().ifPresent(seed -> text.append("\n\nreplay   " + replay(exercise, seed) + level));
     return text.toString();
   }
 

@@ -56,7 +56,7 @@ public final class Stories implements AutoCloseable {
     try {
       compile(rewrite);
       classes = OwnClasses.in(folder);
-      suite = SuiteRun.of(SuiteRun.launcher(), load(exercise.trialName()));
+      suite = SuiteRun.of(SuiteRun.launcher(), load(exercise.trialName()), exercise.tags());
     } catch (IOException | RuntimeException failure) {
       TemporaryFiles.delete(folder);
       throw failure;

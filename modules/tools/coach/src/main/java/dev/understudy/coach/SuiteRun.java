@@ -4,8 +4,10 @@ import dev.understudy.coach.Verdict.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.engine.reporting.ReportEntry;
 import org.junit.platform.launcher.Launcher;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
@@ -21,6 +23,8 @@ final class SuiteRun {
   private final Launcher launcher;
   private final List<TestIdentifier> tests = new ArrayList<>();
 
+  private final List<String> published = new ArrayList<>();
+
   private SuiteRun(Launcher launcher) {
     this.launcher = launcher;
   }
@@ -30,18 +34,25 @@ final class SuiteRun {
     return LauncherFactory.create();
   }
 
-  /** Finds the tests of this class. */
-  static SuiteRun of(Launcher launcher, Class<?> suite) {
+  /** Finds the tests of this class that have one of these tags; all of them if there is no tag. */
+  static SuiteRun of(Launcher launcher, Class<?> suite, Set<String> tags) {
     SuiteRun run = new SuiteRun(launcher);
     TestPlan plan = launcher.discover(LauncherDiscoveryRequestBuilder.request()
         .selectors(DiscoverySelectors.selectClass(suite))
         .build());
     plan.getRoots().forEach(root -> run.collect(plan, root));
+    run.tests.removeIf(test ->
+        !tags.isEmpty() && test.getTags().stream().noneMatch(tag -> tags.contains(tag.getName())));
     return run;
   }
 
   int size() {
     return tests.size();
+  }
+
+  /** What the tests have given to their {@code TestReporter} so far. */
+  String published() {
+    return String.join("\n\n", published);
   }
 
   String moral(int test) {
@@ -66,6 +77,11 @@ final class SuiteRun {
             .configurationParameter("junit.jupiter.execution.parallel.enabled", "false")
             .build(),
         new TestExecutionListener() {
+          @Override
+          public void reportingEntryPublished(TestIdentifier one, ReportEntry entry) {
+            published.addAll(entry.getKeyValuePairs().values());
+          }
+
           @Override
           public void executionFinished(TestIdentifier one, TestExecutionResult result) {
             boolean isBroken = result.getStatus() != TestExecutionResult.Status.SUCCESSFUL;

@@ -70,8 +70,9 @@ final class Testimony implements AutoCloseable {
     write(line("broke").put("text", text).put("place", place));
   }
 
-  void done() {
-    write(line("done"));
+  /** Reports the end. What the tests have published, if anything, replaces what was printed. */
+  void done(String published) {
+    write(line("done").put("published", published));
   }
 
   @Override
@@ -102,6 +103,7 @@ final class Testimony implements AutoCloseable {
     List<Test> tests = new ArrayList<>();
     int running = -1;
     boolean isDone = false;
+    String published = "";
     Failure broke = Failure.plain(ending, "");
     for (String text : Files.isRegularFile(file) ? Files.readAllLines(file) : List.<String>of()) {
       JsonNode line = parse(text);
@@ -112,13 +114,16 @@ final class Testimony implements AutoCloseable {
           tests.set(running, ended(tests.get(running), line));
           running = -1;
         }
-        case "done" -> isDone = true;
+        case "done" -> {
+          isDone = true;
+          published = line.path("published").asText();
+        }
         default ->
           broke = Failure.plain(line.path("text").asText(), line.path("place").asText());
       }
     }
     if (isDone) {
-      return new Verdict(tests, List.of(), printed);
+      return new Verdict(tests, List.of(), published.isEmpty() ? printed : published);
     }
     if (running < 0) {
       return new Verdict(tests, List.of(broke.text()), printed);

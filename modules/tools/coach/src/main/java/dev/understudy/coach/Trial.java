@@ -3,6 +3,9 @@ package dev.understudy.coach;
 import dev.understudy.chaos.ChaosRun;
 import dev.understudy.chaos.ChaosRun.Result;
 import dev.understudy.chaos.Failure;
+import dev.understudy.chaos.Storyline;
+import dev.understudy.chaos.StorylineRun;
+import dev.understudy.chaos.StorylineRun.Broken;
 import dev.understudy.chaos.Subject;
 import dev.understudy.chaos.Swarm;
 import dev.understudy.cluster.Cluster;
@@ -15,6 +18,8 @@ import dev.understudy.sim.SimulationFailure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Runs a story of a suite in virtual time, with several seeds. */
 public final class Trial {
@@ -25,6 +30,12 @@ public final class Trial {
 
   private static final String NOT_AGAIN =
       "M1 the same seed gives the same run — but this failure occurred only once: ";
+
+  /** The system property that turns off the shrinking and drawing of a storyline's failure. */
+  static final String GLANCE_PROPERTY = "understudy.glance";
+
+  /** Counts the runs of storylines, so that the time limit can begin again with each. */
+  static final AtomicLong RUNS = new AtomicLong();
 
   private Trial() {}
 
@@ -99,6 +110,43 @@ public final class Trial {
         again.trace(),
         failure.drawn(again),
         again.thrown().or(failed::thrown).orElseThrow());
+  }
+
+  /**
+   * Plays this many runs of a storyline with seed 1, or with each seed requested for this run. Each
+   * seed gives other runs. The first run that breaks a promise is shrunk.
+   *
+   * @throws TrialFailure for the first seed that breaks a promise
+   */
+  public static <M> void along(Storyline<M> storyline, int runs) {
+    for (long seed : Seeds.chosenOrFirst(1)) {
+      for (int number = 0; number < runs; number++) {
+        RUNS.incrementAndGet();
+        StorylineRun<M> run = StorylineRun.draw(storyline, seed, number);
+        Stories.hear(run.clusterSeed(), run::tell);
+        Optional<Broken> broken = run.play(Keep.NOTHING);
+        if (broken.isPresent()) {
+          throw shrunk(run, broken.get(), seed, "run " + (number + 1) + " of " + runs);
+        }
+      }
+    }
+  }
+
+  private static TrialFailure shrunk(StorylineRun<?> run, Broken first, long seed, String which) {
+    Optional<Broken> again = Optional.of(first);
+    if (!Boolean.getBoolean(GLANCE_PROPERTY)) {
+      StorylineRun<?> smallest = run.shrunk(first.violation());
+      Stories.hear(smallest.clusterSeed(), smallest::tell);
+      again = smallest.play(Keep.EVENTS);
+    }
+    Broken shown = again.orElse(first);
+    return new TrialFailure(
+        (again.isPresent() ? "" : NOT_AGAIN) + shown.text() + "\n[seed " + seed + ", " + which
+            + "]",
+        seed,
+        shown.trace(),
+        DiagramOptions.titled("").around(shown.violation().at()),
+        shown.thrown());
   }
 
   /**

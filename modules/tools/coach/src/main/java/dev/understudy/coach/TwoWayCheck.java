@@ -33,7 +33,14 @@ public final class TwoWayCheck implements AutoCloseable {
     public String name() {
       String what =
           kind == Kind.MUTANT ? "mutant: " + mutant.title() : kind.name().toLowerCase(Locale.ROOT);
-      return exercise.id() + ", " + what;
+      boolean isOther =
+          exercise.otherSolution().filter(it -> it.text().equals(text)).isPresent();
+      return exercise.id() + ", " + (isOther ? "other " : "") + what;
+    }
+
+    /** True if it must pass. */
+    public boolean isRight() {
+      return kind == Kind.SOLUTION || (kind == Kind.MUTANT && mutant.isRightToo());
     }
   }
 
@@ -61,8 +68,12 @@ public final class TwoWayCheck implements AutoCloseable {
     List<Case> cases = new ArrayList<>();
     cases.add(new Case(exercise, Kind.STUB, solution.stub(), null));
     cases.add(new Case(exercise, Kind.SOLUTION, solution.text(), null));
-    mutants.forEach(
-        mutant -> cases.add(new Case(exercise, Kind.MUTANT, mutant.of(solution), mutant)));
+    Optional<Solution> other = exercise.otherSolution();
+    other.ifPresent(it -> cases.add(new Case(exercise, Kind.SOLUTION, it.text(), null)));
+    for (Mutant mutant : mutants) {
+      Solution changed = mutant.fits(solution) ? solution : other.orElse(solution);
+      cases.add(new Case(exercise, Kind.MUTANT, mutant.of(changed), mutant));
+    }
     return cases;
   }
 
@@ -76,11 +87,12 @@ public final class TwoWayCheck implements AutoCloseable {
    * all seeds only if the first seed does not show the expected one.
    */
   public Verdict verdict(Case one) throws InterruptedException {
-    if (one.kind() == Kind.SOLUTION) {
+    if (one.isRight()) {
       return verdict(one, new Question(List.of(), false));
     }
     Verdict quick = verdict(one, new Question(List.of(1L), true));
-    return problem(one, quick).isEmpty() ? quick : verdict(one, Question.FIRST_FAILURE);
+    boolean isFinal = one.exercise().isProject() || problem(one, quick).isEmpty();
+    return isFinal ? quick : verdict(one, Question.FIRST_FAILURE);
   }
 
   /** Judges a case with these options. */
@@ -115,7 +127,7 @@ public final class TwoWayCheck implements AutoCloseable {
 
   /** What is wrong with this verdict for the case; empty if it is the expected one. */
   public static Optional<String> problem(Case one, Verdict verdict) {
-    if (one.kind() == Kind.SOLUTION) {
+    if (one.isRight()) {
       return verdict.passed()
           ? groupsProblem(one.exercise(), verdict)
           : Optional.of("the solution does not pass\n" + Report.of(one.exercise(), verdict));

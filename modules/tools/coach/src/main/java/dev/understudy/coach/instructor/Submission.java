@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public final class Submission {
   /** The places in a copy of the project with files that the learner has not written. */
   private static final Pattern NOT_THEIRS = Pattern.compile(
-      "/(\\d\\d-[a-z0-9-]+/(solution|stub)|exercises/(src|target)|modules/.*/dev/understudy)/");
+      "/([\\dp]\\d-[a-z0-9-]+/(solution|stub)|exercises/(src|target)|modules/.*/dev/understudy)/");
 
   private static final int MOST_NAMED = 5;
 

@@ -78,8 +78,7 @@ public record SubmissionGrades(List<String> names, List<Grades> grades, List<Str
 
   private static String notes(Grades person) {
     return person.grades().stream()
-        .flatMap(grade ->
-            grade.notes().stream().map(note -> "E" + grade.exercise().number() + " " + note))
+        .flatMap(grade -> grade.notes().stream().map(note -> grade.exercise().label() + " " + note))
         .collect(Collectors.joining("; "));
   }
 

@@ -2,17 +2,20 @@ package dev.understudy.lab.exercises;
 
 import dev.understudy.coach.Exercise;
 import dev.understudy.coach.Judge;
+import dev.understudy.coach.Sweep;
 import dev.understudy.coach.TwoWayCheck;
 import dev.understudy.coach.TwoWayCheck.Case;
 import dev.understudy.coach.TwoWayCheck.Kind;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Jobs;
+import dev.understudy.lab.cli.WrongInput;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Checks the suites of the exercises. */
@@ -23,12 +26,26 @@ import picocli.CommandLine.Parameters;
 final class CheckCommand implements Callable<Integer> {
   private record Outcome(Case judged, Optional<String> problem) {
     boolean isRight(Kind kind) {
-      return judged.kind() == kind && problem.isEmpty();
+      return judged.kind() == kind
+          && problem.isEmpty()
+          && judged.isRight() == (kind == Kind.SOLUTION);
     }
   }
 
   @Parameters(paramLabel = "NN", description = "which exercises; all unless given")
   private List<String> names = List.of();
+
+  @Option(
+      names = "--sweep",
+      description = "for projects: each solution must pass with 20 seeds, and each mutant must fail"
+          + " with 9 of 10")
+  private boolean sweeps;
+
+  @Option(
+      names = "--only",
+      paramLabel = "TEXT",
+      description = "only the sources whose line in the output contains this text")
+  private String only = "";
 
   private final ExerciseDesk desk;
 
@@ -39,6 +56,9 @@ final class CheckCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     List<Exercise> exercises = desk.named(names);
+    if (sweeps) {
+      return sweep(exercises);
+    }
     List<Outcome> outcomes = outcomes(exercises);
     for (Outcome outcome : outcomes) {
       outcome
@@ -60,13 +80,44 @@ final class CheckCommand implements Callable<Integer> {
   private List<Outcome> outcomes(List<Exercise> exercises) throws InterruptedException {
     try (TwoWayCheck check = new TwoWayCheck(Judge.DEFAULT_LIMIT)) {
       List<Callable<Outcome>> jobs = new ArrayList<>();
-      for (Exercise exercise : exercises) {
-        for (Case one : TwoWayCheck.casesOf(exercise)) {
-          jobs.add(() -> judge(check, one));
-        }
-      }
-      return new Jobs(desk.interruption()).run(Runtime.getRuntime().availableProcessors(), jobs);
+      cases(exercises).forEach(one -> jobs.add(() -> judge(check, one)));
+      return onAllCores(jobs);
     }
+  }
+
+  private int sweep(List<Exercise> exercises) throws InterruptedException {
+    List<Exercise> projects = exercises.stream().filter(Exercise::isProject).toList();
+    if (projects.isEmpty()) {
+      throw new WrongInput("--sweep is for projects: name one, such as p1");
+    }
+    List<Callable<Sweep>> jobs = new ArrayList<>();
+    for (Case one : cases(projects)) {
+      if (one.kind() != Kind.STUB) {
+        jobs.add(() -> {
+          Sweep sweep = Sweep.of(one, Judge.DEFAULT_LIMIT);
+          desk.console().answer(sweep.text());
+          return sweep;
+        });
+      }
+    }
+    long right = onAllCores(jobs).stream().filter(Sweep::isAsExpected).count();
+    desk.console().answer(right + " of " + jobs.size() + " sources fare as they must");
+    return Exit.of(right == jobs.size());
+  }
+
+  private List<Case> cases(List<Exercise> exercises) {
+    List<Case> cases = exercises.stream()
+        .flatMap(exercise -> TwoWayCheck.casesOf(exercise).stream())
+        .filter(one -> one.name().contains(only))
+        .toList();
+    if (cases.isEmpty()) {
+      throw new WrongInput("--only " + only + " matches no source: try solution or mutant");
+    }
+    return cases;
+  }
+
+  private <T> List<T> onAllCores(List<Callable<T>> jobs) throws InterruptedException {
+    return new Jobs(desk.interruption()).run(Runtime.getRuntime().availableProcessors(), jobs);
   }
 
   private Outcome judge(TwoWayCheck check, Case one) throws InterruptedException {

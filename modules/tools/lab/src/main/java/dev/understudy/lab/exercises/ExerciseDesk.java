@@ -43,6 +43,28 @@ public record ExerciseDesk(
         .orElseThrow(() -> NearMisses.unknown("exercise", name, names, "./lab exercises list"));
   }
 
+  /** The same, with only this level of a project unless the level is null. */
+  Exercise named(String name, Integer level) {
+    Exercise exercise = named(name);
+    if (level == null) {
+      return exercise;
+    }
+    if (!exercise.isProject()) {
+      throw new WrongInput(
+          "--level is for projects, such as p1: " + exercise.label() + " has none");
+    }
+    if (level < 1 || level > exercise.groups().size()) {
+      throw new WrongInput(
+          "--level " + level + ": give 1 to " + exercise.groups().size());
+    }
+    return exercise.only(exercise.groups().get(level - 1).name());
+  }
+
+  /** True for a project with all its levels. */
+  boolean isWholeProject(Exercise exercise) {
+    return exercise.isProject() && exercise.groups().size() > 1;
+  }
+
   /**
    * Finds the exercises with these names, without duplicates; all exercises if there are no names.
    */
@@ -68,7 +90,7 @@ public record ExerciseDesk(
   /** Prints a verdict, saves the picture of a failure, and records a pass. */
   void announce(Exercise exercise, String text, Verdict verdict) {
     StringBuilder answer = new StringBuilder(Report.of(exercise, verdict));
-    if (verdict.passed()) {
+    if (verdict.passed() && (!exercise.isProject() || isWholeProject(exercise))) {
       memory(exercise).rememberPassed(text);
       answer
           .append("\n./lab exercises solution ")

@@ -35,8 +35,12 @@ final class RunExercise implements Callable<Integer> {
       names = "--timeout",
       paramLabel = "SECONDS",
       defaultValue = "60",
-      description = "the time limit for all tests together; ${DEFAULT-VALUE} unless given")
+      description =
+          "the time limit for all tests together, or for each run of a project; ${DEFAULT-VALUE} unless given")
   private long timeoutSeconds;
+
+  @Option(names = "--level", paramLabel = "N", description = "judge only this level of a project")
+  private Integer level;
 
   private final ExerciseDesk desk;
 
@@ -49,7 +53,7 @@ final class RunExercise implements Callable<Integer> {
     if (timeoutSeconds < 1 || timeoutSeconds > 3600) {
       throw new WrongInput("--timeout " + timeoutSeconds + ": give 1 to 3600 seconds");
     }
-    Exercise exercise = desk.named(name);
+    Exercise exercise = desk.named(name, level);
     String text = exercise.learnersText();
     Question question = seed == null
         ? Question.FIRST_FAILURE
@@ -58,6 +62,9 @@ final class RunExercise implements Callable<Integer> {
     Verdict verdict =
         new Jobs(desk.interruption()).run(() -> desk.judge(judge, exercise, text, question));
     desk.announce(exercise, text, verdict);
+    if (verdict.passed() && desk.isWholeProject(exercise) && seed == null) {
+      return Exit.of(new Finale(desk).play(judge, exercise, text));
+    }
     return Exit.of(verdict.passed());
   }
 }

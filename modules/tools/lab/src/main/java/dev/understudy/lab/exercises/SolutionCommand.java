@@ -1,6 +1,7 @@
 package dev.understudy.lab.exercises;
 
 import dev.understudy.coach.Exercise;
+import dev.understudy.coach.Solution;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.WrongInput;
 import java.util.concurrent.Callable;
@@ -17,6 +18,9 @@ final class SolutionCommand implements Callable<Integer> {
   @Option(names = "--spoil", description = "show it now")
   private boolean spoil;
 
+  @Option(names = "--other", description = "show the second solution of a project")
+  private boolean other;
+
   private final ExerciseDesk desk;
 
   SolutionCommand(ExerciseDesk desk) {
@@ -31,7 +35,15 @@ final class SolutionCommand implements Callable<Integer> {
           + " is available when you have passed; ./lab exercises hint " + exercise.number()
           + " helps, --spoil shows it now");
     }
-    desk.console().answer(exercise.solution().text().stripTrailing());
+    Solution first = exercise.solution();
+    if (other && exercise.otherSolution().isEmpty()) {
+      throw new WrongInput(exercise.label() + " has only one solution: leave out --other");
+    }
+    desk.console()
+        .answer((other ? exercise.otherSolution().get() : first).text().stripTrailing());
+    if (!other && exercise.otherSolution().isPresent()) {
+      desk.console().tell("--other shows a solution of another design");
+    }
     return Exit.HOLDS;
   }
 }

@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Judges the solution whenever the learner saves it, until it is interrupted. */
@@ -27,6 +28,9 @@ final class WatchExercise implements Callable<Integer> {
   @Parameters(arity = "0..1", paramLabel = "NN", description = "the exercise")
   private String name;
 
+  @Option(names = "--level", paramLabel = "N", description = "judge only this level of a project")
+  private Integer level;
+
   private final ExerciseDesk desk;
 
   WatchExercise(ExerciseDesk desk) {
@@ -35,7 +39,7 @@ final class WatchExercise implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    Exercise exercise = name == null ? firstNotPassed() : desk.named(name);
+    Exercise exercise = desk.named(name == null ? firstNotPassed().id() : name, level);
     ExecutorService pool = Executors.newSingleThreadExecutor();
     Thread watching = Thread.currentThread();
     Interruption.Duty duty = desk.interruption().duty(() -> {

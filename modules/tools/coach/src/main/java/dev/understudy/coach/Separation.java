@@ -1,0 +1,133 @@
+package dev.understudy.coach;
+
+import com.sun.source.tree.ExpressionTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
+import com.sun.source.util.JavacTask;
+import com.sun.source.util.TaskEvent;
+import com.sun.source.util.TaskListener;
+import com.sun.source.util.TreePath;
+import com.sun.source.util.TreePathScanner;
+import com.sun.source.util.Trees;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
+import javax.tools.JavaCompiler.CompilationTask;
+import javax.tools.JavaFileObject;
+
+/**
+ * Finds where a project's class gets around its world. All nodes of a run live in one JVM, where a
+ * static field is a perfect network and a perfect disk, and the real clock makes a mark depend on
+ * the machine. This catches oversights, not somebody who sets out to cheat.
+ */
+final class Separation extends TreePathScanner<Void, Void> implements TaskListener {
+  /** Calls, as {@code java.lang.Math.random()}. */
+  private static final Pattern OUTSIDE = Pattern.compile(
+      "java\\.lang\\.(Thread\\.|Math\\.random|System\\.(nanoTime|currentTimeMillis|[gs]etProp)).*"
+          + "|java\\.(io\\.File|nio\\.file\\.|net\\.\\w*Socket|security\\.SecureRandom).*"
+          + "|java\\.time\\.\\w+\\.now\\(\\)"
+          + "|java\\.util\\.(Timer\\..*|UUID\\.randomUUID\\(\\)|(\\w*Random)\\.\\w*Random\\(\\))"
+          + "|java\\.util\\.concurrent\\.(Executors|ThreadLocalRandom)\\..*");
+
+  private final Trees trees;
+  private final String className;
+  private final Set<String> problems = new LinkedHashSet<>();
+
+  private Separation(JavacTask task, String className) {
+    this.trees = Trees.instance(task);
+    this.className = className;
+  }
+
+  /** Watches a compilation that has not started yet. It finds nothing outside a project. */
+  static Separation in(CompilationTask task, Exercise exercise) {
+    Separation separation = new Separation((JavacTask) task, exercise.className());
+    if (exercise.isProject()) {
+      ((JavacTask) task).addTaskListener(separation);
+    }
+    return separation;
+  }
+
+  List<String> problems() {
+    return List.copyOf(problems);
+  }
+
+  @Override
+  public void finished(TaskEvent event) {
+    if (event.getKind() == TaskEvent.Kind.ANALYZE
+        && event.getSourceFile().isNameCompatible(className, JavaFileObject.Kind.SOURCE)) {
+      TreePath analyzed = trees.getPath(event.getTypeElement());
+      if (analyzed != null) {
+        scan(analyzed, null);
+      }
+    }
+  }
+
+  @Override
+  public Void scan(Tree tree, Void unused) {
+    if (tree instanceof ExpressionTree || tree instanceof VariableTree) {
+      TreePath path = new TreePath(getCurrentPath(), tree);
+      Element element = trees.getElement(path);
+      if (element instanceof ExecutableElement called
+          && OUTSIDE.matcher(called.getEnclosingElement() + "." + called).matches()) {
+        String name = called.getEnclosingElement().getSimpleName().toString();
+        refuse(
+            path,
+            name + " reaches outside the node's world, so a run would not repeat: use now(),"
+                + " wallClock(), random(), setTimer, save and append");
+      } else if (tree instanceof VariableTree field && isShared(element, path, field)) {
+        refuse(
+            path,
+            field.getName() + " is static and can change, so all nodes would share it:"
+                + " remove the word static");
+      }
+    }
+    return super.scan(tree, null);
+  }
+
+  private boolean isShared(Element field, TreePath path, VariableTree declaration) {
+    if (field.getKind() != ElementKind.FIELD || !field.getModifiers().contains(Modifier.STATIC)) {
+      return false;
+    }
+    if (!field.getModifiers().contains(Modifier.FINAL) || declaration.getInitializer() == null) {
+      return true;
+    }
+    return createsMutable(new TreePath(path, declaration.getInitializer()));
+  }
+
+  /** True if this expression creates an array, or an object that is no record. */
+  private boolean createsMutable(TreePath expression) {
+    boolean[] found = {false};
+    new TreePathScanner<Void, Void>() {
+      @Override
+      public Void scan(Tree tree, Void unused) {
+        if (tree == null || tree.getKind() == Tree.Kind.LAMBDA_EXPRESSION) {
+          return null;
+        }
+        found[0] |= isMutable(new TreePath(getCurrentPath(), tree));
+        return super.scan(tree, null);
+      }
+    }.scan(expression.getParentPath(), null);
+    return found[0];
+  }
+
+  private boolean isMutable(TreePath path) {
+    Tree.Kind kind = path.getLeaf().getKind();
+    if (kind != Tree.Kind.NEW_CLASS) {
+      return kind == Tree.Kind.NEW_ARRAY;
+    }
+    Element type = trees.getElement(path).getEnclosingElement();
+    return type.getKind() != ElementKind.RECORD && !type.toString().endsWith(".RecordCodec");
+  }
+
+  private void refuse(TreePath path, String why) {
+    long position =
+        trees.getSourcePositions().getStartPosition(path.getCompilationUnit(), path.getLeaf());
+    problems.add(path.getCompilationUnit().getSourceFile().getName() + ":"
+        + path.getCompilationUnit().getLineMap().getLineNumber(position) + ": " + why);
+  }
+}
