@@ -112,6 +112,13 @@ record Compilation(List<String> problems) {
           + errors.get(0).getMessage(Locale.ROOT).lines().findFirst().orElse("")
           + ")");
     }
+    if (Runtime.version().feature() > Javac.RELEASE) {
+      theirs.set(
+          0,
+          theirs.get(0) + "\n(Exercises are Java " + Javac.RELEASE + " on every JDK, so that you"
+              + " get the same points as from your teacher. Later additions, such as List.getLast,"
+              + " do not compile.)");
+    }
     return theirs.subList(0, Math.min(MOST_PROBLEMS, theirs.size()));
   }
 

@@ -16,7 +16,11 @@ import javax.tools.ToolProvider;
 
 /** The compiler, with the class path of this JVM. It keeps the jars open for the next task. */
 final class Javac implements AutoCloseable {
-  private static final List<String> OPTIONS = List.of("-proc:none", "-g", "-Xlint:none");
+  /** The language and library of every submission, so that each JDK gives the same mark. */
+  static final int RELEASE = 17;
+
+  private static final List<String> OPTIONS =
+      List.of("-proc:none", "-g", "-Xlint:none", "--release", String.valueOf(RELEASE));
 
   private StandardJavaFileManager files; // null before the first task
 

@@ -84,7 +84,7 @@ public final class Judge implements AutoCloseable {
   public synchronized void prepare() {
     if (next == null) {
       List<String> flags = new ArrayList<>(jvmFlags);
-      if (judgesProject) {
+      if (judgesProject || (keepsJvm && jvmFlags.isEmpty())) {
         flags.add("-XX:TieredStopAtLevel=4"); // it runs long enough for the optimizing compiler
       }
       next = Witness.start(flags);

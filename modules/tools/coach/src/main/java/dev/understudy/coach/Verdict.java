@@ -16,6 +16,10 @@ import java.util.stream.Collectors;
  * @param printed the beginning of the output of the class
  */
 public record Verdict(List<Test> tests, List<String> problems, String printed) {
+  private static final int MAX_TEXT = 8_000;
+  private static final int MAX_PROBLEM = 2_000;
+  private static final int MAX_PICTURE = 1_000_000;
+
   /** The possible results of a test. */
   public enum Result {
     PASSED,
@@ -44,6 +48,14 @@ public record Verdict(List<Test> tests, List<String> problems, String printed) {
    */
   public record Failure(
       String text, Optional<Long> seed, String place, String lastEvents, String picture) {
+    /** Shortens what is too long for a report, since the class under test can make it so. */
+    public Failure {
+      text = Bounded.text(text, MAX_TEXT);
+      place = Bounded.text(place, MAX_PROBLEM);
+      lastEvents = Bounded.text(lastEvents, MAX_TEXT);
+      picture = picture.length() > MAX_PICTURE ? "" : picture;
+    }
+
     /** A failure without a seed and a trace. */
     static Failure plain(String text, String place) {
       return new Failure(text, Optional.empty(), place, "", "");
@@ -61,10 +73,12 @@ public record Verdict(List<Test> tests, List<String> problems, String printed) {
     }
   }
 
-  /** Copies the lists. */
+  /** Copies the lists, and shortens what is too long for a report. */
   public Verdict {
     tests = List.copyOf(tests);
-    problems = List.copyOf(problems);
+    problems =
+        problems.stream().map(problem -> Bounded.text(problem, MAX_PROBLEM)).toList();
+    printed = Bounded.text(printed, 2 * MAX_TEXT);
   }
 
   /** The verdict for a class that the suite could not judge. */

@@ -2,6 +2,8 @@ package dev.understudy.coach;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.understudy.coach.instructor.Grades;
+import dev.understudy.coach.instructor.SubmissionGrades;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -40,6 +42,31 @@ class GradingRealTimeTest {
     assertThat(verdict.firstFailure().orElseThrow().toString())
         .contains("a secret seed")
         .doesNotContain("4711");
+  }
+
+  @Test
+  void whatASubmissionPutsIntoAReportIsBounded() throws InterruptedException {
+    String shout = "\"\\u001b[2J\\ud800\" + \"x\".repeat(5_000_000)";
+    Exercise tiny = TinyExercise.in(folder);
+    Verdict thrown = grade(tiny, "throw new IllegalStateException(" + shout + ");");
+    Verdict uncompiled = grade(tiny, "return " + "x".repeat(50_000) + ";");
+    for (Verdict verdict : List.of(thrown, uncompiled)) {
+      Grades grades = new Grades(List.of(new Grades.Grade(tiny, verdict, "Tiny.java", List.of())));
+      assertThat(Report.of(tiny, verdict)).hasSizeLessThan(20_000).doesNotContain("\u001b");
+      assertThat(new SubmissionGrades(List.of("pat"), List.of(grades), List.of()).csv())
+          .hasSizeLessThan(1_000);
+    }
+    assertThat(Report.of(tiny, thrown)).contains("[seed 1,");
+  }
+
+  @Test
+  void laterAdditionsToJavaCompileOnNoJdk() {
+    String source = TinyExercise.with("return java.util.List.of(number).getLast();");
+    assertThat(
+            Compilation.of(TinyExercise.in(folder), source, "Tiny.java", folder).problems())
+        .singleElement()
+        .asString()
+        .contains("getLast()");
   }
 
   @Test

@@ -14,9 +14,14 @@ import java.util.Optional;
 public final class Curl {
   private Curl() {}
 
+  /** The address of a member that has started in this folder, such as {@code http://host:8001}. */
+  public static Optional<String> url(Path data, String member) {
+    return HttpFile.read(data.resolve(member)).map(HttpFile::url);
+  }
+
   /** A line that writes a key through a member that has started in this folder. */
   public static Optional<String> put(Path data, String member) {
-    return HttpFile.read(data.resolve(member)).map(HttpFile::url).map(url -> {
+    return url(data, member).map(url -> {
       String tls = url.startsWith("https:") ? tls(data.resolve(Certificates.SHARED), url) : "";
       return "curl " + tls + "-X PUT -d hello " + Program.quoted(url + "/kv/greeting");
     });

@@ -2,6 +2,7 @@ package dev.understudy.coach.instructor;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.understudy.coach.Bounded;
 import dev.understudy.coach.Exercise;
 import dev.understudy.coach.Judge;
 import dev.understudy.coach.Verdict;
@@ -13,6 +14,8 @@ import java.util.stream.Stream;
 
 /** The exercises of one person, graded. A group of tests earns its points as a whole. */
 public record Grades(List<Grade> grades) {
+  private static final int MAX_NOTE = 400;
+
   /**
    * One exercise, graded.
    *
@@ -57,6 +60,7 @@ public record Grades(List<Grade> grades) {
           : verdict.problems().stream().limit(1);
       return Stream.concat(reasons, remarks.stream())
           .flatMap(note -> note.lines().limit(1))
+          .map(note -> Bounded.text(note, MAX_NOTE))
           .toList();
     }
 
@@ -64,8 +68,13 @@ public record Grades(List<Grade> grades) {
       return group.name() + " (-" + group.points() + "): "
           + firstFailure(group)
               .flatMap(Verdict.Test::failure)
-              .map(Verdict.Failure::text)
+              .map(failure -> exercise.isProject() ? promise(failure.text()) : failure.text())
               .orElse("its tests did not run");
+    }
+
+    /** The failure of a project begins with its faults, and a note has room for one line. */
+    private static String promise(String failure) {
+      return failure.substring(Math.max(0, failure.indexOf("We promised")));
     }
 
     public int points() {

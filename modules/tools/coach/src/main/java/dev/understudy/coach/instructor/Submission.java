@@ -1,5 +1,6 @@
 package dev.understudy.coach.instructor;
 
+import dev.understudy.coach.Bounded;
 import dev.understudy.coach.Exercise;
 import dev.understudy.coach.instructor.Grades.Grade;
 import java.util.ArrayList;
@@ -17,13 +18,14 @@ public final class Submission {
       "/([\\dp]\\d-[a-z0-9-]+/(solution|stub)|exercises/(src|target)|modules/.*/dev/understudy)/");
 
   private static final int MOST_NAMED = 5;
+  private static final int MAX_REMARKS = 10;
 
   private final String name;
   private final List<Exercise> exercises;
   private final List<Upload> files = new ArrayList<>();
 
   Submission(String name, List<Exercise> exercises) {
-    this.name = name.replaceAll("\\p{Cntrl}", "?");
+    this.name = Bounded.text(name.replaceAll("\\p{Cntrl}", "?"), Upload.MAX_SHOWN);
     this.exercises = exercises;
   }
 
@@ -113,16 +115,25 @@ public final class Submission {
 
   private Stream<String> passedOver(Exercise exercise) {
     List<Upload> candidates = candidates(exercise);
-    return candidates.stream()
+    return firstFew(candidates.stream()
         .skip(1)
         .map(other ->
-            other.shown() + ": ambiguous, " + candidates.get(0).shown() + " was graded instead");
+            other.shown() + ": ambiguous, " + candidates.get(0).shown() + " was graded instead"));
   }
 
   private Stream<String> unread() {
-    return files.stream()
+    return firstFew(files.stream()
         .filter(file -> !file.problem().isEmpty())
-        .map(file -> file.shown() + ": " + file.problem());
+        .map(file -> file.shown() + ": " + file.problem()));
+  }
+
+  private Stream<String> firstFew(Stream<String> remarks) {
+    List<String> all = remarks.toList();
+    return all.size() <= MAX_REMARKS
+        ? all.stream()
+        : Stream.concat(
+            all.stream().limit(MAX_REMARKS),
+            Stream.of(name + ": " + (all.size() - MAX_REMARKS) + " more such files"));
   }
 
   private String missing(Exercise exercise) {

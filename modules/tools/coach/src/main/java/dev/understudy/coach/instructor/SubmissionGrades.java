@@ -2,6 +2,7 @@ package dev.understudy.coach.instructor;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.understudy.coach.Bounded;
 import dev.understudy.coach.instructor.Grades.Grade;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,9 @@ import java.util.stream.Collectors;
  * @param leftOut what was not graded, and why
  */
 public record SubmissionGrades(List<String> names, List<Grades> grades, List<String> leftOut) {
+  /** A spreadsheet takes 32,767 characters, and each quotation mark is written twice. */
+  private static final int MAX_CELL = 12_000;
+
   public String text() {
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < names.size(); i++) {
@@ -85,6 +89,6 @@ public record SubmissionGrades(List<String> names, List<Grades> grades, List<Str
   /** A cell in quotes. An apostrophe keeps a spreadsheet from treating a name as a formula. */
   private static String cell(String text) {
     String safe = text.matches("(?s)[=+@\\-\t\r].*") ? "'" + text : text;
-    return '"' + safe.replace("\"", "\"\"") + '"';
+    return '"' + Bounded.text(safe, MAX_CELL).replace("\"", "\"\"") + '"';
   }
 }

@@ -1,5 +1,6 @@
 package dev.understudy.coach.instructor;
 
+import dev.understudy.coach.Bounded;
 import dev.understudy.coach.Exercise;
 import java.util.List;
 import java.util.Locale;
@@ -16,6 +17,8 @@ import java.util.regex.Pattern;
  */
 record Upload(
     List<String> path, boolean isFolder, long savedMillis, Optional<String> text, String problem) {
+  static final int MAX_SHOWN = 300;
+
   /** What platforms, browsers and people put around the name of a class. */
   private static final String FILE_NAME = "(?is)(?:(?<person>.*?)[ _.-]+)?%s"
       + "(?:[ _(-]*v?(?<version>\\d{1,6})\\)?|[ _.(-].*)?\\.java(?:\\.txt)?";
@@ -33,7 +36,7 @@ record Upload(
   }
 
   String shown() {
-    return String.join("/", path).replaceAll("\\p{Cntrl}", "?");
+    return Bounded.text(String.join("/", path).replaceAll("\\p{Cntrl}", "?"), MAX_SHOWN);
   }
 
   boolean isFor(Exercise exercise) {

@@ -5,7 +5,11 @@ import dev.understudy.coach.Judge;
 import dev.understudy.coach.Judge.Question;
 import dev.understudy.coach.Verdict;
 import dev.understudy.lab.cli.Jobs;
+import dev.understudy.lab.processes.OwnStoreTour;
+import dev.understudy.launch.TemporaryFiles;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 
 /** What follows when all levels of a project pass: its scorecard, and a run in real time. */
 record Finale(ExerciseDesk desk) {
@@ -22,6 +26,25 @@ record Finale(ExerciseDesk desk) {
               .answer("\nThis failed, which costs no points: " + test.moral() + "\n"
                   + (failure.text() + "\n" + failure.place()).strip().indent(2)));
     }
+    if (verdict.passed() && project.className().equals("Store")) {
+      runAsProcesses(project.learnersFile());
+    }
     return verdict.passed();
+  }
+
+  private void runAsProcesses(Path source) throws InterruptedException {
+    desk.console().answer("\nAs three processes, with real disks and HTTP:");
+    Path data = desk.project().privateFolder("tmp").resolve("store-" + UUID.randomUUID());
+    try {
+      new Jobs(desk.interruption()).run(() -> {
+        new OwnStoreTour(desk.console(), data).run(source);
+        return data;
+      });
+    } finally {
+      TemporaryFiles.delete(data);
+    }
+    desk.console()
+        .answer("They are stopped now. This starts them for you, and prints a line for curl:\n"
+            + "  ./lab cluster start --node " + desk.shown(source) + " --data .lab/mine");
   }
 }

@@ -5,6 +5,7 @@ import dev.understudy.coach.ExerciseException;
 import dev.understudy.coach.Judge;
 import dev.understudy.coach.Judge.Question;
 import dev.understudy.coach.Saves;
+import dev.understudy.coach.Verdict;
 import dev.understudy.lab.cli.Interruption;
 import dev.understudy.lab.cli.Jobs;
 import dev.understudy.lab.cli.WrongInput;
@@ -65,7 +66,13 @@ final class WatchExercise implements Callable<Integer> {
 
   private void judge(Judge judge, Exercise exercise, String text) {
     try {
-      desk.announce(exercise, text, desk.judge(judge, exercise, text, Question.FIRST_FAILURE));
+      Verdict verdict = desk.judge(judge, exercise, text, Question.FIRST_FAILURE);
+      desk.announce(exercise, text, verdict);
+      if (verdict.passed() && desk.isWholeProject(exercise)) {
+        desk.console()
+            .answer("./lab exercises run " + exercise.number()
+                + " shows your scorecard, and runs your class for real.");
+      }
       judge.prepare();
     } catch (ExerciseException problem) {
       desk.console().answer(problem.getMessage());

@@ -19,7 +19,7 @@ record Course(Path root) {
 
   /** The files to include, without solutions, mutants, hints and answers. */
   private static final String PAGES =
-      "notebooks/([^/]+\\.ipynb|README\\.md)|exercises/(\\d+-[^/]+/)?README\\.md|docs/.+\\.md";
+      "notebooks/([^/]+\\.ipynb|README\\.md)|exercises/(p?\\d+-[^/]+/)?README\\.md|docs/.+\\.md";
   /** The notes on the questions that no test asks. */
   private static final String NOTES = "docs/INSTRUCTOR.md";
   /** The heading of the table of lessons in the README. */

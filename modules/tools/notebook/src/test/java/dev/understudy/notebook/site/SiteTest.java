@@ -57,7 +57,7 @@ class SiteTest {
     assertThat(expected("notebooks", "(\\d+[a-z]?-.*)\\.ipynb", "notebooks/$1.html"))
         .hasSizeGreaterThan(10)
         .allSatisfy(page -> assertThat(front).contains(page));
-    assertThat(expected("exercises", "(\\d+-.*)", "exercises/$1/index.html"))
+    assertThat(expected("exercises", "(p?\\d+-.*)", "exercises/$1/index.html"))
         .hasSizeGreaterThan(10)
         .allSatisfy(page -> assertThat(front).contains(page));
     assertThat(pages.get("notebooks/04-asynchronous-replication-and-lag.html").select("nav a"))
