@@ -83,6 +83,12 @@
                 <source>20-two-crdts/suite</source>
                 <source>21-capstone/${exercises.folder}</source>
                 <source>21-capstone/suite</source>
+                <source>p1-store/${exercises.folder}</source>
+                <source>p1-store/suite</source>
+                <source>p2-backups/${exercises.folder}</source>
+                <source>p2-backups/suite</source>
+                <source>p3-basket/${exercises.folder}</source>
+                <source>p3-basket/suite</source>
               </sources>
             </configuration>
           </execution>
@@ -96,7 +102,7 @@
             <includes>
               <include>src/*/java/**/*.java</include>
               <include>*/suite/*.java</include>
-              <include>*/solution/*.java</include>
+              <include>*/solution/**/*.java</include>
             </includes>
           </java>
         </configuration>

@@ -53,6 +53,7 @@ class MutationTest {
     List<Exercise> exercises = new Catalogue(Path.of("").toAbsolutePath())
         .all().stream()
             .filter(exercise -> chosen.stream().anyMatch(exercise.id()::startsWith))
+            .filter(exercise -> !exercise.isProject()) // sweeps check their judges
             .map(Exercise::onOurSolution)
             .toList();
     assertThat(exercises).as("the exercises that begin with %s", chosen).isNotEmpty();

@@ -35,6 +35,8 @@ class ExercisesTest {
   /** For a suite that hangs; all others are only slow where the machine is busy. */
   private static final Duration LIMIT = Duration.ofMinutes(10);
 
+  private static final int MUTANTS_OF_PROJECT = 3;
+
   @AutoClose
   private static final TwoWayCheck CHECK = new TwoWayCheck(LIMIT);
 
@@ -65,8 +67,24 @@ class ExercisesTest {
       + " explains its mistake and names a seed")
   Stream<DynamicTest> solutionsAndMutants() {
     return cases()
-        .filter(one -> one.kind() != Kind.STUB)
+        .filter(one -> one.kind() != Kind.STUB && !isLeftToSweeps(one))
         .map(one -> dynamicTest(one.name(), () -> judge(one)));
+  }
+
+  @TestFactory
+  @Tag("thorough")
+  @Execution(ExecutionMode.CONCURRENT)
+  @DisplayName("The solution of a project gets its scorecard, and survives a crash in real time")
+  Stream<DynamicTest> finales() {
+    return exercises().stream()
+        .filter(Exercise::isProject)
+        .map(project -> dynamicTest(project.id(), () -> {
+          Case finale = new Case(
+              project.only(Exercise.FINALE), Kind.SOLUTION, project.solution().text(), null);
+          Verdict verdict = CHECK.verdict(finale);
+          assertThat(TwoWayCheck.problem(finale, verdict)).isEmpty();
+          assertThat(verdict.printed()).containsIgnoringCase("yours");
+        }));
   }
 
   @TestFactory
@@ -84,6 +102,13 @@ class ExercisesTest {
     return exercises().stream().flatMap(exercise -> TwoWayCheck.casesOf(exercise).stream());
   }
 
+  /** A mutant of a project takes up to a whole pass: see {@code ./lab exercises check --sweep}. */
+  private static boolean isLeftToSweeps(Case one) {
+    return one.exercise().isProject()
+        && one.kind() == Kind.MUTANT
+        && one.exercise().mutants().indexOf(one.mutant()) >= MUTANTS_OF_PROJECT;
+  }
+
   private static boolean isFirstMutant(Case one) {
     return one.kind() == Kind.MUTANT
         && one.mutant().equals(one.exercise().mutants().get(0));
@@ -92,7 +117,7 @@ class ExercisesTest {
   private static void judge(Case one) throws InterruptedException {
     Verdict verdict = CHECK.verdict(one);
     assertThat(TwoWayCheck.problem(one, verdict)).isEmpty();
-    if (isFirstMutant(one)) {
+    if (isFirstMutant(one) && !one.exercise().isProject()) {
       failsAgain(one, verdict.firstFailure().orElseThrow());
     }
   }

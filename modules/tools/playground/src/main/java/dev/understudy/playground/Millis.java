@@ -9,7 +9,7 @@ final class Millis {
   private Millis() {}
 
   static Duration parse(String text) {
-    if (!text.matches("\\d{1,8}(\\.\\d{1,3})?")) {
+    if (!text.matches("\\d{1,10}(\\.\\d{1,3})?")) {
       throw new IllegalArgumentException(
           "'" + text + "' is not a time: give milliseconds, such as 1500");
     }

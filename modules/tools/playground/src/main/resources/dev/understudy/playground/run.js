@@ -1,6 +1,6 @@
 // A run is a game, a seed, timed moves and a moment. This is all that a link holds.
 
-export const END = 99_999_999; // milliseconds, like all times here; later than the end of any replay
+export const END = 9_999_999_999; // milliseconds, like all times here; later than the end of any replay
 const LONGEST_GAME = 60_000;
 const AFTERMATH = 4000; // how long a repair must hold after the last move
 

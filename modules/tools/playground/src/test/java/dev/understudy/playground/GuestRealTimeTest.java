@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class GuestRealTimeTest {
   private static final String LATER = "game=yours&at=900";
-  private static final String END = "&at=99999999";
+  private static final String END = "&at=9999999999";
 
   @TempDir
   private Path folder;

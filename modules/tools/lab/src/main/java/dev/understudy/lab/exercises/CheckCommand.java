@@ -2,7 +2,7 @@ package dev.understudy.lab.exercises;
 
 import dev.understudy.coach.Exercise;
 import dev.understudy.coach.Judge;
-import dev.understudy.coach.Sweep;
+import dev.understudy.coach.SeedSweep;
 import dev.understudy.coach.TwoWayCheck;
 import dev.understudy.coach.TwoWayCheck.Case;
 import dev.understudy.coach.TwoWayCheck.Kind;
@@ -90,17 +90,17 @@ final class CheckCommand implements Callable<Integer> {
     if (projects.isEmpty()) {
       throw new WrongInput("--sweep is for projects: name one, such as p1");
     }
-    List<Callable<Sweep>> jobs = new ArrayList<>();
+    List<Callable<SeedSweep>> jobs = new ArrayList<>();
     for (Case one : cases(projects)) {
       if (one.kind() != Kind.STUB) {
         jobs.add(() -> {
-          Sweep sweep = Sweep.of(one, Judge.DEFAULT_LIMIT);
+          SeedSweep sweep = SeedSweep.of(one, Judge.DEFAULT_LIMIT);
           desk.console().answer(sweep.text());
           return sweep;
         });
       }
     }
-    long right = onAllCores(jobs).stream().filter(Sweep::isAsExpected).count();
+    long right = onAllCores(jobs).stream().filter(SeedSweep::isAsExpected).count();
     desk.console().answer(right + " of " + jobs.size() + " sources fare as they must");
     return Exit.of(right == jobs.size());
   }

@@ -9,6 +9,7 @@ import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.cli.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -80,6 +81,22 @@ class ExercisesCommandTest extends InEmptyProject {
     assertThat(passed.out()).contains("E01 tiny: passed, all 2 tests.");
     assertThat(passed.status()).isEqualTo(Exit.HOLDS);
     assertThat(exercises("solution", "01").out()).isEqualTo(spoiled);
+  }
+
+  @Test
+  @DisplayName("One level of a project is judged alone, and does not open the solution")
+  void level() throws IOException {
+    exercises("run", "01", "--level", "1").assertRefused("--level is for projects");
+    exercises("solution", "01", "--spoil", "--other").assertRefused("has only one solution");
+    tiny.learnerWrites("return 6;");
+    Path project = Files.move(folder.resolve("exercises/01-tiny"), folder.resolve("exercises/p1-tiny"));
+    Files.copy(
+        project.resolve("yours/Tiny.java"),
+        Files.createDirectory(project.resolve("stub")).resolve("Tiny.java"));
+    assertThat(exercises("run", "p1", "--level", "1").status()).isEqualTo(Exit.HOLDS);
+    exercises("solution", "p1").assertRefused("is available when you have passed");
+    exercises("run", "p1", "--level", "3").assertRefused("--level 3: give 1 to 2");
+    exercises("run", "1").assertRefused("there is no exercise");
   }
 
   @Test

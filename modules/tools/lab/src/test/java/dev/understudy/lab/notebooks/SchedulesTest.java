@@ -7,7 +7,10 @@ import dev.understudy.coach.Catalogue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import dev.understudy.coach.Exercise;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
@@ -23,7 +26,8 @@ class SchedulesTest {
   private static final Path ROOT = Path.of("../../..").toAbsolutePath().normalize();
   private static final Pattern TIME = Pattern.compile("\\*\\*Time\\*\\*\\D{0,20}(\\d+) min");
   private static final Pattern ROW = Pattern.compile(
-      "(?m)^\\| [^|]+ \\| ((?:N\\d\\d[a-z]?(?:, )?)+) \\| ((?:E\\d\\d(?:, )?)+|–) \\| (\\d+) \\|$");
+      "(?m)^\\| [^|]+ \\| ((?:N\\d\\d[a-z]?(?:, )?)+|–) \\| ((?:E\\d\\d(?:, )?)+|–) \\| (\\d+) \\|");
+  private static final Pattern MILESTONE = Pattern.compile("(P\\d) levels? (\\d)(?: to (\\d))?");
   private static final Pattern UNIT = Pattern.compile("[NE]\\d\\d[a-z]?");
 
   /** By name, such as N04 and E05. */
@@ -40,8 +44,9 @@ class SchedulesTest {
       }
     }
     new Catalogue(ROOT.resolve("exercises"))
-        .all()
-        .forEach(exercise -> minutes.put("E" + exercise.number(), exercise.minutes()));
+        .all().stream()
+        .filter(exercise -> !exercise.isProject())
+        .forEach(exercise -> minutes.put(exercise.label(), exercise.minutes()));
     return minutes;
   }
 
@@ -62,8 +67,28 @@ class SchedulesTest {
           .as(row.group())
           .isEqualTo(Integer.parseInt(row.group(3)));
     }
-    String semester = schedules.substring(schedules.indexOf("### A semester"));
-    assertThat(ROW.matcher(semester).results().flatMap(row -> units(row.group()).stream()))
-        .containsExactlyInAnyOrderElementsOf(minutes.keySet());
+    assertThat(units(semester())).containsExactlyInAnyOrderElementsOf(minutes.keySet());
+  }
+
+  @Test
+  @DisplayName("The milestones of the semester have each level of each project once, in order")
+  void milestones() throws IOException {
+    Map<String, List<Integer>> levels = new TreeMap<>();
+    for (MatchResult milestone : MILESTONE.matcher(semester()).results().toList()) {
+      int first = Integer.parseInt(milestone.group(2));
+      int last = milestone.group(3) == null ? first : Integer.parseInt(milestone.group(3));
+      IntStream.rangeClosed(first, last)
+          .forEach(levels.computeIfAbsent(milestone.group(1), project -> new ArrayList<>())::add);
+    }
+    assertThat(new Catalogue(ROOT.resolve("exercises")).all())
+        .filteredOn(Exercise::isProject)
+        .hasSize(levels.size())
+        .allSatisfy(project -> assertThat(levels.get(project.label()))
+            .isEqualTo(IntStream.rangeClosed(1, project.groups().size()).boxed().toList()));
+  }
+
+  private static String semester() throws IOException {
+    String text = Files.readString(ROOT.resolve("docs/INSTRUCTOR.md"));
+    return text.substring(text.indexOf("### A semester"), text.indexOf("\n## Projects"));
   }
 }

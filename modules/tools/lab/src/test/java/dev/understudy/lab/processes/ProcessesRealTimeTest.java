@@ -124,6 +124,15 @@ class ProcessesRealTimeTest {
 
   @Test
   @Tag("thorough")
+  @DisplayName("The store of the first project answers HTTP as processes, also after a kill")
+  void ownStoreTour() throws InterruptedException {
+    new OwnStoreTour(console, data).run(Path.of("../../../exercises/p1-store/solution/Store.java"));
+    assertThat(printed()).contains("athens is killed", "byzantium answers 200 hello");
+    assertThat(cluster("kill", "cyrene")).as("no process is left").isNotZero();
+  }
+
+  @Test
+  @Tag("thorough")
   @DisplayName("Replication elects nobody: when its leader is killed, promote makes another one")
   void promote() {
     assertThat(cluster("start", "--protocol", "replication", "--timeout", "2s")).isZero();

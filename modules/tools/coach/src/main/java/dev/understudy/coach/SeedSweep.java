@@ -15,18 +15,18 @@ import java.util.stream.Collectors;
  * @param seeds the number of seeds, from 1
  * @param failures a line for each seed that failed
  */
-public record Sweep(Case source, int seeds, List<String> failures) {
+public record SeedSweep(Case source, int seeds, List<String> failures) {
   private static final int SEEDS_OF_SOLUTION = 20;
   private static final int SEEDS_OF_MUTANT = 10;
   private static final int MIN_FAILURES = 9;
 
   /** Copies the list. */
-  public Sweep {
+  public SeedSweep {
     failures = List.copyOf(failures);
   }
 
   /** Judges a solution or a mutant with each seed, without shrinking what fails. */
-  public static Sweep of(Case source, Duration limit) throws InterruptedException {
+  public static SeedSweep of(Case source, Duration limit) throws InterruptedException {
     int seeds = source.kind() == Kind.SOLUTION ? SEEDS_OF_SOLUTION : SEEDS_OF_MUTANT;
     Exercise all = source.exercise().onOurSolution();
     List<String> failures = new ArrayList<>();
@@ -47,7 +47,7 @@ public record Sweep(Case source, int seeds, List<String> failures) {
         }
       }
     }
-    return new Sweep(source, seeds, failures);
+    return new SeedSweep(source, seeds, failures);
   }
 
   /** True if it failed as often as it should. */
