@@ -521,6 +521,16 @@ public final class Cluster implements AutoCloseable {
   }
 
   /**
+   * Sets when a run is stopped because messages or timers multiply: at this many in a second while
+   * their number keeps growing, at a tenth of it in flight if their number explodes, and at three
+   * times as many at once. The default is 100,000. A message counts once more for every 400 bytes.
+   * A steady load is never stopped, and a cluster of processes has no such limit.
+   */
+  public void limitMessages(long perSecond) {
+    members.limit.set(perSecond);
+  }
+
+  /**
    * Adds a listener for every further event, even if the trace does not keep it: changes of
    * roles, calls of clients and their outcomes, faults. Sent and delivered messages and saved and
    * flushed records are not reported. In real time the event loops of the nodes call the listener.

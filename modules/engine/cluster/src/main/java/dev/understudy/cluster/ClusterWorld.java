@@ -2,6 +2,7 @@ package dev.understudy.cluster;
 
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.sim.Network;
+import dev.understudy.sim.World;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -102,6 +103,11 @@ interface ClusterWorld extends AutoCloseable {
 
   /** Puts a message on the network; {@code home} is the Vertx of its sender. */
   void transmit(Vertx home, Envelope envelope);
+
+  /** The messages between two nodes; empty if this world does not know them. */
+  default List<World.InFlight> inFlight() {
+    return List.of();
+  }
 
   /** A promise for code that calls a node from outside. */
   default <T> Promise<T> promiseForCaller() {

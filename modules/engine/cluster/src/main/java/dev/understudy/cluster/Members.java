@@ -17,6 +17,7 @@ final class Members {
   private final ClusterWorld world;
   private final Recorder recorder;
   private final MessageIds ids;
+  final MessageLimit limit;
   private final Map<String, Member> byName = new LinkedHashMap<>();
   private long unnamed;
 
@@ -24,6 +25,7 @@ final class Members {
     this.world = world;
     this.recorder = recorder;
     ids = MessageIds.together(world.firstMessageId());
+    limit = new MessageLimit(world);
   }
 
   synchronized Member add(String name, Member.Part part, Supplier<? extends Node> factory) {
@@ -36,6 +38,7 @@ final class Members {
     }
     Member member = new Member(name, part, factory, world.newJournal(name), ids);
     byName.put(name, member);
+    limit.setNodes(byName.size());
     recorder.add(new TraceEvent.Joined(world.nowNanos(), name, member.client));
     return member;
   }
@@ -197,6 +200,7 @@ final class Members {
         member.failpoints,
         member.pausepoints,
         world.isStrict(),
+        limit,
         world);
   }
 }

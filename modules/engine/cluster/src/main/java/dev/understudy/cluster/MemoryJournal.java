@@ -12,8 +12,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A journal in memory. It keeps the immutable records themselves and flushes immediately, without
- * encoding them or waiting for a disk. As with any journal, a crash loses what was not flushed. A
+ * A journal in memory. It keeps the records themselves, or copies of those that can change, and
+ * flushes immediately, without encoding them or waiting for a disk. As with any journal, a crash loses what was not flushed. A
  * snapshot is durable with the next flush, or immediately if there is nothing to flush.
  */
 final class MemoryJournal implements Journal {
@@ -44,12 +44,12 @@ final class MemoryJournal implements Journal {
 
   @Override
   public void save(Object state) {
-    savedSince.put(state.getClass(), state);
+    savedSince.put(state.getClass(), RecordWalk.copyOf(state));
   }
 
   @Override
   public void append(Object entry) {
-    entries.add(entry);
+    entries.add(RecordWalk.copyOf(entry));
   }
 
   @Override
@@ -66,7 +66,7 @@ final class MemoryJournal implements Journal {
   @Override
   public Future<Void> compact(long index, List<?> snapshot) {
     Journal.checkCompaction(index, start(), lastIndex());
-    compaction = new Compaction(new Front(index, List.copyOf(snapshot)), Promise.promise());
+    compaction = new Compaction(new Front(index, RecordWalk.copiesOf(snapshot)), Promise.promise());
     Future<Void> durable = compaction.durable().future();
     boolean isFlushed = entries.size() == flushedLength
         && savedSince.isEmpty()
@@ -82,7 +82,7 @@ final class MemoryJournal implements Journal {
 
   @Override
   public void stage(Object record) {
-    staged.add(record);
+    staged.add(RecordWalk.copyOf(record));
   }
 
   @Override
@@ -94,7 +94,7 @@ final class MemoryJournal implements Journal {
   public void replace(long index, List<?> snapshot) {
     Journal.checkReplacement(index);
     keepTo(0);
-    front = new Front(index, List.copyOf(snapshot));
+    front = new Front(index, RecordWalk.copiesOf(snapshot));
     compaction = null;
     unstage();
   }
@@ -188,7 +188,7 @@ final class MemoryJournal implements Journal {
       implements Recovered {
     @Override
     public <R> Optional<R> state(Class<R> type) {
-      return Optional.ofNullable(type.cast(states.get(type)));
+      return Optional.ofNullable(type.cast(RecordWalk.copyOf(states.get(type))));
     }
 
     @Override
@@ -217,7 +217,7 @@ final class MemoryJournal implements Journal {
       if (record.getClass() != type) {
         throw Journal.otherType(from, record.getClass().getSimpleName(), type);
       }
-      return type.cast(record);
+      return type.cast(RecordWalk.copyOf(record));
     }
   }
 }

@@ -30,7 +30,8 @@ import java.util.random.RandomGenerator;
  * <em>turn</em>, followed by one flush.
  *
  * <p>A message without a handler fails a simulated run. In real time it is dropped, and the trace
- * says so.
+ * says so. In one process, a run also fails if messages multiply ({@link Cluster#limitMessages}), or
+ * if a list or another part of a message is changed after it was sent.
  *
  * <p>After a crash all fields are gone. What was saved is available through {@link #load}, {@link
  * #loadLog} and {@link #loadSnapshot}. All code of a node runs on its own event loop.
@@ -49,6 +50,7 @@ public abstract non-sealed class Node extends DurableNode {
   private Turns turns;
 
   Outbox outbox; // volatile, and new at every start
+  Safeguards safeguards; // likewise
   final Map<Long, Question> asked = new TreeMap<>();
   private final LastRequest lastRequest = new LastRequest();
   private String answered; // the sender of the message that is being handled; null if none is
@@ -297,7 +299,10 @@ public abstract non-sealed class Node extends DurableNode {
     Promise<T> outside = promiseForCaller();
     Promise<T> inside = Promise.promise();
     inside.future().onComplete(result -> outbox.whenDurable(() -> outside.handle(result)));
-    onLoop(() -> turns.add(() -> action.accept(inside)));
+    onLoop(() -> turns.add(() -> {
+      safeguards.handlesCall();
+      action.accept(inside);
+    }));
     return outside.future();
   }
 
@@ -356,6 +361,7 @@ public abstract non-sealed class Node extends DurableNode {
   final void prepare(NodeSetting newSetting) {
     setting = newSetting;
     outbox = new Outbox(this, newSetting.ids());
+    safeguards = new Safeguards(this, newSetting);
     session = newSetting.world().newSession(self());
     resident = new Resident(this, session + "#" + newSetting.incarnation());
   }
@@ -394,7 +400,7 @@ public abstract non-sealed class Node extends DurableNode {
     handlers.check(self());
     handlers.declare(self(), setting.world());
     turns = new Turns(this, context, setting.journal());
-    timers = new Timers(vertx, setting.nanos(), turns::add);
+    timers = new Timers(vertx, setting.nanos(), turns::add, safeguards);
     return setting.journal().open().compose(this::opened);
   }
 
@@ -462,6 +468,7 @@ public abstract non-sealed class Node extends DurableNode {
     if (isTraced()) {
       recorder().delivered(at(), envelope.id(), envelope.from(), envelope.to(), envelope.message());
     }
+    safeguards.receives(envelope);
     if (question != null) {
       timers.cancel("ask " + envelope.answers());
       question.then().accept(Outcome.ok(envelope.message()));

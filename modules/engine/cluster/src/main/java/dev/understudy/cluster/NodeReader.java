@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Makes the {@link NodeView} of any node. Like a debugger, it reads fields by reflection. */
@@ -19,6 +20,10 @@ final class NodeReader {
   private static final int MOST_LETTERS = 200;
   private static final List<String> TERM = List.of("term", "currentTerm", "epoch");
   private static final List<String> COMMIT_INDEX = List.of("commitIndex", "committed");
+
+  /** What {@code Object.toString} gives for an element of a collection or a field of a record. */
+  private static final Pattern IDENTITY =
+      Pattern.compile("(?<![\\w$.])(?:[\\w$.]*[$.])?([A-Z]\\w*+)@[0-9a-f]{6,8}(?=[,=\\]}])");
 
   private NodeReader() {}
 
@@ -119,6 +124,7 @@ final class NodeReader {
           ? "(function)"
           : "(" + shown.getClass().getSimpleName() + ")";
     }
+    text = IDENTITY.matcher(text).replaceAll("($1)");
     if (text.codePointCount(0, text.length()) > MOST_LETTERS) {
       return text.substring(0, text.offsetByCodePoints(0, MOST_LETTERS)) + "…";
     }

@@ -26,6 +26,7 @@ import java.util.random.RandomGenerator;
  * @param failpoints the points at which it crashes
  * @param pausepoints the points at which it pauses
  * @param strict whether a message without a handler fails the run instead of being dropped
+ * @param limit stops messages that multiply
  * @param world carries its messages
  */
 record NodeSetting(
@@ -45,4 +46,5 @@ record NodeSetting(
     Failpoints failpoints,
     Failpoints pausepoints,
     boolean strict,
+    MessageLimit limit,
     ClusterWorld world) {}

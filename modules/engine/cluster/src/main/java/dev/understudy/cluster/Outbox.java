@@ -3,6 +3,7 @@ package dev.understudy.cluster;
 import dev.understudy.cluster.fault.Fault.Point;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The messages of a turn, which leave when the turn is durable. They are volatile: if a crash
@@ -46,19 +47,23 @@ final class Outbox {
       forResident.add(message);
       return;
     }
-    envelopes.add(new Envelope(ids.said().incrementAndGet(), from, to, answers, message));
+    envelopes.add(envelope(ids.said(), from, to, answers, message));
   }
 
   /** Adds a message that expects an answer. */
   Envelope question(String to, Record message) {
-    Envelope question = new Envelope(ids.asked().incrementAndGet(), node.self(), to, 0, message);
+    Envelope question = envelope(ids.asked(), node.self(), to, 0, message);
     envelopes.add(question);
     return question;
   }
 
   /** Adds a message that leaves before the turn is durable. */
   void postEarly(String to, long answers, Record message) {
-    early.add(new Envelope(ids.said().incrementAndGet(), node.self(), to, answers, message));
+    early.add(envelope(ids.said(), node.self(), to, answers, message));
+  }
+
+  private Envelope envelope(AtomicLong id, String from, String to, long answers, Record message) {
+    return node.safeguards.sends(new Envelope(id.incrementAndGet(), from, to, answers, message));
   }
 
   /** Runs an action when this turn is durable, after its messages have left. */

@@ -106,6 +106,11 @@ final class SimulatedWorld implements ClusterWorld {
   }
 
   @Override
+  public List<World.InFlight> inFlight() {
+    return world.inFlight();
+  }
+
+  @Override
   public Future<?> deployLater(String name, Supplier<Node> prepared) {
     enter();
     return deploy(name, prepared.get());

@@ -18,20 +18,23 @@ final class Timers {
   private final Vertx vertx;
   private final LongSupplier nanos;
   private final Consumer<Runnable> events;
+  private final Safeguards safeguards;
   private final Map<String, Timer> byName = new TreeMap<>();
 
   /**
    * Creates timers that follow the node's clock {@code nanos}. When a timer fires, its action goes
    * to {@code events} and runs in the node's next turn.
    */
-  Timers(Vertx vertx, LongSupplier nanos, Consumer<Runnable> events) {
+  Timers(Vertx vertx, LongSupplier nanos, Consumer<Runnable> events, Safeguards safeguards) {
     this.vertx = vertx;
     this.nanos = nanos;
     this.events = events;
+    this.safeguards = safeguards;
   }
 
   void set(String name, Duration delay, Runnable action) {
     cancel(name);
+    safeguards.timer(name, false, byName.size());
     long millis = Math.max(1, (delay.toNanos() + 999_999) / 1_000_000); // never early
     long id = vertx.setTimer(millis, fired -> events.accept(() -> fire(name, fired)));
     byName.put(name, new Timer(id, nanos.getAsLong() + millis * 1_000_000, action));
@@ -55,6 +58,7 @@ final class Timers {
     Timer timer = byName.get(name);
     if (timer != null && timer.id() == id) {
       byName.remove(name);
+      safeguards.timer(name, true, byName.size());
       timer.action().run();
     }
   }

@@ -178,10 +178,12 @@ final class Turns {
 
   private void handleWhatWaits() {
     for (int left = node.life.nanosPerEvent() > 0 ? 1 : waiting.size(); left > 0; left--) {
+      node.safeguards.handlesEvent();
       waiting.poll().run();
       node.checkInvariants();
     }
     node.endOfTurn();
+    node.safeguards.turnEnded();
     node.checkInvariants();
   }
 

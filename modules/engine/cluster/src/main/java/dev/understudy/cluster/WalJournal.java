@@ -140,7 +140,7 @@ final class WalJournal implements Journal {
   public Future<Void> compact(long index, List<?> snapshot) {
     Journal.checkCompaction(index, content.start(), content.lastIndex());
     content.compact(index);
-    front = new Front(index, List.copyOf(snapshot), Promise.promise());
+    front = new Front(index, RecordWalk.copiesOf(snapshot), Promise.promise());
     Future<Void> written = front.written().future();
     if (journal.durableLsn() == journal.lastLsn()) {
       writeSnapshot();
@@ -164,7 +164,7 @@ final class WalJournal implements Journal {
     snapshot.forEach(record -> write(content.piece(record)));
     write(WalContent.end(index, snapshot.size()));
     content.forgetSnapshot();
-    front = new Front(index, List.copyOf(snapshot), Promise.promise());
+    front = new Front(index, RecordWalk.copiesOf(snapshot), Promise.promise());
   }
 
   @Override

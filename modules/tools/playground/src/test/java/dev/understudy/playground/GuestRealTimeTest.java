@@ -68,6 +68,24 @@ class GuestRealTimeTest {
   }
 
   @Test
+  @DisplayName("Endless messages and a list that changes after it was sent are broken promises")
+  void beginnersMistakes() throws IOException {
+    String types =
+        "record Batch(java.util.List<String> lines) {} var lines = new java.util.ArrayList<String>();";
+    try (Table table = new Table(
+        Guest.node(save(types + "send(self(), new Batch(lines)); lines.add(motto);")),
+        Table.PATIENCE)) {
+      assertThat(table.scene(LATER).verdict().words()).contains("Batch.lines", "List.copyOf");
+
+      save(types + "while (true) { send(self(), new Batch(null)); }");
+      table.playground.menu();
+      Verdict verdict = table.scene(LATER).verdict();
+      assertThat(verdict.words()).contains("do not multiply", "mostly Batch");
+      assertThat(verdict.isError()).isFalse();
+    }
+  }
+
+  @Test
   @DisplayName("The verdict says epoch or term, as the node does")
   void termWord() throws IOException {
     for (String word : List.of("epoch", "term")) {

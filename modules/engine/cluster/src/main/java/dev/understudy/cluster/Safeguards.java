@@ -1,0 +1,94 @@
+package dev.understudy.cluster;
+
+/**
+ * Protects a cluster in one process from two mistakes of a node: messages or timers that multiply,
+ * and messages that change. It does nothing among processes, which must not stop under load.
+ */
+final class Safeguards {
+  /** While all messages are small, only one in so many is weighed. */
+  private static final int SAMPLE = 17;
+
+  private final Node node;
+  private final MessageLimit limit;
+  private final boolean isOn;
+  private final ChangeWatch watch = new ChangeWatch();
+  private final Growth timers = new Growth();
+  private final Growth realTurns = new Growth(); // in real time nobody knows what is in flight
+  private final RecordWalk sending = new RecordWalk(true);
+  private final RecordWalk receiving = new RecordWalk(false);
+  private long sinceLarge; // messages
+  private long sent; // in this turn, like the next two; a large message counts as several
+  private int events;
+  private int calls;
+
+  Safeguards(Node node, NodeSetting setting) {
+    this.node = node;
+    limit = setting.limit();
+    isOn = setting.placement().isEmpty();
+    timers.expect(MessageLimit.NORMAL);
+  }
+
+  /** Counts a message, and returns it in a form that later changes by the node do not reach. */
+  Envelope sends(Envelope envelope) {
+    if (!isOn) {
+      return envelope;
+    } else if (sent - events > limit.atOnce() / (realTurns.hasRisenOften() ? 4 : 1)) {
+      throw limit.broken(
+          node.outbox.envelopes(),
+          "a single turn sends too much, "
+              + MessageLimit.count(node.outbox.envelopes().size()) + " messages so far",
+          "Does a loop never end, or does a handler pass on a message that it has seen before?");
+    }
+    sending.isWeighing = sinceLarge < SAMPLE || sinceLarge % SAMPLE == 0;
+    Object copy = sending.through(envelope.message());
+    long size = (sending.partBytes + sending.textBytes) / MessageLimit.MESSAGE_BYTES;
+    sinceLarge = size > 0 ? 0 : sinceLarge + 1;
+    sent += 1 + size;
+    watch.add(envelope, true, sending);
+    sending.clear();
+    return copy == envelope.message()
+        ? envelope
+        : new Envelope(envelope.id(), envelope.from(), envelope.to(), envelope.answers(), copy);
+  }
+
+  void receives(Envelope envelope) {
+    if (isOn) {
+      receiving.through(envelope.message());
+      watch.add(envelope, false, receiving);
+      receiving.clear();
+    }
+  }
+
+  void handlesEvent() {
+    events++;
+  }
+
+  void handlesCall() {
+    calls++;
+  }
+
+  /** Called for each timer that is set or fires, with the number of those that wait. */
+  void timer(String name, boolean fires, int waiting) {
+    if (fires) {
+      timers.add(node.at(), 1, 1, () -> waiting);
+    }
+    if (isOn && (waiting > limit.atOnce() || limit.multiplies(timers))) {
+      throw limit.broken(
+          node.self() + " has ever more timers, now " + MessageLimit.count(waiting) + ", such as \""
+              + name + "\"",
+          "Does each timer set several new ones? A timer replaces one with the same name.");
+    }
+  }
+
+  void turnEnded() {
+    watch.check();
+    if (node.setting.strict()) {
+      limit.turnEnded(node.outbox, sent, events, calls);
+    } else if (isOn && sent > events) {
+      realTurns.add(0, sent, events, () -> sent - events);
+    }
+    sent = 0;
+    events = 0;
+    calls = 0;
+  }
+}
