@@ -139,7 +139,8 @@ function logs(actors, lost, mostCells, termWord) {
 function drawState({ run, scene: { actors, writes, termWord } }) {
   const nodes = actors.filter(actor => actor.view).sort((one, other) => other.isMember - one.isMember);
   const logged = nodes.filter(({ view }) => view.log.length > 0 || view.commitIndex >= 0);
-  const fields = ({ view }) => Object.entries(view.fields).map(([name, value]) => `${name} = ${value}`).join(', ');
+  const fields = ({ view }) => Object.entries(view.fields).map(([name, value]) => `${name} = ${value}`)
+    .join(run.game.name === 'yours' ? '\n' : ', ');
   const rows = nodes.filter(node => node.note || run.game.name === 'yours' || (!logged.includes(node) && (node.isMember || !writes)))
     .map(node => [node.name, node.note || status(node) || fields(node)]);
   const lost = writes?.lost ?? [];
