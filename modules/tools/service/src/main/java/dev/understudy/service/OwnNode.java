@@ -112,6 +112,15 @@ public final class OwnNode {
     }
   }
 
+  /** True if {@link #create} can pass the timeout to the node. */
+  public boolean takesTimeout() {
+    return Arrays.stream(type.getDeclaredConstructors()).anyMatch(OwnNode::takesTimeout);
+  }
+
+  private static boolean takesTimeout(Constructor<?> constructor) {
+    return List.of(constructor.getParameterTypes()).equals(List.of(Duration.class));
+  }
+
   /**
    * Creates the node, by a constructor that takes the timeout, or else by one that takes nothing.
    *
@@ -124,8 +133,7 @@ public final class OwnNode {
   /** Like {@link #create(Duration)}, for any class of nodes. */
   public static Node create(Class<?> type, Duration timeout) {
     Constructor<?> constructor = Arrays.stream(type.getDeclaredConstructors())
-        .filter(one -> one.getParameterCount() == 0
-            || List.of(one.getParameterTypes()).equals(List.of(Duration.class)))
+        .filter(one -> one.getParameterCount() == 0 || takesTimeout(one))
         .max(Comparator.comparingInt(Constructor::getParameterCount))
         .orElseThrow(() -> new IllegalArgumentException(type.getSimpleName()
             + " needs a constructor without parameters, or with one Duration for the timeout"));

@@ -41,6 +41,7 @@ class OwnNodeTest {
     Files.delete(data.resolve("my copy.java"));
     assertThat(OwnNode.in(data).create(Duration.ofSeconds(3)).state())
         .hasToString("State[timeout=PT3S]");
+    assertThat(OwnNode.in(data).takesTimeout()).isTrue();
   }
 
   @Test
@@ -52,7 +53,9 @@ class OwnNodeTest {
     Files.writeString(second.resolveSibling("exercise.json"), "{}");
     Path more = Files.writeString(
         second.resolve("More.java"), "class More extends Mine { More() { super(null); } }");
-    assertThat(OwnNode.compile(more, errors::append).protocol()).isEqualTo("node More");
+    OwnNode node = OwnNode.compile(more, errors::append);
+    assertThat(node.protocol()).isEqualTo("node More");
+    assertThat(node.takesTimeout()).isFalse();
   }
 
   @Test

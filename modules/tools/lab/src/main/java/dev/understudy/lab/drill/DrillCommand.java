@@ -144,6 +144,8 @@ public final class DrillCommand implements Callable<Integer> {
         throw new WrongInput(
             "real processes have no seeds: leave out --seeds, --seed and --svg with --processes");
       }
+      warnOfOptionsBut(
+          "--processes", "--vertx-ha", "--kills", "--pauses", "--timeout", "--manager");
       return processes.run(mode, console, output, interruption);
     }
     if (postgres.areAsked()) {
@@ -151,6 +153,7 @@ public final class DrillCommand implements Callable<Integer> {
         throw new WrongInput(
             "a real database has no seeds: leave out --seeds, --seed and --svg with --postgres");
       }
+      warnOfOptionsBut("--postgres", "--failovers", "--data", "--failure");
       Failure kind = EnumNames.named("failure", failure, Failure.values());
       return new PostgresFailovers(console, interruption, postgres)
           .run(mode, kind, output.isJson());
@@ -184,6 +187,16 @@ public final class DrillCommand implements Callable<Integer> {
     Progress clock = new Progress(console);
     return new Rounds(console, interruption, "drill", "runs")
         .collect(seeds.list(), drill, runs -> answer(task, new DrillReport(runs), clock.elapsed()));
+  }
+
+  /** Names the options that were typed, but that a drill with these options does not read. */
+  private void warnOfOptionsBut(String... read) {
+    spec.commandLine().getParseResult().matchedOptions().stream()
+        .map(option -> option.longestName())
+        .filter(name ->
+            !List.of(read).contains(name) && !List.of("--mode", "--json").contains(name))
+        .forEach(
+            name -> console.tell("lab: " + name + " has no effect in a drill of real processes"));
   }
 
   private LongFunction<DrillRun> measured(DrillTask task, FailoverDrill.Protocol protocol) {

@@ -88,7 +88,7 @@ public final class ClusterCommand {
               names = "--timeout",
               paramLabel = "TIME",
               converter = DurationConverter.class,
-              description = "the election timeout of raft; as stored, or else 1s")
+              description = "the election timeout of raft or your node; as stored, or else 1s")
           Optional<Duration> timeout,
       @Option(
               names = "--node",
@@ -108,12 +108,25 @@ public final class ClusterCommand {
         node.create(plan.list().timeout()); // fails before anything is written
         node.saveIn(data);
       });
+      if (timeout.isPresent()) {
+        warnIfUnused(plan.list().protocol());
+      }
       local().start(plan);
       console.answer(String.join(", ", plan.list().members().keySet()) + " run "
           + plan.list().protocol() + "; try ./lab client put KEY VALUE --data "
           + Program.quoted(data));
       Curl.put(data, plan.list().members().firstKey()).ifPresent(console::answer);
     });
+  }
+
+  /** The connections between the processes use the timeout in any case, so it is not refused. */
+  private void warnIfUnused(String protocol) {
+    String warning = "lab: --timeout applies only to the connections between the members: ";
+    if (OwnNode.runs(protocol) && !OwnNode.in(data).takesTimeout()) {
+      console.tell(warning + "to pass it to your node, add a constructor that takes a Duration");
+    } else if (protocol.equals(ProcessProtocol.REPLICATION.word())) {
+      console.tell(warning + "replication has no elections");
+    }
   }
 
   @Command(description = "Adds a member to Raft, and returns when it has caught up and votes.")

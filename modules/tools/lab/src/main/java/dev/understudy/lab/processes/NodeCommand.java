@@ -196,6 +196,9 @@ public final class NodeCommand implements Callable<Integer> {
           .reconcile(new ClusterFile(
               runs, LocalCluster.TIMEOUT, new TreeMap<>(members), new TreeMap<>(clients)));
     }
+    if (!clients.isEmpty()) {
+      console.tell("lab: --clients has no effect without --members: the stored list is used");
+    }
     ClusterFile stored = ClusterFile.last(data)
         .filter(last -> !last.isLocal()) // cluster start cannot bring it back after a stop
         .map(new ClusterFolder(data)::reconcile)

@@ -116,8 +116,8 @@ class ProcessesRealTimeTest {
     assertThat(cluster("start", "--nodes", "1", "--node", source)).as(printed()).isZero();
     clientDoes("put", "paw", "left");
     assertThat(cluster("stop")).isZero();
-    assertThat(cluster("start")).as(printed()).isZero();
-    assertThat(printed()).contains("RaftReplication");
+    assertThat(cluster("start", "--timeout", "3s")).as(printed()).isZero();
+    assertThat(printed()).contains("RaftReplication", "add a constructor that takes a Duration");
     clientDoes("get", "paw");
     assertThat(printed()).isEqualTo("left\n");
   }
@@ -127,6 +127,7 @@ class ProcessesRealTimeTest {
   @DisplayName("Replication elects nobody: when its leader is killed, promote makes another one")
   void promote() {
     assertThat(cluster("start", "--protocol", "replication", "--timeout", "2s")).isZero();
+    assertThat(printed()).contains("--timeout applies only to the connections");
     clientDoes("put", "paw", "left");
     assertThat(cluster("kill", "athens")).isZero();
     assertThat(cluster("status")).isZero();
