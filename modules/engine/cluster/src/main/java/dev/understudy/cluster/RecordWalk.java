@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -166,11 +167,11 @@ final class RecordWalk {
   }
 
   /** A collection with these contents that has the order and the interfaces of the original. */
-  @SuppressWarnings({"unchecked", "JdkObsolete"}) // a field may be declared as a LinkedList
+  @SuppressWarnings("unchecked") // a comparator gets the same elements as before
   private static Object like(Object original, Object[] contents) {
     if (original instanceof Map) {
-      Map<Object, Object> map = original instanceof SortedMap
-          ? new TreeMap<>(((SortedMap<Object, ?>) original).comparator())
+      Map<Object, Object> map = original instanceof SortedMap<?, ?> sorted
+          ? new TreeMap<>((Comparator<Object>) sorted.comparator())
           : new LinkedHashMap<>();
       Object[] keys = (Object[]) contents[0];
       for (int i = 0; i < keys.length; i++) {
@@ -180,8 +181,8 @@ final class RecordWalk {
     }
     Collection<Object> copy;
     if (original instanceof Set) {
-      copy = original instanceof SortedSet
-          ? new TreeSet<>(((SortedSet<Object>) original).comparator())
+      copy = original instanceof SortedSet<?> sorted
+          ? new TreeSet<>((Comparator<Object>) sorted.comparator())
           : new LinkedHashSet<>();
     } else if (original instanceof Queue) {
       copy = original instanceof ArrayDeque ? new ArrayDeque<>() : new LinkedList<>();
