@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Notices that a node changes a message that it has sent or received. The receiver has a copy of
+ * Notices that a node changes a message that it has sent. The receiver has a copy of
  * the collections, so such a change reaches nobody. But between processes it would, if it came
  * before the end of the turn, and the trace would show what was never sent.
  */
@@ -21,15 +21,15 @@ final class ChangeWatch {
   private static final int MAX_MESSAGES = 64;
   private static final long BYTES_PER_TURN = 1024;
 
-  private record Watched(Envelope envelope, boolean isSent, List<Part> parts, long bytes) {}
+  private record Watched(Envelope envelope, List<Part> parts, long bytes) {}
 
   private final ArrayDeque<Watched> newestFirst = new ArrayDeque<>();
   private long budget; // in bytes, so that watching costs about as much as sending
 
   /** Watches the parts of a message that a walk has found. */
-  void add(Envelope envelope, boolean isSent, RecordWalk walk) {
+  void add(Envelope envelope, RecordWalk walk) {
     if (!walk.parts.isEmpty()) {
-      newestFirst.addFirst(new Watched(envelope, isSent, List.copyOf(walk.parts), walk.partBytes));
+      newestFirst.addFirst(new Watched(envelope, List.copyOf(walk.parts), walk.partBytes));
       budget += 2 * walk.partBytes;
       if (newestFirst.size() > MAX_MESSAGES) {
         newestFirst.removeLast();
@@ -79,17 +79,10 @@ final class ChangeWatch {
       cure = value instanceof Map ? "new TreeMap<>(map)" : "new TreeSet<>(set)";
     } else if (value instanceof Collection) {
       kind = "list";
-      cure = watched.isSent()
-          ? "List.copyOf(list); subList and unmodifiableList do not copy"
-          : "new ArrayList<>(list)";
+      cure = "List.copyOf(list); subList and unmodifiableList do not copy";
     }
-    String what = " changed the " + kind + " in " + field.getDeclaringClass().getSimpleName() + "."
-        + field.getName() + " after it had ";
-    String message = envelope.message().getClass().getSimpleName();
-    return watched.isSent()
-        ? envelope.from() + what + "sent the " + message + " to " + envelope.to()
-            + ". Machines share no memory. Send a copy, such as " + cure + "."
-        : envelope.to() + what + "received the " + message + " from " + envelope.from()
-            + ". Machines share no memory. Change a copy, such as " + cure + ".";
+    return envelope.from() + " changed the " + kind + " in " + field.getDeclaringClass().getSimpleName() + "."
+        + field.getName() + " after it had sent the " + envelope.message().getClass().getSimpleName() + " to " + envelope.to()
+        + ". Machines share no memory. Send a copy, such as " + cure + ".";
   }
 }

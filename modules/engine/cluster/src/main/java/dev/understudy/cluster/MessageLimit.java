@@ -27,6 +27,7 @@ final class MessageLimit {
   private final Growth growth = new Growth();
   private volatile long perSecond = 100_000;
   private volatile long nodes;
+  volatile boolean hasCopied; // until then no message had a part that a receiver could change
   private long callsInRound;
   private long fromOutside; // the most messages that the calls of one round have explained
   private long instant;

@@ -468,14 +468,14 @@ public abstract non-sealed class Node extends DurableNode {
     if (isTraced()) {
       recorder().delivered(at(), envelope.id(), envelope.from(), envelope.to(), envelope.message());
     }
-    safeguards.receives(envelope);
+    Object message = safeguards.receives(envelope);
     if (question != null) {
       timers.cancel("ask " + envelope.answers());
-      question.then().accept(Outcome.ok(envelope.message()));
+      question.then().accept(Outcome.ok(message));
     } else {
       // An answer for which the node does not wait, or no longer, is handled like any other
       // message.
-      answer(envelope.from(), envelope.id(), envelope.message());
+      answer(envelope.from(), envelope.id(), message);
     }
     pass(Point.AFTER_HANDLING);
   }

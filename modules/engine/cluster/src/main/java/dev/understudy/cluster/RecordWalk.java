@@ -33,21 +33,16 @@ final class RecordWalk {
   private static final int WEIGHED_ELEMENTS = 8; // of a collection that cannot change
   private static final int ELEMENT_BYTES = 8;
 
-  private final boolean isCopying;
   final List<Part> parts = new ArrayList<>();
   long partBytes; // the size of the parts, without what their elements hold
   long textBytes; // the size of the rest, roughly, if it is weighing
   boolean isWeighing; // looks also into what cannot change
   private Object lastLongText; // it takes no more memory if it comes again
 
-  RecordWalk(boolean isCopying) {
-    this.isCopying = isCopying;
-  }
-
   /** The record itself if nothing in it can change, otherwise a copy. */
   static Object copyOf(Object record) {
     boolean canChange = record instanceof Record && !Shape.of(record).isFrozen();
-    return canChange ? new RecordWalk(true).through(record) : record;
+    return canChange ? new RecordWalk().through(record) : record;
   }
 
   /** The same for each record of a list. */
@@ -146,7 +141,7 @@ final class RecordWalk {
     if (!(contents instanceof Object[])) {
       partBytes += contents instanceof String text ? text.length() : Array.getLength(contents);
     }
-    if (!isCopying || parts.size() == partsBefore) {
+    if (parts.size() == partsBefore) {
       return value;
     } else if (value.getClass().isArray()) {
       return copied instanceof Object[] ? copied : contentsOf(value);

@@ -14,8 +14,7 @@ final class Safeguards {
   private final ChangeWatch watch = new ChangeWatch();
   private final Growth timers = new Growth();
   private final Growth realTurns = new Growth(); // in real time nobody knows what is in flight
-  private final RecordWalk sending = new RecordWalk(true);
-  private final RecordWalk receiving = new RecordWalk(false);
+  private final RecordWalk sending = new RecordWalk();
   private long sinceLarge; // messages
   private long sent; // in this turn, like the next two; a large message counts as several
   private int events;
@@ -44,19 +43,19 @@ final class Safeguards {
     long size = (sending.partBytes + sending.textBytes) / MessageLimit.MESSAGE_BYTES;
     sinceLarge = size > 0 ? 0 : sinceLarge + 1;
     sent += 1 + size;
-    watch.add(envelope, true, sending);
+    watch.add(envelope, sending);
+    if (copy != envelope.message()) {
+      limit.hasCopied = true;
+    }
     sending.clear();
     return copy == envelope.message()
         ? envelope
         : new Envelope(envelope.id(), envelope.from(), envelope.to(), envelope.answers(), copy);
   }
 
-  void receives(Envelope envelope) {
-    if (isOn) {
-      receiving.through(envelope.message());
-      watch.add(envelope, false, receiving);
-      receiving.clear();
-    }
+  /** The message for the handler, which may change it: a duplicate and the trace keep their own. */
+  Object receives(Envelope envelope) {
+    return limit.hasCopied ? RecordWalk.copyOf(envelope.message()) : envelope.message();
   }
 
   void handlesEvent() {

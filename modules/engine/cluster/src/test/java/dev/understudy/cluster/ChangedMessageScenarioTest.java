@@ -104,11 +104,12 @@ class ChangedMessageScenarioTest {
   }
 
   @Test
-  @DisplayName("A receiver that changes a message is stopped, and the sender's list is as it was")
+  @DisplayName("A receiver may change its copy: the sender's list and the trace are as they were")
   void receiver() {
     try (Cluster cluster = after(lines)) {
-      assertThatThrownBy(() -> in(cluster, "lima", node -> ((List<?>) node.kept).clear()))
-          .hasMessageContainingAll("lima changed", "received the Parcel from oslo");
+      String before = cluster.trace().text();
+      in(cluster, "lima", node -> ((List<?>) node.kept).clear());
+      assertThat(cluster.trace().text()).contains("[one]").startsWith(before.stripTrailing());
       assertThat(lines).containsExactly("one");
     }
   }
