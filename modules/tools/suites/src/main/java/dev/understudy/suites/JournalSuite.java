@@ -14,6 +14,7 @@ import dev.understudy.storage.DiskFile;
 import dev.understudy.storage.UnsyncedLoss;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -396,6 +397,37 @@ public abstract class JournalSuite {
       rehearsal.cutPowerAndOpen(UnsyncedLoss.ALL);
       return isThere;
     });
+  }
+
+  @Test
+  @Order(29)
+  @Tag("recovers")
+  @DisplayName("A torn tail is cut even if no record is left, and a failed sync fails that opening")
+  void failedRecovery() {
+    for (int intact : List.of(0, 1)) {
+      Trial.onDisksEverywhere(1, (disk, place) -> {
+        JournalRehearsal rehearsal = JournalRehearsal.opened(this, disk);
+        rehearsal.promise(Collections.nCopies(intact, "left paw").toArray(String[]::new));
+        TreeMap<String, Buffer> before = JournalRehearsal.bytesOn(disk);
+        rehearsal.append("a record that is torn in its middle");
+        cutBehind(disk, before, 30);
+        rehearsal.settle();
+        disk.cutPower(UnsyncedLoss.ALL);
+        long failing = disk.syncs() + place;
+        disk.failSyncAfter(place);
+        Future<? extends OpenJournal> opening = rehearsal.begin();
+        rehearsal.settle();
+        boolean hasFailed = disk.syncs() > failing;
+        InvariantBroken.unless(
+            !hasFailed || opening.failed(), FINAL, "a sync of the recovery failed, and the journal opened");
+        if (hasFailed) {
+          rehearsal.cutPowerAndOpen(UnsyncedLoss.ALL);
+          rehearsal.promise("one more");
+          rehearsal.cutPowerAndOpen(UnsyncedLoss.ALL);
+        }
+        return hasFailed;
+      });
+    }
   }
 
   @Test

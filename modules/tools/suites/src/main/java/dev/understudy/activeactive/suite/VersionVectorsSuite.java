@@ -382,6 +382,27 @@ public abstract class VersionVectorsSuite {
   }
 
   @Test
+  @Order(29)
+  @Tag("exchange")
+  @DisplayName("An incomplete answer leaves no version, even after a crash; a complete one may have none")
+  void refusalChangesNothing() {
+    withClients(clients -> {
+      clients.partition();
+      Version bread = version("bread", "ephesus/1", NONE, 0);
+      VersionVector since = NONE.with(new Dot("delphi/1", 1));
+      Update update = new Update(since, List.of(bread), since.with(bread.dot()));
+      clients.tell("delphi", "athens", update);
+      clients.expect("athens", "x", COMPLETE);
+      clients.cluster.crash("athens");
+      clients.cluster.restart("athens");
+      clients.expect("athens", "x", COMPLETE);
+      clients.tell("delphi", "athens", new Update(NONE, List.of(), since));
+      clients.tell("delphi", "athens", update);
+      clients.expect("athens", "x", KEPT, "bread");
+    });
+  }
+
+  @Test
   @Order(31)
   @Tag("survives-chaos")
   @DisplayName("Through crashes, partitions and lost disks, no acknowledged item is lost")

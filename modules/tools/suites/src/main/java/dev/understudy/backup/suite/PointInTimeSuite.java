@@ -13,8 +13,10 @@ import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.coach.Trial;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.DisplayName;
@@ -302,6 +304,28 @@ public abstract class PointInTimeSuite {
         past.delete("cat").delete("cats2").delete("Cats").put("cats", "").backup(kind);
         expectUndone(past, "cats", mistake);
       }
+    });
+  }
+
+  @Test
+  @Order(27)
+  @Tag("undone")
+  @DisplayName("After random writes and backups, the newest delete of each key is undone")
+  void afterRandomBackups() {
+    Trial.onDisks(3, disk -> {
+      Past past = new Past(disk);
+      expectRefused(() -> restoreBeforeDeleteOf(past.archive(), "key 0"), "there is no backup");
+      past.put("key 0", "").backup(FULL);
+      Map<String, Integer> deletes = new TreeMap<>();
+      for (int step = 5; step < 45; step++) {
+        step(past, disk.random(), step);
+        if (disk.random().nextInt(5) == 0) {
+          String key = "key " + disk.random().nextInt(3);
+          deletes.put(key, past.delete(key).count());
+        }
+      }
+      past.backup(LOG);
+      deletes.forEach((key, mistake) -> expectUndone(past, key, mistake));
     });
   }
 

@@ -194,6 +194,20 @@ public abstract class RestoreSuite {
   }
 
   @Test
+  @Order(20)
+  @Tag("chain")
+  @DisplayName("A piece that has grown is refused, although its first bytes are right")
+  void grown() {
+    Trial.onDisks(1, disk -> {
+      RestoreRehearsal rehearsal = new RestoreRehearsal(this, disk);
+      List<String> files = rehearsal.vault.filesOf(TIP);
+      String piece = files.get(files.size() - 1);
+      rehearsal.vault.grow(piece);
+      rehearsal.expectRefusal(TIP, piece + " has a byte too many", TIP);
+    });
+  }
+
+  @Test
   @Order(21)
   @Tag("restores")
   @DisplayName("A disk with a store or other files is not changed")
@@ -277,6 +291,33 @@ public abstract class RestoreSuite {
           !disk.list().isEmpty(),
           ONE_MOMENT,
           "no marker was durable when the files were created. A disk may keep them and lose the marker, and then the next restore refuses it");
+    });
+  }
+
+  @Test
+  @Order(25)
+  @Tag("restores")
+  @DisplayName("A failed restore keeps its marker: a refused attempt changes nothing, the next succeeds")
+  void afterAFailure() {
+    Trial.onDisksEverywhere(1, (disk, place) -> {
+      RestoreRehearsal rehearsal = new RestoreRehearsal(this, disk);
+      disk.failSyncAfter(place);
+      rehearsal.settled(rehearsal.begin(TIP));
+      if (disk.syncs() <= place) {
+        return false;
+      }
+      disk.cutPower(UnsyncedLoss.NONE);
+      if (!rehearsal.isThere()) {
+        List<String> left = disk.list();
+        InvariantBroken.unless(
+            left.isEmpty() || !left.stream().allMatch(RestoreRehearsal::isOfStore),
+            ONE_MOMENT,
+            "a sync failed, and the restore left files without a store and without a marker: " + left);
+        rehearsal.vault.cut(FIRST_LOG + ".json");
+        rehearsal.expectRefusal(FIRST_LOG, FIRST_LOG + " is damaged", FIRST_LOG);
+      }
+      rehearsal.expectWholeOrNone(TIP);
+      return true;
     });
   }
 

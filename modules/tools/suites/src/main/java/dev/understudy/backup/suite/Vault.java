@@ -94,6 +94,10 @@ final class Vault {
     put(file, bytes.getBuffer(0, bytes.length() - 1));
   }
 
+  void grow(String file) {
+    put(file, content(file).appendByte((byte) 0));
+  }
+
   void swap(String file, String other) {
     Buffer first = content(file);
     put(file, content(other));

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
@@ -260,6 +261,56 @@ public abstract class BullyElectionSuite {
 
   @Test
   @Order(21)
+  @Tag("elects")
+  @DisplayName("No timer of an earlier role disturbs an election, or the coordinator that it makes")
+  void earlierTimers() {
+    for (boolean hadAnswer : List.of(false, true)) {
+      Trial.withSeeds(1, cluster -> {
+        Rehearsal byzantium = new Rehearsal(cluster, this, "byzantium");
+        Election election = new Election(byzantium.term());
+        if (hadAnswer) {
+          byzantium.waitTimeouts(1.1);
+          byzantium.hears("delphi", new Answer());
+          byzantium.hears("cyrene", new Coordinator(byzantium.term()));
+        }
+        byzantium.waitTimeouts(0.5);
+        byzantium.hears("athens", election);
+        byzantium.forgetSent();
+        byzantium.waitTimeouts(0.9);
+        byzantium.expectCoordinator("", WINS, "0.9 timeouts after it took an election over");
+        byzantium.waitTimeouts(0.2);
+        byzantium.expectCoordinator("byzantium", WINS, "1.1 timeouts after it took an election over");
+        Coordinator announcement = new Coordinator(byzantium.term());
+        byzantium.waitTimeouts(3);
+        byzantium.expectSent(election, List.of(), TAKES_OVER, "long after it took an election over");
+        byzantium.expectSent(announcement, OTHERS, ANNOUNCES, "since it took an election over");
+      });
+    }
+  }
+
+  @Test
+  @Order(22)
+  @Tag("elects")
+  @DisplayName("A node that waits for a coordinator is in an election: a question does not restart it")
+  void askedWhileWaiting() {
+    Trial.withSeeds(1, cluster -> {
+      Rehearsal byzantium = new Rehearsal(cluster, this, "byzantium");
+      Election election = new Election(byzantium.term());
+      byzantium.waitTimeouts(1.2);
+      byzantium.hears("delphi", new Answer());
+      byzantium.waitTimeouts(0.5);
+      byzantium.forgetSent();
+      byzantium.hears("athens", election);
+      byzantium.expectSent(new Answer(), List.of("athens"), TAKES_OVER, "asked while it waits");
+      byzantium.waitTimeouts(1.4);
+      byzantium.expectSent(election, List.of(), TAKES_OVER, "asked while it waits");
+      byzantium.waitTimeouts(0.2);
+      byzantium.expectSent(election, HIGHER, GOES_ON, "2.1 timeouts after an answer");
+    });
+  }
+
+  @Test
+  @Order(23)
   @Tag("terms")
   @DisplayName("Two coordinators that stand at once have different terms")
   void differentTerms() {
@@ -279,7 +330,7 @@ public abstract class BullyElectionSuite {
   }
 
   @Test
-  @Order(22)
+  @Order(24)
   @Tag("terms")
   @DisplayName("The coordinator of the earlier term steps down when it hears of the later one")
   void stepsDown() {
@@ -300,7 +351,7 @@ public abstract class BullyElectionSuite {
   }
 
   @Test
-  @Order(23)
+  @Order(25)
   @Tag("terms")
   @DisplayName("A coordinator steps down for a later term, and not for an earlier one")
   void latestTerm() {
@@ -322,7 +373,7 @@ public abstract class BullyElectionSuite {
   }
 
   @Test
-  @Order(24)
+  @Order(26)
   @Tag("terms")
   @DisplayName("No term is used again after a restart")
   void termsAreDurable() {
@@ -342,7 +393,7 @@ public abstract class BullyElectionSuite {
   }
 
   @Test
-  @Order(25)
+  @Order(27)
   @Tag("terms")
   @DisplayName("An announcement of an earlier term changes nothing, not even a timer")
   void staleCoordinator() {
@@ -367,7 +418,7 @@ public abstract class BullyElectionSuite {
   }
 
   @Test
-  @Order(26)
+  @Order(28)
   @Tag("terms")
   @DisplayName("A later term is followed in every role, whoever announces it, and survives a crash")
   void laterCoordinator() {
@@ -398,7 +449,7 @@ public abstract class BullyElectionSuite {
   }
 
   @Test
-  @Order(27)
+  @Order(29)
   @Tag("terms")
   @DisplayName("Nodes that cannot reach each other take different terms, whichever terms they knew")
   void ownTerms() {
@@ -423,7 +474,37 @@ public abstract class BullyElectionSuite {
   }
 
   @Test
+  @Order(30)
+  @Tag("terms")
+  @DisplayName("Terms also differ among a dozen nodes, and beyond an int")
+  void ownTermsOfMany() {
+    Trial.withSeeds(1, cluster -> {
+      String[] nodes = IntStream.range(10, 22).mapToObj(i -> "node-" + i).toArray(String[]::new);
+      cluster.start(() -> node(TIMEOUT), nodes);
+      List.of(nodes).forEach(node -> cluster.begin(new Loss(new Traffic(node, "", ""), 1)));
+      Puppet former = cluster.join("former", new Puppet(TermMessage.class));
+      expectOwnTerms(cluster, former, 3_000_000_000L, -1);
+    });
+  }
+
+  @Test
   @Order(31)
+  @Tag("terms")
+  @DisplayName("The coordinator of the latest known term is followed, whoever it is")
+  void sameTerm() {
+    for (double silence : List.of(0.1, 1.5)) {
+      Trial.withSeeds(1, cluster -> {
+        Rehearsal byzantium = new Rehearsal(cluster, this, "byzantium");
+        byzantium.waitTimeouts(silence);
+        byzantium.hears("athens", new Coordinator(byzantium.term()));
+        byzantium.waitTimeouts(0.9);
+        byzantium.expectCoordinator("athens", FOLLOWED, "after athens announced the known term");
+      });
+    }
+  }
+
+  @Test
+  @Order(32)
   @Tag("survives-chaos")
   @DisplayName("Whatever breaks, no term has two coordinators, and afterwards there is one")
   void chaos() {

@@ -51,7 +51,10 @@ public abstract class FailbackSuite {
   private static final int FEW = 1;
   private static final int MANY = 4;
   private static final Duration SECOND = Duration.ofSeconds(1);
-  private static final Duration MOMENT = Duration.ofMillis(1900); // a hold, and a client's patience
+  private static final Duration HOLD = SECOND;
+
+  /** A request that the router drops at the end of a hold is retried within two seconds. */
+  private static final Duration MOMENT = HOLD.plusSeconds(2);
 
   /** A new one of the class on trial. */
   protected abstract Node tool();
@@ -274,7 +277,7 @@ public abstract class FailbackSuite {
         run.lag(5, 400);
         run.lag(lag, 400);
         run.lag(Math.min(lag, 5), 450);
-        unless(run.heldMillis() <= 1150, SHORT, "its holds last " + run.heldMillis() + " ms");
+        unless(run.heldMillis() <= HOLD.toMillis(), SHORT, "its holds last " + run.heldMillis() + " ms");
         unless(done.failed(), GIVES_UP, "the hold is over, and the tool has not failed");
         expectSilence(run);
         failBack(run.tool, FIRST);
@@ -307,7 +310,7 @@ public abstract class FailbackSuite {
     Trial.withSeeds(FEW, cluster -> {
       Stage stage = new Stage(cluster);
       failBack(cluster.join("operator", tool()), FIRST);
-      cluster.runFor(SECOND.multipliedBy(3));
+      cluster.runFor(MOMENT.plus(SECOND));
       stage.expectShortWaits();
       cluster.restart(FIRST);
       stage.expectLeader(FIRST, SECOND.multipliedBy(4));
@@ -339,6 +342,27 @@ public abstract class FailbackSuite {
 
   @Test
   @Order(10)
+  @Tag("keeps-waits-short")
+  @DisplayName("A hold that begins at the last moment lasts for its whole second, also without answers")
+  void lateHold() {
+    Trial.withSeeds(1, cluster -> {
+      DryRun run = new DryRun(cluster, tool());
+      Future<Void> done = failBack(run.tool, FIRST);
+      run.lag(500, 9700);
+      run.lag(5, 200);
+      List.of(FIRST, "byzantium").forEach(cluster::isolate);
+      run.lag(5, 700);
+      unless(!done.isComplete(), GIVES_UP, "it has ended 0.9 s after the hold began");
+      run.expectHeld(HOLDS);
+      run.lag(5, 350);
+      unless(done.failed(), GIVES_UP, "the hold is over, and the tool has not failed");
+      cluster.heal();
+      expectSilence(run);
+    });
+  }
+
+  @Test
+  @Order(11)
   @Tag("survives")
   @DisplayName("If the tool is cut off at any moment, clients are served again soon")
   void toolIsCutOff() {

@@ -405,6 +405,24 @@ public abstract class FailoverControllerSuite {
 
   @Test
   @Order(14)
+  @Tag("is-safe")
+  @DisplayName("Only a member that has promised is chosen, and a late answer blocks no promise")
+  void choosesAmongPromises() {
+    for (boolean isEarlier : List.of(true, false)) {
+      inRoom(new Sizes(3, 2, 1), room -> {
+        long epoch = room.confirm(room.suspect());
+        Standing other = room.standing(isEarlier, isEarlier ? epoch - 1 : epoch, 1, 50);
+        room.tell("athens", other);
+        room.tell("cyrene", other);
+        room.tell("byzantium", room.standing(true, epoch, 1, 9));
+        room.tell("cyrene", room.standing(true, epoch, 1, 5));
+        room.expectPromoted("byzantium", epoch, PROMISES, "only it and cyrene have promised");
+      });
+    }
+  }
+
+  @Test
+  @Order(15)
   @Tag("survives")
   @DisplayName(
       "A controller that restarts during a failover waits for the fences, and reuses no epoch")
@@ -423,7 +441,7 @@ public abstract class FailoverControllerSuite {
   }
 
   @Test
-  @Order(15)
+  @Order(16)
   @Tag("survives")
   @DisplayName("A controller that crashes at any moment goes on where it was, and does no harm")
   void crashes() {

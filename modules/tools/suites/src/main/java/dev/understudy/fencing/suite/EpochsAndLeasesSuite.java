@@ -157,6 +157,20 @@ public abstract class EpochsAndLeasesSuite {
 
   @Test
   @Order(6)
+  @Tag("epochs")
+  @DisplayName("A storage does not judge versions: a lower or repeated one is stored too")
+  void anyVersion() {
+    withStorage(actors -> {
+      List<Write> writes = List.of(new Write(1, 11), new Write(1, 0), new Write(1, 0));
+      writes.forEach(write -> actors.expect("athens", write, ACCEPTS, new Written(write.version())));
+      actors.restart();
+      List<Write> kept = actors.state(FencedStorage.State.class).accepted();
+      InvariantBroken.unless(kept.equals(writes), KEEPS, "it confirmed " + writes + ", and has " + kept);
+    });
+  }
+
+  @Test
+  @Order(7)
   @Tag("leases")
   @DisplayName("No other leader gets the lease until one length after its last renewal")
   void oneHolder() {
@@ -175,7 +189,7 @@ public abstract class EpochsAndLeasesSuite {
   }
 
   @Test
-  @Order(7)
+  @Order(8)
   @Tag("leases")
   @DisplayName("A repeated stop is confirmed when the lease has expired, whoever holds it")
   void confirmsAfterExpiry() {
@@ -200,7 +214,7 @@ public abstract class EpochsAndLeasesSuite {
   }
 
   @Test
-  @Order(8)
+  @Order(9)
   @Tag("leases")
   @DisplayName("A stop that is not repeated is not confirmed early either")
   void singleStop() {
@@ -213,7 +227,7 @@ public abstract class EpochsAndLeasesSuite {
   }
 
   @Test
-  @Order(9)
+  @Order(10)
   @Tag("leases")
   @DisplayName("A stop is also confirmed if the lease expired long ago, or was never granted")
   void idleServer() {
@@ -232,7 +246,7 @@ public abstract class EpochsAndLeasesSuite {
   }
 
   @Test
-  @Order(10)
+  @Order(11)
   @Tag("leases")
   @DisplayName("A stop or a granted lease ends all earlier epochs for good")
   void endsEpochs() {
@@ -256,7 +270,7 @@ public abstract class EpochsAndLeasesSuite {
   }
 
   @Test
-  @Order(11)
+  @Order(12)
   @Tag("leases")
   @DisplayName(
       "After a restart, a server neither grants nor confirms while a forgotten lease may last")
@@ -282,7 +296,7 @@ public abstract class EpochsAndLeasesSuite {
   }
 
   @Test
-  @Order(12)
+  @Order(13)
   @Tag("leases")
   @DisplayName("A restarted server respects the lease that it has forgotten, and the epochs")
   void remembersLease() {
@@ -299,7 +313,7 @@ public abstract class EpochsAndLeasesSuite {
   }
 
   @Test
-  @Order(13)
+  @Order(14)
   @Tag("leases")
   @DisplayName("A leader counts its lease from the request, and stops a margin before the end")
   void stopsEarly() {
@@ -316,7 +330,7 @@ public abstract class EpochsAndLeasesSuite {
   }
 
   @Test
-  @Order(14)
+  @Order(15)
   @Tag("leases")
   @DisplayName("A lease needs more than half of the servers")
   void majority() {
@@ -334,7 +348,7 @@ public abstract class EpochsAndLeasesSuite {
   }
 
   @Test
-  @Order(15)
+  @Order(16)
   @Tag("leases")
   @DisplayName("The grant of each server is renewed and expires on its own")
   void expiresByServer() {
@@ -361,7 +375,46 @@ public abstract class EpochsAndLeasesSuite {
   }
 
   @Test
-  @Order(16)
+  @Order(17)
+  @Tag("leases")
+  @DisplayName("A refused request ends no epoch, not even while a restarted server waits")
+  void refusalChangesNothing() {
+    withServer(actors -> {
+      grant(actors, "athens", 1);
+      actors.expect("byzantium", new Renew(1, ASKED), ONE_HOLDER);
+      actors.expect("byzantium", new Renew(5, ASKED), ONE_HOLDER);
+      grant(actors, "athens", 1);
+      actors.restart();
+      actors.expect("byzantium", new Renew(5, ASKED), ONE_HOLDER);
+      actors.pass(LENGTH);
+      grant(actors, "athens", 1);
+    });
+  }
+
+  @Test
+  @Order(18)
+  @Tag("leases")
+  @DisplayName("The holder renews in a later epoch, and a late stop is answered and harms no later epoch")
+  void holderGoesOn() {
+    withServer(actors -> {
+      grant(actors, "athens", 1);
+      grant(actors, "athens", 3);
+      actors.expect("athens", new Renew(1, ASKED), NO_OLD_LEASE);
+      Stop late = new Stop("athens", 2);
+      actors.tell("failover", late);
+      grant(actors, "athens", 3);
+      actors.pass(LENGTH.plus(MARGIN));
+      Duration end = actors.now().plus(LENGTH).plus(MARGIN);
+      boolean isAnswered = false;
+      while (!isAnswered && actors.now().compareTo(end) < 0) {
+        isAnswered = !actors.tell("failover", late).isEmpty();
+      }
+      InvariantBroken.unless(isAnswered, CONFIRMS, late + " comes late and gets no answer");
+    });
+  }
+
+  @Test
+  @Order(19)
   @Tag("survives-chaos")
   @DisplayName("Through crashes, pauses and late messages, one leader at a time acts")
   void chaos() {

@@ -287,6 +287,22 @@ public abstract class StonithAndWitnessSuite {
     }
   }
 
+  @Test
+  @Order(9)
+  @Tag("promotes")
+  @DisplayName("Orders go to all nodes that could help, and are still repeated after a minute")
+  void keepsRepeating() {
+    Trial.withSeeds(1, cluster -> {
+      Stage stage = new Stage(cluster, THREE);
+      cluster.runFor(Duration.ofMinutes(1));
+      stage.expectRepeated("power");
+      THREE.forEach(stage::expectRepeated);
+      stage.confirm(stage.epoch, "witness", "vote-athens", "power");
+      cluster.runFor(Duration.ofMinutes(1));
+      stage.expectRepeated("byzantium");
+    });
+  }
+
   private static String[] allNeededBut(String missing) {
     return Stream.of("power", "witness", "vote-byzantium")
         .filter(name -> !name.equals(missing))
@@ -294,7 +310,7 @@ public abstract class StonithAndWitnessSuite {
   }
 
   @Test
-  @Order(9)
+  @Order(10)
   @Tag("promotes")
   @DisplayName(
       "Though every third message is lost, one node at a time leads, and the other follows")

@@ -370,6 +370,19 @@ public abstract class QuorumReadsAndWritesSuite extends QuorumReadsSuite {
 
   @Test
   @Order(47)
+  @Tag("writes")
+  @DisplayName("A write is newer than a version whose counter is beyond an int")
+  void highCounter() {
+    Trial.withSeeds(1, cluster -> {
+      Story story = inOrder(cluster);
+      story.plant("byzantium", "old", 3_000_000_000L);
+      story.write("alice", "athens", "new");
+      story.expectRead("new", "bob", "athens", Promises.LATER_WINS, "old had a high counter");
+    });
+  }
+
+  @Test
+  @Order(48)
   @Tag("survives-chaos")
   @DisplayName("Reads and writes stay linearizable under all faults")
   void chaos() {

@@ -9,6 +9,7 @@ import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.fault.Fault.Loss;
 import dev.understudy.cluster.fault.Fault.Traffic;
 import dev.understudy.coach.Trial;
+import dev.understudy.quorum.Change.Copy;
 import dev.understudy.quorum.Keeper;
 import dev.understudy.quorum.Ring;
 import dev.understudy.quorum.Rules;
@@ -381,6 +382,24 @@ public abstract class QuorumReadsSuite {
       story.plant("cyrene", "new", 2);
       story.expectRead("new", "alice", "athens", Promises.NEWEST, "all but athens have new");
     });
+  }
+
+  @Test
+  @Order(25)
+  @Tag("reads")
+  @DisplayName("A repair stores the copy unchanged: an empty value, the date of a tombstone")
+  void repairsUnchanged() {
+    Version version = new Version(3_000_000_000L, "zoe", 1);
+    for (Copy copy : List.of(new Copy(KEY, "", version, 0), new Copy(KEY, null, version, 7))) {
+      Trial.withSeeds(1, cluster -> {
+        Story story = story(cluster, Rules.of(3, 3, 3));
+        story.plant("athens", "old", 1);
+        story.plant("cyrene", copy);
+        story.expectRead(copy.value(), "alice", "athens", Promises.NEWEST, "cyrene has " + copy);
+        Copy repaired = story.copy("byzantium");
+        unless(copy.equals(repaired), Promises.NEVER_BACK, "a read found " + copy + ", and stored " + repaired);
+      });
+    }
   }
 
   /** Four owners, with R=3. The owners that answer last have the newest copy. */

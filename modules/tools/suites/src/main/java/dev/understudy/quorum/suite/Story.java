@@ -66,7 +66,12 @@ final class Story {
 
   /** Stores a value with this version on the disk of this node. */
   void plant(String node, String value, Version version) {
-    say(node, new Store(new Copy(KEY, value, version, 0), ""));
+    plant(node, new Copy(KEY, value, version, 0));
+  }
+
+  /** Stores this copy on the disk of this node. */
+  void plant(String node, Copy copy) {
+    say(node, new Store(copy, ""));
   }
 
   /** Makes this node consent to an earlier attempt, which gave its write this version. */
@@ -192,7 +197,8 @@ final class Story {
         .toList();
   }
 
-  private Copy copy(String node) {
+  /** The copy of this node; null if it has none. */
+  Copy copy(String node) {
     return cluster.state(node, Keeper.State.class).copies().get(KEY);
   }
 

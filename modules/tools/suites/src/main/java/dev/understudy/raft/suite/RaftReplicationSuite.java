@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -324,6 +325,30 @@ public abstract class RaftReplicationSuite {
     });
   }
 
+  @Test
+  @Order(14)
+  @Tag("commits")
+  @DisplayName("§5.3 A long backlog is taken, cut and committed as a whole")
+  void backlog() {
+    List<Entry> old = log(LongStream.range(0, 200).map(index -> 1).toArray());
+    rehearse(stage -> {
+      List<Entry> newer = log(LongStream.range(0, 150).map(index -> index < 5 ? 1 : 2).toArray());
+      stage.tell(stage.byzantium, new AppendEntries(1, 0, 0, old, 0));
+      stage.expect(
+          stage.cyrene,
+          new AppendEntries(2, 0, 0, newer, 140),
+          new AppendEntriesReply(2, true, 150),
+          Shipment.MATCHING);
+      expectCommitted(stage, 140, MAJORITY);
+      stage.expect(stage.athens().log().equals(newer), Shipment.MATCHING, "got 150 entries");
+    });
+    rehearse(stage -> {
+      stage.tell(stage.byzantium, new AppendEntries(1, 0, 0, old, 0));
+      stage.tell(stage.cyrene, new AppendEntriesReply(stage.elect(), true, 201));
+      expectCommitted(stage, 201, MAJORITY);
+    });
+  }
+
   /** Athens leads the term that is returned, and has this many entries, all of that term. */
   private static long leadWithEntries(Rehearsal stage, int entries) {
     long term = stage.elect();
@@ -342,7 +367,7 @@ public abstract class RaftReplicationSuite {
   }
 
   @Test
-  @Order(14)
+  @Order(15)
   @Tag("survives-chaos")
   @DisplayName("Whatever breaks, logs match, and no acknowledged write is lost")
   void chaos() {

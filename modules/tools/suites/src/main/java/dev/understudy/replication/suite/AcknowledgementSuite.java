@@ -15,6 +15,7 @@ import dev.understudy.replication.SemiSync;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -236,6 +237,25 @@ public abstract class AcknowledgementSuite {
         audience.expectTold(++done, Acknowledged.NO_LONGER, "all disks have all writes");
       }
     });
+  }
+
+  @Test
+  @Order(20)
+  @Tag("waits")
+  @DisplayName("One confirmation releases a long backlog at once, and in the order of the log")
+  void backlog() {
+    for (Mode mode : List.of(Mode.SEMI_SYNC, Mode.SYNC)) {
+      Trial.withSeeds(1, cluster -> {
+        Audience audience = new Audience(cluster, this, mode, new SemiSync(1, ofSeconds(8)), 1);
+        IntStream.rangeClosed(1, 140).forEach(audience::asks);
+        audience.flushed("byzantium", audience.end());
+        List<Long> told = audience.told();
+        unless(
+            told.equals(LongStream.rangeClosed(1, 140).boxed().toList()),
+            Acknowledged.NO_LONGER,
+            () -> mode + ": the only follower has all 140 writes, and alice was told of " + told);
+      });
+    }
   }
 
   final void start(Cluster cluster, Mode mode, SemiSync semiSync) {

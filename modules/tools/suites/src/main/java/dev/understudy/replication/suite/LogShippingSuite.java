@@ -463,6 +463,21 @@ public abstract class LogShippingSuite {
   }
 
   @Test
+  @Order(29)
+  @Tag("catches-up")
+  @DisplayName("A long backlog fills the window at once, and so does the room after a confirmation")
+  void backlog() {
+    Trial.withSeeds(1, cluster -> {
+      Rehearsal rehearsal = Rehearsal.ofLeader(cluster, this::replica);
+      int window = limits().underWay();
+      rehearsal.write(2 * (window + limits().perMessage()) + 1);
+      cluster.runFor(A_WHILE);
+      List<Append> again = expectBurst(cluster, rehearsal, new Missing(1, 0), 0);
+      expectBurst(cluster, rehearsal, new Flushed(1, reached(again)), reached(again));
+    });
+  }
+
+  @Test
   @Order(31)
   @Tag("survives-chaos")
   @DisplayName("Through lost, doubled and late messages, pauses and crashes no promise is broken")
@@ -510,6 +525,21 @@ public abstract class LogShippingSuite {
 
   final List<Entry> logOf(Cluster cluster, String member) {
     return viewOf(cluster, member).log();
+  }
+
+  /** After this answer the leader fills the window behind this index, and waits for nothing. */
+  private List<Append> expectBurst(Cluster cluster, Rehearsal rehearsal, Record answer, long stands) {
+    List<Append> sent = Rehearsal.appends(rehearsal.tell(answer));
+    long inFlight = reached(sent) - stands;
+    InvariantBroken.unless(
+        inFlight >= limits().underWay() - limits().perMessage(),
+        BOUNDED,
+        "byzantium is far behind and says " + answer + ", and the leader pauses with "
+            + Math.max(0, inFlight) + " entries in flight, not " + limits().underWay());
+    expectAtMost(limits().underWay() + limits().perMessage(), stands, sent);
+    List<Entry> log = logOf(cluster, "athens");
+    sent.forEach(append -> expectFaithful(append, log));
+    return sent;
   }
 
   /** The window is used, and no message has left while it was full. */

@@ -264,6 +264,29 @@ public abstract class RetrySafelySuite {
   }
 
   @Test
+  @Order(18)
+  @Tag("asks-again")
+  @DisplayName("Answers to an earlier command neither stop the retries nor put off the deadline")
+  void lateAnswersChangeNothing() {
+    Trial.withSeeds(1, cluster -> {
+      Puppet athens = silentStore(cluster);
+      Node alice = cluster.join("alice", client());
+      execute(alice, entry("a"));
+      Future<Outcome<String>> second = execute(alice, entry("b"));
+      cluster.runFor(A_WHILE);
+      Done late = new Done(newest(athens).sequence(), "first");
+      tell(cluster, athens, "alice", late);
+      int before = athens.received(Request.class).size();
+      for (int i = 0; i < 110; i++) {
+        athens.exchange(cluster, "alice", Duration.ofMillis(100), late);
+      }
+      int retries = athens.received(Request.class).size() - before;
+      unless(retries > 2, ASKS_AGAIN, "alice got only late answers, and retried " + retries + " times");
+      unless(second.isComplete(), KNOWN, "alice got only late answers, and still waits after 11 s");
+    });
+  }
+
+  @Test
   @Order(21)
   @Tag("once")
   @DisplayName("A command is applied, and answered with its result")
@@ -421,6 +444,27 @@ public abstract class RetrySafelySuite {
           STORE,
           request("alice", 1));
       expectDiary(cluster, "<1>", ONCE);
+    });
+  }
+
+  @Test
+  @Order(29)
+  @Tag("once")
+  @DisplayName("Reads and writes share their numbers: a late one of either kind changes nothing")
+  void readsHaveNumbers() {
+    Trial.withSeeds(1, cluster -> {
+      Puppet alice = voice(cluster, "alice");
+      Request read = new Request("alice", 2, new Command.Get("diary"));
+      tell(cluster, alice, STORE, read);
+      tell(cluster, alice, STORE, request("alice", 1));
+      expectDiary(cluster, "", ONCE);
+      tell(cluster, alice, STORE, request("alice", 3));
+      tell(cluster, alice, STORE, read);
+      expectAnswer(new Done(3, null), tell(cluster, alice, STORE, request("alice", 3)), AS_BEFORE);
+      tell(cluster, alice, STORE, request("alice", 1));
+      cluster.crash(STORE);
+      cluster.restart(STORE);
+      expectDiary(cluster, "<3>", ONCE);
     });
   }
 
