@@ -3,6 +3,8 @@ import dev.understudy.cluster.Outcome;
 import dev.understudy.stateless.suite.RetrySafelySuite;
 import dev.understudy.storage.Command;
 import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -18,6 +20,11 @@ class RetrySafelyTrial extends RetrySafelySuite {
   @Override
   protected Future<Outcome<String>> execute(Node client, Command command) {
     return ((RetrySafely.Caller) client).execute(command);
+  }
+
+  @Override
+  protected Optional<Duration> retryInterval() {
+    return Optional.of(Duration.ofMillis(200));
   }
 
   @Override

@@ -419,7 +419,9 @@ public abstract class JournalSuite {
         rehearsal.settle();
         boolean hasFailed = disk.syncs() > failing;
         InvariantBroken.unless(
-            !hasFailed || opening.failed(), FINAL, "a sync of the recovery failed, and the journal opened");
+            !hasFailed || opening.failed(),
+            FINAL,
+            "a sync of the recovery failed, and the journal opened");
         if (hasFailed) {
           rehearsal.cutPowerAndOpen(UnsyncedLoss.ALL);
           rehearsal.promise("one more");

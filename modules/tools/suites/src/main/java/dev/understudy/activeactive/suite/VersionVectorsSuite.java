@@ -384,7 +384,8 @@ public abstract class VersionVectorsSuite {
   @Test
   @Order(29)
   @Tag("exchange")
-  @DisplayName("An incomplete answer leaves no version, even after a crash; a complete one may have none")
+  @DisplayName(
+      "An incomplete answer leaves no version, even after a crash; a complete one may have none")
   void refusalChangesNothing() {
     withClients(clients -> {
       clients.partition();

@@ -297,7 +297,8 @@ public abstract class RestoreSuite {
   @Test
   @Order(25)
   @Tag("restores")
-  @DisplayName("A failed restore keeps its marker: a refused attempt changes nothing, the next succeeds")
+  @DisplayName(
+      "A failed restore keeps its marker: a refused attempt changes nothing, the next succeeds")
   void afterAFailure() {
     Trial.onDisksEverywhere(1, (disk, place) -> {
       RestoreRehearsal rehearsal = new RestoreRehearsal(this, disk);
@@ -312,7 +313,8 @@ public abstract class RestoreSuite {
         InvariantBroken.unless(
             left.isEmpty() || !left.stream().allMatch(RestoreRehearsal::isOfStore),
             ONE_MOMENT,
-            "a sync failed, and the restore left files without a store and without a marker: " + left);
+            "a sync failed, and the restore left files without a store and without a marker: "
+                + left);
         rehearsal.vault.cut(FIRST_LOG + ".json");
         rehearsal.expectRefusal(FIRST_LOG, FIRST_LOG + " is damaged", FIRST_LOG);
       }

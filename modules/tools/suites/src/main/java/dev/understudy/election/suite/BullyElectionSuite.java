@@ -267,7 +267,7 @@ public abstract class BullyElectionSuite {
     for (boolean hadAnswer : List.of(false, true)) {
       Trial.withSeeds(1, cluster -> {
         Rehearsal byzantium = new Rehearsal(cluster, this, "byzantium");
-        Election election = new Election(byzantium.term());
+        Election election = new Election(byzantium.term() + 1);
         if (hadAnswer) {
           byzantium.waitTimeouts(1.1);
           byzantium.hears("delphi", new Answer());
@@ -279,10 +279,12 @@ public abstract class BullyElectionSuite {
         byzantium.waitTimeouts(0.9);
         byzantium.expectCoordinator("", WINS, "0.9 timeouts after it took an election over");
         byzantium.waitTimeouts(0.2);
-        byzantium.expectCoordinator("byzantium", WINS, "1.1 timeouts after it took an election over");
+        byzantium.expectCoordinator(
+            "byzantium", WINS, "1.1 timeouts after it took an election over");
         Coordinator announcement = new Coordinator(byzantium.term());
         byzantium.waitTimeouts(3);
-        byzantium.expectSent(election, List.of(), TAKES_OVER, "long after it took an election over");
+        byzantium.expectSent(
+            election, List.of(), TAKES_OVER, "long after it took an election over");
         byzantium.expectSent(announcement, OTHERS, ANNOUNCES, "since it took an election over");
       });
     }
@@ -291,7 +293,8 @@ public abstract class BullyElectionSuite {
   @Test
   @Order(22)
   @Tag("elects")
-  @DisplayName("A node that waits for a coordinator is in an election: a question does not restart it")
+  @DisplayName(
+      "A node that waits for a coordinator is in an election: a question does not restart it")
   void askedWhileWaiting() {
     Trial.withSeeds(1, cluster -> {
       Rehearsal byzantium = new Rehearsal(cluster, this, "byzantium");

@@ -277,7 +277,10 @@ public abstract class FailbackSuite {
         run.lag(5, 400);
         run.lag(lag, 400);
         run.lag(Math.min(lag, 5), 450);
-        unless(run.heldMillis() <= HOLD.toMillis(), SHORT, "its holds last " + run.heldMillis() + " ms");
+        unless(
+            run.heldMillis() <= HOLD.toMillis(),
+            SHORT,
+            "its holds last " + run.heldMillis() + " ms");
         unless(done.failed(), GIVES_UP, "the hold is over, and the tool has not failed");
         expectSilence(run);
         failBack(run.tool, FIRST);
@@ -343,7 +346,8 @@ public abstract class FailbackSuite {
   @Test
   @Order(10)
   @Tag("keeps-waits-short")
-  @DisplayName("A hold that begins at the last moment lasts for its whole second, also without answers")
+  @DisplayName(
+      "A hold that begins at the last moment lasts for its whole second, also without answers")
   void lateHold() {
     Trial.withSeeds(1, cluster -> {
       DryRun run = new DryRun(cluster, tool());

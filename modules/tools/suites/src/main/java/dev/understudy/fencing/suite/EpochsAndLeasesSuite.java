@@ -162,10 +162,12 @@ public abstract class EpochsAndLeasesSuite {
   void anyVersion() {
     withStorage(actors -> {
       List<Write> writes = List.of(new Write(1, 11), new Write(1, 0), new Write(1, 0));
-      writes.forEach(write -> actors.expect("athens", write, ACCEPTS, new Written(write.version())));
+      writes.forEach(
+          write -> actors.expect("athens", write, ACCEPTS, new Written(write.version())));
       actors.restart();
       List<Write> kept = actors.state(FencedStorage.State.class).accepted();
-      InvariantBroken.unless(kept.equals(writes), KEEPS, "it confirmed " + writes + ", and has " + kept);
+      InvariantBroken.unless(
+          kept.equals(writes), KEEPS, "it confirmed " + writes + ", and has " + kept);
     });
   }
 
@@ -237,7 +239,7 @@ public abstract class EpochsAndLeasesSuite {
           grant(actors, "athens", 1);
         }
         actors.pass(LENGTH.multipliedBy(5));
-        Duration end = actors.now().plus(LENGTH).plus(MARGIN);
+        Duration end = actors.now().plus(MARGIN);
         actors.expectBy(end, "failover", new Stop("athens", 2), CONFIRMS, new Stopped(2));
         Duration expiry = grant(actors, "byzantium", 2);
         actors.expectSilenceUntil(expiry, "athens", new Renew(3, ASKED), ONE_HOLDER);
@@ -394,7 +396,8 @@ public abstract class EpochsAndLeasesSuite {
   @Test
   @Order(18)
   @Tag("leases")
-  @DisplayName("The holder renews in a later epoch, and a late stop is answered and harms no later epoch")
+  @DisplayName(
+      "The holder renews in a later epoch, and a late stop is answered and harms no later epoch")
   void holderGoesOn() {
     withServer(actors -> {
       grant(actors, "athens", 1);
@@ -415,6 +418,19 @@ public abstract class EpochsAndLeasesSuite {
 
   @Test
   @Order(19)
+  @Tag("leases")
+  @DisplayName("A stop waits for the rest of the lease, and not for a whole length")
+  void stopLateInTheLease() {
+    withServer(actors -> {
+      Duration expiry = grant(actors, "athens", 1);
+      actors.pass(LENGTH.dividedBy(2));
+      actors.expectBy(
+          expiry.plus(MARGIN), "failover", new Stop("athens", 2), CONFIRMS, new Stopped(2));
+    });
+  }
+
+  @Test
+  @Order(20)
   @Tag("survives-chaos")
   @DisplayName("Through crashes, pauses and late messages, one leader at a time acts")
   void chaos() {

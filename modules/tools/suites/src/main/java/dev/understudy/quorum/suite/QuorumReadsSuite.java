@@ -397,7 +397,10 @@ public abstract class QuorumReadsSuite {
         story.plant("cyrene", copy);
         story.expectRead(copy.value(), "alice", "athens", Promises.NEWEST, "cyrene has " + copy);
         Copy repaired = story.copy("byzantium");
-        unless(copy.equals(repaired), Promises.NEVER_BACK, "a read found " + copy + ", and stored " + repaired);
+        unless(
+            copy.equals(repaired),
+            Promises.NEVER_BACK,
+            "a read found " + copy + ", and stored " + repaired);
       });
     }
   }

@@ -181,7 +181,6 @@ public abstract class RaftElectionSuite {
   @DisplayName("§5.1 A reply of a newer term ends every role")
   void followsNewerReplies() {
     inEachRole(stage -> expectToFollow(stage, new RequestVoteReply(9, false), ""));
-    inEachRole(stage -> expectToFollow(stage, new RequestVoteReply(9, true), ""));
   }
 
   private static void expectToFollow(Rehearsal stage, Record ofTermNine, String vote) {

@@ -332,7 +332,8 @@ public abstract class RaftReplicationSuite {
   void backlog() {
     List<Entry> old = log(LongStream.range(0, 200).map(index -> 1).toArray());
     rehearse(stage -> {
-      List<Entry> newer = log(LongStream.range(0, 150).map(index -> index < 5 ? 1 : 2).toArray());
+      List<Entry> newer =
+          log(LongStream.range(0, 150).map(index -> index < 5 ? 1 : 2).toArray());
       stage.tell(stage.byzantium, new AppendEntries(1, 0, 0, old, 0));
       stage.expect(
           stage.cyrene,

@@ -84,6 +84,11 @@ public abstract class LogShippingSuite {
   /** The bounds that it keeps. */
   protected abstract Limits limits();
 
+  /** The fewest entries that it sends at once to a follower that is far behind. */
+  protected int burst() {
+    return limits().underWay() - limits().perMessage();
+  }
+
   @Test
   @Order(11)
   @Tag("ships")
@@ -528,11 +533,12 @@ public abstract class LogShippingSuite {
   }
 
   /** After this answer the leader fills the window behind this index, and waits for nothing. */
-  private List<Append> expectBurst(Cluster cluster, Rehearsal rehearsal, Record answer, long stands) {
+  private List<Append> expectBurst(
+      Cluster cluster, Rehearsal rehearsal, Record answer, long stands) {
     List<Append> sent = Rehearsal.appends(rehearsal.tell(answer));
     long inFlight = reached(sent) - stands;
     InvariantBroken.unless(
-        inFlight >= limits().underWay() - limits().perMessage(),
+        inFlight >= burst(),
         BOUNDED,
         "byzantium is far behind and says " + answer + ", and the leader pauses with "
             + Math.max(0, inFlight) + " entries in flight, not " + limits().underWay());

@@ -24,6 +24,7 @@ import dev.understudy.storage.KeyValueStore;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.MethodOrderer;
@@ -63,6 +64,11 @@ public abstract class RetrySafelySuite {
 
   /** Lets a client execute a command. It executes its commands one after the other. */
   protected abstract Future<Outcome<String>> execute(Node client, Command command);
+
+  /** The time between two attempts of a client; empty for one that backs off. */
+  protected Optional<Duration> retryInterval() {
+    return Optional.empty();
+  }
 
   /** Creates a store. */
   protected abstract Node store();
@@ -281,9 +287,31 @@ public abstract class RetrySafelySuite {
         athens.exchange(cluster, "alice", Duration.ofMillis(100), late);
       }
       int retries = athens.received(Request.class).size() - before;
-      unless(retries > 2, ASKS_AGAIN, "alice got only late answers, and retried " + retries + " times");
+      unless(
+          retries > 2,
+          ASKS_AGAIN,
+          "alice got only late answers, and retried " + retries + " times");
       unless(second.isComplete(), KNOWN, "alice got only late answers, and still waits after 11 s");
     });
+  }
+
+  @Test
+  @Order(19)
+  @Tag("asks-again")
+  @DisplayName("A client with a fixed interval keeps to it, however long it has waited")
+  void steadyRetries() {
+    retryInterval()
+        .ifPresent(interval -> Trial.withSeeds(1, cluster -> {
+          Puppet athens = silentStore(cluster);
+          execute(cluster.join("alice", client()), TOY);
+          cluster.runFor(interval.multipliedBy(40).minus(interval.dividedBy(2)));
+          int sent = athens.received(Request.class).size();
+          unless(
+              sent == 40,
+              ASKS_AGAIN,
+              "one attempt is due every " + interval.toMillis() + " ms, and alice has made " + sent
+                  + ", not 40");
+        }));
   }
 
   @Test

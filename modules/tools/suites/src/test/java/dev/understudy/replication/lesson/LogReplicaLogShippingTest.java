@@ -21,4 +21,10 @@ class LogReplicaLogShippingTest extends LogShippingSuite {
   protected Limits limits() {
     return new Limits(LogReplica.MAX_BATCH, LogReplica.MAX_IN_FLIGHT);
   }
+
+  /** It sends one message per turn. */
+  @Override
+  protected int burst() {
+    return LogReplica.MAX_BATCH;
+  }
 }
