@@ -24,6 +24,7 @@ import dev.understudy.storage.KeyValueStore;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.MethodOrderer;
@@ -63,6 +64,11 @@ public abstract class RetrySafelySuite {
 
   /** Lets a client execute a command. It executes its commands one after the other. */
   protected abstract Future<Outcome<String>> execute(Node client, Command command);
+
+  /** The time between two attempts of a client; empty for one that backs off. */
+  protected Optional<Duration> retryInterval() {
+    return Optional.empty();
+  }
 
   /** Creates a store. */
   protected abstract Node store();
@@ -264,6 +270,51 @@ public abstract class RetrySafelySuite {
   }
 
   @Test
+  @Order(18)
+  @Tag("asks-again")
+  @DisplayName("Answers to an earlier command neither stop the retries nor put off the deadline")
+  void lateAnswersChangeNothing() {
+    Trial.withSeeds(1, cluster -> {
+      Puppet athens = silentStore(cluster);
+      Node alice = cluster.join("alice", client());
+      execute(alice, entry("a"));
+      Future<Outcome<String>> second = execute(alice, entry("b"));
+      cluster.runFor(A_WHILE);
+      Done late = new Done(newest(athens).sequence(), "first");
+      tell(cluster, athens, "alice", late);
+      int before = athens.received(Request.class).size();
+      for (int i = 0; i < 110; i++) {
+        athens.exchange(cluster, "alice", Duration.ofMillis(100), late);
+      }
+      int retries = athens.received(Request.class).size() - before;
+      unless(
+          retries > 2,
+          ASKS_AGAIN,
+          "alice got only late answers, and retried " + retries + " times");
+      unless(second.isComplete(), KNOWN, "alice got only late answers, and still waits after 11 s");
+    });
+  }
+
+  @Test
+  @Order(19)
+  @Tag("asks-again")
+  @DisplayName("A client with a fixed interval keeps to it, however long it has waited")
+  void steadyRetries() {
+    retryInterval()
+        .ifPresent(interval -> Trial.withSeeds(1, cluster -> {
+          Puppet athens = silentStore(cluster);
+          execute(cluster.join("alice", client()), TOY);
+          cluster.runFor(interval.multipliedBy(40).minus(interval.dividedBy(2)));
+          int sent = athens.received(Request.class).size();
+          unless(
+              sent == 40,
+              ASKS_AGAIN,
+              "one attempt is due every " + interval.toMillis() + " ms, and alice has made " + sent
+                  + ", not 40");
+        }));
+  }
+
+  @Test
   @Order(21)
   @Tag("once")
   @DisplayName("A command is applied, and answered with its result")
@@ -421,6 +472,27 @@ public abstract class RetrySafelySuite {
           STORE,
           request("alice", 1));
       expectDiary(cluster, "<1>", ONCE);
+    });
+  }
+
+  @Test
+  @Order(29)
+  @Tag("once")
+  @DisplayName("Reads and writes share their numbers: a late one of either kind changes nothing")
+  void readsHaveNumbers() {
+    Trial.withSeeds(1, cluster -> {
+      Puppet alice = voice(cluster, "alice");
+      Request read = new Request("alice", 2, new Command.Get("diary"));
+      tell(cluster, alice, STORE, read);
+      tell(cluster, alice, STORE, request("alice", 1));
+      expectDiary(cluster, "", ONCE);
+      tell(cluster, alice, STORE, request("alice", 3));
+      tell(cluster, alice, STORE, read);
+      expectAnswer(new Done(3, null), tell(cluster, alice, STORE, request("alice", 3)), AS_BEFORE);
+      tell(cluster, alice, STORE, request("alice", 1));
+      cluster.crash(STORE);
+      cluster.restart(STORE);
+      expectDiary(cluster, "<3>", ONCE);
     });
   }
 
