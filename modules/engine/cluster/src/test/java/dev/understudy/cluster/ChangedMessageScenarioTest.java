@@ -107,9 +107,10 @@ class ChangedMessageScenarioTest {
   @DisplayName("A receiver may change its copy: the sender's list and the trace are as they were")
   void receiver() {
     try (Cluster cluster = after(lines)) {
-      String before = cluster.trace().text();
+      cluster.keep(Keep.EVENTS);
+      in(cluster, "oslo", node -> node.send("lima", new Parcel(lines)));
       in(cluster, "lima", node -> ((List<?>) node.kept).clear());
-      assertThat(cluster.trace().text()).contains("[one]").startsWith(before.stripTrailing());
+      assertThat(cluster.trace().text()).contains("[one]").doesNotContain("[]");
       assertThat(lines).containsExactly("one");
     }
   }
