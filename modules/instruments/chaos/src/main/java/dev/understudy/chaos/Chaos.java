@@ -1,5 +1,6 @@
 package dev.understudy.chaos;
 
+import dev.understudy.chaos.store.StoreLevel;
 import dev.understudy.checker.History;
 import dev.understudy.checker.Linearizability;
 import dev.understudy.checker.Verdict;
@@ -35,7 +36,8 @@ import java.util.stream.Stream;
  * time, so keep all state in the nodes. An exception in a node counts as a broken promise.
  *
  * <p>A search that finds nothing is no proof. By default all faults begin and end within 1 s, which
- * a node with a longer timeout never notices: see {@link #during}.
+ * a node with a longer timeout never notices: see {@link #during}. For a replicated key-value
+ * store there is a much stronger search: {@link #linearizableStore(Supplier)}.
  */
 public final class Chaos {
   private static final int MOST_SEEDS = 100_000;
@@ -142,7 +144,9 @@ public final class Chaos {
 
   /**
    * Adds the clients alice and bob, who put and get the key "toy", and two promises: a last read
-   * after the faults is answered, and what the clients saw is linearizable.
+   * after the faults is answered, and what the clients saw is linearizable. These clients follow the
+   * leader and the faults fall at random, so most mistakes of a replicated store pass: to test one,
+   * use {@link #linearizableStore(Supplier)}.
    */
   public Chaos keyValueClients() {
     List<String> clients = List.of("alice", "bob");
@@ -204,6 +208,31 @@ public final class Chaos {
             .orElseThrow(BrokenRun::notRepeatable));
   }
 
+  /**
+   * Searches a replicated key-value store for wrong answers and for outages, with the faults of
+   * {@link StoreLevel} up to {@link StoreLevel#FIVE_NODES}: on one, three and five nodes. The faults
+   * are aimed at the node that serves, and a reader stays with each node. It takes about 15 s, and
+   * ends with the first run that fails.
+   *
+   * <p>The store answers each {@link dev.understudy.cluster.ClientMessage.Request} as {@link
+   * dev.understudy.storage.KeyValueStore#apply} would, applies a repeated one once, and serves every
+   * client within 10 s while a majority is up and connected.
+   */
+  public static Findings linearizableStore(Supplier<? extends Node> factory) {
+    return StoreSearch.ofAllLevels(factory);
+  }
+
+  /**
+   * The same with this many runs, at most 100,000, each with all of those faults and these members.
+   *
+   * @param names three or more
+   */
+  public static Findings linearizableStore(
+      Supplier<? extends Node> factory, int runs, String... names) {
+    checkSeeds(runs);
+    return StoreSearch.of(StoreLevel.CLOCKS.storyline(factory, List.of(names)), runs);
+  }
+
   private record Failed(long seed, Violation violation, int size) {}
 
   private static List<Violation> violations(List<Failed> failed) {
@@ -217,11 +246,15 @@ public final class Chaos {
         .seed();
   }
 
-  private static List<Failed> play(int seeds, LongFunction<Optional<Failed>> run) {
+  private static void checkSeeds(int seeds) {
     if (seeds < 1 || seeds > MOST_SEEDS) {
       throw new IllegalArgumentException(
           "cannot search " + seeds + " seeds: give 1 to " + MOST_SEEDS);
     }
+  }
+
+  private static List<Failed> play(int seeds, LongFunction<Optional<Failed>> run) {
+    checkSeeds(seeds);
     return LongStream.rangeClosed(1, seeds)
         .mapToObj(run)
         .flatMap(Optional::stream)

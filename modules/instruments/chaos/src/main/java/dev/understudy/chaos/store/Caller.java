@@ -1,0 +1,172 @@
+package dev.understudy.chaos.store;
+
+import dev.understudy.cluster.ClientMessage.Busy;
+import dev.understudy.cluster.ClientMessage.Done;
+import dev.understudy.cluster.ClientMessage.NotLeader;
+import dev.understudy.cluster.ClientMessage.Rejected;
+import dev.understudy.cluster.ClientMessage.Request;
+import dev.understudy.cluster.Handlers;
+import dev.understudy.cluster.Node;
+import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.SessionMessage.Forgotten;
+import dev.understudy.cluster.SessionMessage.Roster;
+import dev.understudy.cluster.SessionMessage.Stamp;
+import dev.understudy.cluster.SessionMessage.Stamped;
+import dev.understudy.storage.Command;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+
+/**
+ * A client that neither backs off nor gives up, so that no outcome stays unknown and an outage is the
+ * store's own. Only a {@link Done} ends an operation. All of its state is volatile.
+ */
+final class Caller extends Node {
+  private static final Duration TIMEOUT = Duration.ofMillis(200);
+  private static final Duration RETRY = Duration.ofMillis(20);
+
+  private final Ledger ledger;
+  private final Function<RandomGenerator, Optional<Command>> commands; // empty: wait to be woken
+  private final int maxThinkMillis;
+  private final boolean abandons; // an unanswered read, instead of repeating it
+  private final List<Request> oldWrites = new ArrayList<>();
+  private List<String> pinned; // the only nodes that it asks; empty for all
+  private String target = "";
+  private Request open; // null between two operations
+  private long sequence;
+  private int answers;
+
+  private Caller(
+      Ledger ledger,
+      Function<RandomGenerator, Optional<Command>> commands,
+      int maxThinkMillis,
+      List<String> pinned) {
+    this.ledger = ledger;
+    this.commands = commands;
+    this.maxThinkMillis = maxThinkMillis;
+    this.abandons = !pinned.isEmpty();
+    this.pinned = pinned;
+  }
+
+  /** Follows the hints of the nodes, and repeats a request until it is answered. */
+  static Caller roaming(
+      Ledger ledger, Function<RandomGenerator, Optional<Command>> commands, int maxThinkMillis) {
+    return new Caller(ledger, commands, maxThinkMillis, List.of());
+  }
+
+  /** Reads from one node, whatever its role is. */
+  static Caller reader(
+      Ledger ledger, Function<RandomGenerator, Optional<Command>> reads, String node) {
+    return new Caller(ledger, reads, 50, List.of(node));
+  }
+
+  /** The number of operations that have ended. */
+  int answers() {
+    return answers;
+  }
+
+  Optional<Request> open() {
+    return Optional.ofNullable(open);
+  }
+
+  /** Asks only these nodes from now on, and in quick succession. An empty list ends that. */
+  void pin(List<String> nodes) {
+    pinned = nodes;
+  }
+
+  /** Sends its next request now. */
+  void wake() {
+    begin(unused -> retry(target));
+  }
+
+  /** Sends an acknowledged write again, as a network may that has kept a copy. */
+  void repeatOldWrite(String node) {
+    begin(unused -> {
+      if (!oldWrites.isEmpty()) {
+        send(node, oldWrites.get(random().nextInt(oldWrites.size())));
+      }
+    });
+  }
+
+  @Override
+  protected Handlers handlers() {
+    return Handlers.of()
+        .on(Done.class, this::onDone)
+        .on(NotLeader.class, (node, no) -> onRefusal(node, no.sequence(), no.leader()))
+        .on(Busy.class, (node, no) -> onRefusal(node, no.sequence(), node))
+        .on(Rejected.class, (node, no) -> onRefusal(node, no.sequence(), ""))
+        .on(Forgotten.class, (node, no) -> onRefusal(node, no.sequence(), ""))
+        .on(Stamp.class, this::onStamp)
+        .on(Roster.class, (node, roster) -> {});
+  }
+
+  @Override
+  protected void onStart() {
+    think();
+  }
+
+  private void think() {
+    open = null;
+    setTimer("next", Duration.ofMillis(1 + random().nextInt(maxThinkMillis)), this::call);
+  }
+
+  private void call() {
+    open = null;
+    cancelTimer("next");
+    commands.apply(random()).ifPresent(command -> {
+      open = new Request(self(), ++sequence, command);
+      traceCall(sequence, command);
+      ledger.called(open);
+      attempt(target);
+    });
+  }
+
+  private void retry(String hint) {
+    if (open == null || abandons) {
+      call();
+    } else {
+      attempt(hint);
+    }
+  }
+
+  private void attempt(String hint) {
+    List<String> nodes = pinned.isEmpty() ? peers() : pinned;
+    target = nodes.contains(hint) ? hint : nodes.get(random().nextInt(nodes.size()));
+    send(target, open);
+    setTimer("next", pinned.isEmpty() || abandons ? TIMEOUT : RETRY, () -> retry(""));
+  }
+
+  private void onDone(String node, Done done) {
+    if (isOpen(done.sequence())) {
+      traceReturn(sequence, Outcome.ok(done.result()));
+      if (!open.command().isReadOnly()) {
+        oldWrites.add(open);
+      }
+      answers++;
+      ledger.answered(open, done.result(), node);
+      think();
+    }
+  }
+
+  private void onRefusal(String node, long refused, String hint) {
+    if (isOpen(refused) && abandons) {
+      think();
+    } else if (isOpen(refused) && node.equals(target)) {
+      setTimer("next", RETRY, () -> attempt(hint == null ? "" : hint));
+    }
+  }
+
+  private void onStamp(String node, Stamp stamp) {
+    if (isOpen(stamp.sequence()) && open.wish().isEmpty()) {
+      open = new Request(self(), sequence, open.command(), new Stamped(stamp.index(), "").text());
+      attempt(node);
+    }
+  }
+
+  private boolean isOpen(long answered) {
+    return open != null && answered == sequence;
+  }
+}

@@ -1,0 +1,131 @@
+package dev.understudy.chaos.store;
+
+import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.fault.Fault;
+import dev.understudy.cluster.fault.Fault.Traffic;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Begins and ends faults, and reports each in a line. The name is Jepsen's. */
+final class Nemesis {
+  /** Faults that begin and end together. */
+  record Injury(String words, List<Fault> faults, List<Long> numbers) {}
+
+  private static final Duration MAX_HOLD = Duration.ofSeconds(3);
+  private static final Duration SLOW_SYNC = Duration.ofMillis(20);
+  private static final Duration MAX_START = Duration.ofSeconds(1);
+
+  private final Cluster cluster;
+  private final Workload workload;
+  private final Consumer<String> say;
+  private final List<Injury> injuries = new ArrayList<>();
+
+  Nemesis(Cluster cluster, Workload workload, Consumer<String> say) {
+    this.cluster = cluster;
+    this.workload = workload;
+    this.say = say;
+  }
+
+  Injury inflict(Harm harm, String victim) {
+    List<Fault> faults = harm.faults(victim, workload.nodesBut(List.of(victim)), workload.clients());
+    return inflict(harm.words(victim), faults);
+  }
+
+  Injury inflict(String words, List<Fault> faults) {
+    if (faults.stream().anyMatch(Fault.Drift.class::isInstance) && isDrifting()) {
+      return new Injury(words, List.of(), List.of()); // the rates of two drifts would multiply
+    }
+    say.accept(words);
+    return begin(words, faults);
+  }
+
+  Injury partition(List<String> one, List<String> other) {
+    return inflict(
+        "no message passes between " + names(one) + " and " + names(other),
+        List.of(new Fault.Partition(List.of(one, other))));
+  }
+
+  /** Delays messages until the injury is healed, but no longer than 3 s. */
+  Injury hold(List<String> from, List<String> to) {
+    return inflict(
+        "messages from " + names(from) + " to " + names(to) + " are held", delays(from, to));
+  }
+
+  /** Cuts a side off. What it sends is held, and what is sent to it is lost. */
+  Injury strand(List<String> side, List<String> rest) {
+    List<Fault> faults = delays(side, rest);
+    faults.add(new Fault.OneWay(rest, side));
+    return inflict(names(side) + " is cut off, and its messages are held", faults);
+  }
+
+  /** Delivers the messages that were held so far, and holds the following ones. */
+  Injury deliver(Injury hold) {
+    say.accept("delivered so far: " + hold.words());
+    end(hold);
+    return begin(hold.words(), hold.faults());
+  }
+
+  void slowDownDisks(List<String> nodes) {
+    inflict(
+        "a sync takes 21 ms on " + names(nodes),
+        nodes.stream().<Fault>map(node -> new Fault.SlowDisk(node, SLOW_SYNC)).toList());
+  }
+
+  /** Crashes nodes, starts them at once, and waits until they run. */
+  void restart(List<String> nodes) {
+    say.accept(names(nodes) + (nodes.size() == 1 ? " crashes and restarts" : " crash and restart"));
+    end(begin("", nodes.stream().<Fault>map(node -> new Fault.Crash(node, null)).toList()));
+    awaitRunning(nodes);
+  }
+
+  void awaitRunning(List<String> nodes) {
+    cluster.waitFor(() -> nodes.stream().allMatch(cluster::isRunning), MAX_START);
+  }
+
+  void heal(Injury injury) {
+    if (injuries.contains(injury)) {
+      say.accept("over: " + injury.words());
+      end(injury);
+    }
+  }
+
+  void healAll() {
+    if (!injuries.isEmpty()) {
+      say.accept("all faults end, and crashed nodes restart");
+      List.copyOf(injuries).forEach(this::end);
+    }
+  }
+
+  private Injury begin(String words, List<Fault> faults) {
+    Injury injury = new Injury(words, faults, faults.stream().map(cluster::begin).toList());
+    injuries.add(injury);
+    return injury;
+  }
+
+  private void end(Injury injury) {
+    injuries.remove(injury);
+    injury.numbers().forEach(cluster::end);
+  }
+
+  private boolean isDrifting() {
+    return injuries.stream()
+        .flatMap(injury -> injury.faults().stream())
+        .anyMatch(Fault.Drift.class::isInstance);
+  }
+
+  private static List<Fault> delays(List<String> senders, List<String> receivers) {
+    List<Fault> delays = new ArrayList<>();
+    for (String from : senders) {
+      for (String to : receivers) {
+        delays.add(new Fault.Delay(new Traffic(from, to, ""), MAX_HOLD, MAX_HOLD, 0));
+      }
+    }
+    return delays;
+  }
+
+  private static String names(List<String> nodes) {
+    return String.join("+", nodes);
+  }
+}

@@ -1,0 +1,55 @@
+package dev.understudy.chaos.store;
+
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * One attack on a store. It names no node and no time, and all its faults end with it, so any list of
+ * rounds can be played.
+ *
+ * @param seed decides the choices that the tactic leaves open
+ * @param extras make it harder; shrinking removes those that a failure does not need
+ */
+record Round(Tactic tactic, long seed, List<Extra> extras) {
+  /** A method of {@link Tactics}. */
+  enum Tactic {
+    STRIKE(Tactics::strike),
+    CUT_POWER(Tactics::cutPower),
+    DEPOSE(Tactics::depose),
+    CHALLENGE(Tactics::challenge),
+    SEESAW(Tactics::seesaw),
+    DUEL(Tactics::duel),
+    SPLIT(Tactics::split);
+
+    @SuppressWarnings("ImmutableEnumChecker") // a reference to a method has no state
+    final Consumer<Tactics> play;
+
+    Tactic(Consumer<Tactics> play) {
+      this.play = play;
+    }
+
+    /** True if it wins or loses by milliseconds, so that it needs fast links and disks. */
+    boolean isRace() {
+      return this == DEPOSE || this == CHALLENGE || this == DUEL;
+    }
+  }
+
+  enum Extra {
+    /** Messages take up to 10 or 30 ms instead of 2, which widens every race between nodes. */
+    SLOW_LINKS,
+    /** A sync takes longer than a message, so that an early answer shows. */
+    SLOW_DISKS,
+    /** A fault before the main one. */
+    PRELUDE,
+    /** A fault during the recovery from the main one. */
+    AFTERSHOCK
+  }
+
+  boolean has(Extra extra) {
+    return extras.contains(extra);
+  }
+
+  Round without(Extra extra) {
+    return new Round(tactic, seed, extras.stream().filter(its -> its != extra).toList());
+  }
+}

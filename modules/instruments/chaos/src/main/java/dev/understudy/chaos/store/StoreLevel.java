@@ -1,0 +1,75 @@
+package dev.understudy.chaos.store;
+
+import dev.understudy.chaos.Storyline;
+import dev.understudy.cluster.Node;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * The trouble that a linearizable key-value store must survive. Each level keeps the faults of those
+ * before it. Unless a fault says otherwise, a message takes 1 to 30 ms and a sync up to 21 ms.
+ */
+public enum StoreLevel {
+  /** One node, which crashes, also in the middle of a turn. */
+  ONE_NODE(1, 20),
+  /** Three nodes. Messages are lost, repeated, reordered, and up to 3 s late. */
+  LOSSY_NETWORK(3, 10),
+  /** The serving node is lost for good. */
+  FAILOVER(3, 20),
+  /** Partitions, also one-way and bridged. Clients still reach every node. */
+  PARTITIONS(3, 50),
+  /** Pauses, clocks that run at 0.8 to 1.25 times the true rate, and dates that jump. */
+  CLOCKS(3, 50),
+  /** All of that with five nodes. */
+  FIVE_NODES(5, 20),
+  /** 48 MiB of writes to 2 MiB of data, on disks of 32 MiB, in messages of at most 1 MiB. */
+  SNAPSHOTS(3, 1);
+
+  /** The promise that no answer is wrong, as a failure names it. */
+  public static final String SAFETY = "what clients see is linearizable";
+
+  /** The promise that the store recovers, as a failure names it. */
+  public static final String LIVENESS = "a majority serves every client within 10 s";
+
+  private static final List<String> NAMES =
+      List.of("athens", "byzantium", "cyrene", "delphi", "ephesus");
+
+  private final int nodes;
+  private final int runs;
+
+  StoreLevel(int nodes, int runs) {
+    this.nodes = nodes;
+    this.runs = runs;
+  }
+
+  /** The number of runs that finds the usual mistakes of this level. */
+  public int runs() {
+    return runs;
+  }
+
+  /** The runs of this level for a store, whose nodes are called athens, byzantium, and so on. */
+  public Storyline<?> storyline(Supplier<? extends Node> store) {
+    return storyline(store, NAMES.subList(0, nodes));
+  }
+
+  /**
+   * The same with other nodes.
+   *
+   * @throws IllegalArgumentException if they are too few for a majority to survive the faults
+   */
+  public Storyline<?> storyline(Supplier<? extends Node> store, List<String> names) {
+    int least = Math.min(nodes, 3);
+    if (names.size() < least) {
+      throw new IllegalArgumentException("a majority of " + names
+          + " cannot survive the loss of a node: give " + least + " names or more");
+    }
+    return this == SNAPSHOTS
+        ? new Marathon(store, List.copyOf(names))
+        : new Rounds(this, store, List.copyOf(names));
+  }
+
+  /** True if this level has the faults of the other one. */
+  boolean includes(StoreLevel other) {
+    return compareTo(other) >= 0;
+  }
+}

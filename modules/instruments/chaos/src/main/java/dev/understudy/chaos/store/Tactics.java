@@ -1,0 +1,353 @@
+package dev.understudy.chaos.store;
+
+import dev.understudy.chaos.store.Nemesis.Injury;
+import dev.understudy.chaos.store.Round.Extra;
+import dev.understudy.chaos.store.Sniffer.Link;
+import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.fault.Fault;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.IntSupplier;
+import java.util.stream.Stream;
+
+/**
+ * Plays one round. The tactics are written with a leader in mind, but they only guess who it is, and
+ * every wait has a limit. For a store of another design they are faults like any others.
+ */
+final class Tactics {
+  private static final Duration MAX_WAIT = Duration.ofSeconds(3);
+  private static final int HOP_MILLIS = 4; // for a message and a sync, if both are fast
+
+  private final StoreLevel level;
+  private final Round round;
+  private final Cluster cluster;
+  private final Workload workload;
+  private final Sniffer sniffer;
+  private final Nemesis nemesis;
+  private final SplittableRandom random;
+  private final int maxLatencyMillis;
+
+  Tactics(
+      StoreLevel level,
+      Round round,
+      Cluster cluster,
+      Workload workload,
+      Sniffer sniffer,
+      Nemesis nemesis) {
+    this.level = level;
+    this.round = round;
+    this.cluster = cluster;
+    this.workload = workload;
+    this.sniffer = sniffer;
+    this.nemesis = nemesis;
+    random = new SplittableRandom(round.seed());
+    int slow = pick(List.of(10, 30));
+    maxLatencyMillis = round.has(Extra.SLOW_LINKS) ? slow : 2;
+  }
+
+  void play() {
+    cluster.network().latency(Duration.ofMillis(1), Duration.ofMillis(maxLatencyMillis));
+    List<String> slow = random.nextBoolean() || followers().isEmpty() ? nodes() : followers();
+    if (round.has(Extra.SLOW_DISKS)) {
+      nemesis.slowDownDisks(slow);
+    }
+    round.tactic().play.accept(this);
+    nemesis.healAll();
+    workload.roam();
+  }
+
+  /**
+   * Any fault of the level hits the serving node as it acknowledges a write. Without a prelude, that
+   * is the first write of the node that took over in the round before.
+   */
+  void strike() {
+    List<Harm> harms = Harm.of(level);
+    List<Harm> blows = hasFailover() ? harms.stream().filter(Harm::unseats).toList() : harms;
+    Harm blow = pick(blows);
+    if (round.has(Extra.PRELUDE) && random.nextInt(3) == 0) {
+      letOneFallBehind(pick(blows));
+    } else if (round.has(Extra.PRELUDE)) {
+      nemesis.inflict(pick(harms), random.nextBoolean() ? workload.serving() : pick(nodes()));
+      run(random.nextInt(400));
+      awaitAck();
+    } else if (!hasFailover()) {
+      awaitAck();
+    }
+    List<String> heirs = followers();
+    Injury injury = nemesis.inflict(blow, workload.serving());
+    int takeovers = workload.ledger.takeovers();
+    if (round.has(Extra.AFTERSHOCK) && hasFailover() && random.nextBoolean()) {
+      sniffer.awaitExchange(heirs, 2 + random.nextInt(5), MAX_WAIT).ifPresent(link -> {
+        nemesis.heal(injury);
+        nemesis.inflict(pick(blows), random.nextBoolean() ? link.to() : link.from());
+      });
+    } else if (round.has(Extra.AFTERSHOCK)) {
+      run(upToASecond());
+      if (random.nextBoolean()) {
+        nemesis.restart(random.nextBoolean() ? nodes() : List.of(pick(nodes())));
+      } else {
+        nemesis.inflict(pick(harms), pick(nodes()));
+      }
+    }
+    if (hasFailover()) {
+      cluster.waitFor(() -> workload.ledger.takeovers() > takeovers, MAX_WAIT);
+    } else {
+      run(30 + upToASecond());
+    }
+    if (random.nextBoolean()) {
+      readEverywhere();
+    }
+  }
+
+  /** All nodes lose what they have not synced, just after an acknowledgement. */
+  void cutPower() {
+    workload.expectService();
+    awaitAck();
+    String leader = workload.serving();
+    nemesis.inflict(Harm.BLACKOUT, leader);
+    nemesis.healAll();
+    if (hasFailover() && round.has(Extra.AFTERSHOCK)) {
+      nemesis.inflict(Harm.CRASH, leader);
+    }
+    awaitAck();
+  }
+
+  /**
+   * The leader is cut off, and is asked as soon as its successor has acknowledged a write. It must
+   * not be fooled by its clock, by a pause, or by acknowledgements that arrive late.
+   */
+  void depose() {
+    workload.expectService();
+    String leader = workload.serving();
+    List<String> followers = followers();
+    Harm clock = pick(List.of(Harm.DRIFT, Harm.DRIFT, Harm.DATE_BACK, Harm.PAUSE));
+    boolean hasClock = level.includes(StoreLevel.CLOCKS) && (round.has(Extra.PRELUDE) || !round.has(Extra.AFTERSHOCK));
+    if (hasClock && clock == Harm.DRIFT) {
+      nemesis.inflict(clock, leader);
+    }
+    Optional<Injury> acks = Optional.empty();
+    if (round.has(Extra.AFTERSHOCK)) {
+      acks = Optional.of(nemesis.hold(followers, List.of(leader)));
+      sniffer.awaitMessage(followers, List.of(leader), MAX_WAIT);
+      run(HOP_MILLIS);
+    }
+    nemesis.inflict(Harm.ISOLATE, leader);
+    run(HOP_MILLIS);
+    Optional<Injury> trick = hasClock && clock != Harm.DRIFT
+        ? Optional.of(nemesis.inflict(clock, leader))
+        : Optional.empty();
+    workload.divide(List.of(leader), followers);
+    if (acks.isPresent() && random.nextInt(3) > 0) {
+      sniffer.awaitMessage(followers, followers, Duration.ofMillis(50L << random.nextInt(6)));
+      nemesis.heal(acks.get());
+    }
+    awaitTakeover();
+    workload.readNow();
+    run(HOP_MILLIS);
+    acks.ifPresent(nemesis::heal);
+    trick.filter(paused -> clock == Harm.PAUSE).ifPresent(nemesis::heal);
+    run(8 * HOP_MILLIS);
+  }
+
+  /**
+   * One follower loses the leader and asks for votes. Its request reaches the others just after they
+   * have renewed the leader's lease, and perhaps after a restart has made them forget that.
+   */
+  void challenge() {
+    workload.expectService();
+    workload.quiesce();
+    List<String> leader = List.of(workload.serving());
+    List<String> challenger = List.of(pick(followers()));
+    List<String> voters = workload.nodesBut(join(leader, challenger));
+    nemesis.partition(leader, challenger);
+    Injury requests = nemesis.hold(challenger, voters);
+    sniffer.awaitMessage(challenger, voters, MAX_WAIT);
+    sniffer.awaitMessage(voters, leader, Duration.ofMillis(500));
+    run(HOP_MILLIS);
+    nemesis.partition(leader, voters);
+    run(HOP_MILLIS);
+    if (round.has(Extra.AFTERSHOCK)) {
+      nemesis.restart(voters);
+    } else if (level.includes(StoreLevel.CLOCKS)) {
+      nemesis.inflict(Harm.DATES_AHEAD, leader.get(0));
+    }
+    nemesis.heal(requests);
+    workload.divide(leader, followers());
+    awaitTakeover();
+    readEverywhere();
+  }
+
+  /**
+   * One node, the pivot, gives the majority to each of two sides in turn, each of which has writes of
+   * its own. It changes sides right after a vote, in the middle of a turn, or after a first write.
+   * This is Figure 8 of the Raft paper, and with a restart it asks whether a promise was durable.
+   */
+  void seesaw() {
+    workload.expectService();
+    String lagging = pick(followers());
+    if (round.has(Extra.PRELUDE) && random.nextBoolean()) {
+      Injury lag = nemesis.inflict(Harm.ISOLATE, lagging);
+      workload.expectService();
+      nemesis.heal(lag);
+    }
+    List<String> left = workload.nodesBut(List.of(lagging)).subList(0, minority());
+    List<String> rest = workload.nodesBut(left);
+    Injury cut = nemesis.strand(left, rest);
+    workload.divide(left.subList(0, 1), rest);
+    List<String> pivot = List.of(awaitPivot(rest, lagging));
+    List<String> right = workload.nodesBut(join(left, pivot));
+    nemesis.partition(left, right);
+    workload.divide(join(left, pivot), join(right, pivot));
+    for (List<String> side : List.of(right, left)) {
+      Injury next = nemesis.strand(side, pivot);
+      if (round.has(Extra.AFTERSHOCK) && side.equals(right)) {
+        run(maxLatencyMillis); // or the crash could lose the vote
+        nemesis.restart(pivot);
+      }
+      nemesis.heal(cut);
+      cut = next;
+      run(maxLatencyMillis);
+      awaitAck();
+    }
+    readEverywhere();
+  }
+
+  private String awaitPivot(List<String> group, String lagging) {
+    int moment = random.nextInt(8);
+    if (moment < 5) {
+      int depth = List.of(2, 2, 3, 4, 4).get(moment);
+      return sniffer.awaitExchange(group, depth, MAX_WAIT).map(Link::from).orElse(lagging);
+    } else if (moment == 5) {
+      awaitTakeover();
+      return pick(group.stream().filter(node -> !node.equals(workload.serving())).toList());
+    }
+    sniffer.awaitExchange(group, 1, MAX_WAIT);
+    int saves = 1 + random.nextInt(4);
+    Injury torn = nemesis.inflict(
+        lagging + " will crash in the middle of a turn, after " + saves + " more writes to its disk",
+        List.of(new Fault.Failpoint(lagging, Fault.Point.AFTER_SAVE, saves)));
+    cluster.waitFor(() -> !cluster.isRunning(lagging), MAX_WAIT);
+    nemesis.heal(torn);
+    return lagging;
+  }
+
+  /**
+   * Two candidates with equal logs cannot reach each other. The voter between them gets their
+   * requests one after the other, and restarts in between.
+   */
+  void duel() {
+    workload.expectService();
+    workload.quiesce();
+    List<String> voter = List.of(workload.serving());
+    List<String> first = followers().subList(0, minority());
+    List<String> second = workload.nodesBut(join(voter, first));
+    boolean isPatient = round.has(Extra.AFTERSHOCK);
+    nemesis.partition(first, second);
+    Injury fromFirst = nemesis.hold(first, voter);
+    Injury fromSecond = nemesis.hold(second, voter);
+    Injury down = nemesis.inflict(Harm.CRASH, voter.get(0));
+    if (isPatient) {
+      nemesis.heal(down);
+      down = nemesis.inflict(Harm.MUTE, voter.get(0));
+    }
+    sniffer.awaitBoth(first, second, voter.get(0), MAX_WAIT);
+    nemesis.heal(down);
+    nemesis.awaitRunning(voter);
+    if (round.has(Extra.PRELUDE)) { // the pre-votes
+      fromFirst = nemesis.deliver(fromFirst);
+      fromSecond = nemesis.deliver(fromSecond);
+      run(3 * HOP_MILLIS);
+    }
+    fromFirst = nemesis.deliver(fromFirst);
+    run(2 * HOP_MILLIS);
+    nemesis.restart(voter);
+    if (isPatient) { // a voter may refuse all candidates until its own timer expires
+      Injury mute = nemesis.inflict(Harm.MUTE, voter.get(0));
+      workload.divide(first, second);
+      sniffer.awaitMessage(voter, nodes(), MAX_WAIT);
+      nemesis.heal(mute);
+    }
+    nemesis.heal(fromSecond);
+    workload.divide(first, second);
+    awaitAck();
+    nemesis.heal(fromFirst);
+    run(8 * HOP_MILLIS);
+  }
+
+  /** A minority has clients of its own, and hears its own votes and acknowledgements twice. */
+  void split() {
+    workload.expectService();
+    boolean hasLeader = random.nextBoolean();
+    List<String> minority = (hasLeader ? nodes() : followers()).subList(0, minority());
+    List<String> majority = workload.nodesBut(minority);
+    if (round.has(Extra.PRELUDE) || round.has(Extra.AFTERSHOCK)) {
+      nemesis.inflict(Harm.DUPLICATION, minority.get(0));
+    }
+    nemesis.partition(minority, majority);
+    workload.divide(minority, majority);
+    sniffer.awaitExchange(hasLeader ? majority : minority, 5, MAX_WAIT);
+    awaitAck();
+    readEverywhere();
+  }
+
+  private void letOneFallBehind(Harm harm) {
+    Injury lag = nemesis.inflict(harm, nodes().get(nodes().size() - 1));
+    run(random.nextInt(600));
+    awaitAck();
+    nemesis.heal(lag);
+  }
+
+  private void readEverywhere() {
+    workload.readNow();
+    run(4 * maxLatencyMillis + 6 * HOP_MILLIS);
+  }
+
+  private void awaitAck() {
+    awaitMore(workload.ledger::acks);
+  }
+
+  private void awaitTakeover() {
+    awaitMore(workload.ledger::takeovers);
+  }
+
+  private void awaitMore(IntSupplier counter) {
+    int before = counter.getAsInt();
+    cluster.waitFor(() -> counter.getAsInt() > before, MAX_WAIT);
+  }
+
+  private void run(int millis) {
+    cluster.runFor(Duration.ofMillis(millis));
+  }
+
+  private boolean hasFailover() {
+    return level.includes(StoreLevel.FAILOVER);
+  }
+
+  private List<String> nodes() {
+    return workload.ledger.ranking();
+  }
+
+  private List<String> followers() {
+    return workload.nodesBut(List.of(workload.serving()));
+  }
+
+  /** The largest number of nodes that the store can do without. */
+  private int minority() {
+    return (nodes().size() - 1) / 2;
+  }
+
+  /** In milliseconds, and each order of magnitude equally often. */
+  private int upToASecond() {
+    return (int) StrictMath.pow(1000, random.nextDouble()) - 1;
+  }
+
+  private <T> T pick(List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
+  }
+
+  private static List<String> join(List<String> one, List<String> other) {
+    return Stream.concat(one.stream(), other.stream()).toList();
+  }
+}

@@ -1,0 +1,15 @@
+/**
+ * Start here: {@link StoreLevel}, then {@link Tactics}. A black-box search for mistakes in a
+ * replicated key-value store. {@link dev.understudy.chaos.Chaos#linearizableStore} runs it.
+ *
+ * <p><b>Problem.</b> Faults at random times on random nodes rarely meet the few milliseconds in which
+ * a protocol is vulnerable, and clients that follow the leader never ask a deposed one.
+ *
+ * <p><b>Idea.</b> The faults are aimed by what clients and the network see: which node acknowledged
+ * the last write, and which nodes have begun to talk to each other. One reader stays with each node,
+ * and acknowledged writes are sent again much later. Nothing depends on the state of a node, on the
+ * types of its messages or on its timeouts.
+ *
+ * <p><b>Left out.</b> Lost or corrupted disks, and changes of membership.
+ */
+package dev.understudy.chaos.store;
