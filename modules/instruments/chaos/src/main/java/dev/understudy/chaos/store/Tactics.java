@@ -209,7 +209,11 @@ final class Tactics {
       nemesis.heal(cut);
       cut = next;
       run(maxLatencyMillis);
-      awaitAck();
+      if (side.equals(right) && random.nextInt(4) == 0) {
+        sniffer.awaitExchange(join(left, pivot), 6 + random.nextInt(6), MAX_WAIT);
+      } else {
+        awaitAck();
+      }
     }
     readEverywhere();
   }
