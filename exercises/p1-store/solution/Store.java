@@ -72,7 +72,8 @@ public final class Store extends Node {
   record Promise(Ballot ballot, long applied, Proposal accepted) implements Message {}
 
   /** Without a proposal it is a heartbeat. {@code sentAt} is on the leader's clock. */
-  record Accept(Ballot ballot, long applied, Proposal proposal, Duration sentAt) implements Message {}
+  record Accept(Ballot ballot, long applied, Proposal proposal, Duration sentAt)
+      implements Message {}
 
   /** Grants a lease. {@code slot} is 0 if the sender has accepted nothing. */
   record Accepted(Ballot ballot, long slot, Duration sentAt) implements Message {}
@@ -89,7 +90,11 @@ public final class Store extends Node {
 
   private record Caller(String address, Request request) {}
 
-  private enum Role { FOLLOWER, CANDIDATE, LEADER }
+  private enum Role {
+    FOLLOWER,
+    CANDIDATE,
+    LEADER
+  }
 
   // Durable.
   private Ballot promised;
@@ -265,7 +270,8 @@ public final class Store extends Node {
 
   private void onRefusal(String from, Refusal refusal) {
     highestRound = Math.max(highestRound, refusal.promised().round());
-    if (role == Role.LEADER && (refusal.promised().isAbove(ballot) || refusal.applied() > applied)) {
+    if (role == Role.LEADER
+        && (refusal.promised().isAbove(ballot) || refusal.applied() > applied)) {
       becomeCandidate();
     }
     fetchIfBehind(from, refusal.applied());
@@ -495,7 +501,8 @@ public final class Store extends Node {
   }
 
   private boolean isHeardByMajorityWithin(Duration span) {
-    return isMajorityWith(leases.values().stream().filter(at -> isWithin(span, at)).count());
+    return isMajorityWith(
+        leases.values().stream().filter(at -> isWithin(span, at)).count());
   }
 
   private boolean isWithin(Duration span, Duration moment) {
@@ -530,12 +537,14 @@ public final class Store extends Node {
   }
 
   private static int size(Proposal proposal) {
-    return CHARACTERS_PER_RECORD + proposal.batch().stream().mapToInt(Store::size).sum();
+    return CHARACTERS_PER_RECORD
+        + proposal.batch().stream().mapToInt(Store::size).sum();
   }
 
   private static int size(Item item) {
-    return CHARACTERS_PER_RECORD + (item instanceof Value value
-        ? value.key().length() + value.value().length()
-        : Objects.toString(((Session) item).result(), "").length());
+    return CHARACTERS_PER_RECORD
+        + (item instanceof Value value
+            ? value.key().length() + value.value().length()
+            : Objects.toString(((Session) item).result(), "").length());
   }
 }
