@@ -216,7 +216,8 @@ public final class Chaos {
    *
    * <p>The store answers each {@link dev.understudy.cluster.ClientMessage.Request} as {@link
    * dev.understudy.storage.KeyValueStore#apply} would, applies a repeated one once, and serves every
-   * client within 10 s while a majority is up and connected.
+   * client within 10 s while a majority is up and connected. A store that rejects an append is
+   * searched with puts and gets only.
    */
   public static Findings linearizableStore(Supplier<? extends Node> factory) {
     return StoreSearch.ofAllLevels(factory);
@@ -230,7 +231,7 @@ public final class Chaos {
   public static Findings linearizableStore(
       Supplier<? extends Node> factory, int runs, String... names) {
     checkSeeds(runs);
-    return StoreSearch.of(StoreLevel.CLOCKS.storyline(factory, List.of(names)), runs);
+    return StoreSearch.of(factory, runs, List.of(names));
   }
 
   private record Failed(long seed, Violation violation, int size) {}

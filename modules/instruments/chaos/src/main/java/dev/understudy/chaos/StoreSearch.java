@@ -2,49 +2,77 @@ package dev.understudy.chaos;
 
 import dev.understudy.chaos.StorylineRun.Broken;
 import dev.understudy.chaos.store.StoreLevel;
+import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
+import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.trace.Recorder.Keep;
+import dev.understudy.sim.SimulationFailure;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Plays the runs of {@link Chaos#linearizableStore} up to the first that fails. */
 final class StoreSearch {
   private static final long SEED = 1;
   private static final List<String> PROMISES = List.of(StoreLevel.SAFETY, StoreLevel.LIVENESS);
-  private static final List<String> BOUNDS =
-      List.of("No disk was lost or corrupted, and the members never changed.");
+  private static final String BOUNDS = "No disk was lost or corrupted, and the members never changed.";
+  private static final String OF_REGISTERS =
+      "The store rejects an append, so the clients only put and got, and ignored the result of a put.";
 
-  private StoreSearch() {}
+  private final Supplier<? extends Node> factory;
+  private final boolean hasRegisters;
+  private final List<StorylineRun<?>> runs = new ArrayList<>();
+
+  private StoreSearch(Supplier<? extends Node> factory, List<String> names) {
+    this.factory = factory;
+    hasRegisters = rejectsAppend(factory, names);
+  }
 
   static Findings ofAllLevels(Supplier<? extends Node> factory) {
-    return play(EnumSet.range(StoreLevel.ONE_NODE, StoreLevel.FIVE_NODES).stream()
-        .flatMap(level -> draw(level.storyline(factory), level.runs()))
-        .toList());
+    StoreSearch search = new StoreSearch(factory, StoreLevel.FAILOVER.names());
+    for (StoreLevel level : EnumSet.range(StoreLevel.ONE_NODE, StoreLevel.FIVE_NODES)) {
+      search.draw(level, level.names(), level.runs());
+    }
+    return search.play();
   }
 
-  static Findings of(Storyline<?> storyline, int runs) {
-    return play(draw(storyline, runs).toList());
+  static Findings of(Supplier<? extends Node> factory, int runs, List<String> names) {
+    StoreSearch search = new StoreSearch(factory, names);
+    search.draw(StoreLevel.CLOCKS, names, runs);
+    return search.play();
   }
 
-  private static Stream<StorylineRun<?>> draw(Storyline<?> storyline, int runs) {
-    return IntStream.range(0, runs).mapToObj(number -> StorylineRun.draw(storyline, SEED, number));
+  private static boolean rejectsAppend(Supplier<? extends Node> factory, List<String> names) {
+    try (Cluster cluster = Cluster.simulated(SEED)) {
+      cluster.start(factory, names.toArray(String[]::new));
+      return cluster.await(cluster.client("alice").append("toy", "s")) instanceof Outcome.Fail;
+    } catch (SimulationFailure broken) {
+      return false; // the search meets it again, and explains it
+    }
   }
 
-  private static Findings play(List<StorylineRun<?>> runs) {
+  private void draw(StoreLevel level, List<String> names, int count) {
+    Storyline<?> storyline =
+        hasRegisters ? level.storylineOfRegisters(factory, names) : level.storyline(factory, names);
+    for (int number = 0; number < count; number++) {
+      runs.add(StorylineRun.draw(storyline, SEED, number));
+    }
+  }
+
+  private Findings play() {
+    List<String> bounds = hasRegisters ? List.of(BOUNDS, OF_REGISTERS) : List.of(BOUNDS);
     int played = 0;
     for (StorylineRun<?> run : runs) {
       played++;
       Optional<Violation> found = run.play(Keep.NOTHING).map(Broken::violation);
       if (found.isPresent()) {
         return new Findings(
-            played, PROMISES, BOUNDS, List.of(found.get()), () -> shrink(run, found.get()));
+            played, PROMISES, bounds, List.of(found.get()), () -> shrink(run, found.get()));
       }
     }
-    return new Findings(played, PROMISES, BOUNDS, List.of(), () -> null);
+    return new Findings(played, PROMISES, bounds, List.of(), () -> null);
   }
 
   private static BrokenRun shrink(StorylineRun<?> run, Violation violation) {

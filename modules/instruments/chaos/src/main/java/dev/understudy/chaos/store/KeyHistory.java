@@ -5,7 +5,9 @@ import dev.understudy.chaos.StorylineRun;
 import dev.understudy.checker.History;
 import dev.understudy.checker.KeyValueModel;
 import dev.understudy.checker.Linearizability;
+import dev.understudy.checker.Model;
 import dev.understudy.checker.Operation;
+import dev.understudy.checker.RegisterModel;
 import dev.understudy.checker.Verdict;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.InvariantBroken;
@@ -32,13 +34,15 @@ final class KeyHistory {
   private record Answer(Operation<Command, String> operation, String result, String node) {}
 
   private final String key;
+  private final boolean isRegister; // then a write has no result
   private final Map<Id, Operation<Command, String>> writes = new LinkedHashMap<>(); // no outcomes
   private final List<Answer> answers = new ArrayList<>();
   private String expected; // the value after the operation that was answered last
   private boolean isInAnswerOrder = true; // then that order is a linearization
 
-  KeyHistory(String key) {
+  KeyHistory(String key, boolean isRegister) {
     this.key = key;
+    this.isRegister = isRegister;
   }
 
   void addWrite(Request request, Duration called) {
@@ -50,7 +54,7 @@ final class KeyHistory {
   /** Every command returns the value that it found. Only an unexpected one is worth a search. */
   void addAnswer(Request request, Duration called, Duration returned, String result, String node) {
     answers.add(new Answer(operation(request, Outcome.ok(result), called, returned), result, node));
-    if (!Objects.equals(result, expected)) {
+    if (hasResult(request.command()) && !Objects.equals(result, expected)) {
       isInAnswerOrder = false;
       check();
     }
@@ -71,8 +75,8 @@ final class KeyHistory {
       operations.put(new Id(operation.client(), operation.number()), operation);
     }
     History<Command, String> history = History.of(List.copyOf(operations.values()));
-    return Linearizability.check(history, new KeyValueModel(), maxSteps)
-        instanceof Verdict.NotLinearizable;
+    Model<?, Command, String> model = isRegister ? new RegisterModel() : new KeyValueModel();
+    return Linearizability.check(history, model, maxSteps) instanceof Verdict.NotLinearizable;
   }
 
   private String evidence() {
@@ -83,7 +87,11 @@ final class KeyHistory {
     return "no order of the writes to " + key + ", each taking effect once, explains "
         + (few.size() == 1 ? "this answer:" : "these answers:")
         + (omitted == 0 ? "" : "\n  (" + omitted + " earlier ones)")
-        + few.stream().skip(omitted).map(KeyHistory::line).collect(Collectors.joining());
+        + few.stream().skip(omitted).map(this::line).collect(Collectors.joining());
+  }
+
+  private boolean hasResult(Command command) {
+    return !isRegister || command.isReadOnly();
   }
 
   private String valueAfter(Command command, String found) {
@@ -101,12 +109,12 @@ final class KeyHistory {
         request.client(), request.sequence(), request.command(), outcome, called, returned);
   }
 
-  private static String line(Answer answer) {
+  private String line(Answer answer) {
     Operation<Command, String> operation = answer.operation();
     return "\n  " + StorylineRun.time(operation.called()) + " to "
         + StorylineRun.time(operation.returned()) + "  " + operation.client() + " "
-        + words(operation.command()) + "; " + answer.node() + " answers that it found "
-        + shown(answer.result());
+        + words(operation.command()) + "; " + answer.node()
+        + (hasResult(operation.command()) ? " finds " + shown(answer.result()) : " acknowledges");
   }
 
   static String words(Command command) {

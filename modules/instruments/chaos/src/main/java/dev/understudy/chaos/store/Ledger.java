@@ -11,6 +11,7 @@ import java.util.Map;
 /** What the clients saw. An answer that contradicts earlier ones ends the run as it arrives. */
 final class Ledger {
   private final Cluster cluster;
+  private final boolean hasRegisters;
   private final Map<String, KeyHistory> histories = new LinkedHashMap<>();
   private final Map<String, Duration> calledAt = new LinkedHashMap<>(); // by client
   private final List<String> ranking;
@@ -18,8 +19,9 @@ final class Ledger {
   private int acks;
   private int takeovers;
 
-  Ledger(Cluster cluster) {
+  Ledger(Cluster cluster, boolean hasRegisters) {
     this.cluster = cluster;
+    this.hasRegisters = hasRegisters;
     this.ranking = new ArrayList<>(cluster.members());
   }
 
@@ -71,6 +73,6 @@ final class Ledger {
   }
 
   private KeyHistory history(Request request) {
-    return histories.computeIfAbsent(request.command().key(), KeyHistory::new);
+    return histories.computeIfAbsent(request.command().key(), key -> new KeyHistory(key, hasRegisters));
   }
 }

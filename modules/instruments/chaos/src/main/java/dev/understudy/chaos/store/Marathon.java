@@ -56,7 +56,7 @@ record Marathon(Supplier<? extends Node> store, List<String> names) implements S
     names.forEach(node -> cluster.begin(new Fault.DiskFull(node, MAX_DISK_BYTES)));
     new Sniffer(cluster, MAX_MESSAGES_PER_SECOND);
     cluster.network().begin(new Disturbance.Obstacle(this::measure, "never"));
-    Workload workload = new Workload(cluster);
+    Workload workload = new Workload(cluster, false);
     Nemesis nemesis = new Nemesis(cluster, workload, say);
     List<Caller> retired = new ArrayList<>();
     retired.add(workload.writeOnce("erin", new Command.Append("once", "e")));

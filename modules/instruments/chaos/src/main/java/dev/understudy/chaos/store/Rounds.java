@@ -26,8 +26,10 @@ import java.util.random.RandomGenerator;
 /**
  * The runs of levels 1 to 6. After a few rounds all faults end, the serving node is lost for good,
  * and the others must still have every acknowledged write.
+ *
+ * @param hasRegisters true if the clients only put and get, and ignore the result of a put
  */
-record Rounds(StoreLevel level, Supplier<? extends Node> store, List<String> names)
+record Rounds(StoreLevel level, Supplier<? extends Node> store, List<String> names, boolean hasRegisters)
     implements Storyline<Round> {
   private static final int ROUNDS = 6;
   private static final int MAX_MESSAGES_PER_SECOND = 5_000;
@@ -74,9 +76,9 @@ record Rounds(StoreLevel level, Supplier<? extends Node> store, List<String> nam
     cluster.start(store, names.toArray(String[]::new));
     cluster.network().latency(Duration.ofMillis(1), Duration.ofMillis(2));
     Sniffer sniffer = new Sniffer(cluster, MAX_MESSAGES_PER_SECOND);
-    Workload workload = new Workload(cluster);
+    Workload workload = new Workload(cluster, hasRegisters);
     Nemesis nemesis = new Nemesis(cluster, workload, say);
-    Caller erin = workload.writeOnce("erin", new Command.Append("once", "e"));
+    Caller erin = workload.writeOnce("erin", hasRegisters ? new Command.Put("k0", "e") : new Command.Append("once", "e"));
     Writes writes = new Writes();
     WRITERS.forEach(name -> workload.addWriter(name, writes, MAX_THINK_MILLIS));
     workload.addReaders();
@@ -113,7 +115,7 @@ record Rounds(StoreLevel level, Supplier<? extends Node> store, List<String> nam
    * Most writes append, and a key gets only a few. So a write that is lost, repeated or moved leaves
    * a trace that no later one wipes out, and the history of a key is short enough to read.
    */
-  private static final class Writes implements Function<RandomGenerator, Command> {
+  private final class Writes implements Function<RandomGenerator, Command> {
     private static final int WRITES_PER_KEY = 6;
 
     private int count;
@@ -122,6 +124,9 @@ record Rounds(StoreLevel level, Supplier<? extends Node> store, List<String> nam
     public Command apply(RandomGenerator random) {
       String key = "k" + count / WRITES_PER_KEY;
       String value = "v" + ++count;
+      if (hasRegisters) {
+        return new Command.Put(key, value);
+      }
       return switch (random.nextInt(16)) {
         case 0 -> new Command.Delete(key);
         case 1 -> new Command.CompareAndSet(key, null, value);

@@ -47,9 +47,14 @@ public enum StoreLevel {
     return runs;
   }
 
-  /** The runs of this level for a store, whose nodes are called athens, byzantium, and so on. */
+  /** The names of its nodes: athens, byzantium, and so on. */
+  public List<String> names() {
+    return NAMES.subList(0, nodes);
+  }
+
+  /** The runs of this level for a store. */
   public Storyline<?> storyline(Supplier<? extends Node> store) {
-    return storyline(store, NAMES.subList(0, nodes));
+    return storyline(store, names());
   }
 
   /**
@@ -58,14 +63,26 @@ public enum StoreLevel {
    * @throws IllegalArgumentException if they are too few for a majority to survive the faults
    */
   public Storyline<?> storyline(Supplier<? extends Node> store, List<String> names) {
+    return this == SNAPSHOTS
+        ? new Marathon(store, checked(names))
+        : new Rounds(this, store, checked(names), false);
+  }
+
+  /**
+   * The same for a store of registers, which can only put and get, and whose put returns nothing. For
+   * {@link #SNAPSHOTS} these are the runs of the level before it.
+   */
+  public Storyline<?> storylineOfRegisters(Supplier<? extends Node> store, List<String> names) {
+    return new Rounds(this, store, checked(names), true);
+  }
+
+  private List<String> checked(List<String> names) {
     int least = Math.min(nodes, 3);
     if (names.size() < least) {
       throw new IllegalArgumentException("a majority of " + names
           + " cannot survive the loss of a node: give " + least + " names or more");
     }
-    return this == SNAPSHOTS
-        ? new Marathon(store, List.copyOf(names))
-        : new Rounds(this, store, List.copyOf(names));
+    return List.copyOf(names);
   }
 
   /** True if this level has the faults of the other one. */

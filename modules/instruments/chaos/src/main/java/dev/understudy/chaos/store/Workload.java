@@ -27,9 +27,9 @@ final class Workload {
   private final Caller auditor;
   private boolean isQuiet;
 
-  Workload(Cluster cluster) {
+  Workload(Cluster cluster, boolean hasRegisters) {
     this.cluster = cluster;
-    ledger = new Ledger(cluster);
+    ledger = new Ledger(cluster, hasRegisters);
     auditor = cluster.join(
         "auditor", Caller.roaming(ledger, random -> Optional.ofNullable(errands.poll()), 1));
   }

@@ -24,7 +24,6 @@ final class Viewstamped extends Node {
     APPLIES_OLD_REQUESTS,
     LONGEST_LOG_WINS,
     OBEYS_OLD_PRIMARY,
-    READS_BEFORE_FIRST_COMMIT,
     RESTART_FORGETS_VIEW,
     RESTART_FORGETS_LEASE,
     SAVES_VIEW_BEFORE_LOG,
@@ -102,9 +101,8 @@ final class Viewstamped extends Node {
     if (!isPrimary()) {
       reply(new NotLeader(request.sequence(), primary()));
     } else if (request.command().isReadOnly()) {
-      boolean isCurrent = commit >= inherited || flaw == Flaw.READS_BEFORE_FIRST_COMMIT;
       reply(
-          isCurrent && hasLease()
+          commit >= inherited && hasLease()
               ? new Done(request.sequence(), store.get(request.command().key()))
               : new NotLeader(request.sequence(), ""));
     } else if (!log.slice(commit + 1, log.lastIndex()).contains(request)) {
