@@ -38,6 +38,7 @@ final class Caller extends Node {
   private Request open; // null between two operations
   private long sequence;
   private int answers;
+  private boolean isIdle; // it got no command, and has no timer
 
   private Caller(
       Ledger ledger,
@@ -66,6 +67,10 @@ final class Caller extends Node {
   /** The number of operations that have ended. */
   int answers() {
     return answers;
+  }
+
+  boolean isIdle() {
+    return isIdle;
   }
 
   Optional<Request> open() {
@@ -110,13 +115,16 @@ final class Caller extends Node {
 
   private void think() {
     open = null;
-    setTimer("next", Duration.ofMillis(1 + random().nextInt(maxThinkMillis)), this::call);
+    int millis = 1 + random().nextInt(isHurried() ? (int) RETRY.toMillis() : maxThinkMillis);
+    setTimer("next", Duration.ofMillis(millis), this::call);
   }
 
   private void call() {
     open = null;
     cancelTimer("next");
-    commands.apply(random()).ifPresent(command -> {
+    Optional<Command> next = commands.apply(random());
+    isIdle = next.isEmpty();
+    next.ifPresent(command -> {
       open = new Request(self(), ++sequence, command);
       traceCall(sequence, command);
       ledger.called(open);
@@ -136,7 +144,7 @@ final class Caller extends Node {
     List<String> nodes = pinned.isEmpty() ? peers() : pinned;
     target = nodes.contains(hint) ? hint : nodes.get(random().nextInt(nodes.size()));
     send(target, open);
-    setTimer("next", pinned.isEmpty() || abandons ? TIMEOUT : RETRY, () -> retry(""));
+    setTimer("next", isHurried() ? RETRY : TIMEOUT, () -> retry(""));
   }
 
   private void onDone(String node, Done done) {
@@ -164,6 +172,10 @@ final class Caller extends Node {
       open = new Request(self(), sequence, open.command(), new Stamped(stamp.index(), "").text());
       attempt(node);
     }
+  }
+
+  private boolean isHurried() {
+    return !pinned.isEmpty() && !abandons;
   }
 
   private boolean isOpen(long answered) {

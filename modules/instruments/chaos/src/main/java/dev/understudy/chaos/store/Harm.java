@@ -19,6 +19,7 @@ enum Harm {
   BLACKOUT(ONE_NODE, "all nodes crash"),
   CRASH_BEFORE_SYNC(ONE_NODE, "%s will crash before its next sync"),
   CRASH_AFTER_SYNC(ONE_NODE, "%s will crash after its next sync"),
+  CRASH_LOOP(ONE_NODE, "%s crashes and restarts every 60 ms"),
   LOSS(LOSSY_NETWORK, "a third of all messages are lost"),
   DUPLICATION(LOSSY_NETWORK, "messages are repeated and reordered"),
   DELAY(LOSSY_NETWORK, "messages of %s are late, some by seconds"),
@@ -70,6 +71,8 @@ enum Harm {
         all.stream().<Fault>map(node -> new Fault.Crash(node, UnsyncedLoss.ALL)).toList();
       case CRASH_BEFORE_SYNC -> List.of(new Fault.Failpoint(victim, Point.BEFORE_FLUSH, 1));
       case CRASH_AFTER_SYNC -> List.of(new Fault.Failpoint(victim, Point.AFTER_FLUSH, 1));
+      case CRASH_LOOP ->
+        List.of(new Fault.CrashLoop(victim, Duration.ofMillis(59), Duration.ofMillis(1)));
       case LOSS -> List.of(new Fault.Loss(Traffic.ALL, 0.33));
       case DUPLICATION ->
         List.of(new Fault.Duplication(Traffic.ALL, 0.3), new Fault.Reordering(Traffic.ALL));

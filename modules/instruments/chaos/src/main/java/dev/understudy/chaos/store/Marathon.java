@@ -55,7 +55,7 @@ record Marathon(Supplier<? extends Node> store, List<String> names) implements S
     cluster.network().latency(Duration.ofMillis(1), Duration.ofMillis(10));
     names.forEach(node -> cluster.begin(new Fault.DiskFull(node, MAX_DISK_BYTES)));
     new Sniffer(cluster, MAX_MESSAGES_PER_SECOND);
-    cluster.network().begin(new Disturbance.Obstacle(this::measure, "never"));
+    cluster.network().begin(new Disturbance.Obstacle(new SizeLimit(), "never"));
     Workload workload = new Workload(cluster, false);
     Nemesis nemesis = new Nemesis(cluster, workload, say);
     List<Caller> retired = new ArrayList<>();
@@ -95,17 +95,26 @@ record Marathon(Supplier<? extends Node> store, List<String> names) implements S
     workload.audit();
   }
 
-  /** Returns false, because this obstacle stops nothing. */
-  private boolean measure(String from, String to, Object body) {
-    if (names.contains(from) && names.contains(to) && body instanceof Envelope envelope) {
-      int bytes = CODEC.encode(envelope.message()).length();
-      InvariantBroken.unless(
-          bytes <= MAX_MESSAGE_BYTES,
-          "no message exceeds 1 MiB",
-          () -> from + " sent " + to + " a " + envelope.message().getClass().getSimpleName()
-              + " of " + bytes + " bytes as JSON: send it in pieces");
+  /** An obstacle that stops nothing, and fails the run at a message that is too large. */
+  private final class SizeLimit implements Disturbance.Traffic {
+    private Object measured; // a broadcast is encoded only once
+
+    @Override
+    public boolean includes(String from, String to, Object body) {
+      if (names.contains(from)
+          && names.contains(to)
+          && body instanceof Envelope envelope
+          && !envelope.message().equals(measured)) {
+        measured = envelope.message();
+        int bytes = CODEC.encode(measured).length();
+        InvariantBroken.unless(
+            bytes <= MAX_MESSAGE_BYTES,
+            "no message exceeds 1 MiB",
+            () -> "the " + measured.getClass().getSimpleName() + " from " + from + " to " + to
+                + " has " + bytes + " bytes as JSON: send it in pieces");
+      }
+      return false;
     }
-    return false;
   }
 
   /**

@@ -80,6 +80,16 @@ final class Nemesis {
     awaitRunning(nodes);
   }
 
+  /** Crashes a node right after this many more writes to its disk, and restarts it. */
+  void tearTurn(String node, int writes, Duration limit) {
+    awaitRunning(List.of(node));
+    Injury armed = begin("", List.of(new Fault.Failpoint(node, Fault.Point.AFTER_SAVE, writes)));
+    if (cluster.waitFor(() -> !cluster.isRunning(node), limit)) {
+      say.accept(node + " crashes right after a write to its disk, within a turn, and restarts");
+    }
+    end(armed);
+  }
+
   void awaitRunning(List<String> nodes) {
     cluster.waitFor(() -> nodes.stream().allMatch(cluster::isRunning), MAX_START);
   }

@@ -18,6 +18,10 @@ record Round(Tactic tactic, long seed, List<Extra> extras) {
     DEPOSE(Tactics::depose),
     CHALLENGE(Tactics::challenge),
     SEESAW(Tactics::seesaw),
+    TEAR(Tactics::tear),
+    CHURN(Tactics::churn),
+    HAUNT(Tactics::haunt),
+    ROTATE(Tactics::rotate),
     DUEL(Tactics::duel),
     SPLIT(Tactics::split);
 
@@ -28,9 +32,9 @@ record Round(Tactic tactic, long seed, List<Extra> extras) {
       this.play = play;
     }
 
-    /** True if it wins or loses by milliseconds, so that it needs fast links and disks. */
-    boolean isRace() {
-      return this == DEPOSE || this == CHALLENGE || this == DUEL;
+    /** False if it wins or loses by milliseconds, so that it needs fast links and disks. */
+    boolean mayBeSlow() {
+      return this == STRIKE || this == CUT_POWER || this == SEESAW || this == TEAR || this == SPLIT;
     }
   }
 

@@ -1,12 +1,16 @@
 package dev.understudy.chaos.store;
 
 import static dev.understudy.chaos.store.Round.Tactic.CHALLENGE;
+import static dev.understudy.chaos.store.Round.Tactic.CHURN;
 import static dev.understudy.chaos.store.Round.Tactic.CUT_POWER;
 import static dev.understudy.chaos.store.Round.Tactic.DEPOSE;
 import static dev.understudy.chaos.store.Round.Tactic.DUEL;
+import static dev.understudy.chaos.store.Round.Tactic.HAUNT;
+import static dev.understudy.chaos.store.Round.Tactic.ROTATE;
 import static dev.understudy.chaos.store.Round.Tactic.SEESAW;
 import static dev.understudy.chaos.store.Round.Tactic.SPLIT;
 import static dev.understudy.chaos.store.Round.Tactic.STRIKE;
+import static dev.understudy.chaos.store.Round.Tactic.TEAR;
 
 import dev.understudy.chaos.Storyline;
 import dev.understudy.chaos.store.Round.Extra;
@@ -31,7 +35,7 @@ import java.util.random.RandomGenerator;
  */
 record Rounds(StoreLevel level, Supplier<? extends Node> store, List<String> names, boolean hasRegisters)
     implements Storyline<Round> {
-  private static final int ROUNDS = 6;
+  private static final int ROUNDS = 8;
   private static final int MAX_MESSAGES_PER_SECOND = 5_000;
   private static final List<String> WRITERS = List.of("alice", "bob", "carol", "dave");
   private static final int MAX_THINK_MILLIS = 100;
@@ -45,7 +49,7 @@ record Rounds(StoreLevel level, Supplier<? extends Node> store, List<String> nam
       List<Extra> extras = new ArrayList<>();
       for (Extra extra : Extra.values()) {
         boolean isSlow = extra == Extra.SLOW_LINKS || extra == Extra.SLOW_DISKS;
-        if (isSlow ? !tactic.isRace() && own.nextInt(5) < 2 : own.nextInt(5) < 3) {
+        if (isSlow ? tactic.mayBeSlow() && own.nextInt(5) < 2 : own.nextInt(5) < 3) {
           extras.add(extra);
         }
       }
@@ -57,13 +61,13 @@ record Rounds(StoreLevel level, Supplier<? extends Node> store, List<String> nam
   /** Each is listed as often as it should be drawn. */
   private List<Tactic> tactics() {
     if (!level.includes(StoreLevel.PARTITIONS)) {
-      return List.of(STRIKE, STRIKE, STRIKE, CUT_POWER);
+      return List.of(STRIKE, STRIKE, STRIKE, CUT_POWER, TEAR, TEAR, CHURN);
     } else if (names.size() > 3) {
       return List.of(STRIKE, STRIKE, STRIKE, CUT_POWER, DEPOSE, SEESAW, SEESAW, SPLIT, SPLIT, SPLIT);
     }
     return level == StoreLevel.PARTITIONS
-        ? List.of(STRIKE, STRIKE, STRIKE, DEPOSE, CHALLENGE, SEESAW, SEESAW, SEESAW, DUEL, DUEL)
-        : List.of(STRIKE, STRIKE, DEPOSE, DEPOSE, DEPOSE, CHALLENGE, SEESAW, SEESAW, SEESAW, DUEL);
+        ? List.of(STRIKE, STRIKE, DEPOSE, CHALLENGE, SEESAW, SEESAW, TEAR, TEAR, TEAR, DUEL, CHURN, HAUNT, ROTATE)
+        : List.of(STRIKE, STRIKE, DEPOSE, DEPOSE, CHALLENGE, SEESAW, SEESAW, TEAR, TEAR, TEAR, DUEL, CHURN, ROTATE);
   }
 
   @Override

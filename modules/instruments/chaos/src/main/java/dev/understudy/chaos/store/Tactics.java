@@ -4,7 +4,6 @@ import dev.understudy.chaos.store.Nemesis.Injury;
 import dev.understudy.chaos.store.Round.Extra;
 import dev.understudy.chaos.store.Sniffer.Link;
 import dev.understudy.cluster.Cluster;
-import dev.understudy.cluster.fault.Fault;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -130,6 +129,7 @@ final class Tactics {
     Optional<Injury> acks = Optional.empty();
     if (round.has(Extra.AFTERSHOCK)) {
       acks = Optional.of(nemesis.hold(followers, List.of(leader)));
+      workload.readNow();
       sniffer.awaitMessage(followers, List.of(leader), MAX_WAIT);
       run(HOP_MILLIS);
     }
@@ -181,7 +181,7 @@ final class Tactics {
 
   /**
    * One node, the pivot, gives the majority to each of two sides in turn, each of which has writes of
-   * its own. It changes sides right after a vote, in the middle of a turn, or after a first write.
+   * its own. It changes sides right after a vote, or after a first write.
    * This is Figure 8 of the Raft paper, and with a restart it asks whether a promise was durable.
    */
   void seesaw() {
@@ -196,7 +196,7 @@ final class Tactics {
     List<String> rest = workload.nodesBut(left);
     Injury cut = nemesis.strand(left, rest);
     workload.divide(left.subList(0, 1), rest);
-    List<String> pivot = List.of(awaitPivot(rest, lagging));
+    List<String> pivot = List.of(awaitPivot(rest));
     List<String> right = workload.nodesBut(join(left, pivot));
     nemesis.partition(left, right);
     workload.divide(join(left, pivot), join(right, pivot));
@@ -218,23 +218,56 @@ final class Tactics {
     readEverywhere();
   }
 
-  private String awaitPivot(List<String> group, String lagging) {
-    int moment = random.nextInt(8);
-    if (moment < 5) {
-      int depth = List.of(2, 2, 3, 4, 4).get(moment);
-      return sniffer.awaitExchange(group, depth, MAX_WAIT).map(Link::from).orElse(lagging);
-    } else if (moment == 5) {
-      awaitTakeover();
-      return pick(group.stream().filter(node -> !node.equals(workload.serving())).toList());
+  /** The node that has just voted, or else one that follows the next leader. */
+  private String awaitPivot(List<String> group) {
+    if (random.nextInt(5) > 0) {
+      Optional<Link> vote = sniffer.awaitExchange(group, pick(List.of(2, 2, 3, 4, 4)), MAX_WAIT);
+      return vote.map(Link::from).orElse(group.get(0));
     }
-    sniffer.awaitExchange(group, 1, MAX_WAIT);
-    int saves = 1 + random.nextInt(4);
-    Injury torn = nemesis.inflict(
-        lagging + " will crash in the middle of a turn, after " + saves + " more writes to its disk",
-        List.of(new Fault.Failpoint(lagging, Fault.Point.AFTER_SAVE, saves)));
-    cluster.waitFor(() -> !cluster.isRunning(lagging), MAX_WAIT);
-    nemesis.heal(torn);
-    return lagging;
+    awaitTakeover();
+    return pick(group.stream().filter(node -> !node.equals(workload.serving())).toList());
+  }
+
+  /**
+   * A node crashes between two writes of one turn while it repairs its log: the only follower that
+   * has the last write, a follower that lacks it, or the old leader. Then it is needed for a majority.
+   */
+  void tear() {
+    workload.expectService();
+    if (!hasFailover() || (!round.has(Extra.PRELUDE) && !round.has(Extra.AFTERSHOCK))) {
+      tearTurns(pick(nodes()));
+      awaitAck();
+      return;
+    }
+    Harm away = level.includes(StoreLevel.PARTITIONS) ? Harm.ISOLATE : Harm.CRASH;
+    String leader = workload.serving();
+    String lagging = pick(followers());
+    String current = workload.nodesBut(List.of(leader, lagging)).get(0);
+    String victim = pick(List.of(leader, lagging, current));
+    Injury lag = nemesis.inflict(away, lagging);
+    awaitAck();
+    awaitAck();
+    Injury cut = nemesis.inflict(away, leader);
+    nemesis.heal(lag);
+    workload.divide(List.of(leader), workload.nodesBut(List.of(leader)));
+    if (victim.equals(leader)) {
+      awaitTakeover();
+      nemesis.heal(cut);
+    }
+    tearTurns(victim);
+    if (!victim.equals(current)) {
+      nemesis.heal(cut);
+      nemesis.inflict(away, victim.equals(leader) ? workload.serving() : current);
+    }
+    workload.roam();
+    awaitAck();
+  }
+
+  /** Whether a crash keeps the first part of a turn is left to chance, so it may take two. */
+  private void tearTurns(String victim) {
+    for (int crashes = 1 + random.nextInt(2); crashes > 0; crashes--) {
+      nemesis.tearTurn(victim, pick(List.of(1, 1, 2, 2, 2, 3, 3, 4)), MAX_WAIT);
+    }
   }
 
   /**
@@ -278,6 +311,74 @@ final class Tactics {
     awaitAck();
     nemesis.heal(fromFirst);
     run(8 * HOP_MILLIS);
+  }
+
+  /**
+   * Writers compete at different nodes, while one node restarts again and again and the messages of
+   * the others are late. A store without a leader has an election for every write.
+   */
+  void churn() {
+    workload.expectService();
+    String restarting = pick(nodes());
+    List<String> others = workload.nodesBut(List.of(restarting));
+    if (!others.isEmpty()) {
+      List<String> first = others.subList(0, minority());
+      List<String> second = others.subList(minority(), others.size());
+      workload.divide(first, second);
+      if (round.has(Extra.PRELUDE)) {
+        others.forEach(node -> nemesis.inflict(Harm.DELAY, node));
+      }
+      if (round.has(Extra.AFTERSHOCK)) {
+        nemesis.inflict(Harm.LOSS, restarting);
+      } else if (level.includes(StoreLevel.PARTITIONS)) {
+        nemesis.partition(first, second);
+      }
+    }
+    nemesis.inflict(Harm.CRASH_LOOP, restarting);
+    run(800);
+  }
+
+  /** Answers that were meant for a node's previous life arrive when it has asked the same again. */
+  void haunt() {
+    workload.expectService();
+    workload.quiesce();
+    List<String> node = List.of(pick(followers()));
+    List<String> others = workload.nodesBut(node);
+    nemesis.restart(node);
+    Injury answers = nemesis.hold(others, node);
+    workload.divide(others, others);
+    awaitAck();
+    nemesis.restart(node);
+    workload.readNow();
+    run(HOP_MILLIS);
+    nemesis.heal(answers);
+    run(2 * HOP_MILLIS);
+  }
+
+  /**
+   * Of three nodes, another pair is connected for each step. The second proposer wins with the vote of
+   * the first, and writes to a third node that saw no election. Then the first one's write arrives there.
+   */
+  void rotate() {
+    workload.expectService();
+    workload.quiesce();
+    List<String> first = List.of(workload.serving());
+    List<String> second = List.of(pick(followers()));
+    List<String> third = workload.nodesBut(join(first, second));
+    Injury apart = nemesis.partition(second, third);
+    Injury request = nemesis.strand(second, first);
+    workload.divideWithoutReaders(first, second);
+    sniffer.awaitExchange(join(first, third), 2, MAX_WAIT);
+    Injury write = nemesis.hold(first, third);
+    run(HOP_MILLIS);
+    nemesis.heal(request);
+    sniffer.awaitMessage(first, second, MAX_WAIT);
+    nemesis.partition(first, second);
+    nemesis.heal(apart);
+    awaitAck();
+    nemesis.partition(second, third);
+    nemesis.heal(write);
+    awaitAck();
   }
 
   /** A minority has clients of its own, and hears its own votes and acknowledgements twice. */

@@ -13,6 +13,7 @@ import java.util.Queue;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** The clients of a run: writers, a reader that is pinned to each node, and an auditor. */
 final class Workload {
@@ -67,10 +68,7 @@ final class Workload {
   }
 
   List<String> clients() {
-    List<String> names = new ArrayList<>();
-    writers.forEach(writer -> names.add(writer.self()));
-    readers.forEach(reader -> names.add(reader.self()));
-    return names;
+    return callers().map(Caller::self).toList();
   }
 
   /** Begins no more operations, and waits until the logs of all nodes can be equal. */
@@ -82,17 +80,23 @@ final class Workload {
 
   /** Pins one writer to the second group and the rest to the first, so each side has its own. */
   void divide(List<String> first, List<String> second) {
+    divideWithoutReaders(first, second);
+    readNow();
+  }
+
+  /** The same, but readers that are quiet stay so. */
+  void divideWithoutReaders(List<String> first, List<String> second) {
+    isQuiet = false;
     writers.forEach(writer -> writer.pin(first));
     writers.get(0).pin(second);
-    wakeAll();
+    writers.forEach(Caller::wake);
   }
 
   /** Ends {@link #quiesce} and {@link #divide}. */
   void roam() {
     writers.forEach(writer -> writer.pin(List.of()));
-    if (isQuiet) {
-      wakeAll();
-    }
+    isQuiet = false;
+    callers().filter(Caller::isIdle).forEach(Caller::wake);
   }
 
   void readNow() {
@@ -122,10 +126,8 @@ final class Workload {
     ledger.check();
   }
 
-  private void wakeAll() {
-    isQuiet = false;
-    writers.forEach(Caller::wake);
-    readNow();
+  private Stream<Caller> callers() {
+    return Stream.concat(writers.stream(), readers.stream());
   }
 
   private Function<RandomGenerator, Optional<Command>> unlessQuiet(

@@ -1,0 +1,68 @@
+package dev.understudy.zoo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.understudy.chaos.Chaos;
+import dev.understudy.chaos.Findings;
+import dev.understudy.chaos.StorylineRun;
+import dev.understudy.chaos.StorylineRun.Broken;
+import dev.understudy.chaos.store.StoreLevel;
+import dev.understudy.cluster.Node;
+import dev.understudy.cluster.trace.Recorder.Keep;
+import dev.understudy.coordination.CoordinationNode;
+import dev.understudy.quorum.Keeper;
+import dev.understudy.quorum.Rules;
+import dev.understudy.raft.KeyValueMachine;
+import dev.understudy.raft.RaftNode;
+import dev.understudy.raft.RaftOptions;
+import dev.understudy.raft.RaftServer;
+import dev.understudy.replication.Mode;
+import dev.understudy.replication.Replica;
+import dev.understudy.replication.lesson.LogReplica;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+class LinearizableStoresChaosTest {
+  private static final Duration TIMEOUT = Duration.ofMillis(150);
+  private static final int RUNS = 6;
+
+  @Test
+  @DisplayName("Raft is linearizable: with reads in the log, and with read index and snapshots")
+  void raftIsLinearizable() {
+    RaftOptions options = RaftOptions.defaults().withElectionTimeout(TIMEOUT).withSnapshotEvery(10);
+
+    search(() -> new RaftNode(TIMEOUT)).assertKept();
+    search(() -> new CoordinationNode(TIMEOUT)).assertKept();
+    search(() -> new RaftServer(new KeyValueMachine(), options)).assertKept();
+  }
+
+  @Test
+  @DisplayName("Quorums are linearizable registers if a read repairs first, and otherwise not")
+  void quorumsAreLinearizable() {
+    Rules rules = Rules.of(3, 2, 2);
+
+    search(() -> new Keeper(rules)).assertKept();
+    assertThat(search(() -> new Keeper(rules.repair(Rules.Repair.NONE))).summary())
+        .contains("broke the promise: " + StoreLevel.SAFETY);
+  }
+
+  @Test
+  @DisplayName("Log shipping to a quorum is linearizable as long as it needs no operator")
+  void logShippingIsLinearizable() {
+    List<Supplier<Node>> stores =
+        List.of(() -> new LogReplica(Mode.QUORUM), () -> new Replica(Mode.QUORUM));
+    for (Supplier<Node> store : stores) {
+      for (int number = 0; number < RUNS; number++) {
+        StorylineRun<?> run = StorylineRun.draw(StoreLevel.LOSSY_NETWORK.storyline(store), 1, number);
+        assertThat(run.play(Keep.NOTHING).map(Broken::text)).as("run " + number).isEmpty();
+      }
+    }
+  }
+
+  private static Findings search(Supplier<Node> store) {
+    return Chaos.linearizableStore(store, RUNS, "athens", "byzantium", "cyrene");
+  }
+}
