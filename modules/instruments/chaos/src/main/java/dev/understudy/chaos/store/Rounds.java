@@ -67,7 +67,7 @@ record Rounds(StoreLevel level, Supplier<? extends Node> store, List<String> nam
     }
     return level == StoreLevel.PARTITIONS
         ? List.of(STRIKE, STRIKE, DEPOSE, CHALLENGE, SEESAW, SEESAW, TEAR, TEAR, TEAR, DUEL, CHURN, HAUNT, ROTATE)
-        : List.of(STRIKE, STRIKE, DEPOSE, DEPOSE, CHALLENGE, SEESAW, SEESAW, TEAR, TEAR, TEAR, DUEL, CHURN, ROTATE);
+        : List.of(STRIKE, STRIKE, DEPOSE, DEPOSE, CHALLENGE, SEESAW, SEESAW, TEAR, TEAR, TEAR, DUEL, CHURN, HAUNT, ROTATE);
   }
 
   @Override

@@ -338,17 +338,21 @@ final class Tactics {
     run(800);
   }
 
-  /** Answers that were meant for a node's previous life arrive when it has asked the same again. */
+  /** Old answers reach a node when it is asked again after a write, perhaps in its next life. */
   void haunt() {
     workload.expectService();
     workload.quiesce();
     List<String> node = List.of(pick(followers()));
     List<String> others = workload.nodesBut(node);
-    nemesis.restart(node);
+    if (round.has(Extra.AFTERSHOCK)) {
+      nemesis.restart(node);
+    }
     Injury answers = nemesis.hold(others, node);
     workload.divide(others, others);
     awaitAck();
-    nemesis.restart(node);
+    if (round.has(Extra.AFTERSHOCK)) {
+      nemesis.restart(node);
+    }
     workload.readNow();
     run(HOP_MILLIS);
     nemesis.heal(answers);
