@@ -1,6 +1,7 @@
 package dev.understudy.chaos;
 
 import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.trace.Trace;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -27,6 +28,11 @@ public interface Storyline<M> {
   /** Simpler versions of a move, the simplest first. Repeated application must end. */
   default List<M> simpler(M move) {
     return List.of();
+  }
+
+  /** The part of a failing run's trace that the report shows and draws. */
+  default Trace shown(Trace trace, Violation violation) {
+    return trace;
   }
 
   /** The maximum number of runs for shrinking a failure. Somebody waits for them. */

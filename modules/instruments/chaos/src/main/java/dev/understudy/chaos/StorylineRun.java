@@ -73,8 +73,9 @@ public final class StorylineRun<M> {
         return Optional.empty();
       } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
         Violation violation = Violation.of(thrown, cluster.now());
+        Trace shown = storyline.shown(cluster.trace(), violation);
         return Optional.of(
-            new Broken(violation, List.copyOf(story), cluster.trace(), cluster.view(), thrown));
+            new Broken(violation, List.copyOf(story), shown, cluster.view(), thrown));
       }
     }
   }

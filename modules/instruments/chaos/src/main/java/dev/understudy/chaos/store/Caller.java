@@ -114,13 +114,12 @@ final class Caller extends Node {
   }
 
   private void think() {
-    open = null;
     int millis = 1 + random().nextInt(isHurried() ? (int) RETRY.toMillis() : maxThinkMillis);
     setTimer("next", Duration.ofMillis(millis), this::call);
   }
 
   private void call() {
-    open = null;
+    abandon();
     cancelTimer("next");
     Optional<Command> next = commands.apply(random());
     isIdle = next.isEmpty();
@@ -130,6 +129,13 @@ final class Caller extends Node {
       ledger.called(open);
       attempt(target);
     });
+  }
+
+  private void abandon() {
+    if (open != null) {
+      traceReturn(sequence, Outcome.fail("abandoned"));
+      open = null;
+    }
   }
 
   private void retry(String hint) {
@@ -155,12 +161,14 @@ final class Caller extends Node {
       }
       answers++;
       ledger.answered(open, done.result(), node);
+      open = null;
       think();
     }
   }
 
   private void onRefusal(String node, long refused, String hint) {
     if (isOpen(refused) && abandons) {
+      abandon();
       think();
     } else if (isOpen(refused) && node.equals(target)) {
       setTimer("next", RETRY, () -> attempt(hint == null ? "" : hint));

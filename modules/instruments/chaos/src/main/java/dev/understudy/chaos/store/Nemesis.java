@@ -57,7 +57,7 @@ final class Nemesis {
   Injury strand(List<String> side, List<String> rest) {
     List<Fault> faults = delays(side, rest);
     faults.add(new Fault.OneWay(rest, side));
-    return inflict(names(side) + " is cut off, and its messages are held", faults);
+    return inflict(names(side) + " hears nothing from " + names(rest) + ", and its messages there are held", faults);
   }
 
   /** Delivers the messages that were held so far, and holds the following ones. */

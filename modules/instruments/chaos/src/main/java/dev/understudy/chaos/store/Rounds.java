@@ -13,10 +13,13 @@ import static dev.understudy.chaos.store.Round.Tactic.STRIKE;
 import static dev.understudy.chaos.store.Round.Tactic.TEAR;
 
 import dev.understudy.chaos.Storyline;
+import dev.understudy.chaos.Violation;
 import dev.understudy.chaos.store.Round.Extra;
 import dev.understudy.chaos.store.Round.Tactic;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
+import dev.understudy.cluster.trace.Trace;
+import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.storage.Command;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,6 +76,32 @@ record Rounds(StoreLevel level, Supplier<? extends Node> store, List<String> nam
   @Override
   public List<Round> simpler(Round round) {
     return round.extras().stream().map(round::without).toList();
+  }
+
+  /** Leaves out the clients that the failure does not name, if it names any. */
+  @Override
+  public Trace shown(Trace trace, Violation violation) {
+    List<String> words = List.of(violation.words().split("\\s+", -1));
+    List<String> lanes = new ArrayList<>(names);
+    trace.lanes().stream().filter(words::contains).forEach(lanes::add);
+    if (names.containsAll(lanes)) {
+      return trace;
+    }
+    List<TraceEvent> events = trace.events().stream()
+        .filter(event -> event.where().isEmpty() || lanes.containsAll(ends(event)))
+        .toList();
+    return new Trace(trace.seed(), events, trace.hash());
+  }
+
+  private static List<String> ends(TraceEvent event) {
+    if (event instanceof TraceEvent.Sent sent) {
+      return List.of(sent.from(), sent.to());
+    } else if (event instanceof TraceEvent.Delivered delivered) {
+      return List.of(delivered.from(), delivered.to());
+    } else if (event instanceof TraceEvent.Dropped dropped) {
+      return List.of(dropped.from(), dropped.to());
+    }
+    return List.of(event.where());
   }
 
   @Override

@@ -81,7 +81,7 @@ class StoreSearchBrokenTwinTest {
     Findings findings = Chaos.linearizableStore(() -> new Viewstamped(Flaw.LEASE_NEVER_ENDS));
 
     assertThat(findings.report()).contains(StoreLevel.SAFETY, "What happened:");
-    assertThat(findings.report().lines().filter(line -> line.matches(".*; \\w+ finds .*")))
+    assertThat(findings.report().lines().filter(line -> line.matches(".*; \\w+ says it held .*")))
         .hasSizeBetween(1, 2);
     assertThat(findings.diagram().text()).containsPattern("highlighted: .* -> reader-\\w+ Done");
   }
