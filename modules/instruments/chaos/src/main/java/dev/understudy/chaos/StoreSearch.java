@@ -17,7 +17,8 @@ import java.util.function.Supplier;
 final class StoreSearch {
   private static final long SEED = 1;
   private static final List<String> PROMISES = List.of(StoreLevel.SAFETY, StoreLevel.LIVENESS);
-  private static final String BOUNDS = "No disk was lost or corrupted, and the members never changed.";
+  private static final String BOUNDS =
+      "No disk was lost or corrupted, and the members never changed.";
   private static final String OF_REGISTERS =
       "The store rejects an append, so the clients only put and got, and ignored the result of a put.";
 

@@ -56,7 +56,8 @@ class LinearizableStoresChaosTest {
         List.of(() -> new LogReplica(Mode.QUORUM), () -> new Replica(Mode.QUORUM));
     for (Supplier<Node> store : stores) {
       for (int number = 0; number < RUNS; number++) {
-        StorylineRun<?> run = StorylineRun.draw(StoreLevel.LOSSY_NETWORK.storyline(store), 1, number);
+        StorylineRun<?> run =
+            StorylineRun.draw(StoreLevel.LOSSY_NETWORK.storyline(store), 1, number);
         assertThat(run.play(Keep.NOTHING).map(Broken::text)).as("run " + number).isEmpty();
       }
     }

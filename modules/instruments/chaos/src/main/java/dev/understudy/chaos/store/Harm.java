@@ -92,10 +92,12 @@ enum Harm {
       case PAUSE -> List.of(new Fault.Pause(victim));
       case DRIFT ->
         all.stream()
-            .<Fault>map(node -> new Fault.Drift(node, node.equals(victim) ? 1 / MAX_RATE : MAX_RATE))
+            .<Fault>map(
+                node -> new Fault.Drift(node, node.equals(victim) ? 1 / MAX_RATE : MAX_RATE))
             .toList();
       case DATE_BACK -> List.of(new Fault.Skew(victim, JUMP.negated()));
-      case DATES_AHEAD -> others.stream().<Fault>map(node -> new Fault.Skew(node, JUMP)).toList();
+      case DATES_AHEAD ->
+        others.stream().<Fault>map(node -> new Fault.Skew(node, JUMP)).toList();
     };
   }
 }

@@ -114,7 +114,9 @@ final class KeyHistory {
     return "\n  " + StorylineRun.time(operation.called()) + " to "
         + StorylineRun.time(operation.returned()) + "  " + operation.client() + " "
         + words(operation.command()) + "; " + answer.node()
-        + (hasResult(operation.command()) ? " says it held " + shown(answer.result()) : " acknowledges");
+        + (hasResult(operation.command())
+            ? " says it held " + shown(answer.result())
+            : " acknowledges");
   }
 
   static String words(Command command) {

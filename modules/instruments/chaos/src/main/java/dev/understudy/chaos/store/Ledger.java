@@ -33,7 +33,8 @@ final class Ledger {
   }
 
   void answered(Request request, String result, String node) {
-    history(request).addAnswer(request, calledAt.get(request.client()), cluster.now(), result, node);
+    history(request)
+        .addAnswer(request, calledAt.get(request.client()), cluster.now(), result, node);
     if (!request.command().isReadOnly()) {
       lastWritten = request.command().key();
       acks++;
@@ -73,6 +74,7 @@ final class Ledger {
   }
 
   private KeyHistory history(Request request) {
-    return histories.computeIfAbsent(request.command().key(), key -> new KeyHistory(key, hasRegisters));
+    return histories.computeIfAbsent(
+        request.command().key(), key -> new KeyHistory(key, hasRegisters));
   }
 }

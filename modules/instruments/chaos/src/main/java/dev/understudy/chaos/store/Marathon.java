@@ -130,13 +130,17 @@ record Marathon(Supplier<? extends Node> store, List<String> names) implements S
     @Override
     public Command apply(RandomGenerator random) {
       if (noise.isEmpty()) {
-        noise = new String(random.ints(2 * VALUE_LENGTH, 'a', 'z' + 1).toArray(), 0, 2 * VALUE_LENGTH);
+        noise =
+            new String(random.ints(2 * VALUE_LENGTH, 'a', 'z' + 1).toArray(), 0, 2 * VALUE_LENGTH);
       }
       int key = count < KEYS
           ? count
-          : random.nextInt(16) == 0 ? random.nextInt(KEYS) : random.nextInt(HOT_KEYS) * (KEYS / HOT_KEYS);
+          : random.nextInt(16) == 0
+              ? random.nextInt(KEYS)
+              : random.nextInt(HOT_KEYS) * (KEYS / HOT_KEYS);
       int from = random.nextInt(VALUE_LENGTH);
-      return new Command.Put("k" + key, "v" + ++count + "-" + noise.substring(from, from + VALUE_LENGTH));
+      return new Command.Put(
+          "k" + key, "v" + ++count + "-" + noise.substring(from, from + VALUE_LENGTH));
     }
   }
 }

@@ -29,7 +29,8 @@ final class Nemesis {
   }
 
   Injury inflict(Harm harm, String victim) {
-    List<Fault> faults = harm.faults(victim, workload.nodesBut(List.of(victim)), workload.clients());
+    List<Fault> faults =
+        harm.faults(victim, workload.nodesBut(List.of(victim)), workload.clients());
     return inflict(harm.words(victim), faults);
   }
 
@@ -57,7 +58,9 @@ final class Nemesis {
   Injury strand(List<String> side, List<String> rest) {
     List<Fault> faults = delays(side, rest);
     faults.add(new Fault.OneWay(rest, side));
-    return inflict(names(side) + " hears nothing from " + names(rest) + ", and its messages there are held", faults);
+    return inflict(
+        names(side) + " hears nothing from " + names(rest) + ", and its messages there are held",
+        faults);
   }
 
   /** Delivers the messages that were held so far, and holds the following ones. */
@@ -109,7 +112,8 @@ final class Nemesis {
   }
 
   private Injury begin(String words, List<Fault> faults) {
-    Injury injury = new Injury(words, faults, faults.stream().map(cluster::begin).toList());
+    Injury injury =
+        new Injury(words, faults, faults.stream().map(cluster::begin).toList());
     injuries.add(injury);
     return injury;
   }

@@ -1,7 +1,6 @@
 package dev.understudy.chaos.store;
 
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * One attack on a store. It names no node and no time, and all its faults end with it, so any list of
@@ -13,24 +12,17 @@ import java.util.function.Consumer;
 record Round(Tactic tactic, long seed, List<Extra> extras) {
   /** A method of {@link Tactics}. */
   enum Tactic {
-    STRIKE(Tactics::strike),
-    CUT_POWER(Tactics::cutPower),
-    DEPOSE(Tactics::depose),
-    CHALLENGE(Tactics::challenge),
-    SEESAW(Tactics::seesaw),
-    TEAR(Tactics::tear),
-    CHURN(Tactics::churn),
-    HAUNT(Tactics::haunt),
-    ROTATE(Tactics::rotate),
-    DUEL(Tactics::duel),
-    SPLIT(Tactics::split);
-
-    @SuppressWarnings("ImmutableEnumChecker") // a reference to a method has no state
-    final Consumer<Tactics> play;
-
-    Tactic(Consumer<Tactics> play) {
-      this.play = play;
-    }
+    STRIKE,
+    CUT_POWER,
+    DEPOSE,
+    CHALLENGE,
+    SEESAW,
+    TEAR,
+    DUEL,
+    CHURN,
+    HAUNT,
+    ROTATE,
+    SPLIT;
 
     /** False if it wins or loses by milliseconds, so that it needs fast links and disks. */
     boolean mayBeSlow() {

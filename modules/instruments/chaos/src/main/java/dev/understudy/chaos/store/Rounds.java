@@ -20,11 +20,11 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
+import dev.understudy.sim.RandomStream;
 import dev.understudy.storage.Command;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -36,7 +36,8 @@ import java.util.random.RandomGenerator;
  *
  * @param hasRegisters true if the clients only put and get, and ignore the result of a put
  */
-record Rounds(StoreLevel level, Supplier<? extends Node> store, List<String> names, boolean hasRegisters)
+record Rounds(
+    StoreLevel level, Supplier<? extends Node> store, List<String> names, boolean hasRegisters)
     implements Storyline<Round> {
   private static final int ROUNDS = 8;
   private static final int MAX_MESSAGES_PER_SECOND = 5_000;
@@ -45,7 +46,7 @@ record Rounds(StoreLevel level, Supplier<? extends Node> store, List<String> nam
 
   @Override
   public List<Round> draw(RandomGenerator random, int number) {
-    RandomGenerator own = new SplittableRandom(random.nextLong() + level.name().hashCode());
+    RandomGenerator own = new RandomStream(random.nextLong(), level.name());
     List<Round> rounds = new ArrayList<>();
     while (rounds.size() < ROUNDS) {
       Tactic tactic = tactics().get(own.nextInt(tactics().size()));
@@ -66,11 +67,16 @@ record Rounds(StoreLevel level, Supplier<? extends Node> store, List<String> nam
     if (!level.includes(StoreLevel.PARTITIONS)) {
       return List.of(STRIKE, STRIKE, STRIKE, CUT_POWER, TEAR, TEAR, CHURN);
     } else if (names.size() > 3) {
-      return List.of(STRIKE, STRIKE, STRIKE, CUT_POWER, DEPOSE, SEESAW, SEESAW, SPLIT, SPLIT, SPLIT);
+      return List.of(
+          STRIKE, STRIKE, STRIKE, CUT_POWER, DEPOSE, SEESAW, SEESAW, SPLIT, SPLIT, SPLIT);
     }
     return level == StoreLevel.PARTITIONS
-        ? List.of(STRIKE, STRIKE, DEPOSE, CHALLENGE, SEESAW, SEESAW, TEAR, TEAR, TEAR, DUEL, CHURN, HAUNT, ROTATE)
-        : List.of(STRIKE, STRIKE, DEPOSE, DEPOSE, CHALLENGE, SEESAW, SEESAW, TEAR, TEAR, TEAR, DUEL, CHURN, HAUNT, ROTATE);
+        ? List.of(
+            STRIKE, STRIKE, DEPOSE, CHALLENGE, SEESAW, SEESAW, TEAR, TEAR, TEAR, DUEL, CHURN, HAUNT,
+            ROTATE)
+        : List.of(
+            STRIKE, STRIKE, DEPOSE, DEPOSE, CHALLENGE, SEESAW, SEESAW, TEAR, TEAR, TEAR, DUEL,
+            CHURN, HAUNT, ROTATE);
   }
 
   @Override
@@ -111,7 +117,8 @@ record Rounds(StoreLevel level, Supplier<? extends Node> store, List<String> nam
     Sniffer sniffer = new Sniffer(cluster, MAX_MESSAGES_PER_SECOND);
     Workload workload = new Workload(cluster, hasRegisters);
     Nemesis nemesis = new Nemesis(cluster, workload, say);
-    Caller erin = workload.writeOnce("erin", hasRegisters ? new Command.Put("k0", "e") : new Command.Append("once", "e"));
+    Caller erin = workload.writeOnce(
+        "erin", hasRegisters ? new Command.Put("k0", "e") : new Command.Append("once", "e"));
     Writes writes = new Writes();
     WRITERS.forEach(name -> workload.addWriter(name, writes, MAX_THINK_MILLIS));
     workload.addReaders();

@@ -4,10 +4,10 @@ import dev.understudy.chaos.store.Nemesis.Injury;
 import dev.understudy.chaos.store.Round.Extra;
 import dev.understudy.chaos.store.Sniffer.Link;
 import dev.understudy.cluster.Cluster;
+import dev.understudy.sim.RandomStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
@@ -25,7 +25,7 @@ final class Tactics {
   private final Workload workload;
   private final Sniffer sniffer;
   private final Nemesis nemesis;
-  private final SplittableRandom random;
+  private final RandomStream random;
   private final int maxLatencyMillis;
 
   Tactics(
@@ -41,7 +41,7 @@ final class Tactics {
     this.workload = workload;
     this.sniffer = sniffer;
     this.nemesis = nemesis;
-    random = new SplittableRandom(round.seed());
+    random = new RandomStream(round.seed(), "round");
     int slow = pick(List.of(10, 30));
     maxLatencyMillis = round.has(Extra.SLOW_LINKS) ? slow : 2;
   }
@@ -52,7 +52,19 @@ final class Tactics {
     if (round.has(Extra.SLOW_DISKS)) {
       nemesis.slowDownDisks(slow);
     }
-    round.tactic().play.accept(this);
+    switch (round.tactic()) {
+      case STRIKE -> strike();
+      case CUT_POWER -> cutPower();
+      case DEPOSE -> depose();
+      case CHALLENGE -> challenge();
+      case SEESAW -> seesaw();
+      case TEAR -> tear();
+      case DUEL -> duel();
+      case CHURN -> churn();
+      case HAUNT -> haunt();
+      case ROTATE -> rotate();
+      case SPLIT -> split();
+    }
     nemesis.healAll();
     workload.roam();
   }
@@ -61,7 +73,7 @@ final class Tactics {
    * Any fault of the level hits the serving node as it acknowledges a write. Without a prelude, that
    * is the first write of the node that took over in the round before.
    */
-  void strike() {
+  private void strike() {
     List<Harm> harms = Harm.of(level);
     List<Harm> blows = hasFailover() ? harms.stream().filter(Harm::unseats).toList() : harms;
     Harm blow = pick(blows);
@@ -101,7 +113,7 @@ final class Tactics {
   }
 
   /** All nodes lose what they have not synced, just after an acknowledgement. */
-  void cutPower() {
+  private void cutPower() {
     workload.expectService();
     awaitAck();
     String leader = workload.serving();
@@ -117,12 +129,13 @@ final class Tactics {
    * The leader is cut off, and is asked as soon as its successor has acknowledged a write. It must
    * not be fooled by its clock, by a pause, or by acknowledgements that arrive late.
    */
-  void depose() {
+  private void depose() {
     workload.expectService();
     String leader = workload.serving();
     List<String> followers = followers();
     Harm clock = pick(List.of(Harm.DRIFT, Harm.DRIFT, Harm.DATE_BACK, Harm.PAUSE));
-    boolean hasClock = level.includes(StoreLevel.CLOCKS) && (round.has(Extra.PRELUDE) || !round.has(Extra.AFTERSHOCK));
+    boolean hasClock = level.includes(StoreLevel.CLOCKS)
+        && (round.has(Extra.PRELUDE) || !round.has(Extra.AFTERSHOCK));
     if (hasClock && clock == Harm.DRIFT) {
       nemesis.inflict(clock, leader);
     }
@@ -155,7 +168,7 @@ final class Tactics {
    * One follower loses the leader and asks for votes. Its request reaches the others just after they
    * have renewed the leader's lease, and perhaps after a restart has made them forget that.
    */
-  void challenge() {
+  private void challenge() {
     workload.expectService();
     workload.quiesce();
     List<String> leader = List.of(workload.serving());
@@ -184,7 +197,7 @@ final class Tactics {
    * its own. It changes sides right after a vote, or after a first write.
    * This is Figure 8 of the Raft paper, and with a restart it asks whether a promise was durable.
    */
-  void seesaw() {
+  private void seesaw() {
     workload.expectService();
     String lagging = pick(followers());
     if (round.has(Extra.PRELUDE) && random.nextBoolean()) {
@@ -232,7 +245,7 @@ final class Tactics {
    * A node crashes between two writes of one turn while it repairs its log: the only follower that
    * has the last write, a follower that lacks it, or the old leader. Then it is needed for a majority.
    */
-  void tear() {
+  private void tear() {
     workload.expectService();
     if (!hasFailover() || (!round.has(Extra.PRELUDE) && !round.has(Extra.AFTERSHOCK))) {
       tearTurns(pick(nodes()));
@@ -274,7 +287,7 @@ final class Tactics {
    * Two candidates with equal logs cannot reach each other. The voter between them gets their
    * requests one after the other, and restarts in between.
    */
-  void duel() {
+  private void duel() {
     workload.expectService();
     workload.quiesce();
     List<String> voter = List.of(workload.serving());
@@ -317,7 +330,7 @@ final class Tactics {
    * Writers compete at different nodes, while one node restarts again and again and the messages of
    * the others are late. A store without a leader has an election for every write.
    */
-  void churn() {
+  private void churn() {
     workload.expectService();
     String restarting = pick(nodes());
     List<String> others = workload.nodesBut(List.of(restarting));
@@ -339,7 +352,7 @@ final class Tactics {
   }
 
   /** Old answers reach a node when it is asked again after a write, perhaps in its next life. */
-  void haunt() {
+  private void haunt() {
     workload.expectService();
     workload.quiesce();
     List<String> node = List.of(pick(followers()));
@@ -363,7 +376,7 @@ final class Tactics {
    * Of three nodes, another pair is connected for each step. The second proposer wins with the vote of
    * the first, and writes to a third node that saw no election. Then the first one's write arrives there.
    */
-  void rotate() {
+  private void rotate() {
     workload.expectService();
     workload.quiesce();
     List<String> first = List.of(workload.serving());
@@ -386,7 +399,7 @@ final class Tactics {
   }
 
   /** A minority has clients of its own, and hears its own votes and acknowledgements twice. */
-  void split() {
+  private void split() {
     workload.expectService();
     boolean hasLeader = random.nextBoolean();
     List<String> minority = (hasLeader ? nodes() : followers()).subList(0, minority());

@@ -149,8 +149,10 @@ final class Workload {
     StringBuilder found = new StringBuilder(
         "a majority has been up and connected since " + StorylineRun.time(since) + ", and");
     for (Caller caller : callers) {
-      caller.open().ifPresent(request -> found.append("\n  " + caller.self() + " "
-          + KeyHistory.words(request.command()) + " and has no answer"));
+      caller
+          .open()
+          .ifPresent(request -> found.append("\n  " + caller.self() + " "
+              + KeyHistory.words(request.command()) + " and has no answer"));
     }
     for (String node : cluster.members()) {
       cluster

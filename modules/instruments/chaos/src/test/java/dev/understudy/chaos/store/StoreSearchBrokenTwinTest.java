@@ -52,7 +52,8 @@ class StoreSearchBrokenTwinTest {
   @Test
   @DisplayName("A store without a flaw passes, and the summary says within which bounds")
   void soundStorePasses() {
-    assertThat(Chaos.linearizableStore(() -> new Viewstamped(Flaw.NONE), 10, "a", "b", "c").summary())
+    assertThat(Chaos.linearizableStore(() -> new Viewstamped(Flaw.NONE), 10, "a", "b", "c")
+            .summary())
         .contains("All 10 runs kept", StoreLevel.SAFETY, StoreLevel.LIVENESS, "No disk was lost");
   }
 
@@ -76,7 +77,8 @@ class StoreSearchBrokenTwinTest {
   }
 
   @Test
-  @DisplayName("A failure shows its faults, two answers with their nodes, and the wrong one's arrow")
+  @DisplayName(
+      "A failure shows its faults, two answers with their nodes, and the wrong one's arrow")
   void failureIsShort() {
     Findings findings = Chaos.linearizableStore(() -> new Viewstamped(Flaw.LEASE_NEVER_ENDS));
 
@@ -96,14 +98,19 @@ class StoreSearchBrokenTwinTest {
   @Test
   @DisplayName("6,000 messages a second are too many")
   void chatterFails() {
-    assertThat(firstFailure(StoreLevel.FAILOVER, () -> new Chatterer(1)).orElseThrow().text())
+    assertThat(firstFailure(StoreLevel.FAILOVER, () -> new Chatterer(1))
+            .orElseThrow()
+            .text())
         .contains("fewer than 5,000 messages a second");
   }
 
   @Test
-  @DisplayName("A store without snapshots fails the long run, and the report abbreviates its values")
+  @DisplayName(
+      "A store without snapshots fails the long run, and the report abbreviates its values")
   void marathonNeedsSnapshots() {
-    assertThat(firstFailure(StoreLevel.SNAPSHOTS, () -> new Viewstamped(Flaw.NONE)).orElseThrow().text())
+    assertThat(firstFailure(StoreLevel.SNAPSHOTS, () -> new Viewstamped(Flaw.NONE))
+            .orElseThrow()
+            .text())
         .contains("no message exceeds 1 MiB")
         .hasSizeLessThan(2000);
   }

@@ -38,8 +38,10 @@ final class LocalFailover {
             "alice put v" + i + " into k" + i + ", and finds " + found + " after the crash");
       }
       return "In real time, on three event loops of this machine:\n"
-          + "  alice made " + WRITES + " writes, and then " + victim + ", which served her, crashed.\n"
-          + "  " + outage + " ms later " + heir + " served her, and she read all " + WRITES + " back.";
+          + "  alice made " + WRITES + " writes, and then " + victim
+          + ", which served her, crashed.\n"
+          + "  " + outage + " ms later " + heir + " served her, and she read all " + WRITES
+          + " back.";
     }
   }
 

@@ -1,17 +1,19 @@
 package dev.understudy.projects.store;
 
 import dev.understudy.cluster.Client;
+import dev.understudy.cluster.ClientMessage.Busy;
 import dev.understudy.cluster.ClientMessage.Done;
+import dev.understudy.cluster.ClientMessage.NotLeader;
+import dev.understudy.cluster.ClientMessage.Rejected;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Cluster;
-import dev.understudy.cluster.Envelope;
+import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.RecordCodec;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.raft.KeyValueMachine;
 import dev.understudy.raft.RaftNode;
 import dev.understudy.raft.RaftServer;
-import dev.understudy.sim.Disturbance;
 import dev.understudy.storage.Command;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,8 +34,9 @@ final class StoreScorecard {
   private static final int OPERATIONS = 400;
   private static final int CRASHES = 11;
   private static final Duration PROBE_INTERVAL = Duration.ofMillis(10);
-  private static final Duration LIMIT = Duration.ofMinutes(10);
+  private static final Duration LIMIT = Duration.ofMinutes(5);
   private static final RecordCodec CODEC = new RecordCodec();
+  private static final String GROUPS = "%40s %8s %19s %24s";
   private static final String COLUMNS = "%-12s %7s %9s %9s %8s %9s %9s %9s %7s %6s";
 
   /** Sorted latencies in milliseconds, and the events in the time that they took together. */
@@ -48,9 +51,10 @@ final class StoreScorecard {
     stores.put("RaftServer", () -> new RaftServer(new KeyValueMachine()));
     List<String> lines = new ArrayList<>();
     lines.add("Scorecard: three nodes in virtual time; a message takes 0.5 to 2 ms, a sync 1 ms");
-    lines.add(row("", "", "write, ms", "", "read, ms", "outage,", "ms", "for each", "write", ""));
-    lines.add(
-        row("", "clients", "median", "p99", "median", "median", "worst", "messages", "bytes", "syncs"));
+    lines.add(String.format(
+        Locale.ROOT, GROUPS, "write, ms", "read, ms", "outage, ms", "for each write"));
+    lines.add(row(
+        "", "clients", "median", "p99", "median", "median", "worst", "messages", "bytes", "syncs"));
     stores.forEach((name, store) -> lines.add(row(name, store, 1, outages(store))));
     stores.forEach((name, store) -> lines.add(row(name, store, MANY_CLIENTS, List.of())));
     lines.add("An outage lasts from a crash of the serving node to the next acknowledged write.");
@@ -128,31 +132,37 @@ final class StoreScorecard {
     return millis;
   }
 
-  /**
-   * Offers a write to one node after the other, and returns the node that acknowledges it. A {@link
-   * Client} would add its own timeouts to the outage.
-   */
-  private static String probe(Cluster cluster, long sequence) {
-    List<String> answerers = new ArrayList<>();
-    Disturbance tap = new Disturbance.Obstacle(
-        (from, to, body) -> {
-          if (body instanceof Envelope sent
-              && sent.message() instanceof Done done
-              && done.sequence() == sequence) {
-            answerers.add(from);
-          }
-          return false;
-        },
-        "never");
-    cluster.network().begin(tap);
-    for (int attempt = 0; answerers.isEmpty() && cluster.now().compareTo(LIMIT) < 0; attempt++) {
-      cluster.tell("probe", NODES.get(attempt % NODES.size()), new Request("probe", sequence, WRITE));
-      cluster.waitFor(() -> !answerers.isEmpty(), PROBE_INTERVAL);
+  /** Makes one write, and returns the node that acknowledges it. */
+  private static String probe(Cluster cluster, int number) {
+    Probe probe = cluster.join("probe" + number, new Probe());
+    cluster.runUntil("a write is acknowledged", () -> probe.answerer != null, LIMIT);
+    return probe.answerer;
+  }
+
+  /** Asks one node after the other. A {@link Client} would add its own timeouts to the outage. */
+  private static final class Probe extends Node {
+    private String answerer; // volatile; null until the write is acknowledged
+
+    @Override
+    protected Handlers handlers() {
+      return Handlers.of()
+          .on(Done.class, (node, done) -> answerer = node)
+          .on(NotLeader.class, (node, refusal) -> {})
+          .on(Busy.class, (node, refusal) -> {})
+          .on(Rejected.class, (node, refusal) -> {});
     }
-    cluster.network().end(tap);
-    return answerers.stream()
-        .findFirst()
-        .orElseThrow(() -> new IllegalStateException("no node acknowledges a write"));
+
+    @Override
+    protected void onStart() {
+      attempt(0);
+    }
+
+    private void attempt(int number) {
+      if (answerer == null) {
+        send(NODES.get(number % NODES.size()), new Request(self(), 1, WRITE));
+        setTimer("attempt", PROBE_INTERVAL, () -> attempt(number + 1));
+      }
+    }
   }
 
   private static double quantile(List<Double> sorted, double share) {
