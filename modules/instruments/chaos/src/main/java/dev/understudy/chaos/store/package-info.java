@@ -1,5 +1,5 @@
 /**
- * Start here: {@link StoreLevel}, then {@link Tactics}. A black-box search for mistakes in a
+ * Start here: {@link StoreLevel}, then {@code Tactics}. A black-box search for mistakes in a
  * replicated key-value store. {@link dev.understudy.chaos.Chaos#linearizableStore} runs it.
  *
  * <p><b>Problem.</b> Faults at random times on random nodes rarely meet the few milliseconds in which
