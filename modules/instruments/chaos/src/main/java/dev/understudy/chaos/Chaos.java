@@ -211,7 +211,7 @@ public final class Chaos {
   /**
    * Searches a replicated key-value store for wrong answers and for outages, with the faults of
    * {@link StoreLevel} up to {@link StoreLevel#FIVE_NODES}: on one, three and five nodes. The faults
-   * are aimed at the node that serves, and a reader stays with each node. It takes about 15 s, and
+   * are aimed at the node that serves, and a reader stays with each node. It takes about 25 s, and
    * ends with the first run that fails.
    *
    * <p>The store answers each {@link dev.understudy.cluster.ClientMessage.Request} as {@link
