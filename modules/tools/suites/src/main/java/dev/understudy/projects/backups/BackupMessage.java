@@ -19,7 +19,8 @@ public sealed interface BackupMessage {
   record Change(String key, String value) {
     @Override
     public String toString() {
-      return value == null ? "delete " + key : key + "=" + brief(value);
+      String name = Workload.brief(key);
+      return value == null ? "delete " + name : name + "=" + Workload.brief(value);
     }
   }
 
@@ -119,10 +120,6 @@ public sealed interface BackupMessage {
 
   /** The vault does not have the object any more. */
   record Deleted(String name) implements BackupMessage {}
-
-  private static String brief(String value) {
-    return value.length() <= 8 ? value : value.substring(0, 5) + "...";
-  }
 
   private static void requireText(String text, String what) {
     if (text == null) {

@@ -1,0 +1,168 @@
+package dev.understudy.projects.backups;
+
+import dev.understudy.projects.backups.BackupMessage.DeleteObject;
+import dev.understudy.projects.backups.BackupMessage.GetObject;
+import dev.understudy.projects.backups.BackupMessage.ListObjects;
+import dev.understudy.projects.backups.BackupMessage.PutObject;
+import dev.understudy.projects.backups.SlowVault.Item;
+import dev.understudy.projects.backups.SlowVault.Mishap;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+
+/** Aims faults by what the vault sees, which is all that is known about a design. */
+final class Aim {
+  private static final List<Mishap> MISHAPS = List.of(
+      Mishap.LOST_REQUEST,
+      Mishap.LOST_REQUEST,
+      Mishap.LOST_ANSWER,
+      Mishap.LATE_REQUEST,
+      Mishap.LATE_ANSWER);
+
+  private final Run run;
+  private final Consumer<String> say;
+  private Duration lastMishap = Contract.DAY.negated();
+  private boolean hasHit;
+
+  Aim(Run run, Consumer<String> say) {
+    this.run = run;
+    this.say = say;
+  }
+
+  /** True if the fault that was aimed last has happened. */
+  boolean hasHit() {
+    return hasHit;
+  }
+
+  /** Withdraws all faults that have not happened. */
+  void clear() {
+    run.vault.fate = request -> Mishap.NONE;
+    run.vault.witness = request -> {};
+    run.disarm();
+  }
+
+  /** One of the first puts and deletes from now on. */
+  static Predicate<Record> atUpload(RandomGenerator random, int among) {
+    return nth(1 + random.nextInt(among), Aim::isChange);
+  }
+
+  /** A request of a store that restores: a listing, an early or any get, or a change. */
+  Predicate<Record> atRestore(RandomGenerator random) {
+    int objects = Math.max(1, run.vault.items().size());
+    Predicate<Record> get = GetObject.class::isInstance;
+    return switch (random.nextInt(6)) {
+      case 0 -> nth(1, ListObjects.class::isInstance);
+      case 1 -> nth(1 + random.nextInt(3), get);
+      case 2 -> nth(objects, get);
+      case 3 -> nth(1, Aim::isChange).or(nth(objects, get));
+      default -> nth(1 + random.nextInt(objects), get);
+    };
+  }
+
+  /**
+   * A request of a store that prunes. That shows as a delete, as a put that replaces an object, or
+   * as any change long after the last write.
+   */
+  Predicate<Record> atPruning(RandomGenerator random) {
+    Predicate<Record> delete = DeleteObject.class::isInstance;
+    Predicate<Record> unprompted = request -> isChange(request)
+        && run.now().minus(run.history.latest().done()).compareTo(Contract.SAFE_AFTER) > 0;
+    Predicate<Record> replaces =
+        request -> request instanceof PutObject put && run.vault.has(put.name());
+    int nth = 1 + random.nextInt(1 + random.nextInt(6));
+    return switch (random.nextInt(4)) {
+      case 0 -> nth(nth, delete);
+      case 1 -> nth(nth, replaces.or(delete));
+      default -> nth(nth, unprompted).or(nth(nth + 4, delete));
+    };
+  }
+
+  /** Tells when the vault executes this request. */
+  void watch(Predicate<Record> cue, Consumer<Record> action) {
+    hasHit = false;
+    run.vault.witness = request -> {
+      if (cue.test(request)) {
+        run.vault.witness = other -> {};
+        hasHit = true;
+        action.accept(request);
+        run.wake();
+      }
+    };
+  }
+
+  /** Crashes the store when the vault executes this request. */
+  void blow(Predicate<Record> cue, boolean losesDisk) {
+    watch(cue, request -> run.strikeSoon(losesDisk, " as the vault executes " + request));
+  }
+
+  /** Lets one request go wrong. */
+  void mishap(Predicate<Record> cue, RandomGenerator random) {
+    run.idleUntil(lastMishap.plus(Contract.MISHAP_GAP), () -> false);
+    Mishap mishap = MISHAPS.get(random.nextInt(MISHAPS.size()));
+    hasHit = false;
+    run.vault.fate = request -> {
+      if (!cue.test(request)) {
+        return Mishap.NONE;
+      }
+      run.vault.fate = other -> Mishap.NONE;
+      say.accept(request + " " + mishap.words);
+      hasHit = true;
+      run.wake();
+      return begin(mishap);
+    };
+  }
+
+  /** Lets requests go wrong almost as often as the contract allows. */
+  void mishaps(RandomGenerator random) {
+    run.vault.fate = request ->
+        run.now().minus(lastMishap).compareTo(Contract.MISHAP_GAP) > 0 && random.nextInt(3) == 0
+            ? begin(MISHAPS.get(random.nextInt(MISHAPS.size())))
+            : Mishap.NONE;
+  }
+
+  private Mishap begin(Mishap mishap) {
+    lastMishap = run.now().plusSeconds(15); // by then a late message has arrived
+    return mishap;
+  }
+
+  /** Damages an object, and returns it as it is then; null if there is nothing to damage. */
+  Item rot(RandomGenerator random) {
+    List<Item> items =
+        run.vault.items().stream().filter(item -> !item.content().isEmpty()).toList();
+    if (items.isEmpty()) {
+      return null;
+    }
+    Item victim =
+        switch (random.nextInt(6)) {
+          case 0 -> Collections.max(items, Comparator.comparing(Item::since));
+          case 1 -> Collections.min(items, Comparator.comparingInt(Item::bytes));
+          case 2 -> Collections.max(items, Comparator.comparingInt(Item::bytes));
+          default -> items.get(random.nextInt(items.size()));
+        };
+    String text = victim.content();
+    int at = random.nextInt(random.nextInt(3) == 0 ? Math.min(40, text.length()) : text.length());
+    if (random.nextInt(3) == 0) {
+      int kept = random.nextBoolean() ? at : text.lastIndexOf('\n', at - 1) + 1;
+      say.accept(victim.name() + " rots: " + kept + " of " + text.length() + " characters remain");
+      return run.vault.store(victim.name(), text.substring(0, kept), victim.since());
+    }
+    char old = text.charAt(at);
+    char changed = Character.isDigit(old) ? (char) (old ^ 1) : old == 'a' ? 'b' : 'a';
+    say.accept(victim.name() + " rots: character " + (at + 1) + " becomes " + changed);
+    String rotten = text.substring(0, at) + changed + text.substring(at + 1);
+    return run.vault.store(victim.name(), rotten, victim.since());
+  }
+
+  private static boolean isChange(Record request) {
+    return request instanceof PutObject || request instanceof DeleteObject;
+  }
+
+  private static Predicate<Record> nth(int nth, Predicate<Record> kind) {
+    int[] seen = {0};
+    return request -> kind.test(request) && ++seen[0] == nth;
+  }
+}

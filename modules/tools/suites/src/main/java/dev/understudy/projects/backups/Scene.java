@@ -1,0 +1,33 @@
+package dev.understudy.projects.backups;
+
+/** A kind of trouble. {@link Stage} plays it. */
+enum Scene {
+  NOTHING(1),
+  CRASH(1),
+  CRASH_IN_A_WRITE(1),
+  LOSS(2),
+  LOSS_WHEN_SAFE(2),
+  LOSS_IN_A_STREAM(2),
+  LOSS_AFTER_A_CRASH(2),
+  RECALLS(3),
+  RECALLS_AFTER_A_PRUNING(4),
+  IDLE_DAY(4),
+  MISHAP_IN_AN_UPLOAD(5),
+  MISHAP_IN_A_RESTORE(5),
+  MISHAP_IN_A_PRUNING(5),
+  HOURS_OF_MISHAPS(5),
+  BLOW_IN_A_RESTORE(6),
+  BLOW_IN_A_PRUNING(6),
+  BLOW_IN_AN_UPLOAD(6),
+  ROT(7),
+  /** Ends the run, because the store need not come back. */
+  ROT_AND_EARLY_LOSS(7),
+  BAD_DELETE(8);
+
+  /** The first level that has it. */
+  final int level;
+
+  Scene(int level) {
+    this.level = level;
+  }
+}

@@ -1,0 +1,414 @@
+package dev.understudy.projects.backups;
+
+import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.Node;
+import dev.understudy.cluster.fault.Fault.Point;
+import dev.understudy.cluster.trace.Recorder.Keep;
+import dev.understudy.projects.backups.BackupMessage.Change;
+import dev.understudy.projects.backups.History.Version;
+import dev.understudy.projects.backups.Level.Move;
+import dev.understudy.projects.backups.SlowVault.Item;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Plays the moves of one run. Most scenes end with a lost disk, which is the test of a backup. */
+final class Stage {
+  private static final int RECALL_LEVEL = 3;
+  private static final int BUDGET_LEVEL = 4;
+  private static final Duration MINUTE = Duration.ofMinutes(1);
+  private static final int BURST = 6; // the most changes in a burst
+
+  final Run run;
+
+  private final Cluster cluster;
+  private final int level;
+  private final Consumer<String> say;
+  private final Aim aim;
+  private final boolean isTraced;
+  private SplittableRandom random;
+  private boolean isLastMove;
+  private Duration suspect = Duration.ZERO; // a fault may have damaged the history of this time
+
+  Stage(Cluster cluster, Supplier<Node> store, int level, Consumer<String> say) {
+    this.cluster = cluster;
+    this.level = level;
+    this.say = say;
+    run = new Run(cluster, store, say);
+    aim = new Aim(run, say);
+    isTraced = !cluster.trace().events().isEmpty();
+    run.vault.maxBytes = level >= BUDGET_LEVEL ? Contract.MAX_VAULT_BYTES : Long.MAX_VALUE;
+  }
+
+  void play(List<Move> moves) {
+    for (int i = 0; i < moves.size(); i++) {
+      Move move = moves.get(i);
+      random = new SplittableRandom(move.seed());
+      isLastMove = i == moves.size() - 1;
+      run.workload.churns = level == Level.MONTH && !isLastMove;
+      traffic(Duration.ofMinutes(move.minutes()));
+      random = new SplittableRandom(~move.seed());
+      scriptOf(move.scene()).run();
+      aim.clear();
+    }
+  }
+
+  private Runnable scriptOf(Scene scene) {
+    return switch (scene) {
+      case NOTHING -> run::read;
+      case CRASH -> this::crash;
+      case CRASH_IN_A_WRITE -> this::crashInAWrite;
+      case LOSS -> this::loss;
+      case LOSS_WHEN_SAFE -> this::lossWhenSafe;
+      case LOSS_IN_A_STREAM -> this::lossInAStream;
+      case LOSS_AFTER_A_CRASH -> this::lossAfterACrash;
+      case RECALLS -> this::recalls;
+      case RECALLS_AFTER_A_PRUNING -> this::recallsAfterAPruning;
+      case IDLE_DAY -> this::idleDay;
+      case MISHAP_IN_AN_UPLOAD -> this::mishapInAnUpload;
+      case MISHAP_IN_A_RESTORE -> this::mishapInARestore;
+      case MISHAP_IN_A_PRUNING -> this::mishapInAPruning;
+      case HOURS_OF_MISHAPS -> this::hoursOfMishaps;
+      case BLOW_IN_A_RESTORE -> this::blowInARestore;
+      case BLOW_IN_A_PRUNING -> this::blowInAPruning;
+      case BLOW_IN_AN_UPLOAD -> this::blowInAnUpload;
+      case ROT -> this::rot;
+      case ROT_AND_EARLY_LOSS -> this::rotAndEarlyLoss;
+      case BAD_DELETE -> this::badDelete;
+    };
+  }
+
+  private void crash() {
+    burst();
+    run.idle(Duration.ofMillis(random.nextBoolean() ? 0 : random.nextInt(3000)));
+    run.strike(false);
+    audit();
+  }
+
+  private void crashInAWrite() {
+    makeRoom(3);
+    armInATurn(3, "in the middle of a write");
+    write(3);
+    run.disarm();
+    audit();
+  }
+
+  private void loss() {
+    burst();
+    run.idle(Duration.ofMillis(random.nextInt(random.nextBoolean() ? 1000 : 30_000)));
+    loseDisk();
+    aftershock();
+  }
+
+  private void lossWhenSafe() {
+    burst();
+    loseDiskWhenSafe();
+  }
+
+  /** The writes never pause, so a store that waits for a pause ships nothing. */
+  private void lossInAStream() {
+    int seconds = 4 + random.nextInt(6);
+    int writes = 66 / seconds + 1;
+    makeRoom(writes);
+    for (int i = 0; i < writes; i++) {
+      run.idle(Duration.ofSeconds(seconds));
+      write(1);
+    }
+    loseDisk();
+  }
+
+  /** No new write reminds the store of those that it had not shipped. */
+  private void lossAfterACrash() {
+    burst();
+    run.strike(false);
+    loseDiskWhenSafe();
+  }
+
+  /** Writes just before and after a whole minute. */
+  private void recalls() {
+    makeRoom(2);
+    Duration minute = run.minuteOf(run.now()).plus(MINUTE).plus(MINUTE);
+    run.idleUntil(minute.minusMillis(100 + random.nextInt(800)), () -> false);
+    write(1);
+    run.idleUntil(minute.plusMillis(20 + random.nextInt(800)), () -> false);
+    write(1);
+    run.recall(minute);
+    run.idle(Contract.SAFE_AFTER);
+    run.strike(random.nextBoolean());
+    run.recall(minute);
+    audit();
+  }
+
+  /** The oldest minute is at risk when a pruning has just ended. */
+  private void recallsAfterAPruning() {
+    for (int i = 0; i < 3; i++) {
+      aim.watch(aim.atPruning(random), request -> {});
+      trafficUntilHit();
+      run.idle(Duration.ofSeconds(20));
+      run.recall(oldestMinute());
+    }
+    loseDisk();
+  }
+
+  private void idleDay() {
+    say.accept("the client writes nothing for more than a day");
+    run.idle(Duration.ofHours(25 + random.nextInt(6)));
+    run.strike(random.nextBoolean());
+    audit();
+    lossWhenSafe();
+  }
+
+  private void mishapInAnUpload() {
+    makeRoom(BURST);
+    aim.mishap(Aim.atUpload(random, 2), random);
+    burst();
+    run.idleUntil(run.now().plus(Contract.SAFE_AFTER), aim::hasHit);
+    loseDiskSoonOrWhenSafe();
+  }
+
+  private void mishapInARestore() {
+    burst();
+    run.idle(Contract.SAFE_AFTER);
+    aim.mishap(aim.atRestore(random), random);
+    loseDisk();
+    aftershock();
+  }
+
+  private void mishapInAPruning() {
+    aim.mishap(aim.atPruning(random), random);
+    trafficUntilHit();
+    loseDiskSoonOrWhenSafe();
+  }
+
+  private void hoursOfMishaps() {
+    say.accept("for six hours, every third request to the vault has a mishap if it may");
+    aim.mishaps(random.split());
+    traffic(Duration.ofHours(6));
+    lossWhenSafe();
+  }
+
+  private void blowInARestore() {
+    burst();
+    run.idle(Contract.SAFE_AFTER);
+    if (random.nextBoolean()) {
+      aim.blow(aim.atRestore(random), random.nextInt(4) == 0);
+    } else {
+      int records = random.nextBoolean() ? 3 : run.history.latest().state().size() + 1;
+      armInATurn(records, "in the middle of a turn that writes to its new disk");
+    }
+    loseDisk();
+    aim.clear();
+    aftershock();
+  }
+
+  private void blowInAPruning() {
+    boolean losesDisk = random.nextInt(3) > 0;
+    aim.blow(aim.atPruning(random), losesDisk);
+    trafficUntilHit();
+    aim.clear();
+    audit();
+    if (!losesDisk || random.nextBoolean()) {
+      traffic(Duration.ofMinutes(random.nextInt(180)));
+      loseDiskWhenSafe();
+    }
+  }
+
+  private void blowInAnUpload() {
+    makeRoom(BURST);
+    aim.blow(Aim.atUpload(random, 4), random.nextInt(3) > 0);
+    burst();
+    run.idleUntil(run.now().plus(Contract.SAFE_AFTER), aim::hasHit);
+    aim.clear();
+    audit();
+    lossWhenSafe();
+  }
+
+  /** Crashes in between make a store forget when it last checked its objects. */
+  private void rot() {
+    Item rotten = beginRot();
+    Duration end = run.now().plus(Contract.REPAIR_LIMIT);
+    int crashes = random.nextInt(3) == 0 ? 3 : 0;
+    for (int i = 0; i < crashes; i++) {
+      traffic(Duration.ofMinutes(170));
+      run.strike(false);
+    }
+    if (rotten != null) {
+      run.recall(run.minuteOf(rotten.since()));
+    }
+    traffic(end.minus(run.now()));
+    loseDisk();
+  }
+
+  private void rotAndEarlyLoss() {
+    Item rotten = beginRot();
+    run.idle(Duration.ofSeconds(random.nextInt(120)));
+    if (rotten != null && run.vault.items().contains(rotten)) {
+      run.loseDiskAndBackup();
+    }
+  }
+
+  private Item beginRot() {
+    traffic(run.lostAt().plus(Contract.HOUR).plus(MINUTE).minus(run.now()));
+    Item rotten = aim.rot(random);
+    suspect = rotten == null ? suspect : rotten.since();
+    return rotten;
+  }
+
+  private void badDelete() {
+    int later = 5;
+    int doomed = Contract.MAX_CHANGES_PER_WRITE - later;
+    makeRoom(2 * Contract.MAX_CHANGES_PER_WRITE);
+    run.idle(MINUTE.multipliedBy(2));
+    Duration good = run.minuteOf(run.now().minusSeconds(1));
+    List<String> keys = new ArrayList<>(run.history.latest().state().keySet());
+    if (keys.size() <= doomed) {
+      return;
+    }
+    int first = random.nextInt(keys.size() - doomed);
+    say.accept("the client deletes " + doomed + " keys by mistake");
+    run.write(keys.subList(first, first + doomed).stream()
+        .map(key -> new Change(key, null))
+        .toList());
+    for (int i = 0; i < later; i++) {
+      run.idle(Contract.HOUR);
+      write(1);
+    }
+    run.idle(Contract.HOUR);
+    if (random.nextInt(3) == 0) {
+      loseDisk();
+    }
+    Duration bad = run.minuteOf(run.now());
+    makeRoom(Contract.MAX_CHANGES_PER_WRITE);
+    switch (random.nextInt(4)) {
+      case 0 -> armInATurn(4, "in the middle of the rewind");
+      case 1 -> aim.blow(Aim.atUpload(random, 3), true);
+      default -> {}
+    }
+    run.rewind(good);
+    run.idle(Contract.SAFE_AFTER);
+    aim.clear();
+    run.recall(bad);
+    run.strike(false);
+    loseDisk();
+    run.recall(bad);
+    run.recall(good);
+  }
+
+  /** Whatever the last fault left in the vault must not mix with new writes. */
+  private void aftershock() {
+    if (random.nextInt(3) > 0) {
+      makeRoom(1);
+      write(1);
+    }
+    if (random.nextInt(4) == 0) {
+      run.strike(false);
+    } else {
+      loseDiskWhenSafe();
+    }
+  }
+
+  private void loseDiskSoonOrWhenSafe() {
+    if (random.nextBoolean()) {
+      run.idle(Duration.ofMillis(2000 + random.nextInt(7000)));
+      loseDisk();
+      aftershock();
+    } else {
+      loseDiskWhenSafe();
+    }
+  }
+
+  private void loseDiskWhenSafe() {
+    run.idle(Contract.SAFE_AFTER);
+    loseDisk();
+  }
+
+  private void loseDisk() {
+    run.strike(true);
+    audit();
+  }
+
+  private void armInATurn(int records, String when) {
+    if (random.nextBoolean()) {
+      run.arm(Point.BEFORE_FLUSH, 1, when);
+    } else {
+      run.arm(Point.AFTER_SAVE, 1 + random.nextInt(records), when);
+    }
+  }
+
+  /** Recalls the oldest minute, and those around a recent write and around a random one. */
+  private void audit() {
+    if (level < RECALL_LEVEL) {
+      return;
+    }
+    run.recall(oldestMinute());
+    List<Version> day = run.history.since(run.now().minus(Contract.DAY));
+    if (!day.isEmpty()) {
+      Duration any = day.get(random.nextInt(day.size())).done();
+      Duration recent = run.history.at(suspect.isZero() ? run.now() : suspect).done();
+      run.recall(run.minuteOf(any).plus(random.nextBoolean() ? MINUTE : Duration.ZERO));
+      run.recall(run.minuteOf(recent));
+      run.recall(Collections.min(List.of(run.minuteOf(recent).plus(MINUTE), run.minuteOf(run.now()))));
+    }
+    suspect = Duration.ZERO;
+  }
+
+  private Duration oldestMinute() {
+    Duration edge = run.now().minus(Contract.DAY).plusSeconds(1);
+    return run.minuteOf(edge.isNegative() ? Duration.ZERO : edge).plus(MINUTE);
+  }
+
+  /** Three writes within a few seconds. */
+  private void burst() {
+    makeRoom(BURST);
+    int gapMillis = random.nextBoolean() ? 300 : 4000;
+    for (int i = 0; i < 3; i++) {
+      run.idle(Duration.ofMillis(random.nextInt(gapMillis)));
+      write(1 + random.nextInt(2));
+    }
+  }
+
+  private void trafficUntilHit() {
+    traffic(Duration.ofHours(8), aim::hasHit);
+  }
+
+  private void traffic(Duration duration) {
+    traffic(duration, () -> false);
+  }
+
+  /** Writes as much as the contract allows, and now and then much at once. */
+  private void traffic(Duration duration, BooleanSupplier isOver) {
+    Duration end = run.now().plus(duration);
+    while (run.now().compareTo(end) < 0 && !isOver.getAsBoolean()) {
+      // Days of events would bury the few that explain a failure.
+      boolean isNearBudget = run.vault.bytes() > run.vault.maxBytes * 0.97;
+      trace(isNearBudget || (isLastMove && end.minus(run.now()).compareTo(Contract.DAY) < 0));
+      int changes = random.nextInt(40) == 0 ? 12 : 1 + random.nextInt(4) / 3;
+      Duration wish = run.now().plusMillis(random.nextInt(changes * 26 * 60_000));
+      Duration next = Collections.max(List.of(wish, run.workload.roomFor(changes)));
+      run.idleUntil(Collections.min(List.of(next, end)), isOver);
+      if (next.compareTo(end) < 0 && !isOver.getAsBoolean()) {
+        write(changes);
+      }
+    }
+    trace(true);
+  }
+
+  private void trace(boolean keeps) {
+    if (isTraced) {
+      cluster.keep(keeps ? Keep.EVENTS : Keep.NOTHING);
+    }
+  }
+
+  private void makeRoom(int changes) {
+    run.idleUntil(run.workload.roomFor(changes), () -> false);
+  }
+
+  private void write(int changes) {
+    run.write(run.workload.draw(random, changes, run.now()));
+  }
+}
