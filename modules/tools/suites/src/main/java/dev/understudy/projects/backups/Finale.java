@@ -28,7 +28,7 @@ final class Finale {
   private Finale() {}
 
   static String scorecard(Supplier<Node> store) {
-    return "Scorecard: five days at the most writes that the contract allows, and " + LOSSES
+    return "Scorecard: about five days with as many writes as the contract allows, and " + LOSSES
         + " lost disks\n"
         + String.format(
             Locale.ROOT,

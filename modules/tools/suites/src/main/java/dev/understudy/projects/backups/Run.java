@@ -93,6 +93,7 @@ final class Run {
   void write(List<Change> changes) {
     Write write = caller.next(id -> new Write(id, changes));
     Map<String, String> after = Workload.apply(history.latest().state(), changes);
+    workload.count(changes.size(), now());
     change(write, "write " + write.id(), after, Contract.ANSWER_LIMIT);
   }
 
@@ -101,9 +102,11 @@ final class Run {
     Rewind rewind = caller.next(id -> new Rewind(id, firstDate.plus(minute)));
     Version before = history.latest();
     say.accept("the client rewinds to " + time(minute));
-    change(rewind, "rewind " + rewind.id(), history.at(minute).state(), Contract.RESTORE_LIMIT);
+    Map<String, String> after = history.at(minute).state();
+    workload.count(History.differing(before.state(), after).size(), now());
+    change(rewind, "rewind " + rewind.id(), after, Contract.RESTORE_LIMIT);
     Data data = history.latest().equals(before) ? null : readOnce();
-    if (data != null && !data.values().equals(history.latest().state())) {
+    if (data != null) {
       history.recall("Read after the Rewind to " + time(minute), minute, data.values());
     }
     awaitReturn();
@@ -111,7 +114,6 @@ final class Run {
 
   private void change(Record request, String name, Map<String, String> after, Duration limit) {
     Duration sent = now();
-    workload.count(History.differing(history.latest().state(), after).size(), sent);
     Written written = call(request, Written.class, limit);
     Version version = new Version(name, after, sent, now());
     if (written == null) {
@@ -244,7 +246,7 @@ final class Run {
     }
     worstRto = Collections.max(List.of(worstRto, now().minus(crashedAt)));
     isBack = crash == 0;
-    hasNewDisk = false;
+    hasNewDisk &= !isBack;
     backAt = now();
     vault.countsRequests = true;
     awaitReturn(); // it may have crashed again at the moment of its answer

@@ -58,8 +58,8 @@ final class Workload {
         continue;
       }
       String key = untouched.remove(random.nextInt(untouched.size()));
-      // Deleting a key that is new could repeat a recent state, and hide which writes were lost.
-      boolean isOld = history.at(now.minus(Contract.HOUR)).state().containsKey(key);
+      // Deleting a value that is new could repeat a recent state, and hide which writes were lost.
+      boolean isOld = before.get(key).equals(history.at(now.minus(Contract.HOUR)).state().get(key));
       boolean deletes = isOld && random.nextInt(100) < (churns ? 90 : 10);
       changes.add(deletes ? new Change(key, null) : put(random, key));
       keys -= deletes ? 1 : 0;
