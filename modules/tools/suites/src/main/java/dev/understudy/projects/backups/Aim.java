@@ -148,13 +148,13 @@ final class Aim {
     if (random.nextInt(3) == 0) {
       int kept = random.nextBoolean() ? at : text.lastIndexOf('\n', at - 1) + 1;
       say.accept(victim.name() + " rots: " + kept + " of " + text.length() + " characters remain");
-      return run.vault.store(victim.name(), text.substring(0, kept), victim.since());
+      return run.vault.rot(victim, text.substring(0, kept));
     }
     char old = text.charAt(at);
     char changed = Character.isDigit(old) ? (char) (old ^ 1) : old == 'a' ? 'b' : 'a';
     say.accept(victim.name() + " rots: character " + (at + 1) + " becomes " + changed);
     String rotten = text.substring(0, at) + changed + text.substring(at + 1);
-    return run.vault.store(victim.name(), rotten, victim.since());
+    return run.vault.rot(victim, rotten);
   }
 
   private static boolean isChange(Record request) {

@@ -169,8 +169,13 @@ final class SlowVault extends Node {
     return new Listing(List.copyOf(items.keySet()));
   }
 
-  /** Creates or replaces an object without a request. */
-  Item store(String name, String content, Duration since) {
+  /** Replaces the content of an object, and returns the object as it is then. */
+  Item rot(Item victim, String content) {
+    trace(victim.name() + " rots");
+    return store(victim.name(), content, victim.since());
+  }
+
+  private Item store(String name, String content, Duration since) {
     Item item = new Item(name, content, size(name) + size(content), since);
     Item replaced = items.put(name, item);
     bytes += item.bytes() - (replaced == null ? 0 : replaced.bytes());

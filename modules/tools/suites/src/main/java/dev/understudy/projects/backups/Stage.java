@@ -383,12 +383,13 @@ final class Stage {
   /** Writes as much as the contract allows, and now and then much at once. */
   private void traffic(Duration duration, BooleanSupplier isOver) {
     Duration end = run.now().plus(duration);
+    int maxGapMillis = (random.nextBoolean() ? 16 : 26) * 60_000; // for each change
     while (run.now().compareTo(end) < 0 && !isOver.getAsBoolean()) {
       // Days of events would bury the few that explain a failure.
       boolean isNearBudget = run.vault.bytes() > run.vault.maxBytes * 0.97;
       trace(isNearBudget || (isLastMove && end.minus(run.now()).compareTo(Contract.DAY) < 0));
       int changes = random.nextInt(40) == 0 ? 12 : 1 + random.nextInt(4) / 3;
-      Duration wish = run.now().plusMillis(random.nextInt(changes * 26 * 60_000));
+      Duration wish = run.now().plusMillis(random.nextInt(changes * maxGapMillis));
       Duration next = Collections.max(List.of(wish, run.workload.roomFor(changes)));
       run.idleUntil(Collections.min(List.of(next, end)), isOver);
       if (next.compareTo(end) < 0 && !isOver.getAsBoolean()) {

@@ -60,7 +60,7 @@ final class Workload {
       String key = untouched.remove(random.nextInt(untouched.size()));
       // Deleting a value that is new could repeat a recent state, and hide which writes were lost.
       boolean isOld = before.get(key).equals(history.at(now.minus(Contract.HOUR)).state().get(key));
-      boolean deletes = isOld && random.nextInt(100) < (churns ? 90 : 10);
+      boolean deletes = isOld && random.nextInt(100) < (churns ? 90 : 8);
       changes.add(deletes ? new Change(key, null) : put(random, key));
       keys -= deletes ? 1 : 0;
     }
