@@ -118,10 +118,11 @@ final class Aim {
 
   /** Lets requests go wrong almost as often as the contract allows. */
   void mishaps(RandomGenerator random) {
-    run.vault.fate = request ->
-        run.now().minus(lastMishap).compareTo(Contract.MISHAP_GAP) > 0 && random.nextInt(3) == 0
-            ? begin(MISHAPS.get(random.nextInt(MISHAPS.size())))
-            : Mishap.NONE;
+    run.vault.fate = request -> {
+      boolean isAllowed = run.now().minus(lastMishap).compareTo(Contract.MISHAP_GAP) > 0;
+      boolean happens = isAllowed && random.nextInt(3) == 0;
+      return happens ? begin(MISHAPS.get(random.nextInt(MISHAPS.size()))) : Mishap.NONE;
+    };
   }
 
   private Mishap begin(Mishap mishap) {

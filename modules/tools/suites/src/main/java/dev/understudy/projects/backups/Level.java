@@ -41,7 +41,7 @@ record Level(int number, int scenes, int gapMinutes, Supplier<Node> store)
     int warmUp = number == 1 ? 0 : WARM_UP_HOURS.get(run % WARM_UP_HOURS.size());
     moves.add(new Move(60 * (number < 4 ? warmUp / 2 : warmUp), Scene.NOTHING, random.nextLong()));
     for (int i = 0; i < scenes; i++) {
-      Scene scene = fresh.isEmpty() || i % 4 == 3
+      Scene scene = (fresh.isEmpty() || i % 4 == 3)
           ? known.get(random.nextInt(known.size()))
           : fresh.get((run + i - i / 4) % fresh.size());
       int minutes = gapMinutes / 2 + random.nextInt(gapMinutes);

@@ -186,7 +186,7 @@ final class Stage {
   }
 
   private void hoursOfMishaps() {
-    say.accept("for six hours, every third request to the vault has a mishap if it may");
+    say.accept("for six hours, requests to the vault and their answers are often lost or late");
     aim.mishaps(random.split());
     traffic(Duration.ofHours(6));
     lossWhenSafe();
