@@ -55,7 +55,7 @@ final class Aim {
     int objects = Math.max(1, run.vault.items().size());
     Predicate<Record> get = GetObject.class::isInstance;
     return switch (random.nextInt(6)) {
-      case 0 -> nth(1, ListObjects.class::isInstance);
+      case 0, 4 -> nth(1, ListObjects.class::isInstance);
       case 1 -> nth(1 + random.nextInt(3), get);
       case 2 -> nth(objects, get);
       case 3 -> nth(1, Aim::isChange).or(nth(objects, get));
@@ -101,7 +101,7 @@ final class Aim {
 
   /** Lets one request go wrong. */
   void mishap(Predicate<Record> cue, RandomGenerator random) {
-    run.idleUntil(lastMishap.plus(Contract.MISHAP_GAP), () -> false);
+    awaitMishap();
     Mishap mishap = MISHAPS.get(random.nextInt(MISHAPS.size()));
     hasHit = false;
     run.vault.fate = request -> {
@@ -119,10 +119,44 @@ final class Aim {
   /** Lets requests go wrong almost as often as the contract allows. */
   void mishaps(RandomGenerator random) {
     run.vault.fate = request -> {
-      boolean isAllowed = run.now().minus(lastMishap).compareTo(Contract.MISHAP_GAP) > 0;
-      boolean happens = isAllowed && random.nextInt(3) == 0;
+      boolean happens = isMishapAllowed() && random.nextInt(3) == 0;
       return happens ? begin(MISHAPS.get(random.nextInt(MISHAPS.size()))) : Mishap.NONE;
     };
+  }
+
+  /** Delays every put and delete that the contract allows to be late. */
+  void lateRequests() {
+    run.vault.fate =
+        request -> (isChange(request) && isMishapAllowed()) ? begin(Mishap.LATE_REQUEST) : Mishap.NONE;
+  }
+
+  /** Loses the next put, and then the disk, at the last moment before the nth later one is sent. */
+  void lossBeforeARetry(int nth) {
+    awaitMishap();
+    Predicate<Record> first = nth(1, PutObject.class::isInstance);
+    Predicate<Record> last = nth(1 + nth, PutObject.class::isInstance);
+    hasHit = false;
+    run.vault.fate = request -> {
+      if (last.test(request)) {
+        hasHit = true;
+        run.strikeSoon(true, " just before it sends " + request);
+        return Mishap.LOST_REQUEST;
+      } else if (first.test(request)) {
+        say.accept(request + " " + Mishap.LOST_REQUEST.words);
+        return begin(Mishap.LOST_REQUEST);
+      }
+      boolean wasNeverSent = hasHit && run.now().minus(run.lostAt()).toSeconds() == 0;
+      return wasNeverSent ? Mishap.LOST_REQUEST : Mishap.NONE;
+    };
+  }
+
+  private void awaitMishap() {
+    run.vault.fate = request -> Mishap.NONE;
+    run.idleUntil(lastMishap.plus(Contract.MISHAP_GAP), () -> false);
+  }
+
+  private boolean isMishapAllowed() {
+    return run.now().minus(lastMishap).compareTo(Contract.MISHAP_GAP) >= 0;
   }
 
   private Mishap begin(Mishap mishap) {

@@ -34,7 +34,7 @@ public abstract class BackedUpStoreSuite {
   @Tag("level2")
   @DisplayName("Level 2: the disk is lost")
   void lostDisk() {
-    play(2, 4, 6, 60);
+    play(2, 3, 6, 60);
   }
 
   @Test
@@ -58,7 +58,7 @@ public abstract class BackedUpStoreSuite {
   @Tag("level5")
   @DisplayName("Level 5: lost and late requests")
   void mishaps() {
-    play(5, 3, 12, 40);
+    play(5, 2, 16, 20);
   }
 
   @Test
@@ -66,7 +66,7 @@ public abstract class BackedUpStoreSuite {
   @Tag("level6")
   @DisplayName("Level 6: a crash during a restore or a pruning")
   void interruptions() {
-    play(6, 3, 12, 40);
+    play(6, 2, 16, 20);
   }
 
   @Test

@@ -11,6 +11,7 @@ import dev.understudy.projects.backups.BackupMessage.Data;
 import dev.understudy.projects.backups.BackupMessage.Read;
 import dev.understudy.projects.backups.BackupMessage.Write;
 import dev.understudy.projects.backups.Level.Move;
+import dev.understudy.projects.backups.Workload.Load;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,15 +22,14 @@ import java.util.function.Supplier;
 
 /** What follows a pass: the scorecard, and a run in real time. */
 final class Finale {
-  private static final int LOSSES = 10;
+  private static final int ROUNDS = 10;
   private static final int REAL_WRITES = 20;
   private static final Duration REAL_LIMIT = Duration.ofSeconds(25); // the machine may be busy
 
   private Finale() {}
 
   static String scorecard(Supplier<Node> store) {
-    return "Scorecard: about five days with as many writes as the contract allows, and " + LOSSES
-        + " lost disks\n"
+    return "Scorecard: five days at the full rate of writes. Now and then an upload is lost, then the disk.\n"
         + String.format(
             Locale.ROOT,
             "%-26s %10s %10s %12s %15s\n",
@@ -46,9 +46,9 @@ final class Finale {
   }
 
   private static String row(String name, Supplier<Node> store) {
-    List<Move> moves = new ArrayList<>(List.of(new Move(48 * 60, Scene.NOTHING, 0)));
-    for (int i = 1; i <= LOSSES; i++) {
-      moves.add(new Move(5 * 60, Scene.LOSS_IN_A_STREAM, i));
+    List<Move> moves = new ArrayList<>(List.of(new Move(48 * 60, Load.FULL, Scene.NOTHING, 0)));
+    for (int i = 1; i <= ROUNDS; i++) {
+      moves.add(new Move(7 * 60, Load.FULL, Scene.LOSS_BEFORE_A_RETRY, i));
     }
     try (Cluster cluster = Cluster.simulated(1)) {
       cluster.keep(Keep.NOTHING);

@@ -6,12 +6,14 @@ import dev.understudy.cluster.RecordCodec;
 import dev.understudy.projects.backups.BackupMessage.Change;
 import dev.understudy.projects.backups.BackupMessage.Data;
 import dev.understudy.projects.backups.BackupMessage.DeleteObject;
+import dev.understudy.projects.backups.BackupMessage.Deleted;
 import dev.understudy.projects.backups.BackupMessage.Fetched;
 import dev.understudy.projects.backups.BackupMessage.GetObject;
 import dev.understudy.projects.backups.BackupMessage.ListObjects;
 import dev.understudy.projects.backups.BackupMessage.Listing;
 import dev.understudy.projects.backups.BackupMessage.PutObject;
 import dev.understudy.projects.backups.BackupMessage.Read;
+import dev.understudy.projects.backups.BackupMessage.Stored;
 import dev.understudy.projects.backups.BackupMessage.Write;
 import dev.understudy.projects.backups.BackupMessage.Written;
 import io.vertx.core.Future;
@@ -28,8 +30,8 @@ import java.util.TreeSet;
  * The method of N03, for the scorecard: a full backup every day, the log archived every 30 s, and
  * the two newest full backups retained, which is the least that covers the last day.
  *
- * <p>It does only what the scorecard measures. It relies on a vault without mishaps, which executes
- * requests in order, and keeps nothing on its own disk.
+ * <p>It does only what the scorecard measures. It keeps nothing on its own disk, has no checksums
+ * and answers no questions about the past.
  */
 final class FullBackupAndLog extends Node {
   /** The content of an object: a part of a full backup, or of the log. */
@@ -37,6 +39,7 @@ final class FullBackupAndLog extends Node {
 
   private static final RecordCodec CODEC = new RecordCodec();
   private static final Duration ARCHIVE_INTERVAL = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(15);
   private static final String MANIFEST = "manifest"; // written last: the full backup is complete
 
   // All volatile. An object is named DAY/NUMBER, so the names of a chain sort in their order.
@@ -44,6 +47,7 @@ final class FullBackupAndLog extends Node {
   private final List<Change> unarchived = new ArrayList<>();
   private Map<String, String> data = new TreeMap<>();
   private String chain = ""; // the day of the newest full backup
+  private Future<?> lastRequest = Future.succeededFuture();
   private boolean isBack;
 
   @Override
@@ -51,12 +55,12 @@ final class FullBackupAndLog extends Node {
     return Handlers.of()
         .on(Write.class, (client, write) -> onWrite(write))
         .on(Read.class, (client, read) -> onRead(read))
-        .answers(BackupMessage.Stored.class, BackupMessage.Deleted.class);
+        .answers(Stored.class, Deleted.class);
   }
 
   @Override
   protected void onStart() {
-    ask(BackupMessage.VAULT, new ListObjects(), Contract.RESTORE_LIMIT, Listing.class)
+    call(new ListObjects(), Listing.class)
         .compose(this::restore)
         .onSuccess(restored -> {
           isBack = true;
@@ -73,7 +77,7 @@ final class FullBackupAndLog extends Node {
     for (String name : names.subSet(chain, chain + MANIFEST)) {
       restored = restored
           .compose(previous ->
-              ask(BackupMessage.VAULT, new GetObject(name), Contract.RESTORE_LIMIT, Fetched.class))
+              call(new GetObject(name), Fetched.class))
           .map(fetched -> CODEC.decode(Buffer.buffer(fetched.content()), Part.class))
           .onSuccess(part -> data = Workload.apply(data, part.changes()))
           .mapEmpty();
@@ -102,7 +106,7 @@ final class FullBackupAndLog extends Node {
       chain = today;
       upload(data.entrySet().stream().map(it -> new Change(it.getKey(), it.getValue())).toList());
       put(chain + MANIFEST, "");
-      expired.forEach(name -> send(BackupMessage.VAULT, new DeleteObject(name)));
+      expired.forEach(name -> enqueue(new DeleteObject(name), Deleted.class));
       expired.forEach(names::remove);
     }
     setTimer("archive", ARCHIVE_INTERVAL, this::archive);
@@ -120,6 +124,14 @@ final class FullBackupAndLog extends Node {
 
   private void put(String name, String content) {
     names.add(name);
-    send(BackupMessage.VAULT, new PutObject(name, content));
+    enqueue(new PutObject(name, content), Stored.class);
+  }
+
+  private void enqueue(Record request, Class<?> answer) {
+    lastRequest = lastRequest.compose(previous -> call(request, answer));
+  }
+
+  private <A> Future<A> call(Record request, Class<A> answer) {
+    return ask(BackupMessage.VAULT, request, TIMEOUT, answer).recover(lost -> call(request, answer));
   }
 }

@@ -42,7 +42,7 @@ final class History {
     return versions.get(versions.size() - 1);
   }
 
-  /** The versions of the writes that were sent after this time. */
+  /** The versions of the writes that were done after this time. */
   List<Version> since(Duration time) {
     return versions.subList(lastDoneBy(time) + 1, versions.size());
   }

@@ -3,6 +3,7 @@ package dev.understudy.projects.backups;
 import dev.understudy.chaos.Storyline;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
+import dev.understudy.projects.backups.Workload.Load;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -23,12 +24,16 @@ record Level(int number, int scenes, int gapMinutes, Supplier<Node> store)
    *
    * @param seed decides the details of both, so that they stay when other moves are removed
    */
-  record Move(int minutes, Scene scene, long seed) {}
+  record Move(int minutes, Load load, Scene scene, long seed) {}
 
+  static final int BUDGET = 4;
   static final int MONTH = 9;
 
   /** Before the first scene. A store is full after a day, and has pruned all of that after two. */
   private static final List<Integer> WARM_UP_HOURS = List.of(50, 27, 0);
+
+  private static final List<Load> LOADS = List.of(Load.MIXED, Load.CHURN, Load.MIXED, Load.FULL);
+  private static final int FULL_LOAD_MINUTES = 75 * 60;
 
   /** The virtual days that shrinking a failure may take. */
   private static final int SHRINK_DAYS = 200;
@@ -39,17 +44,25 @@ record Level(int number, int scenes, int gapMinutes, Supplier<Node> store)
     List<Scene> known = scenesOf(Math.min(2, number), number);
     List<Move> moves = new ArrayList<>();
     int warmUp = number == 1 ? 0 : WARM_UP_HOURS.get(run % WARM_UP_HOURS.size());
-    moves.add(new Move(60 * (number < 4 ? warmUp / 2 : warmUp), Scene.NOTHING, random.nextLong()));
+    Load load = number == MONTH ? Load.CHURN : LOADS.get(run % LOADS.size());
+    if (number == BUDGET && run == 0) {
+      moves.add(new Move(FULL_LOAD_MINUTES, Load.FULL, Scene.NOTHING, random.nextLong()));
+    } else {
+      int minutes = number < BUDGET ? 30 * warmUp : 60 * warmUp;
+      moves.add(new Move(minutes, load, Scene.NOTHING, random.nextLong()));
+    }
     for (int i = 0; i < scenes; i++) {
       Scene scene = (fresh.isEmpty() || i % 4 == 3)
           ? known.get(random.nextInt(known.size()))
           : fresh.get((run + i - i / 4) % fresh.size());
       int minutes = gapMinutes / 2 + random.nextInt(gapMinutes);
-      moves.add(new Move(minutes, scene, random.nextLong()));
+      moves.add(new Move(minutes, load, scene, random.nextLong()));
     }
-    if (number > 1) {
+    if (number == MONTH) {
+      moves.add(new Move(FULL_LOAD_MINUTES, Load.FULL, Scene.LOSS_WHEN_SAFE, random.nextLong()));
+    } else if (number > 1) {
       Scene last = number == Scene.ROT.level ? Scene.ROT_AND_EARLY_LOSS : Scene.LOSS_WHEN_SAFE;
-      moves.add(new Move(number == MONTH ? 3 * 24 * 60 : gapMinutes, last, random.nextLong()));
+      moves.add(new Move(gapMinutes, load, last, random.nextLong()));
     }
     return moves;
   }
@@ -68,16 +81,14 @@ record Level(int number, int scenes, int gapMinutes, Supplier<Node> store)
 
   @Override
   public List<Move> simpler(Move move) {
-    List<Move> simpler = new ArrayList<>();
-    if (move.scene() != Scene.NOTHING) {
-      simpler.add(new Move(move.minutes(), Scene.NOTHING, move.seed()));
-    }
-    return simpler;
+    return move.scene() == Scene.NOTHING
+        ? List.of()
+        : List.of(new Move(move.minutes(), move.load(), Scene.NOTHING, move.seed()));
   }
 
   @Override
   public int maxShrinkRuns() {
-    int days = (number < 4 ? 1 : 3) + scenes * gapMinutes / (24 * 60);
+    int days = (number < BUDGET ? 1 : 3) + scenes * gapMinutes / (24 * 60);
     return Math.min(90, SHRINK_DAYS / days);
   }
 }

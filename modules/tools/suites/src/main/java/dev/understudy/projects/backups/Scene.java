@@ -16,9 +16,12 @@ enum Scene {
   MISHAP_IN_A_RESTORE(5),
   MISHAP_IN_A_PRUNING(5),
   HOURS_OF_MISHAPS(5),
+  HOURS_OF_LATE_REQUESTS(5),
+  LOSS_BEFORE_A_RETRY(5),
   BLOW_IN_A_RESTORE(6),
   BLOW_IN_A_PRUNING(6),
   BLOW_IN_AN_UPLOAD(6),
+  CRASH_AFTER_PRUNINGS(6),
   ROT(7),
   /** Ends the run, because the store need not come back. */
   ROT_AND_EARLY_LOSS(7),

@@ -21,7 +21,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -64,6 +66,7 @@ final class SlowVault extends Node {
   private final boolean isSlow;
   private final Map<String, Item> items = new TreeMap<>();
   private final Queue<Job> queue = new ArrayDeque<>();
+  private final Set<Integer> everStored = new TreeSet<>(); // the fingerprints of all puts
   private volatile int connection; // answers go only to the connection that asked
   private long bytes;
   private long peakBytes;
@@ -155,6 +158,7 @@ final class SlowVault extends Node {
   private Record execute(Record request) {
     if (request instanceof PutObject put) {
       Item item = store(put.name(), put.content(), now());
+      everStored.add(fingerprint(put));
       uploadedBytes += item.bytes();
       checkBudget(item);
       return new Stored(put.name());
@@ -233,6 +237,17 @@ final class SlowVault extends Node {
 
   boolean has(String name) {
     return items.containsKey(name);
+  }
+
+  /** True for a put that takes an object back to a content that it had before. */
+  boolean isRelapse(Record request) {
+    return request instanceof PutObject put
+        && everStored.contains(fingerprint(put))
+        && !(has(put.name()) && items.get(put.name()).content().equals(put.content()));
+  }
+
+  private static int fingerprint(PutObject put) {
+    return 31 * put.name().hashCode() + put.content().hashCode();
   }
 
   long bytes() {

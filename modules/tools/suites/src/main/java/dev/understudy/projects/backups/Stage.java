@@ -8,6 +8,7 @@ import dev.understudy.projects.backups.BackupMessage.Change;
 import dev.understudy.projects.backups.History.Version;
 import dev.understudy.projects.backups.Level.Move;
 import dev.understudy.projects.backups.SlowVault.Item;
+import dev.understudy.projects.backups.Workload.Load;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,7 +21,6 @@ import java.util.function.Supplier;
 /** Plays the moves of one run. Most scenes end with a lost disk, which is the test of a backup. */
 final class Stage {
   private static final int RECALL_LEVEL = 3;
-  private static final int BUDGET_LEVEL = 4;
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final int BURST = 6; // the most changes in a burst
 
@@ -42,7 +42,7 @@ final class Stage {
     run = new Run(cluster, store, say);
     aim = new Aim(run, say);
     isTraced = !cluster.trace().events().isEmpty();
-    run.vault.maxBytes = level >= BUDGET_LEVEL ? Contract.MAX_VAULT_BYTES : Long.MAX_VALUE;
+    run.vault.maxBytes = level >= Level.BUDGET ? Contract.MAX_VAULT_BYTES : Long.MAX_VALUE;
   }
 
   void play(List<Move> moves) {
@@ -50,7 +50,7 @@ final class Stage {
       Move move = moves.get(i);
       random = new SplittableRandom(move.seed());
       isLastMove = i == moves.size() - 1;
-      run.workload.churns = level == Level.MONTH && !isLastMove;
+      run.workload.load = move.load();
       traffic(Duration.ofMinutes(move.minutes()));
       random = new SplittableRandom(~move.seed());
       scriptOf(move.scene()).run();
@@ -74,6 +74,9 @@ final class Stage {
       case MISHAP_IN_A_RESTORE -> this::mishapInARestore;
       case MISHAP_IN_A_PRUNING -> this::mishapInAPruning;
       case HOURS_OF_MISHAPS -> this::hoursOfMishaps;
+      case HOURS_OF_LATE_REQUESTS -> this::hoursOfLateRequests;
+      case LOSS_BEFORE_A_RETRY -> this::lossBeforeARetry;
+      case CRASH_AFTER_PRUNINGS -> this::crashAfterPrunings;
       case BLOW_IN_A_RESTORE -> this::blowInARestore;
       case BLOW_IN_A_PRUNING -> this::blowInAPruning;
       case BLOW_IN_AN_UPLOAD -> this::blowInAnUpload;
@@ -144,13 +147,19 @@ final class Stage {
     audit();
   }
 
-  /** The oldest minute is at risk when a pruning has just ended. */
+  /** The oldest minute is at risk when a pruning has just ended, and in its last seconds. */
   private void recallsAfterAPruning() {
     for (int i = 0; i < 3; i++) {
       aim.watch(aim.atPruning(random), request -> {});
       trafficUntilHit();
       run.idle(Duration.ofSeconds(20));
       run.recall(oldestMinute());
+    }
+    List<Version> day = run.history.since(oldestMinute());
+    if (!day.isEmpty()) {
+      Duration minute = run.minuteOf(day.get(0).done());
+      run.idleUntil(minute.plus(Contract.DAY).minusSeconds(2), () -> false);
+      run.recall(minute);
     }
     loseDisk();
   }
@@ -164,25 +173,29 @@ final class Stage {
   }
 
   private void mishapInAnUpload() {
-    makeRoom(BURST);
-    aim.mishap(Aim.atUpload(random, 2), random);
-    burst();
-    run.idleUntil(run.now().plus(Contract.SAFE_AFTER), aim::hasHit);
-    loseDiskSoonOrWhenSafe();
+    for (int i = 0; i < 3; i++) {
+      makeRoom(BURST);
+      aim.mishap(Aim.atUpload(random, 2), random);
+      burst();
+      run.idleUntil(run.now().plus(Contract.SAFE_AFTER), aim::hasHit);
+      afterAMishap();
+    }
   }
 
   private void mishapInARestore() {
     burst();
     run.idle(Contract.SAFE_AFTER);
-    aim.mishap(aim.atRestore(random), random);
-    loseDisk();
+    for (int i = 0; i < 3; i++) {
+      aim.mishap(aim.atRestore(random), random);
+      loseDisk();
+    }
     aftershock();
   }
 
   private void mishapInAPruning() {
     aim.mishap(aim.atPruning(random), random);
     trafficUntilHit();
-    loseDiskSoonOrWhenSafe();
+    afterAMishap();
   }
 
   private void hoursOfMishaps() {
@@ -192,30 +205,56 @@ final class Stage {
     lossWhenSafe();
   }
 
+  /** The disk is lost if a late put undoes a newer request. */
+  private void hoursOfLateRequests() {
+    say.accept("for up to eight hours, puts and deletes often arrive 10 s late");
+    aim.lateRequests();
+    aim.blow(run.vault::isRelapse, true);
+    trafficUntilHit();
+    audit();
+  }
+
+  private void lossBeforeARetry() {
+    makeRoom(1);
+    aim.lossBeforeARetry(1 + random.nextInt(3) / 2);
+    write(1);
+    run.idleUntil(run.now().plus(MINUTE.multipliedBy(2)), aim::hasHit);
+    aim.clear();
+    audit();
+  }
+
+  /** The disk is lost if the store forgets how far it has pruned, and puts old contents again. */
+  private void crashAfterPrunings() {
+    run.idle(Duration.ofHours(2 + random.nextInt(4)));
+    aim.blow(run.vault::isRelapse, true);
+    run.strike(false);
+    run.idleUntil(run.now().plus(Contract.HOUR), aim::hasHit);
+    audit();
+  }
+
   private void blowInARestore() {
     burst();
     run.idle(Contract.SAFE_AFTER);
-    if (random.nextBoolean()) {
-      aim.blow(aim.atRestore(random), random.nextInt(4) == 0);
-    } else {
-      int records = random.nextBoolean() ? 3 : run.history.latest().state().size() + 1;
-      armInATurn(records, "in the middle of a turn that writes to its new disk");
-    }
+    aim.blow(aim.atRestore(random), random.nextInt(4) == 0);
     loseDisk();
     aim.clear();
+    for (int records : List.of(3, run.history.latest().state().size() + 1)) {
+      armInATurn(records, "in the middle of a turn that writes to its new disk");
+      loseDisk();
+      run.disarm();
+    }
     aftershock();
   }
 
   private void blowInAPruning() {
-    boolean losesDisk = random.nextInt(3) > 0;
-    aim.blow(aim.atPruning(random), losesDisk);
-    trafficUntilHit();
-    aim.clear();
-    audit();
-    if (!losesDisk || random.nextBoolean()) {
-      traffic(Duration.ofMinutes(random.nextInt(180)));
-      loseDiskWhenSafe();
+    for (int i = 0; i < 4; i++) {
+      aim.blow(aim.atPruning(random), random.nextInt(4) > 0);
+      trafficUntilHit();
+      aim.clear();
+      audit();
     }
+    traffic(Duration.ofMinutes(random.nextInt(120)));
+    loseDiskWhenSafe();
   }
 
   private void blowInAnUpload() {
@@ -312,14 +351,18 @@ final class Stage {
     }
   }
 
-  private void loseDiskSoonOrWhenSafe() {
-    if (random.nextBoolean()) {
-      run.idle(Duration.ofMillis(2000 + random.nextInt(7000)));
+  /** A loss or a crash before the store can have noticed the mishap, or a loss when it must have. */
+  private void afterAMishap() {
+    int ending = random.nextInt(3);
+    run.idle(Duration.ofMillis(1000 + random.nextInt(7000)));
+    if (ending == 0) {
       loseDisk();
       aftershock();
-    } else {
-      loseDiskWhenSafe();
+      return;
+    } else if (ending == 1) {
+      run.strike(false);
     }
+    loseDiskWhenSafe();
   }
 
   private void loseDiskWhenSafe() {
@@ -383,13 +426,14 @@ final class Stage {
   /** Writes as much as the contract allows, and now and then much at once. */
   private void traffic(Duration duration, BooleanSupplier isOver) {
     Duration end = run.now().plus(duration);
-    int maxGapMillis = (random.nextBoolean() ? 16 : 26) * 60_000; // for each change
+    int maxGapMillis = (run.workload.load == Load.FULL ? 20 : 34) * 60_000; // for each change
     while (run.now().compareTo(end) < 0 && !isOver.getAsBoolean()) {
       // Days of events would bury the few that explain a failure.
       boolean isNearBudget = run.vault.bytes() > run.vault.maxBytes * 0.97;
       trace(isNearBudget || (isLastMove && end.minus(run.now()).compareTo(Contract.DAY) < 0));
       int changes = random.nextInt(40) == 0 ? 12 : 1 + random.nextInt(4) / 3;
-      Duration wish = run.now().plusMillis(random.nextInt(changes * maxGapMillis));
+      boolean isSoon = random.nextInt(4) == 0;
+      Duration wish = run.now().plusMillis(random.nextInt(isSoon ? 2000 : changes * maxGapMillis));
       Duration next = Collections.max(List.of(wish, run.workload.roomFor(changes)));
       run.idleUntil(Collections.min(List.of(next, end)), isOver);
       if (next.compareTo(end) < 0 && !isOver.getAsBoolean()) {

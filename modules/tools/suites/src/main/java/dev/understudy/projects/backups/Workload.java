@@ -10,17 +10,33 @@ import java.util.random.RandomGenerator;
 
 /** Invents the client's changes. They go to the limits of the contract, and never beyond. */
 final class Workload {
+  /** What the client does. */
+  enum Load {
+    /** It mostly overwrites. */
+    MIXED(12),
+    /** It deletes nothing, and writes as early as it may. This needs the most room. */
+    FULL(0),
+    /** Keys with long names come and go, and never return. */
+    CHURN(90);
+
+    private final int deletePercent;
+
+    Load(int deletePercent) {
+      this.deletePercent = deletePercent;
+    }
+  }
+
   private static final String LETTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
 
   /** A write takes effect a little after it was sent. */
   private static final Duration MARGIN = Contract.RESTORE_LIMIT;
 
-  /** True while every other change deletes a key, and new keys have long names that never return. */
-  boolean churns;
+  Load load = Load.MIXED;
 
   private final History history;
   private final List<Duration> changedAt = new ArrayList<>(); // lost changes too
   private int longKeys;
+  private String hotKey = ""; // changed last, and likely to be changed next
 
   Workload(History history) {
     this.history = history;
@@ -52,23 +68,31 @@ final class Workload {
     List<Change> changes = new ArrayList<>();
     int keys = before.size();
     while (changes.size() < count) {
-      if (keys < Contract.MAX_KEYS && (untouched.isEmpty() || random.nextInt(10) < 8)) {
+      boolean isHot = untouched.contains(hotKey) && random.nextInt(4) == 0;
+      if (!isHot && keys < Contract.MAX_KEYS) {
         changes.add(put(random, newKey(random, before, changes)));
         keys++;
         continue;
       }
-      String key = untouched.remove(random.nextInt(untouched.size()));
-      // Deleting a value that is new could repeat a recent state, and hide which writes were lost.
-      boolean isOld = before.get(key).equals(history.at(now.minus(Contract.HOUR)).state().get(key));
-      boolean deletes = isOld && random.nextInt(100) < (churns ? 90 : 8);
+      String key = isHot ? hotKey : untouched.get(random.nextInt(untouched.size()));
+      untouched.remove(key);
+      boolean deletes = random.nextInt(100) < load.deletePercent && isOld(key, now);
       changes.add(deletes ? new Change(key, null) : put(random, key));
       keys -= deletes ? 1 : 0;
     }
+    hotKey = changes.get(0).key();
     return changes;
   }
 
+  /** Deleting a key that is not old could repeat a recent state, and hide which writes were lost. */
+  private boolean isOld(String key, Duration now) {
+    Duration then = now.minus(Contract.HOUR);
+    return history.at(then).state().containsKey(key)
+        && history.since(then).stream().allMatch(version -> version.state().containsKey(key));
+  }
+
   private String newKey(RandomGenerator random, Map<String, String> taken, List<Change> changes) {
-    if (churns) {
+    if (load == Load.CHURN) {
       return padded(random, "key" + ++longKeys, Contract.MAX_KEY_BYTES);
     }
     while (true) {

@@ -15,6 +15,7 @@ import dev.understudy.projects.backups.BackupMessage.Recall;
 import dev.understudy.projects.backups.BackupMessage.Rewind;
 import dev.understudy.projects.backups.BackupMessage.Write;
 import dev.understudy.projects.backups.BackupMessage.Written;
+import dev.understudy.projects.backups.Workload.Load;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -85,9 +86,9 @@ class BackupJudgeTest {
 
   @Test
   void theClientStaysWithinTheContractInEveryScene() {
-    List<Level.Move> moves = new ArrayList<>(List.of(new Level.Move(1500, Scene.NOTHING, 0)));
+    List<Level.Move> moves = new ArrayList<>(List.of(new Level.Move(1500, Load.FULL, Scene.NOTHING, 0)));
     for (Scene scene : Scene.values()) {
-      moves.add(new Level.Move(200, scene, moves.size()));
+      moves.add(new Level.Move(200, Load.values()[moves.size() % 3], scene, moves.size()));
     }
     try (Cluster cluster = Cluster.simulated(1)) {
       new Level(Level.MONTH, 0, 0, Oracle::new).play(cluster, moves, line -> {});
