@@ -126,8 +126,8 @@ final class Aim {
 
   /** Delays every put and delete that the contract allows to be late. */
   void lateRequests() {
-    run.vault.fate =
-        request -> (isChange(request) && isMishapAllowed()) ? begin(Mishap.LATE_REQUEST) : Mishap.NONE;
+    run.vault.fate = request ->
+        (isChange(request) && isMishapAllowed()) ? begin(Mishap.LATE_REQUEST) : Mishap.NONE;
   }
 
   /** Loses the next put, and then the disk, at the last moment before the nth later one is sent. */
@@ -171,13 +171,12 @@ final class Aim {
     if (items.isEmpty()) {
       return null;
     }
-    Item victim =
-        switch (random.nextInt(6)) {
-          case 0 -> Collections.max(items, Comparator.comparing(Item::since));
-          case 1 -> Collections.min(items, Comparator.comparingInt(Item::bytes));
-          case 2 -> Collections.max(items, Comparator.comparingInt(Item::bytes));
-          default -> items.get(random.nextInt(items.size()));
-        };
+    Item victim = switch (random.nextInt(6)) {
+      case 0 -> Collections.max(items, Comparator.comparing(Item::since));
+      case 1 -> Collections.min(items, Comparator.comparingInt(Item::bytes));
+      case 2 -> Collections.max(items, Comparator.comparingInt(Item::bytes));
+      default -> items.get(random.nextInt(items.size()));
+    };
     String text = victim.content();
     int at = random.nextInt(random.nextInt(3) == 0 ? Math.min(40, text.length()) : text.length());
     if (random.nextInt(3) == 0) {

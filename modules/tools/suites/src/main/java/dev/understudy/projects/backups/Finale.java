@@ -33,7 +33,11 @@ final class Finale {
         + String.format(
             Locale.ROOT,
             "%-26s %10s %10s %12s %15s\n",
-            "", "worst RPO", "worst RTO", "peak bytes", "bytes uploaded")
+            "",
+            "worst RPO",
+            "worst RTO",
+            "peak bytes",
+            "bytes uploaded")
         + row("yours", store)
         + row("daily full backup and log", FullBackupAndLog::new)
         + String.format(

@@ -60,12 +60,10 @@ final class FullBackupAndLog extends Node {
 
   @Override
   protected void onStart() {
-    call(new ListObjects(), Listing.class)
-        .compose(this::restore)
-        .onSuccess(restored -> {
-          isBack = true;
-          archive();
-        });
+    call(new ListObjects(), Listing.class).compose(this::restore).onSuccess(restored -> {
+      isBack = true;
+      archive();
+    });
   }
 
   private Future<Void> restore(Listing listing) {
@@ -76,8 +74,7 @@ final class FullBackupAndLog extends Node {
     Future<Void> restored = Future.succeededFuture();
     for (String name : names.subSet(chain, chain + MANIFEST)) {
       restored = restored
-          .compose(previous ->
-              call(new GetObject(name), Fetched.class))
+          .compose(previous -> call(new GetObject(name), Fetched.class))
           .map(fetched -> CODEC.decode(Buffer.buffer(fetched.content()), Part.class))
           .onSuccess(part -> data = Workload.apply(data, part.changes()))
           .mapEmpty();
@@ -104,7 +101,9 @@ final class FullBackupAndLog extends Node {
     if (!today.equals(chain)) {
       List<String> expired = List.copyOf(names.headSet(chain));
       chain = today;
-      upload(data.entrySet().stream().map(it -> new Change(it.getKey(), it.getValue())).toList());
+      upload(data.entrySet().stream()
+          .map(it -> new Change(it.getKey(), it.getValue()))
+          .toList());
       put(chain + MANIFEST, "");
       expired.forEach(name -> enqueue(new DeleteObject(name), Deleted.class));
       expired.forEach(names::remove);
@@ -132,6 +131,7 @@ final class FullBackupAndLog extends Node {
   }
 
   private <A> Future<A> call(Record request, Class<A> answer) {
-    return ask(BackupMessage.VAULT, request, TIMEOUT, answer).recover(lost -> call(request, answer));
+    return ask(BackupMessage.VAULT, request, TIMEOUT, answer)
+        .recover(lost -> call(request, answer));
   }
 }

@@ -136,7 +136,8 @@ final class History {
         .collect(Collectors.toCollection(ArrayList::new));
     Collections.reverse(all);
     Version closest = Collections.min(
-        all, Comparator.comparingInt(version -> differing(version.state(), answer).size()));
+        all,
+        Comparator.comparingInt(version -> differing(version.state(), answer).size()));
     SortedSet<String> keys = differing(closest.state(), answer);
     if (keys.isEmpty()) {
       return closest;

@@ -8,6 +8,7 @@ import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.trace.TraceEvent;
+import dev.understudy.cluster.trace.TraceEvent.FaultKind;
 import dev.understudy.projects.backups.BackupMessage.Change;
 import dev.understudy.projects.backups.BackupMessage.Data;
 import dev.understudy.projects.backups.BackupMessage.Read;
@@ -16,7 +17,6 @@ import dev.understudy.projects.backups.BackupMessage.Rewind;
 import dev.understudy.projects.backups.BackupMessage.Write;
 import dev.understudy.projects.backups.BackupMessage.Written;
 import dev.understudy.projects.backups.History.Version;
-import dev.understudy.cluster.trace.TraceEvent.FaultKind;
 import io.vertx.core.Promise;
 import java.time.Duration;
 import java.time.Instant;
@@ -236,8 +236,9 @@ final class Run {
       return;
     }
     restart();
-    Data data = answer(Data.class, () -> "the store has answered no Read in the 5 minutes since "
-        + time(crashedAt));
+    Data data = answer(
+        Data.class,
+        () -> "the store has answered no Read in the 5 minutes since " + time(crashedAt));
     List<Version> lost = history.read(data.values(), hasNewDisk);
     if (!lost.isEmpty()) {
       say.accept("the store is back without " + lost.get(0).name()

@@ -173,12 +173,12 @@ final class Stage {
   }
 
   private void mishapInAnUpload() {
-    for (int i = 0; i < 3; i++) {
+    for (int i = 0; i < 6; i++) {
       makeRoom(BURST);
-      aim.mishap(Aim.atUpload(random, 2), random);
+      aim.mishap(Aim.atUpload(random, 1 + i / 3), random);
       burst();
       run.idleUntil(run.now().plus(Contract.SAFE_AFTER), aim::hasHit);
-      afterAMishap();
+      afterAMishap(i % 3);
     }
   }
 
@@ -195,7 +195,7 @@ final class Stage {
   private void mishapInAPruning() {
     aim.mishap(aim.atPruning(random), random);
     trafficUntilHit();
-    afterAMishap();
+    afterAMishap(random.nextInt(3));
   }
 
   private void hoursOfMishaps() {
@@ -238,7 +238,8 @@ final class Stage {
     aim.blow(aim.atRestore(random), random.nextInt(4) == 0);
     loseDisk();
     aim.clear();
-    for (int records : List.of(3, run.history.latest().state().size() + 1)) {
+    for (int i = 0; i < 4; i++) {
+      int records = i % 2 == 0 ? 3 : run.history.latest().state().size() + 1;
       armInATurn(records, "in the middle of a turn that writes to its new disk");
       loseDisk();
       run.disarm();
@@ -352,9 +353,8 @@ final class Stage {
   }
 
   /** A loss or a crash before the store can have noticed the mishap, or a loss when it must have. */
-  private void afterAMishap() {
-    int ending = random.nextInt(3);
-    run.idle(Duration.ofMillis(1000 + random.nextInt(7000)));
+  private void afterAMishap(int ending) {
+    run.idle(Duration.ofMillis(500 + random.nextInt(3000)));
     if (ending == 0) {
       loseDisk();
       aftershock();
@@ -395,7 +395,8 @@ final class Stage {
       Duration recent = run.history.at(suspect.isZero() ? run.now() : suspect).done();
       run.recall(run.minuteOf(any).plus(random.nextBoolean() ? MINUTE : Duration.ZERO));
       run.recall(run.minuteOf(recent));
-      run.recall(Collections.min(List.of(run.minuteOf(recent).plus(MINUTE), run.minuteOf(run.now()))));
+      run.recall(
+          Collections.min(List.of(run.minuteOf(recent).plus(MINUTE), run.minuteOf(run.now()))));
     }
     suspect = Duration.ZERO;
   }
@@ -426,7 +427,7 @@ final class Stage {
   /** Writes as much as the contract allows, and now and then much at once. */
   private void traffic(Duration duration, BooleanSupplier isOver) {
     Duration end = run.now().plus(duration);
-    int maxGapMillis = (run.workload.load == Load.FULL ? 20 : 34) * 60_000; // for each change
+    int maxGapMillis = (run.workload.load == Load.FULL ? 14 : 34) * 60_000; // for each change
     while (run.now().compareTo(end) < 0 && !isOver.getAsBoolean()) {
       // Days of events would bury the few that explain a failure.
       boolean isNearBudget = run.vault.bytes() > run.vault.maxBytes * 0.97;

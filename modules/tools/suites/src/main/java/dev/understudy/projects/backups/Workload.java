@@ -52,7 +52,9 @@ final class Workload {
 
   private Duration roomFor(int changes, int limit, Duration window) {
     int lastToLeave = changedAt.size() + changes - limit - 1;
-    return lastToLeave < 0 ? Duration.ZERO : changedAt.get(lastToLeave).plus(window).plus(MARGIN);
+    return lastToLeave < 0
+        ? Duration.ZERO
+        : changedAt.get(lastToLeave).plus(window).plus(MARGIN);
   }
 
   void count(int changes, Duration now) {

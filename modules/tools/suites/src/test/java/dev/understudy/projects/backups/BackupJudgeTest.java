@@ -86,7 +86,8 @@ class BackupJudgeTest {
 
   @Test
   void theClientStaysWithinTheContractInEveryScene() {
-    List<Level.Move> moves = new ArrayList<>(List.of(new Level.Move(1500, Load.FULL, Scene.NOTHING, 0)));
+    List<Level.Move> moves =
+        new ArrayList<>(List.of(new Level.Move(1500, Load.FULL, Scene.NOTHING, 0)));
     for (Scene scene : Scene.values()) {
       moves.add(new Level.Move(200, Load.values()[moves.size() % 3], scene, moves.size()));
     }
