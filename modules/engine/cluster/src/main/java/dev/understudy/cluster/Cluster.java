@@ -331,6 +331,16 @@ public final class Cluster implements AutoCloseable {
     return members.get(name).journal.setAside();
   }
 
+  /**
+   * The size of all files on a node's disk, synced or not. Replaced records count until snapshots
+   * have made them unnecessary.
+   *
+   * @throws UnsupportedOperationException in real time
+   */
+  public long diskBytes(String name) {
+    return world.disk(members.get(name).name).disk().used();
+  }
+
   /** Pauses a node until it is resumed. The node does not notice. */
   public void pause(String name) {
     hold(name);

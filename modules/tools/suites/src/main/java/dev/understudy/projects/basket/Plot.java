@@ -1,0 +1,343 @@
+package dev.understudy.projects.basket;
+
+import static dev.understudy.projects.basket.Customers.FEW;
+import static dev.understudy.projects.basket.Customers.MAX_PER_SECOND;
+
+import dev.understudy.projects.basket.Shop.Wish;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/**
+ * Draws the moves of one run. Most rounds are made for a case that random faults seldom produce.
+ * Each gives the regions new parts: {@code victim}, {@code witness} and {@code third}.
+ */
+final class Plot {
+  private static final List<String> STAPLES = List.of("tea", "milk", "rice");
+  private static final List<String> GOODS = List.of("apple", "bread", "candle", "egg", "fig", "jam");
+  private static final long NEWS_MILLIS = Knowledge.NEWS.toMillis();
+
+  private final RandomGenerator random;
+  private final int level;
+  private final List<Consumer<Run>> moves = new ArrayList<>();
+  private final List<String> goods = new ArrayList<>(); // added once, and not yet removed
+  private int bought;
+  private String victim;
+  private String witness;
+  private String third;
+
+  Plot(RandomGenerator random, int level) {
+    this.random = random;
+    this.level = level;
+    cast();
+  }
+
+  /** Three rounds. The second is one of those that are new in this level, which take turns. */
+  List<Consumer<Run>> rounds(int number) {
+    List<List<Runnable>> byLevel = List.of(
+        List.of(this::crowd),
+        List.of(this::blackout, this::relapses, this::relay, this::storm),
+        List.of(this::echo, this::gap, this::storm),
+        List.of(this::duel, this::bridge, this::gap, this::storm),
+        List.of(this::duel, this::storm),
+        List.of(this::empty, this::day, this::empty, this::relay, this::gap, this::rollingWipe));
+    List<Runnable> all = byLevel.subList(0, level).stream().flatMap(List::stream).toList();
+    List<Runnable> own = byLevel.get(level - 1);
+    stock();
+    for (Runnable round : List.of(pick(all), own.get(number % own.size()), pick(all))) {
+      cast();
+      if (level >= 5) {
+        begin(pick(List.of(Harm.DATE_AHEAD, Harm.DATE_BEHIND)), pick(Shop.REGIONS));
+        begin(pick(List.of(Harm.SLOW_CLOCK, Harm.FAST_CLOCK)), pick(Shop.REGIONS));
+      }
+      round.run();
+      watch(pick(List.of(0L, 300L, NEWS_MILLIS)));
+      moves.add(Run::heal);
+    }
+    return moves;
+  }
+
+  /** A large basket at rest and under load, also after a region has returned empty. */
+  List<Consumer<Run>> bandwidth() {
+    int size = 490;
+    customers(size, size);
+    for (int perSecond : List.of(0, 1, MAX_PER_SECOND)) {
+      moves.add(run -> run.customers.checkBandwidth(perSecond, size));
+    }
+    bounce(Harm.WIPE, victim);
+    bounce(Harm.CRASH, witness);
+    begin(Harm.LOSS, third);
+    customers(40, size);
+    for (int perSecond : List.of(0, 1)) {
+      moves.add(run -> run.customers.checkBandwidth(perSecond, size));
+    }
+    return moves;
+  }
+
+  /** Thousands of removes, of which a region misses many. Then the faults test what was kept. */
+  List<Consumer<Run>> tombstones() {
+    stock();
+    customers(1_100, FEW);
+    begin(Harm.ISOLATE, victim);
+    STAPLES.forEach(item -> ask(Wish.remove(witness, item)));
+    customers(1_200, FEW);
+    end(Harm.ISOLATE, victim);
+    watch(NEWS_MILLIS);
+    bounce(Harm.WIPE, witness);
+    watch(NEWS_MILLIS);
+    customers(5_000, FEW);
+    moves.add(run -> run.customers.checkBandwidth(0, FEW));
+    blackout();
+    Shop.REGIONS.forEach(this::repeatOldMessages);
+    return moves;
+  }
+
+  /** Items that all regions know. */
+  private void stock() {
+    STAPLES.forEach(item -> ask(Wish.add(pick(Shop.REGIONS), item)));
+    Shop.REGIONS.forEach(this::buy);
+    watch(NEWS_MILLIS);
+  }
+
+  /** Changes in quick succession, with no new fault. */
+  private void crowd() {
+    shopping(12, Shop.REGIONS);
+  }
+
+  /** One or two harms of any kind, and another before the regions have caught up. */
+  private void storm() {
+    Harm first = harm();
+    begin(first, victim);
+    begin(harm(), pick(Shop.REGIONS));
+    shopping(6, Shop.REGIONS);
+    end(first, victim);
+    watch(random.nextInt(300));
+    begin(harm(), witness);
+    shopping(4, Shop.REGIONS);
+  }
+
+  /** All crash right after a change. One restarts alone, with nothing but its disk, and goes on. */
+  private void blackout() {
+    customers(pick(List.of(0, 0, 30, 130)), FEW);
+    shopping(3, Shop.REGIONS);
+    watch(pick(List.of(0L, 300L, NEWS_MILLIS)));
+    shopping(2, List.of(victim));
+    Shop.REGIONS.forEach(region -> begin(Harm.CRASH, region));
+    end(Harm.CRASH, victim);
+    watch(0);
+    buy(victim);
+    shopping(2, List.of(victim));
+  }
+
+  /** Crashes within a turn, often enough to meet the rare turn that writes a snapshot. */
+  private void relapses() {
+    Harm harm = pick(List.of(Harm.SECOND_WRITE, Harm.THIRD_WRITE, Harm.BEFORE_SYNC, Harm.AFTER_SYNC));
+    String region = victim;
+    int times = pick(List.of(4, 25, 70));
+    moves.add(run -> run.relapse(harm, region, times));
+    buy(victim);
+  }
+
+  /** Changes reach one region only. Their origin is gone when the third region returns. */
+  private void relay() {
+    Harm away = level >= 4 && random.nextBoolean() ? Harm.ISOLATE : Harm.CRASH;
+    begin(away, third);
+    buy(victim);
+    shopping(3, List.of(victim));
+    watch(NEWS_MILLIS);
+    begin(level >= 6 ? Harm.WIPE : Harm.CRASH, victim);
+    if (random.nextBoolean()) {
+      bounce(Harm.CRASH, witness);
+    }
+    end(away, third);
+    watch(NEWS_MILLIS);
+  }
+
+  /** Messages about an item arrive again after its removal, and after a restart. */
+  private void echo() {
+    shopping(6, Shop.REGIONS);
+    watch(NEWS_MILLIS);
+    STAPLES.forEach(item -> ask(Wish.remove(pick(Shop.REGIONS), item)));
+    watch(pick(List.of(300L, NEWS_MILLIS)));
+    ask(Wish.add(witness, pick(STAPLES)));
+    if (random.nextBoolean()) {
+      bounce(Harm.CRASH, victim);
+    }
+    repeatOldMessages(victim);
+  }
+
+  /** Later changes arrive without earlier ones, whose origin may then be gone. */
+  private void gap() {
+    Harm harm = level >= 4 ? pick(List.of(Harm.MUTE, Harm.BRIDGE)) : pick(List.of(Harm.LOSS, Harm.LATE));
+    String region = harm == Harm.BRIDGE ? witness : victim;
+    begin(harm, region);
+    buy(victim);
+    shopping(4, List.of(victim));
+    end(harm, region);
+    buy(victim);
+    shopping(1, List.of(victim));
+    watch(110);
+    if (random.nextBoolean()) {
+      bounce(level >= 6 ? Harm.WIPE : Harm.CRASH, victim);
+      buy(victim);
+    }
+  }
+
+  /** An item that all know is added on one side of a partition, and removed on the other. */
+  private void duel() {
+    String item = pick(STAPLES);
+    ask(Wish.add(pick(Shop.REGIONS), item));
+    watch(NEWS_MILLIS);
+    begin(Harm.ISOLATE, victim);
+    List<String> sides = random.nextBoolean() ? List.of(victim, witness) : List.of(witness, victim);
+    if (random.nextBoolean()) {
+      ask(Wish.remove(sides.get(0), item));
+    }
+    List<Wish> both = List.of(Wish.add(sides.get(0), item), Wish.remove(sides.get(1), item));
+    int first = random.nextInt(2);
+    ask(both.get(first));
+    watch(random.nextInt(500));
+    ask(both.get(1 - first));
+    end(Harm.ISOLATE, victim);
+    watch(NEWS_MILLIS);
+    ask(Wish.remove(pick(Shop.REGIONS), item));
+  }
+
+  /** News has to pass through the witness. */
+  private void bridge() {
+    begin(Harm.BRIDGE, witness);
+    buy(victim);
+    shopping(5, List.of(victim, third));
+    watch(2 * NEWS_MILLIS);
+    shopping(3, List.of(victim, third));
+  }
+
+  /** A region keeps items for a day that the others have removed. */
+  private void day() {
+    Harm away = pick(List.of(Harm.ISOLATE, Harm.CRASH));
+    buy(victim);
+    watch(NEWS_MILLIS);
+    begin(away, victim);
+    buy(victim);
+    STAPLES.forEach(item -> ask(Wish.remove(witness, item)));
+    shopping(3, Shop.REGIONS);
+    customers(pick(List.of(0, 130)), FEW);
+    moves.add(Run::passDay);
+    buy(third);
+    end(away, victim);
+    watch(NEWS_MILLIS);
+  }
+
+  /** An empty region takes changes before it has caught up, and meets messages of its old disk. */
+  private void empty() {
+    buy(victim);
+    shopping(3, List.of(victim, witness));
+    watch(pick(List.of(0L, 60L, NEWS_MILLIS, NEWS_MILLIS)));
+    if (random.nextBoolean()) {
+      begin(Harm.ISOLATE, victim);
+    }
+    bounce(Harm.WIPE, victim);
+    if (random.nextInt(3) > 0) {
+      buy(victim);
+      shopping(2, List.of(victim));
+    }
+    end(Harm.ISOLATE, victim);
+    if (random.nextBoolean()) {
+      watch(pick(List.of(0L, 300L, NEWS_MILLIS)));
+      repeatOldMessages(pick(Shop.REGIONS));
+    }
+    watch(NEWS_MILLIS);
+  }
+
+  /** All disks are replaced, one after the other, which must lose nothing. */
+  private void rollingWipe() {
+    shopping(4, Shop.REGIONS);
+    for (String region : List.of(victim, witness, third, victim)) {
+      watch(NEWS_MILLIS);
+      bounce(Harm.WIPE, region);
+      if (random.nextBoolean()) {
+        buy(region);
+      }
+    }
+  }
+
+  /** Random changes: of staples, which come and go, and of goods, which are added only once. */
+  private void shopping(int changes, List<String> regions) {
+    for (int i = 0; i < changes; i++) {
+      String region = pick(regions);
+      String item = pick(STAPLES);
+      switch (random.nextInt(8)) {
+        case 0, 1 -> ask(Wish.add(region, item));
+        case 2, 3 -> ask(Wish.remove(region, item));
+        case 4 -> ask(Wish.remove(region, item), Wish.add(region, item));
+        case 5 -> ask(Wish.add(region, item), Wish.remove(region, item));
+        case 6 -> buy(region);
+        default -> ask(Wish.remove(region, goods.isEmpty() ? item : goods.remove(0)));
+      }
+      if (i < changes - 1 && random.nextBoolean()) {
+        watch(random.nextInt(250));
+      }
+    }
+  }
+
+  private void buy(String region) {
+    int series = bought / GOODS.size();
+    String item = GOODS.get(bought++ % GOODS.size()) + (series == 0 ? "" : series);
+    goods.add(item);
+    ask(Wish.add(region, item));
+  }
+
+  private void customers(int changes, int size) {
+    if (changes > 0) {
+      moves.add(run -> run.customers.shop(changes, MAX_PER_SECOND, size));
+    }
+  }
+
+  private void repeatOldMessages(String region) {
+    long seed = random.nextLong();
+    moves.add(run -> run.repeatOldMessages(region, seed));
+  }
+
+  private void cast() {
+    List<String> left = new ArrayList<>(Shop.REGIONS);
+    victim = left.remove(random.nextInt(3));
+    witness = left.remove(random.nextInt(2));
+    third = left.get(0);
+  }
+
+  /** A harm of this level or, as often, of any level up to it. */
+  private Harm harm() {
+    int lowest = random.nextBoolean() ? level : 1;
+    return pick(Arrays.stream(Harm.values())
+        .filter(harm -> harm.level >= lowest && harm.level <= level)
+        .toList());
+  }
+
+  private void bounce(Harm harm, String region) {
+    begin(harm, region);
+    end(harm, region);
+  }
+
+  private void begin(Harm harm, String region) {
+    moves.add(run -> run.begin(harm, region));
+  }
+
+  private void end(Harm harm, String region) {
+    moves.add(run -> run.end(harm, region));
+  }
+
+  private void ask(Wish... changes) {
+    moves.add(run -> run.change(List.of(changes)));
+  }
+
+  private void watch(long millis) {
+    moves.add(run -> run.watch(Duration.ofMillis(millis)));
+  }
+
+  private <T> T pick(List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
+  }
+}

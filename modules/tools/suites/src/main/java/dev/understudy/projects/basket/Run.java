@@ -1,0 +1,219 @@
+package dev.understudy.projects.basket;
+
+import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.InvariantBroken;
+import dev.understudy.cluster.Node;
+import dev.understudy.cluster.fault.Fault;
+import dev.understudy.projects.basket.Harm.Kind;
+import dev.understudy.projects.basket.Shop.Wish;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** One run in virtual time: what moves can do in it, and the promises that it checks. */
+final class Run {
+  /** The time after which all regions list the same: news may have to pass through one of them. */
+  static final Duration AGREEMENT = Knowledge.NEWS.multipliedBy(2);
+
+  private static final String PROMPT = "BA1 a region that is up answers promptly";
+  private static final Duration MAX_ANSWER = Duration.ofMillis(500);
+  private static final Duration FIRST_LOOK = Duration.ofMillis(125); // after one message
+  private static final Duration LOOK_INTERVAL = Duration.ofSeconds(2);
+
+  private record Blow(Harm harm, String region) {}
+
+  final Cluster cluster;
+  final Wire wire;
+  final Knowledge knowledge = new Knowledge(Shop.REGIONS);
+  final Customers customers = new Customers(this);
+  private final Shop shop;
+  private final Map<Blow, List<Long>> blows = new LinkedHashMap<>(); // with the numbers of faults
+  private Consumer<String> say;
+  private Duration quietSince = Duration.ZERO; // the last change or fault
+
+  Run(Cluster cluster, Supplier<Node> basket, Consumer<String> say) {
+    this.cluster = cluster;
+    this.say = say;
+    wire = new Wire(cluster);
+    shop = new Shop(cluster, basket, MAX_ANSWER);
+    connect();
+  }
+
+  /** Makes those of the changes whose regions are up. */
+  void change(List<Wish> changes) {
+    ask(changes);
+    quietSince = cluster.now();
+  }
+
+  /** Looks at the basket in all regions that are up. */
+  List<Call> look() {
+    boolean mustAgree = areAllInTouch() && cluster.now().minus(quietSince).compareTo(AGREEMENT) >= 0;
+    List<Call> looks = ask(Shop.REGIONS.stream().map(Wish::look).toList());
+    if (mustAgree) {
+      looks.forEach(one -> looks.forEach(other -> checkContains(one, other)));
+    }
+    return looks;
+  }
+
+  private static void checkContains(Call one, Call other) {
+    for (String item : other.items()) {
+      InvariantBroken.unless(
+          one.items().contains(item),
+          "BA4 regions in touch agree",
+          () -> "they differ after " + AGREEMENT.toSeconds() + " s without a change or a fault:"
+              + Call.table(item, List.of(one, other)));
+    }
+  }
+
+  private List<Call> ask(List<Wish> wishes) {
+    knowledge.advanceTo(cluster.now());
+    List<Call> calls = shop.ask(wishes.stream().filter(wish -> isUp(wish.region())).toList());
+    for (Call call : calls) {
+      InvariantBroken.unless(
+          call.answer() != null || !isUp(call.region()),
+          PROMPT,
+          () -> call.region() + " gave no answer within 500 ms:" + Call.table("", List.of(call)));
+      knowledge.take(call);
+    }
+    return calls;
+  }
+
+  /** Lets time pass. Looks are frequent at first, when a wrong answer may be a brief one. */
+  void watch(Duration duration) {
+    Duration end = cluster.now().plus(duration);
+    look();
+    for (Duration step = FIRST_LOOK; cluster.now().compareTo(end) < 0; step = step.multipliedBy(2)) {
+      step = Collections.min(List.of(step, LOOK_INTERVAL, end.minus(cluster.now())));
+      cluster.runFor(step);
+      look();
+    }
+  }
+
+  /** Begins a harm, unless the region has it already, or one that excludes it. */
+  void begin(Harm harm, String region) {
+    Blow blow = new Blow(harm, region);
+    if (blows.containsKey(blow) || (harm.kind != Kind.LINKS && suffers(region, harm.kind))) {
+      return;
+    }
+    tell(harm.begins, region);
+    blows.put(blow, harm.faults(region).stream().map(cluster::begin).toList());
+    connect();
+    if (harm == Harm.WIPE) {
+      knowledge.forget(region);
+    }
+  }
+
+  /** Ends a harm, if it is in effect, and waits until its region runs. */
+  void end(Harm harm, String region) {
+    List<Long> faults = blows.remove(new Blow(harm, region));
+    if (faults == null) {
+      return;
+    }
+    boolean isSpared = harm.kind == Kind.LIFE && cluster.isRunning(region);
+    tell(isSpared ? "%s has not reached that point, and is spared" : harm.ends, region);
+    faults.forEach(cluster::end);
+    if (harm.kind == Kind.LIFE && !cluster.waitFor(() -> cluster.isRunning(region), Knowledge.NEWS)) {
+      throw new InvariantBroken(PROMPT, region + " does not start");
+    }
+    connect();
+  }
+
+  /** Ends all harms. */
+  void heal() {
+    List.copyOf(blows.keySet()).forEach(blow -> end(blow.harm(), blow.region()));
+  }
+
+  /** Ends all harms, and waits until the regions must agree. */
+  void settle() {
+    heal();
+    watch(AGREEMENT);
+  }
+
+  /** Makes many changes in a region, and begins a harm for each of them. */
+  void relapse(Harm harm, String region, int times) {
+    tell(harm.begins + ", before each of " + times + " changes, and restarts at once", region);
+    Consumer<String> aloud = say;
+    say = line -> {};
+    for (int i = 0; i < times; i++) {
+      begin(harm, region);
+      customers.change(List.of(region), Customers.FEW);
+      end(harm, region);
+      ask(List.of(Wish.look(region)));
+    }
+    say = aloud;
+  }
+
+  /** Sends a region some of its old messages again, a few at a time. */
+  void repeatOldMessages(String region, long seed) {
+    tell("old messages to %s arrive again", region);
+    List<Wire.Letter> old = wire.sentTo(region);
+    SplittableRandom random = new SplittableRandom(seed);
+    for (int batch = 0; batch < 8 && !old.isEmpty(); batch++) {
+      outOfTouch(() -> {
+        random.ints(3, 0, old.size())
+            .mapToObj(old::get)
+            .filter(letter -> cluster.isRunning(letter.from()))
+            .forEach(letter -> cluster.tell(letter.from(), region, letter.message()));
+        cluster.runFor(FIRST_LOOK);
+      });
+      look();
+    }
+  }
+
+  /** Lets a day pass. The nodes are paused for most of it, so that their gossip costs little. */
+  void passDay() {
+    say.accept("a day passes, in which the nodes are awake for 4 s of each hour");
+    for (int hour = 0; hour < 24; hour++) {
+      outOfTouch(() -> {
+        List<Long> pauses = new ArrayList<>();
+        Shop.REGIONS.forEach(region -> pauses.add(cluster.begin(new Fault.Pause(region))));
+        cluster.runFor(Duration.ofHours(1));
+        pauses.forEach(cluster::end);
+      });
+      cluster.runFor(Duration.ofSeconds(4));
+    }
+  }
+
+  /** False only for a region that the judge has taken down. */
+  boolean isUp(String region) {
+    return cluster.isRunning(region) || !suffers(region, Kind.LIFE);
+  }
+
+  boolean areAllInTouch() {
+    return blows.keySet().stream()
+        .noneMatch(blow -> blow.harm().kind == Kind.LIFE || blow.harm().kind == Kind.LINKS);
+  }
+
+  private void outOfTouch(Runnable fault) {
+    knowledge.connect(cluster.now(), this::isOpen, (from, to) -> false);
+    fault.run();
+    connect();
+  }
+
+  private void connect() {
+    quietSince = cluster.now();
+    customers.onFault();
+    knowledge.connect(cluster.now(), this::isOpen, (from, to) -> blows.keySet().stream()
+        .noneMatch(blow -> blow.harm().separates(blow.region(), from, to)));
+  }
+
+  private boolean isOpen(String from, String to) {
+    return blows.keySet().stream().noneMatch(blow -> blow.harm().cuts(blow.region(), from, to));
+  }
+
+  private boolean suffers(String region, Kind kind) {
+    return blows.keySet().stream()
+        .anyMatch(blow -> blow.region().equals(region) && blow.harm().kind == kind);
+  }
+
+  private void tell(String words, String region) {
+    say.accept(String.format(Locale.ROOT, words, region));
+  }
+}

@@ -1,0 +1,80 @@
+package dev.understudy.projects.basket;
+
+import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.Node;
+import dev.understudy.projects.basket.BasketMessage.Add;
+import dev.understudy.projects.basket.BasketMessage.Look;
+import dev.understudy.projects.basket.BasketMessage.Remove;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** The three regions with a shopper in each, in virtual or in real time. */
+final class Shop {
+  static final List<String> REGIONS = List.of("america", "europe", "asia");
+  private static final List<String> SHOPPERS = List.of("alice", "emil", "akira");
+
+  /** A request that is still to be made: a look if it has no item. */
+  record Wish(String region, boolean adds, String item) {
+    static Wish add(String region, String item) {
+      return new Wish(region, true, item);
+    }
+
+    static Wish remove(String region, String item) {
+      return new Wish(region, false, item);
+    }
+
+    static Wish look(String region) {
+      return new Wish(region, false, null);
+    }
+
+    private BasketMessage numbered(long request) {
+      if (item == null) {
+        return new Look(request);
+      }
+      return adds ? new Add(request, item) : new Remove(request, item);
+    }
+  }
+
+  private final Cluster cluster;
+  private final Duration timeout;
+  private final Map<String, Shopper> shoppers = new LinkedHashMap<>();
+  private long requests;
+
+  Shop(Cluster cluster, Supplier<Node> basket, Duration timeout) {
+    this.cluster = cluster;
+    this.timeout = timeout;
+    Duration near = Duration.ofMillis(1);
+    cluster.network().latency(Duration.ofMillis(20), Duration.ofMillis(100));
+    cluster.start(basket, REGIONS.toArray(String[]::new));
+    for (String region : REGIONS) {
+      String name = SHOPPERS.get(shoppers.size());
+      cluster.network().latency(name, region, near, near);
+      cluster.network().latency(region, name, near, near);
+      shoppers.put(region, cluster.join(name, new Shopper(region)));
+    }
+  }
+
+  /** Sends the requests together, and waits until each has its answer or its region is down. */
+  List<Call> ask(List<Wish> wishes) {
+    List<BasketMessage> sent = new ArrayList<>();
+    Map<Future<BasketMessage>, String> answers = new LinkedHashMap<>();
+    for (Wish wish : wishes) {
+      BasketMessage request = wish.numbered(++requests);
+      sent.add(request);
+      answers.put(shoppers.get(wish.region()).request(request), wish.region());
+    }
+    cluster.waitFor(
+        () -> answers.entrySet().stream()
+            .allMatch(open -> open.getKey().isComplete() || !cluster.isRunning(open.getValue())),
+        timeout);
+    List<Call> calls = new ArrayList<>();
+    answers.forEach((answer, region) ->
+        calls.add(new Call(region, sent.get(calls.size()), cluster.now(), answer.result())));
+    return calls;
+  }
+}
