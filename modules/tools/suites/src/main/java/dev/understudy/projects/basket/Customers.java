@@ -36,7 +36,7 @@ final class Customers {
       Duration next = run.cluster.now().plusMillis(1000 / perSecond);
       change(Shop.REGIONS, size);
       if (i % 250 == 0) {
-        run.look();
+        run.look(Shop.REGIONS);
       }
       if (next.compareTo(run.cluster.now()) > 0) {
         run.cluster.runFor(next.minus(run.cluster.now()));

@@ -25,12 +25,16 @@ record Level(int level, Supplier<Node> basket) implements Storyline<Consumer<Run
   public void play(Cluster cluster, List<Consumer<Run>> moves, Consumer<String> say) {
     Run run = new Run(cluster, basket, say);
     moves.forEach(move -> move.accept(run));
-    run.settle();
+  }
+
+  @Override
+  public List<Consumer<Run>> simpler(Consumer<Run> move) {
+    return move instanceof Watch watch ? watch.withFewerLooks() : List.of();
   }
 
   /** The runs for the budgets are long, and have few faults to begin with. */
   @Override
   public int maxShrinkRuns() {
-    return level < BUDGETS ? 300 : 0;
+    return level < BUDGETS ? 600 : 0;
   }
 }

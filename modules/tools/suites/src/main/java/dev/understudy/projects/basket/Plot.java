@@ -57,6 +57,7 @@ final class Plot {
       watch(pick(List.of(0L, 300L, NEWS_MILLIS)));
       moves.add(Run::heal);
     }
+    watch(Run.AGREEMENT.toMillis());
     return moves;
   }
 
@@ -91,7 +92,9 @@ final class Plot {
     customers(5_000, FEW);
     moves.add(run -> run.customers.checkBandwidth(0, FEW));
     blackout();
+    moves.add(Run::heal);
     Shop.REGIONS.forEach(this::repeatOldMessages);
+    moves.add(Run::settle);
     return moves;
   }
 
@@ -292,7 +295,10 @@ final class Plot {
 
   private void customers(int changes, int size) {
     if (changes > 0) {
-      moves.add(run -> run.customers.shop(changes, MAX_PER_SECOND, size));
+      moves.add(run -> {
+        run.tell("the shoppers begin %s changes, of items that are added only once", "" + changes);
+        run.customers.shop(changes, MAX_PER_SECOND, size);
+      });
     }
   }
 
@@ -330,11 +336,11 @@ final class Plot {
   }
 
   private void ask(Wish... changes) {
-    moves.add(run -> run.change(List.of(changes)));
+    moves.add(run -> run.changeAloud(List.of(changes)));
   }
 
   private void watch(long millis) {
-    moves.add(run -> run.watch(Duration.ofMillis(millis)));
+    moves.add(new Watch(Duration.ofMillis(millis), Shop.REGIONS, true));
   }
 
   private <T> T pick(List<T> choices) {

@@ -8,7 +8,6 @@ import dev.understudy.projects.basket.Harm.Kind;
 import dev.understudy.projects.basket.Shop.Wish;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -24,8 +23,6 @@ final class Run {
 
   private static final String PROMPT = "BA1 a region that is up answers promptly";
   private static final Duration MAX_ANSWER = Duration.ofMillis(500);
-  private static final Duration FIRST_LOOK = Duration.ofMillis(125); // after one message
-  private static final Duration LOOK_INTERVAL = Duration.ofSeconds(2);
 
   private record Blow(Harm harm, String region) {}
 
@@ -52,10 +49,18 @@ final class Run {
     quietSince = cluster.now();
   }
 
-  /** Looks at the basket in all regions that are up. */
-  List<Call> look() {
+  /** Like {@link #change}, with a line in the report for each. */
+  void changeAloud(List<Wish> changes) {
+    changes.stream()
+        .filter(change -> isUp(change.region()))
+        .forEach(change -> tell("%s is asked to " + (change.adds() ? "add " : "remove ") + change.item(), change.region()));
+    change(changes);
+  }
+
+  /** Looks at the basket in those of the regions that are up. */
+  List<Call> look(List<String> regions) {
     boolean mustAgree = areAllInTouch() && cluster.now().minus(quietSince).compareTo(AGREEMENT) >= 0;
-    List<Call> looks = ask(Shop.REGIONS.stream().map(Wish::look).toList());
+    List<Call> looks = ask(regions.stream().map(Wish::look).toList());
     if (mustAgree) {
       looks.forEach(one -> looks.forEach(other -> checkContains(one, other)));
     }
@@ -83,17 +88,6 @@ final class Run {
       knowledge.take(call);
     }
     return calls;
-  }
-
-  /** Lets time pass. Looks are frequent at first, when a wrong answer may be a brief one. */
-  void watch(Duration duration) {
-    Duration end = cluster.now().plus(duration);
-    look();
-    for (Duration step = FIRST_LOOK; cluster.now().compareTo(end) < 0; step = step.multipliedBy(2)) {
-      step = Collections.min(List.of(step, LOOK_INTERVAL, end.minus(cluster.now())));
-      cluster.runFor(step);
-      look();
-    }
   }
 
   /** Begins a harm, unless the region has it already, or one that excludes it. */
@@ -133,7 +127,8 @@ final class Run {
   /** Ends all harms, and waits until the regions must agree. */
   void settle() {
     heal();
-    watch(AGREEMENT);
+    cluster.runFor(AGREEMENT);
+    look(Shop.REGIONS);
   }
 
   /** Makes many changes in a region, and begins a harm for each of them. */
@@ -145,7 +140,7 @@ final class Run {
       begin(harm, region);
       customers.change(List.of(region), Customers.FEW);
       end(harm, region);
-      ask(List.of(Wish.look(region)));
+      look(List.of(region));
     }
     say = aloud;
   }
@@ -161,9 +156,9 @@ final class Run {
             .mapToObj(old::get)
             .filter(letter -> cluster.isRunning(letter.from()))
             .forEach(letter -> cluster.tell(letter.from(), region, letter.message()));
-        cluster.runFor(FIRST_LOOK);
+        cluster.runFor(Shop.ONE_MESSAGE);
       });
-      look();
+      look(List.of(region));
     }
   }
 
@@ -213,7 +208,7 @@ final class Run {
         .anyMatch(blow -> blow.region().equals(region) && blow.harm().kind == kind);
   }
 
-  private void tell(String words, String region) {
+  void tell(String words, String region) {
     say.accept(String.format(Locale.ROOT, words, region));
   }
 }

@@ -67,7 +67,7 @@ final class Scorecard {
   /** Ends at the latest when the regions must agree, because a look then throws. */
   private static long millisToAgree(Run run) {
     Duration start = run.cluster.now();
-    while (run.look().stream().map(look -> Set.copyOf(look.items())).distinct().count() > 1) {
+    while (run.look(Shop.REGIONS).stream().map(look -> Set.copyOf(look.items())).distinct().count() > 1) {
       run.cluster.runFor(Duration.ofMillis(8));
     }
     return run.cluster.now().minus(start).toMillis();

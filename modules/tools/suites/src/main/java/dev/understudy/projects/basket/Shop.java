@@ -16,6 +16,10 @@ import java.util.function.Supplier;
 /** The three regions with a shopper in each, in virtual or in real time. */
 final class Shop {
   static final List<String> REGIONS = List.of("america", "europe", "asia");
+
+  /** Long enough for a message between regions, and a sync. */
+  static final Duration ONE_MESSAGE = Duration.ofMillis(125);
+
   private static final List<String> SHOPPERS = List.of("alice", "emil", "akira");
 
   /** A request that is still to be made: a look if it has no item. */

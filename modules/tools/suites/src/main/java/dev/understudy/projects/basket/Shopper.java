@@ -40,7 +40,7 @@ final class Shopper extends Node {
     Open asked = open.get(answer.request());
     if (asked != null && (asked.request() instanceof Look) == (answer instanceof Items)) {
       open.remove(answer.request());
-      traceReturn(answer.request(), Outcome.ok(answer));
+      traceReturn(answer.request(), Outcome.ok(answer instanceof Items all ? all.items() : "done"));
       asked.answer().complete(answer);
     }
   }
