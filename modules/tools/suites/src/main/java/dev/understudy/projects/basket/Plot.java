@@ -63,7 +63,7 @@ final class Plot {
 
   /** A large basket at rest and under load, also after a region has returned empty. */
   List<Consumer<Run>> bandwidth() {
-    int size = 490;
+    int size = 480;
     customers(size, size);
     for (int perSecond : List.of(0, 1, MAX_PER_SECOND)) {
       moves.add(run -> run.customers.checkBandwidth(perSecond, size));
