@@ -62,7 +62,7 @@ public abstract class BasketSuite {
   @Tag("level6")
   @DisplayName("Level 6: a region may return after a day, or empty")
   void aRegionMayReturnAfterADayOrEmpty() {
-    Trial.along(new Level(6, this::newBasket), 30);
+    Trial.along(new Level(6, this::newBasket), 42);
   }
 
   @Test

@@ -30,11 +30,11 @@ final class Customers {
     this.run = run;
   }
 
-  /** Makes changes at this rate in all regions, towards a basket of this size. */
-  void shop(int changes, int perSecond, int size) {
+  /** Makes changes at this rate, towards a basket of this size. */
+  void shop(List<String> regions, int changes, int perSecond, int size) {
     for (int i = 1; i <= changes; i++) {
       Duration next = run.cluster.now().plusMillis(1000 / perSecond);
-      change(Shop.REGIONS, size);
+      change(regions, size);
       if (i % 250 == 0) {
         run.look(Shop.REGIONS);
       }
@@ -76,7 +76,7 @@ final class Customers {
     int changes = 30 * perSecond;
     Duration start = run.cluster.now();
     long bytes = run.wire.bytesDuring(() -> {
-      shop(changes, perSecond, size);
+      shop(Shop.REGIONS, changes, perSecond, size);
       run.cluster.runFor(Duration.ofSeconds(perSecond == 0 ? 30 : 0));
     });
     long millis = run.cluster.now().minus(start).toMillis();

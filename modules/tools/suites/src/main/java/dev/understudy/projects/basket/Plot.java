@@ -18,6 +18,8 @@ import java.util.random.RandomGenerator;
 final class Plot {
   private static final List<String> STAPLES = List.of("tea", "milk", "rice");
   private static final List<String> GOODS = List.of("apple", "bread", "candle", "egg", "fig", "jam");
+  private static final List<Harm> WITHIN_A_TURN =
+      List.of(Harm.SECOND_WRITE, Harm.THIRD_WRITE, Harm.BEFORE_SYNC, Harm.AFTER_SYNC);
   private static final long NEWS_MILLIS = Knowledge.NEWS.toMillis();
 
   private final RandomGenerator random;
@@ -43,7 +45,7 @@ final class Plot {
         List.of(this::echo, this::gap, this::storm),
         List.of(this::duel, this::bridge, this::gap, this::storm),
         List.of(this::duel, this::storm),
-        List.of(this::empty, this::day, this::empty, this::relay, this::gap, this::rollingWipe));
+        List.of(this::empty, this::day, this::refill, this::relay, this::gap, this::rollingWipe));
     List<Runnable> all = byLevel.subList(0, level).stream().flatMap(List::stream).toList();
     List<Runnable> own = byLevel.get(level - 1);
     stock();
@@ -84,12 +86,14 @@ final class Plot {
     customers(1_100, FEW);
     begin(Harm.ISOLATE, victim);
     STAPLES.forEach(item -> ask(Wish.remove(witness, item)));
-    customers(1_200, FEW);
+    customers(List.of(witness, third), 2_200, FEW);
     end(Harm.ISOLATE, victim);
     watch(NEWS_MILLIS);
+    restartAlone(victim);
     bounce(Harm.WIPE, witness);
     watch(NEWS_MILLIS);
-    customers(5_000, FEW);
+    restartAlone(witness);
+    customers(4_000, FEW);
     moves.add(run -> run.customers.checkBandwidth(0, FEW));
     blackout();
     moves.add(Run::heal);
@@ -137,11 +141,13 @@ final class Plot {
 
   /** Crashes within a turn, often enough to meet the rare turn that writes a snapshot. */
   private void relapses() {
-    Harm harm = pick(List.of(Harm.SECOND_WRITE, Harm.THIRD_WRITE, Harm.BEFORE_SYNC, Harm.AFTER_SYNC));
     String region = victim;
-    int times = pick(List.of(4, 25, 70));
-    moves.add(run -> run.relapse(harm, region, times));
-    buy(victim);
+    for (Harm harm : List.of(pick(WITHIN_A_TURN), pick(List.of(Harm.CRASH, Harm.SECOND_WRITE)))) {
+      int times = pick(List.of(20, 70));
+      int size = pick(List.of(1, FEW));
+      moves.add(run -> run.relapse(harm, region, times, size));
+      buy(victim);
+    }
   }
 
   /** Changes reach one region only. Their origin is gone when the third region returns. */
@@ -232,6 +238,7 @@ final class Plot {
     buy(third);
     end(away, victim);
     watch(NEWS_MILLIS);
+    restartAlone(victim);
   }
 
   /** An empty region takes changes before it has caught up, and meets messages of its old disk. */
@@ -253,6 +260,33 @@ final class Plot {
       repeatOldMessages(pick(Shop.REGIONS));
     }
     watch(NEWS_MILLIS);
+  }
+
+  /**
+   * The peers have had time to shorten their logs when a region returns empty. It crashes while it
+   * catches up, or hears old messages first.
+   */
+  private void refill() {
+    customers(pick(List.of(60, 130)), FEW);
+    watch(NEWS_MILLIS);
+    for (int i = 0; i < 3; i++) {
+      shopping(3, List.of(witness, third));
+      Harm harm = pick(List.of(Harm.MUTE, Harm.SECOND_WRITE, pick(WITHIN_A_TURN)));
+      begin(Harm.MUTE, victim);
+      bounce(Harm.WIPE, victim);
+      if (harm == Harm.MUTE) {
+        repeatOldMessages(victim);
+        buy(victim);
+      }
+      end(Harm.MUTE, victim);
+      if (harm != Harm.MUTE) {
+        begin(harm, victim);
+        watch(2_000);
+        end(harm, victim);
+      }
+      watch(NEWS_MILLIS);
+      restartAlone(victim);
+    }
   }
 
   /** All disks are replaced, one after the other, which must lose nothing. */
@@ -293,11 +327,23 @@ final class Plot {
     ask(Wish.add(region, item));
   }
 
+  /** Shows what a region has on its own disk. */
+  private void restartAlone(String region) {
+    begin(Harm.ISOLATE, region);
+    bounce(Harm.CRASH, region);
+    watch(0);
+    end(Harm.ISOLATE, region);
+  }
+
   private void customers(int changes, int size) {
+    customers(Shop.REGIONS, changes, size);
+  }
+
+  private void customers(List<String> regions, int changes, int size) {
     if (changes > 0) {
       moves.add(run -> {
         run.tell("the shoppers begin %s changes, of items that are added only once", "" + changes);
-        run.customers.shop(changes, MAX_PER_SECOND, size);
+        run.customers.shop(regions, changes, MAX_PER_SECOND, size);
       });
     }
   }

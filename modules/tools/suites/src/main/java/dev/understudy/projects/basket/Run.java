@@ -131,14 +131,28 @@ final class Run {
     look(Shop.REGIONS);
   }
 
-  /** Makes many changes in a region, and begins a harm for each of them. */
-  void relapse(Harm harm, String region, int times) {
-    tell(harm.begins + ", before each of " + times + " changes, and restarts at once", region);
+  /**
+   * Takes a region down in or after each of many changes. These add new items, remove them, and add
+   * one item again and again.
+   */
+  void relapse(Harm harm, String region, int times, int size) {
+    tell(harm.begins + ", at each of " + times + " changes, and restarts at once", region);
     Consumer<String> aloud = say;
     say = line -> {};
-    for (int i = 0; i < times; i++) {
-      begin(harm, region);
-      customers.change(List.of(region), Customers.FEW);
+    change(List.of(Wish.add(region, "salt")));
+    for (int i = 1; i <= times; i++) {
+      if (harm != Harm.CRASH) {
+        begin(harm, region);
+      }
+      if (i % 5 == 0) {
+        change(List.of(Wish.add(region, "salt")));
+      } else {
+        customers.change(List.of(region), size);
+      }
+      cluster.runFor(Duration.ofMillis(15)); // for a snapshot that is written in the background
+      if (harm == Harm.CRASH) {
+        begin(harm, region);
+      }
       end(harm, region);
       look(List.of(region));
     }

@@ -35,20 +35,22 @@ final class Scorecard {
       cluster.keep(Keep.NOTHING);
       Run run = new Run(cluster, basket, line -> {});
       String region = Shop.REGIONS.get(0);
-      run.customers.shop(ITEMS, Customers.MAX_PER_SECOND, ITEMS);
+      run.customers.shop(Shop.REGIONS, ITEMS, Customers.MAX_PER_SECOND, ITEMS);
       run.settle();
       long idle = run.wire.bytesDuring(() -> cluster.runFor(Duration.ofSeconds(10))) / 10;
-      long change = run.wire.bytesDuring(() -> run.customers.shop(CHANGES, 10, ITEMS)) / CHANGES;
+      long change = run.wire.bytesDuring(() -> run.customers.shop(Shop.REGIONS, CHANGES, 10, ITEMS)) / CHANGES;
       long disk = cluster.diskBytes(region);
       run.settle();
       long afterChange = 0;
       long afterPartition = 0;
       for (int sample = 0; sample < SAMPLES; sample++) {
+        Duration pause = Duration.ofMillis(2_000 + 317L * sample); // not in step with any timer
+        cluster.runFor(pause);
         run.change(List.of(Wish.add(region, "sample-" + sample)));
         afterChange += millisToAgree(run);
         run.begin(Harm.ISOLATE, region);
         run.change(List.of(Wish.remove(region, "sample-" + sample)));
-        cluster.runFor(Duration.ofMillis(2_000 + 137 * sample)); // not in step with any timer
+        cluster.runFor(pause);
         run.heal();
         afterPartition += millisToAgree(run);
       }

@@ -25,7 +25,7 @@ class CourseBasketChaosTest {
   @Test
   void sendingTheWholeSetBreaksTheBudgetForBandwidth() {
     assertThat(broken(CourseBasket::new, run -> {
-          run.customers.shop(20, Customers.MAX_PER_SECOND, 20);
+          run.customers.shop(Shop.REGIONS, 20, Customers.MAX_PER_SECOND, 20);
           run.customers.checkBandwidth(0, 20);
         }))
         .startsWith("BA6");
@@ -33,7 +33,7 @@ class CourseBasketChaosTest {
 
   @Test
   void aJournalWithoutSnapshotsBreaksTheBudgetForTheDisk() {
-    assertThat(broken(CourseBasket::new, run -> run.customers.shop(1_000, 20, 2)))
+    assertThat(broken(CourseBasket::new, run -> run.customers.shop(Shop.REGIONS, 1_000, 20, 2)))
         .startsWith("BA7");
   }
 
