@@ -121,7 +121,10 @@ public class Basket extends Node {
     }
 
     List<Id> addsOf(String item) {
-      return entries.stream().filter(entry -> entry.item().equals(item)).map(Entry::id).toList();
+      return entries.stream()
+          .filter(entry -> entry.item().equals(item))
+          .map(Entry::id)
+          .toList();
     }
 
     List<String> items() {
@@ -227,6 +230,7 @@ public class Basket extends Node {
   }
 
   private boolean isStable(Id id) {
-    return peers().stream().allMatch(peer -> reported.getOrDefault(peer, Version.EMPTY).has(id));
+    return peers().stream()
+        .allMatch(peer -> reported.getOrDefault(peer, Version.EMPTY).has(id));
   }
 }
