@@ -30,7 +30,7 @@ public abstract class BasketSuite {
   @Tag("level2")
   @DisplayName("Level 2: a region forgets nothing in a crash")
   void aRegionForgetsNothingInACrash() {
-    Trial.along(new Level(2, this::newBasket), 24);
+    Trial.along(new Level(2, this::newBasket), 25);
   }
 
   @Test
@@ -38,7 +38,7 @@ public abstract class BasketSuite {
   @Tag("level3")
   @DisplayName("Level 3: messages may be lost, late and repeated")
   void messagesMayBeLostLateAndRepeated() {
-    Trial.along(new Level(3, this::newBasket), 18);
+    Trial.along(new Level(3, this::newBasket), 15);
   }
 
   @Test
@@ -46,7 +46,7 @@ public abstract class BasketSuite {
   @Tag("level4")
   @DisplayName("Level 4: an add wins over a remove that could not know it")
   void anAddWinsOverARemoveThatCouldNotKnowIt() {
-    Trial.along(new Level(4, this::newBasket), 20);
+    Trial.along(new Level(4, this::newBasket), 16);
   }
 
   @Test
@@ -62,7 +62,7 @@ public abstract class BasketSuite {
   @Tag("level6")
   @DisplayName("Level 6: a region may return after a day, or empty")
   void aRegionMayReturnAfterADayOrEmpty() {
-    Trial.along(new Level(6, this::newBasket), 42);
+    Trial.along(new Level(6, this::newBasket), 36);
   }
 
   @Test

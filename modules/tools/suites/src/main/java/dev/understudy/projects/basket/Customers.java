@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
 
-/** Steady shopping, in which each item is added once and removed once, and its two budgets. */
+/** Steady shopping, of new items that are soon removed, and its two budgets. */
 final class Customers {
   /** The size of a small basket. The items of other moves bring it to at most 30. */
   static final int FEW = 20;
@@ -32,9 +32,19 @@ final class Customers {
 
   /** Makes changes at this rate, towards a basket of this size. */
   void shop(List<String> regions, int changes, int perSecond, int size) {
+    repeat(changes, perSecond, () -> change(regions, size));
+  }
+
+  /** Adds one item again and again, in all regions. */
+  void addAgain(String item, int times) {
+    run.tell("the shoppers add %s " + times + " times", item);
+    repeat(times, MAX_PER_SECOND, () -> run.change(List.of(Wish.add(Shop.REGIONS.get(random.nextInt(3)), item))));
+  }
+
+  private void repeat(int changes, int perSecond, Runnable change) {
     for (int i = 1; i <= changes; i++) {
       Duration next = run.cluster.now().plusMillis(1000 / perSecond);
-      change(regions, size);
+      change.run();
       if (i % 250 == 0) {
         run.look(Shop.REGIONS);
       }

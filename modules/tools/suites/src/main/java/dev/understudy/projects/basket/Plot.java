@@ -41,7 +41,7 @@ final class Plot {
   List<Consumer<Run>> rounds(int number) {
     List<List<Runnable>> byLevel = List.of(
         List.of(this::crowd),
-        List.of(this::blackout, this::relapses, this::relay, this::storm),
+        List.of(this::blackout, this::relapses, this::relay, this::lonelyRestarts, this::storm),
         List.of(this::echo, this::gap, this::storm),
         List.of(this::duel, this::bridge, this::gap, this::storm),
         List.of(this::duel, this::storm),
@@ -93,7 +93,8 @@ final class Plot {
     bounce(Harm.WIPE, witness);
     watch(NEWS_MILLIS);
     restartAlone(witness);
-    customers(4_000, FEW);
+    customers(3_600, FEW);
+    moves.add(run -> run.customers.addAgain("salt", 1_400));
     moves.add(run -> run.customers.checkBandwidth(0, FEW));
     blackout();
     moves.add(Run::heal);
@@ -131,6 +132,9 @@ final class Plot {
     customers(pick(List.of(0, 0, 30, 130)), FEW);
     shopping(3, Shop.REGIONS);
     watch(pick(List.of(0L, 300L, NEWS_MILLIS)));
+    if (random.nextBoolean()) {
+      begin(Harm.SLOW_DISK, victim);
+    }
     shopping(2, List.of(victim));
     Shop.REGIONS.forEach(region -> begin(Harm.CRASH, region));
     end(Harm.CRASH, victim);
@@ -141,13 +145,19 @@ final class Plot {
 
   /** Crashes within a turn, often enough to meet the rare turn that writes a snapshot. */
   private void relapses() {
-    String region = victim;
-    for (Harm harm : List.of(pick(WITHIN_A_TURN), pick(List.of(Harm.CRASH, Harm.SECOND_WRITE)))) {
-      int times = pick(List.of(20, 70));
-      int size = pick(List.of(1, FEW));
-      moves.add(run -> run.relapse(harm, region, times, size));
-      buy(victim);
-    }
+    relapse(pick(List.of(Harm.SECOND_WRITE, pick(WITHIN_A_TURN))), pick(List.of(20, 70)));
+    buy(victim);
+  }
+
+  /** A region that is alone removes the newest add of another, and restarts after each change. */
+  private void lonelyRestarts() {
+    String item = buy(witness);
+    watch(NEWS_MILLIS);
+    begin(Harm.CRASH, witness);
+    begin(Harm.CRASH, third);
+    ask(Wish.remove(victim, item));
+    relapse(Harm.CRASH, pick(List.of(70, 110)));
+    buy(victim);
   }
 
   /** Changes reach one region only. Their origin is gone when the third region returns. */
@@ -320,11 +330,19 @@ final class Plot {
     }
   }
 
-  private void buy(String region) {
+  /** Adds an item that is new, and returns it. */
+  private String buy(String region) {
     int series = bought / GOODS.size();
     String item = GOODS.get(bought++ % GOODS.size()) + (series == 0 ? "" : series);
     goods.add(item);
     ask(Wish.add(region, item));
+    return item;
+  }
+
+  private void relapse(Harm harm, int times) {
+    String region = victim;
+    int size = pick(List.of(1, FEW));
+    moves.add(run -> run.relapse(harm, region, times, size));
   }
 
   /** Shows what a region has on its own disk. */

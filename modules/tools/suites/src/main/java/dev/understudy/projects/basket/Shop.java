@@ -20,6 +20,7 @@ final class Shop {
   /** Long enough for a message between regions, and a sync. */
   static final Duration ONE_MESSAGE = Duration.ofMillis(125);
 
+  private static final Duration TO_SHOPPER = Duration.ofMillis(1);
   private static final List<String> SHOPPERS = List.of("alice", "emil", "akira");
 
   /** A request that is still to be made: a look if it has no item. */
@@ -52,13 +53,12 @@ final class Shop {
   Shop(Cluster cluster, Supplier<Node> basket, Duration timeout) {
     this.cluster = cluster;
     this.timeout = timeout;
-    Duration near = Duration.ofMillis(1);
     cluster.network().latency(Duration.ofMillis(20), Duration.ofMillis(100));
     cluster.start(basket, REGIONS.toArray(String[]::new));
     for (String region : REGIONS) {
       String name = SHOPPERS.get(shoppers.size());
-      cluster.network().latency(name, region, near, near);
-      cluster.network().latency(region, name, near, near);
+      cluster.network().latency(name, region, TO_SHOPPER, TO_SHOPPER);
+      cluster.network().latency(region, name, TO_SHOPPER, TO_SHOPPER);
       shoppers.put(region, cluster.join(name, new Shopper(region)));
     }
   }
@@ -76,6 +76,9 @@ final class Shop {
         () -> answers.entrySet().stream()
             .allMatch(open -> open.getKey().isComplete() || !cluster.isRunning(open.getValue())),
         timeout);
+    if (!answers.keySet().stream().allMatch(Future::isComplete)) {
+      cluster.runFor(TO_SHOPPER.multipliedBy(2)); // an answer may have left before the crash
+    }
     List<Call> calls = new ArrayList<>();
     answers.forEach((answer, region) ->
         calls.add(new Call(region, sent.get(calls.size()), cluster.now(), answer.result())));
