@@ -40,7 +40,7 @@ final class Plot {
   /** Three rounds. The second is one of those that are new in this level, which take turns. */
   List<Consumer<Run>> rounds(int number) {
     List<List<Runnable>> byLevel = List.of(
-        List.of(this::crowd),
+        List.of(this::crowd, this::twins),
         List.of(this::blackout, this::relapses, this::relay, this::lonelyRestarts, this::storm),
         List.of(this::echo, this::gap, this::storm),
         List.of(this::duel, this::bridge, this::gap, this::storm),
@@ -115,6 +115,14 @@ final class Plot {
     shopping(12, Shop.REGIONS);
   }
 
+  /** Two regions add the same item at once. One remove must cancel both adds. */
+  private void twins() {
+    String item = pick(STAPLES);
+    ask(Wish.add(victim, item), Wish.add(witness, item));
+    watch(NEWS_MILLIS);
+    ask(Wish.remove(pick(Shop.REGIONS), item));
+  }
+
   /** One or two harms of any kind, and another before the regions have caught up. */
   private void storm() {
     Harm first = harm();
@@ -145,7 +153,8 @@ final class Plot {
 
   /** Crashes within a turn, often enough to meet the rare turn that writes a snapshot. */
   private void relapses() {
-    relapse(pick(List.of(Harm.SECOND_WRITE, pick(WITHIN_A_TURN))), pick(List.of(20, 70)));
+    relapse(pick(List.of(Harm.SECOND_WRITE, Harm.THIRD_WRITE)), pick(List.of(20, 70)));
+    relapse(pick(List.of(Harm.BEFORE_SYNC, Harm.AFTER_SYNC)), 12);
     buy(victim);
   }
 
@@ -228,6 +237,9 @@ final class Plot {
   /** News has to pass through the witness. */
   private void bridge() {
     begin(Harm.BRIDGE, witness);
+    String item = buy(victim);
+    watch(Shop.ONE_MESSAGE.toMillis());
+    ask(Wish.remove(witness, item)); // it may reach the third region before the add
     buy(victim);
     shopping(5, List.of(victim, third));
     watch(2 * NEWS_MILLIS);
