@@ -43,6 +43,8 @@ record Call(String region, BasketMessage request, Duration at, BasketMessage ans
     } else if (request instanceof Remove remove) {
       return "remove " + remove.item() + outcome;
     }
-    return answer == null ? "look" + outcome : "look: " + (items().contains(item) ? "" : "no ") + item;
+    return answer == null
+        ? "look" + outcome
+        : "look: " + (items().contains(item) ? "" : "no ") + item;
   }
 }

@@ -20,9 +20,16 @@ final class CourseBasket extends CrdtNode<OrSet> {
   @Override
   protected Handlers handlers() {
     return super.handlers()
-        .on(Add.class, (shopper, add) -> change(add, (set, replica) -> set.add(replica, add.item())))
-        .on(Remove.class, (shopper, remove) -> change(remove, (set, replica) -> set.remove(remove.item())))
-        .on(Look.class, (shopper, look) -> reply(new Items(look.request(), List.copyOf(state().elements()))));
+        .on(
+            Add.class,
+            (shopper, add) -> change(add, (set, replica) -> set.add(replica, add.item())))
+        .on(
+            Remove.class,
+            (shopper, remove) -> change(remove, (set, replica) -> set.remove(remove.item())))
+        .on(
+            Look.class,
+            (shopper, look) ->
+                reply(new Items(look.request(), List.copyOf(state().elements()))));
   }
 
   private void change(BasketMessage request, BiFunction<OrSet, String, OrSet> change) {

@@ -38,7 +38,10 @@ final class Customers {
   /** Adds one item again and again, in all regions. */
   void addAgain(String item, int times) {
     run.tell("the shoppers add %s " + times + " times", item);
-    repeat(times, MAX_PER_SECOND, () -> run.change(List.of(Wish.add(Shop.REGIONS.get(random.nextInt(3)), item))));
+    repeat(
+        times,
+        MAX_PER_SECOND,
+        () -> run.change(List.of(Wish.add(Shop.REGIONS.get(random.nextInt(3)), item))));
   }
 
   private void repeat(int changes, int perSecond, Runnable change) {
@@ -98,7 +101,11 @@ final class Customers {
             Locale.ROOT,
             "they sent %,d bytes in %d s with %d changes to a basket of about %d items, and the"
                 + " budget is %,d. Send only what the other region lacks",
-            bytes, millis / 1000, changes, size, budget));
+            bytes,
+            millis / 1000,
+            changes,
+            size,
+            budget));
   }
 
   void onFault() {
@@ -115,6 +122,11 @@ final class Customers {
             "the disk of %s holds %,d bytes for about %d items, after %,d changes without a fault"
                 + " and %,d removes in all. The budget is %,d: forget what no region needs, and"
                 + " write snapshots",
-            region, bytes, FEW, calmChanges, added - basket.size(), MAX_DISK_BYTES));
+            region,
+            bytes,
+            FEW,
+            calmChanges,
+            added - basket.size(),
+            MAX_DISK_BYTES));
   }
 }

@@ -20,7 +20,8 @@ enum Harm {
   ISOLATE(4, Kind.LINKS, "%s is cut off", "%s is connected again"),
   MUTE(4, Kind.LINKS, "no region hears %s", "%s is heard again"),
   DEAF(4, Kind.LINKS, "%s hears no region", "%s hears again"),
-  BRIDGE(4, Kind.LINKS, "the others reach each other only through %s", "the link around %s is back"),
+  BRIDGE(
+      4, Kind.LINKS, "the others reach each other only through %s", "the link around %s is back"),
   SLOW_CLOCK(5, Kind.RATE, "the clock of %s runs slow", "the clock of %s runs true"),
   FAST_CLOCK(5, Kind.RATE, "the clock of %s runs fast", "the clock of %s runs true"),
   DATE_BEHIND(5, Kind.DATE, "the date of %s jumps back by 3 days", "the date of %s is right"),
@@ -66,9 +67,11 @@ enum Harm {
   }
 
   List<Fault> faults(String victim) {
-    List<String> others = Shop.REGIONS.stream().filter(name -> !name.equals(victim)).toList();
+    List<String> others =
+        Shop.REGIONS.stream().filter(name -> !name.equals(victim)).toList();
     List<Traffic> sent = others.stream().map(to -> new Traffic(victim, to, "")).toList();
-    List<Traffic> received = others.stream().map(from -> new Traffic(from, victim, "")).toList();
+    List<Traffic> received =
+        others.stream().map(from -> new Traffic(from, victim, "")).toList();
     return switch (this) {
       case CRASH -> List.of(new Fault.Crash(victim, null));
       case SECOND_WRITE -> List.of(new Fault.Failpoint(victim, Point.BEFORE_SAVE, 2));
@@ -76,15 +79,17 @@ enum Harm {
       case BEFORE_SYNC -> List.of(new Fault.Failpoint(victim, Point.BEFORE_FLUSH, 1));
       case AFTER_SYNC -> List.of(new Fault.Failpoint(victim, Point.AFTER_FLUSH, 1));
       case SLOW_DISK -> List.of(new Fault.SlowDisk(victim, Duration.ofMillis(20)));
-      case LOSS -> Stream.concat(sent.stream(), received.stream())
-          .<Fault>map(way -> new Fault.Loss(way, 0.5))
-          .toList();
-      case LATE -> sent.stream()
-          .flatMap(way -> Stream.<Fault>of(
-              new Fault.Delay(way, Duration.ZERO, Duration.ofSeconds(2), 0),
-              new Fault.Duplication(way, 0.3),
-              new Fault.Reordering(way)))
-          .toList();
+      case LOSS ->
+        Stream.concat(sent.stream(), received.stream())
+            .<Fault>map(way -> new Fault.Loss(way, 0.5))
+            .toList();
+      case LATE ->
+        sent.stream()
+            .flatMap(way -> Stream.<Fault>of(
+                new Fault.Delay(way, Duration.ZERO, Duration.ofSeconds(2), 0),
+                new Fault.Duplication(way, 0.3),
+                new Fault.Reordering(way)))
+            .toList();
       case ISOLATE -> List.of(new Fault.Partition(List.of(List.of(victim), others)));
       case MUTE -> List.of(new Fault.OneWay(List.of(victim), others));
       case DEAF -> List.of(new Fault.OneWay(others, List.of(victim)));

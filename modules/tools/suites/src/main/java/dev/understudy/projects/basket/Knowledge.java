@@ -75,7 +75,8 @@ final class Knowledge {
   }
 
   /** From now on messages can pass on the open links, and must pass between regions in touch. */
-  void connect(Duration now, BiPredicate<String, String> open, BiPredicate<String, String> inTouch) {
+  void connect(
+      Duration now, BiPredicate<String, String> open, BiPredicate<String, String> inTouch) {
     advanceTo(now);
     for (Link link : links) {
       link.isOpen = open.test(link.from, link.to);
@@ -94,7 +95,8 @@ final class Knowledge {
       for (Link link : links) {
         while (link.inTouchSince != null && !link.news.isEmpty()) {
           Proof next = link.news.peek();
-          Duration due = Collections.max(List.of(next.since(), link.inTouchSince)).plus(NEWS);
+          Duration due =
+              Collections.max(List.of(next.since(), link.inTouchSince)).plus(NEWS);
           if (due.compareTo(now) > 0) {
             break;
           }
@@ -165,9 +167,15 @@ final class Knowledge {
     List<Addition> heard =
         additionsOf(item).stream().filter(add -> mayKnow(region, add.call())).toList();
     if (heard.isEmpty()) {
-      throw broken(RETURNS, look, item, "lists " + item + ", which nobody has added for it to know", List.of());
+      throw broken(
+          RETURNS,
+          look,
+          item,
+          "lists " + item + ", which nobody has added for it to know",
+          List.of());
     }
-    List<Addition> possible = heard.stream().filter(add -> proof(region, add, true) == null).toList();
+    List<Addition> possible =
+        heard.stream().filter(add -> proof(region, add, true) == null).toList();
     if (possible.isEmpty()) {
       Addition last = heard.get(heard.size() - 1);
       Proof proof = proof(region, last, true);
@@ -213,7 +221,8 @@ final class Knowledge {
       String promise, Call look, String item, String found, List<Call> earlier) {
     List<Call> calls = new ArrayList<>(earlier);
     calls.add(look);
-    return new InvariantBroken(promise, look.region() + " " + found + ":" + Call.table(item, calls));
+    return new InvariantBroken(
+        promise, look.region() + " " + found + ":" + Call.table(item, calls));
   }
 
   private void prove(Call shown, Addition add, boolean isCancelled) {

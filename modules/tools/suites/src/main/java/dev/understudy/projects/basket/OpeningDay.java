@@ -48,7 +48,11 @@ final class OpeningDay {
     for (String region : Shop.REGIONS) {
       cluster.runUntil(
           region + " lists " + items,
-          () -> ask(Wish.look(region)).items().stream().distinct().sorted().toList().equals(items),
+          () -> ask(Wish.look(region)).items().stream()
+              .distinct()
+              .sorted()
+              .toList()
+              .equals(items),
           TIMEOUT);
     }
     say("all three regions list " + String.join(" and ", items));

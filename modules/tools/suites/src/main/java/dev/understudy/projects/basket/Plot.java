@@ -17,7 +17,8 @@ import java.util.random.RandomGenerator;
  */
 final class Plot {
   private static final List<String> STAPLES = List.of("tea", "milk", "rice");
-  private static final List<String> GOODS = List.of("apple", "bread", "candle", "egg", "fig", "jam");
+  private static final List<String> GOODS =
+      List.of("apple", "bread", "candle", "egg", "fig", "jam");
   private static final List<Harm> WITHIN_A_TURN =
       List.of(Harm.SECOND_WRITE, Harm.THIRD_WRITE, Harm.BEFORE_SYNC, Harm.AFTER_SYNC);
   private static final long NEWS_MILLIS = Knowledge.NEWS.toMillis();
@@ -46,7 +47,8 @@ final class Plot {
         List.of(this::duel, this::bridge, this::gap, this::storm),
         List.of(this::duel, this::storm),
         List.of(this::empty, this::day, this::refill, this::relay, this::gap, this::rollingWipe));
-    List<Runnable> all = byLevel.subList(0, level).stream().flatMap(List::stream).toList();
+    List<Runnable> all =
+        byLevel.subList(0, level).stream().flatMap(List::stream).toList();
     List<Runnable> own = byLevel.get(level - 1);
     stock();
     for (Runnable round : List.of(pick(all), own.get(number % own.size()), pick(all))) {
@@ -199,7 +201,8 @@ final class Plot {
 
   /** Later changes arrive without earlier ones, whose origin may then be gone. */
   private void gap() {
-    Harm harm = level >= 4 ? pick(List.of(Harm.MUTE, Harm.BRIDGE)) : pick(List.of(Harm.LOSS, Harm.LATE));
+    Harm harm =
+        level >= 4 ? pick(List.of(Harm.MUTE, Harm.BRIDGE)) : pick(List.of(Harm.LOSS, Harm.LATE));
     String region = harm == Harm.BRIDGE ? witness : victim;
     begin(harm, region);
     buy(victim);

@@ -53,13 +53,16 @@ final class Run {
   void changeAloud(List<Wish> changes) {
     changes.stream()
         .filter(change -> isUp(change.region()))
-        .forEach(change -> tell("%s is asked to " + (change.adds() ? "add " : "remove ") + change.item(), change.region()));
+        .forEach(change -> tell(
+            "%s is asked to " + (change.adds() ? "add " : "remove ") + change.item(),
+            change.region()));
     change(changes);
   }
 
   /** Looks at the basket in those of the regions that are up. */
   List<Call> look(List<String> regions) {
-    boolean mustAgree = areAllInTouch() && cluster.now().minus(quietSince).compareTo(AGREEMENT) >= 0;
+    boolean mustAgree =
+        areAllInTouch() && cluster.now().minus(quietSince).compareTo(AGREEMENT) >= 0;
     List<Call> looks = ask(regions.stream().map(Wish::look).toList());
     if (mustAgree) {
       looks.forEach(one -> looks.forEach(other -> checkContains(one, other)));
@@ -79,7 +82,8 @@ final class Run {
 
   private List<Call> ask(List<Wish> wishes) {
     knowledge.advanceTo(cluster.now());
-    List<Call> calls = shop.ask(wishes.stream().filter(wish -> isUp(wish.region())).toList());
+    List<Call> calls =
+        shop.ask(wishes.stream().filter(wish -> isUp(wish.region())).toList());
     for (Call call : calls) {
       InvariantBroken.unless(
           call.answer() != null || !isUp(call.region()),
@@ -113,7 +117,8 @@ final class Run {
     boolean isSpared = harm.kind == Kind.LIFE && cluster.isRunning(region);
     tell(isSpared ? "%s has not reached that point, and is spared" : harm.ends, region);
     faults.forEach(cluster::end);
-    if (harm.kind == Kind.LIFE && !cluster.waitFor(() -> cluster.isRunning(region), Knowledge.NEWS)) {
+    if (harm.kind == Kind.LIFE
+        && !cluster.waitFor(() -> cluster.isRunning(region), Knowledge.NEWS)) {
       throw new InvariantBroken(PROMPT, region + " does not start");
     }
     connect();
@@ -166,7 +171,8 @@ final class Run {
     SplittableRandom random = new SplittableRandom(seed);
     for (int batch = 0; batch < 8 && !old.isEmpty(); batch++) {
       outOfTouch(() -> {
-        random.ints(3, 0, old.size())
+        random
+            .ints(3, 0, old.size())
             .mapToObj(old::get)
             .filter(letter -> cluster.isRunning(letter.from()))
             .forEach(letter -> cluster.tell(letter.from(), region, letter.message()));
@@ -209,8 +215,11 @@ final class Run {
   private void connect() {
     quietSince = cluster.now();
     customers.onFault();
-    knowledge.connect(cluster.now(), this::isOpen, (from, to) -> blows.keySet().stream()
-        .noneMatch(blow -> blow.harm().separates(blow.region(), from, to)));
+    knowledge.connect(
+        cluster.now(),
+        this::isOpen,
+        (from, to) -> blows.keySet().stream()
+            .noneMatch(blow -> blow.harm().separates(blow.region(), from, to)));
   }
 
   private boolean isOpen(String from, String to) {

@@ -38,7 +38,8 @@ final class Scorecard {
       run.customers.shop(Shop.REGIONS, ITEMS, Customers.MAX_PER_SECOND, ITEMS);
       run.settle();
       long idle = run.wire.bytesDuring(() -> cluster.runFor(Duration.ofSeconds(10))) / 10;
-      long change = run.wire.bytesDuring(() -> run.customers.shop(Shop.REGIONS, CHANGES, 10, ITEMS)) / CHANGES;
+      long change = run.wire.bytesDuring(() -> run.customers.shop(Shop.REGIONS, CHANGES, 10, ITEMS))
+          / CHANGES;
       long disk = cluster.diskBytes(region);
       run.settle();
       long afterChange = 0;
@@ -62,14 +63,24 @@ final class Scorecard {
       return String.format(
           Locale.ROOT,
           "  %-16s %,11d %,7d %,9d %,10d %,12d %,9d\n",
-          name, idle, change, refill, afterChange / SAMPLES, afterPartition / SAMPLES, disk);
+          name,
+          idle,
+          change,
+          refill,
+          afterChange / SAMPLES,
+          afterPartition / SAMPLES,
+          disk);
     }
   }
 
   /** Ends at the latest when the regions must agree, because a look then throws. */
   private static long millisToAgree(Run run) {
     Duration start = run.cluster.now();
-    while (run.look(Shop.REGIONS).stream().map(look -> Set.copyOf(look.items())).distinct().count() > 1) {
+    while (run.look(Shop.REGIONS).stream()
+            .map(look -> Set.copyOf(look.items()))
+            .distinct()
+            .count()
+        > 1) {
       run.cluster.runFor(Duration.ofMillis(8));
     }
     return run.cluster.now().minus(start).toMillis();

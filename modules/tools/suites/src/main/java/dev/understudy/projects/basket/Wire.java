@@ -29,12 +29,18 @@ final class Wire {
   Wire(Cluster cluster) {
     this.cluster = cluster;
     // The first obstacle sees every message. This one stops none.
-    cluster.network().begin(new Disturbance.Obstacle((from, to, body) -> {
-      if (Shop.REGIONS.contains(from) && Shop.REGIONS.contains(to) && body instanceof Envelope sent) {
-        count(new Letter(from, to, (Record) sent.message()));
-      }
-      return false;
-    }, "counted"));
+    cluster
+        .network()
+        .begin(new Disturbance.Obstacle(
+            (from, to, body) -> {
+              if (Shop.REGIONS.contains(from)
+                  && Shop.REGIONS.contains(to)
+                  && body instanceof Envelope sent) {
+                count(new Letter(from, to, (Record) sent.message()));
+              }
+              return false;
+            },
+            "counted"));
     cluster.afterEachTurn(() -> InvariantBroken.unless(
         inThisSecond < MAX_PER_SECOND,
         "BA5 messages do not multiply",
