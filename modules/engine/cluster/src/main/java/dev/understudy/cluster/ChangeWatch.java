@@ -81,8 +81,10 @@ final class ChangeWatch {
       kind = "list";
       cure = "List.copyOf(list); subList and unmodifiableList do not copy";
     }
-    return envelope.from() + " changed the " + kind + " in " + field.getDeclaringClass().getSimpleName() + "."
-        + field.getName() + " after it had sent the " + envelope.message().getClass().getSimpleName() + " to " + envelope.to()
+    return envelope.from() + " changed the " + kind + " in "
+        + field.getDeclaringClass().getSimpleName() + "."
+        + field.getName() + " after it had sent the "
+        + envelope.message().getClass().getSimpleName() + " to " + envelope.to()
         + ". Machines share no memory. Send a copy, such as " + cure + ".";
   }
 }

@@ -4,12 +4,12 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.ClusterView;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.cluster.trace.Trace;
+import dev.understudy.sim.RandomStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.SplittableRandom;
 
 /**
  * One run of a {@link Storyline}, which can be played any number of times with the same result.
@@ -48,7 +48,7 @@ public final class StorylineRun<M> {
 
   /** The run with this number, counted from 0. Each seed gives another series of runs. */
   public static <M> StorylineRun<M> draw(Storyline<M> storyline, long seed, int number) {
-    SplittableRandom random = new SplittableRandom(new SplittableRandom(seed).nextLong() + number);
+    RandomStream random = new RandomStream(seed, "run " + number);
     long clusterSeed = random.nextInt(Integer.MAX_VALUE);
     return new StorylineRun<>(storyline, clusterSeed, storyline.draw(random, number));
   }

@@ -105,6 +105,16 @@ public final class TwoWayCheck implements AutoCloseable {
     }
   }
 
+  /** Judges a solution or a mutant of a project with many seeds, without shrinking what fails. */
+  public SeedSweep sweep(Case one) throws InterruptedException {
+    Judge judge = take();
+    try {
+      return SeedSweep.of(one, judge);
+    } finally {
+      giveBack(judge);
+    }
+  }
+
   private synchronized Judge take() {
     return free.isEmpty() ? Judge.keepingItsJvm(limit) : free.pop();
   }

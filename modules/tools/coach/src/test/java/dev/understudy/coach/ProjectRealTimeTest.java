@@ -72,9 +72,10 @@ class ProjectRealTimeTest {
   void aSweepRefusesAMutantThatFewSeedsCatch() throws InterruptedException {
     List<Case> cases = TwoWayCheck.casesOf(TinyProject.in(folder));
     assertThat(cases.get(2).name()).isEqualTo("p1-tiny, other solution");
-    assertThat(SeedSweep.of(cases.get(3), LIMIT).text()).endsWith("10 of 10 seeds (level2)");
-    assertThat(SeedSweep.of(cases.get(4), LIMIT).isAsExpected()).isFalse();
-    assertThat(SeedSweep.of(cases.get(5), LIMIT).text()).endsWith("fails with 0 of 10 seeds");
+    assertThat(SeedSweep.of(cases.get(3), JUDGE).text())
+        .endsWith("10 of 10 seeds (level2; \"it doubles\")");
+    assertThat(SeedSweep.of(cases.get(4), JUDGE).isAsExpected()).isFalse();
+    assertThat(SeedSweep.of(cases.get(5), JUDGE).text()).endsWith("fails with 0 of 10 seeds");
   }
 
   @ParameterizedTest

@@ -399,7 +399,7 @@ class ArchitectureTest {
   private static String module(JavaClass type) {
     String top = topPackage(type);
     String name = type.getPackageName();
-    if (name.endsWith(".suite")) {
+    if (name.endsWith(".suite") || top.equals("projects")) {
       return "suites";
     }
     return isLesson(top) && name.matches(".*\\.(chaos|zoo)") ? "zoo" : top;

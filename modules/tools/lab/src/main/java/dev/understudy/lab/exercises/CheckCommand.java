@@ -57,7 +57,9 @@ final class CheckCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     List<Exercise> exercises = desk.named(names);
     if (sweeps) {
-      return sweep(exercises);
+      try (TwoWayCheck check = new TwoWayCheck(Judge.DEFAULT_LIMIT)) {
+        return sweep(check, exercises);
+      }
     }
     List<Outcome> outcomes = outcomes(exercises);
     for (Outcome outcome : outcomes) {
@@ -85,7 +87,7 @@ final class CheckCommand implements Callable<Integer> {
     }
   }
 
-  private int sweep(List<Exercise> exercises) throws InterruptedException {
+  private int sweep(TwoWayCheck check, List<Exercise> exercises) throws InterruptedException {
     List<Exercise> projects = exercises.stream().filter(Exercise::isProject).toList();
     if (projects.isEmpty()) {
       throw new WrongInput("--sweep is for projects: name one, such as p1");
@@ -94,7 +96,7 @@ final class CheckCommand implements Callable<Integer> {
     for (Case one : cases(projects)) {
       if (one.kind() != Kind.STUB) {
         jobs.add(() -> {
-          SeedSweep sweep = SeedSweep.of(one, Judge.DEFAULT_LIMIT);
+          SeedSweep sweep = check.sweep(one);
           desk.console().answer(sweep.text());
           return sweep;
         });

@@ -89,7 +89,8 @@ class ExercisesCommandTest extends InEmptyProject {
     exercises("run", "01", "--level", "1").assertRefused("--level is for projects");
     exercises("solution", "01", "--spoil", "--other").assertRefused("has only one solution");
     tiny.learnerWrites("return 6;");
-    Path project = Files.move(folder.resolve("exercises/01-tiny"), folder.resolve("exercises/p1-tiny"));
+    Path project =
+        Files.move(folder.resolve("exercises/01-tiny"), folder.resolve("exercises/p1-tiny"));
     Files.copy(
         project.resolve("yours/Tiny.java"),
         Files.createDirectory(project.resolve("stub")).resolve("Tiny.java"));

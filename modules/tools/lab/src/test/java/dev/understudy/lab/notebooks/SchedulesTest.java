@@ -4,18 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.coach.Catalogue;
+import dev.understudy.coach.Exercise;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
-import dev.understudy.coach.Exercise;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,8 +45,8 @@ class SchedulesTest {
     }
     new Catalogue(ROOT.resolve("exercises"))
         .all().stream()
-        .filter(exercise -> !exercise.isProject())
-        .forEach(exercise -> minutes.put(exercise.label(), exercise.minutes()));
+            .filter(exercise -> !exercise.isProject())
+            .forEach(exercise -> minutes.put(exercise.label(), exercise.minutes()));
     return minutes;
   }
 

@@ -9,11 +9,11 @@ import dev.understudy.projects.backups.History.Version;
 import dev.understudy.projects.backups.Level.Move;
 import dev.understudy.projects.backups.SlowVault.Item;
 import dev.understudy.projects.backups.Workload.Load;
+import dev.understudy.sim.RandomStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -31,7 +31,7 @@ final class Stage {
   private final Consumer<String> say;
   private final Aim aim;
   private final boolean isTraced;
-  private SplittableRandom random;
+  private RandomStream random;
   private boolean isLastMove;
   private Duration suspect = Duration.ZERO; // a fault may have damaged the history of this time
 
@@ -48,11 +48,11 @@ final class Stage {
   void play(List<Move> moves) {
     for (int i = 0; i < moves.size(); i++) {
       Move move = moves.get(i);
-      random = new SplittableRandom(move.seed());
+      random = new RandomStream(move.seed(), "load");
       isLastMove = i == moves.size() - 1;
       run.workload.load = move.load();
       traffic(Duration.ofMinutes(move.minutes()));
-      random = new SplittableRandom(~move.seed());
+      random = new RandomStream(move.seed(), "scene");
       scriptOf(move.scene()).run();
       aim.clear();
     }
@@ -200,7 +200,7 @@ final class Stage {
 
   private void hoursOfMishaps() {
     say.accept("for six hours, requests to the vault and their answers are often lost or late");
-    aim.mishaps(random.split());
+    aim.mishaps(new RandomStream(random.nextLong(), "mishaps"));
     traffic(Duration.ofHours(6));
     lossWhenSafe();
   }

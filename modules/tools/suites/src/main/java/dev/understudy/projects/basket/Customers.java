@@ -2,11 +2,11 @@ package dev.understudy.projects.basket;
 
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.projects.basket.Shop.Wish;
+import dev.understudy.sim.RandomStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.SplittableRandom;
 
 /** Steady shopping, of new items that are soon removed, and its two budgets. */
 final class Customers {
@@ -21,7 +21,7 @@ final class Customers {
   private static final int CHANGES_TO_FORGET = 1_000;
 
   private final Run run;
-  private final SplittableRandom random = new SplittableRandom(1);
+  private final RandomStream random = new RandomStream(1, "customers");
   private final List<String> basket = new ArrayList<>(); // the oldest item first
   private int added;
   private int calmChanges; // in a row, with a small basket and all regions in touch

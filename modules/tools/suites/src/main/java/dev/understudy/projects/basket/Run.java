@@ -6,13 +6,13 @@ import dev.understudy.cluster.Node;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.projects.basket.Harm.Kind;
 import dev.understudy.projects.basket.Shop.Wish;
+import dev.understudy.sim.RandomStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -168,7 +168,7 @@ final class Run {
   void repeatOldMessages(String region, long seed) {
     tell("old messages to %s arrive again", region);
     List<Wire.Letter> old = wire.sentTo(region);
-    SplittableRandom random = new SplittableRandom(seed);
+    RandomStream random = new RandomStream(seed, "run");
     for (int batch = 0; batch < 8 && !old.isEmpty(); batch++) {
       outOfTouch(() -> {
         random
