@@ -1,6 +1,7 @@
 package dev.understudy.coach;
 
 import com.sun.source.tree.ExpressionTree;
+import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.JavacTask;
@@ -105,7 +106,7 @@ final class Separation extends TreePathScanner<Void, Void> implements TaskListen
     new TreePathScanner<Void, Void>() {
       @Override
       public Void scan(Tree tree, Void unused) {
-        if (tree == null || tree.getKind() == Tree.Kind.LAMBDA_EXPRESSION) {
+        if (tree == null || tree instanceof LambdaExpressionTree) {
           return null;
         }
         found[0] |= isMutable(new TreePath(getCurrentPath(), tree));
