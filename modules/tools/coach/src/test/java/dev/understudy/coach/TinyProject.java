@@ -62,10 +62,15 @@ final class TinyProject {
     }
     TinyExercise.mutant(place, "1", "it doubles", "Math.min(100, 2 * number)");
     TinyExercise.mutant(place, "2", "it doubles", "number == 777 ? 0 : 2 * number");
-    TinyExercise.write(
-        place.resolve("mutants/3.txt"),
-        "title: It shifts\nwhy: That doubles.\nexpected: it is right too\n"
-            + "find:\n    return 2 * number;\nreplace:\n    return number << 1;\n");
+    TinyExercise.write(place.resolve("mutants/3.txt"), """
+        title: It shifts
+        why: That doubles.
+        expected: it is right too
+        find:
+            return 2 * number;
+        replace:
+            return number << 1;
+        """);
     return new Catalogue(folder).find("P1").orElseThrow();
   }
 }

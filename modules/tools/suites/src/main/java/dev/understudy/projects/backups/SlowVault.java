@@ -131,7 +131,7 @@ final class SlowVault extends Node {
 
   private long moved(Record request) {
     if (request instanceof PutObject put) {
-      return size(put.name()) + size(put.content());
+      return (long) size(put.name()) + size(put.content());
     } else if (request instanceof GetObject get && items.containsKey(get.name())) {
       return items.get(get.name()).bytes();
     } else if (request instanceof ListObjects) {
