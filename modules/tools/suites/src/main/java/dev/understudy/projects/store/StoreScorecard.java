@@ -36,8 +36,6 @@ final class StoreScorecard {
   private static final Duration PROBE_INTERVAL = Duration.ofMillis(10);
   private static final Duration LIMIT = Duration.ofMinutes(5);
   private static final RecordCodec CODEC = new RecordCodec();
-  private static final String GROUPS = "%40s %8s %19s %24s";
-  private static final String COLUMNS = "%-12s %7s %9s %9s %8s %9s %9s %9s %7s %6s";
 
   /** Sorted latencies in milliseconds, and the events in the time that they took together. */
   private record Sample(List<Double> millis, List<TraceEvent> events) {}
@@ -52,7 +50,7 @@ final class StoreScorecard {
     List<String> lines = new ArrayList<>();
     lines.add("Scorecard: three nodes in virtual time; a message takes 0.5 to 2 ms, a sync 1 ms");
     lines.add(String.format(
-        Locale.ROOT, GROUPS, "write, ms", "read, ms", "outage, ms", "for each write"));
+        Locale.ROOT, "%40s %8s %19s %24s", "write, ms", "read, ms", "outage, ms", "for each write"));
     lines.add(row(
         "", "clients", "median", "p99", "median", "median", "worst", "messages", "bytes", "syncs"));
     stores.forEach((name, store) -> lines.add(row(name, store, 1, outages(store))));
@@ -87,7 +85,7 @@ final class StoreScorecard {
   }
 
   private static String row(Object... cells) {
-    return String.format(Locale.ROOT, COLUMNS, cells).stripTrailing();
+    return String.format(Locale.ROOT, "%-12s %7s %9s %9s %8s %9s %9s %9s %7s %6s", cells).stripTrailing();
   }
 
   /** Each client repeats the command without a pause. Their search for the leader is not counted. */
