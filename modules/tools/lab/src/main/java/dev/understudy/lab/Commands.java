@@ -24,6 +24,7 @@ import dev.understudy.lab.processes.ClassroomCommand;
 import dev.understudy.lab.processes.ClientCommand;
 import dev.understudy.lab.processes.ClusterCommand;
 import dev.understudy.lab.processes.NodeCommand;
+import dev.understudy.lab.processes.OwnStoreTour;
 import dev.understudy.lab.runs.CheckHistoryCommand;
 import dev.understudy.lab.runs.ExploreCommand;
 import dev.understudy.lab.runs.FaultsCommand;
@@ -74,7 +75,8 @@ record Commands(
                 "exercises",
                 "solve exercises, get hints, grade a class",
                 () -> ExercisesCommand.over(
-                    new ExerciseDesk(project, console, interruption, environment))),
+                    new ExerciseDesk(project, console, interruption, environment),
+                    (source, data) -> new OwnStoreTour(console, data).run(source))),
             new Entry(
                 "jshell", "try the library in the JDK's shell", () -> new JshellCommand(project)),
             new Entry(

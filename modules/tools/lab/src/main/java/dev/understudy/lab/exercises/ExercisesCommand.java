@@ -3,6 +3,7 @@ package dev.understudy.lab.exercises;
 import dev.understudy.coach.Exercise;
 import dev.understudy.coach.ExerciseException;
 import dev.understudy.lab.cli.Exit;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -26,11 +27,18 @@ public final class ExercisesCommand implements Callable<Integer> {
     this.desk = desk;
   }
 
+  /** Runs the store in a source file as processes, whose data are in a new folder. */
+  @FunctionalInterface
+  public interface Tour {
+    /** Returns when the processes have ended. */
+    void run(Path source, Path data) throws InterruptedException;
+  }
+
   /** The command with its subcommands. */
-  public static CommandLine over(ExerciseDesk desk) {
+  public static CommandLine over(ExerciseDesk desk, Tour tour) {
     return new CommandLine(new ExercisesCommand(desk))
         .addSubcommand(new ListOf(new ExercisesCommand(desk)))
-        .addSubcommand(new RunExercise(desk))
+        .addSubcommand(new RunExercise(desk, new Finale(desk, tour)))
         .addSubcommand(new WatchExercise(desk))
         .addSubcommand(new HintCommand(desk))
         .addSubcommand(new ResetCommand(desk))

@@ -5,14 +5,13 @@ import dev.understudy.coach.Judge;
 import dev.understudy.coach.Judge.Question;
 import dev.understudy.coach.Verdict;
 import dev.understudy.lab.cli.Jobs;
-import dev.understudy.lab.processes.OwnStoreTour;
 import dev.understudy.launch.TemporaryFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 
 /** What follows when all levels of a project pass: its scorecard, and a run in real time. */
-record Finale(ExerciseDesk desk) {
+record Finale(ExerciseDesk desk, ExercisesCommand.Tour tour) {
   /** Returns false if the class did not work for real. That costs no points. */
   boolean play(Judge judge, Exercise project, String text) throws InterruptedException {
     Question all = new Question(List.of(), false);
@@ -37,7 +36,7 @@ record Finale(ExerciseDesk desk) {
     Path data = desk.project().privateFolder("tmp").resolve("store-" + UUID.randomUUID());
     try {
       new Jobs(desk.interruption()).run(() -> {
-        new OwnStoreTour(desk.console(), data).run(source);
+        tour.run(source, data);
         return data;
       });
     } finally {

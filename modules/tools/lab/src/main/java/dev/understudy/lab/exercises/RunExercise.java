@@ -43,9 +43,11 @@ final class RunExercise implements Callable<Integer> {
   private Integer level;
 
   private final ExerciseDesk desk;
+  private final Finale finale;
 
-  RunExercise(ExerciseDesk desk) {
+  RunExercise(ExerciseDesk desk, Finale finale) {
     this.desk = desk;
+    this.finale = finale;
   }
 
   @Override
@@ -63,7 +65,7 @@ final class RunExercise implements Callable<Integer> {
         new Jobs(desk.interruption()).run(() -> desk.judge(judge, exercise, text, question));
     desk.announce(exercise, text, verdict);
     if (verdict.passed() && desk.isWholeProject(exercise) && seed == null) {
-      return Exit.of(new Finale(desk).play(judge, exercise, text));
+      return Exit.of(finale.play(judge, exercise, text));
     }
     return Exit.of(verdict.passed());
   }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,7 +34,7 @@ final class History {
   }
 
   private final List<Version> versions =
-      new ArrayList<>(List.of(new Version("", Map.of(), Duration.ZERO, Duration.ZERO)));
+      new ArrayList<>(List.of(new Version("", new TreeMap<>(), Duration.ZERO, Duration.ZERO)));
   private final List<Version> lost = new ArrayList<>();
   private Version interrupted; // by a crash; null if there is none
   private int safe; // the index of the newest version that a lost disk must not take

@@ -7,7 +7,7 @@ import dev.understudy.projects.basket.Shop.Wish;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /** What a basket costs, in virtual time. */
@@ -77,7 +77,7 @@ final class Scorecard {
   private static long millisToAgree(Run run) {
     Duration start = run.cluster.now();
     while (run.look(Shop.REGIONS).stream()
-            .map(look -> Set.copyOf(look.items()))
+            .map(look -> new TreeSet<>(look.items()))
             .distinct()
             .count()
         > 1) {

@@ -50,7 +50,12 @@ final class StoreScorecard {
     List<String> lines = new ArrayList<>();
     lines.add("Scorecard: three nodes in virtual time; a message takes 0.5 to 2 ms, a sync 1 ms");
     lines.add(String.format(
-        Locale.ROOT, "%40s %8s %19s %24s", "write, ms", "read, ms", "outage, ms", "for each write"));
+        Locale.ROOT,
+        "%40s %8s %19s %24s",
+        "write, ms",
+        "read, ms",
+        "outage, ms",
+        "for each write"));
     lines.add(row(
         "", "clients", "median", "p99", "median", "median", "worst", "messages", "bytes", "syncs"));
     stores.forEach((name, store) -> lines.add(row(name, store, 1, outages(store))));
@@ -85,7 +90,8 @@ final class StoreScorecard {
   }
 
   private static String row(Object... cells) {
-    return String.format(Locale.ROOT, "%-12s %7s %9s %9s %8s %9s %9s %9s %7s %6s", cells).stripTrailing();
+    return String.format(Locale.ROOT, "%-12s %7s %9s %9s %8s %9s %9s %9s %7s %6s", cells)
+        .stripTrailing();
   }
 
   /** Each client repeats the command without a pause. Their search for the leader is not counted. */

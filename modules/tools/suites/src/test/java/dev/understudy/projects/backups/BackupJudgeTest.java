@@ -89,7 +89,8 @@ class BackupJudgeTest {
     List<Level.Move> moves =
         new ArrayList<>(List.of(new Level.Move(1500, Load.FULL, Scene.NOTHING, 0)));
     for (Scene scene : Scene.values()) {
-      moves.add(new Level.Move(200, Load.values()[moves.size() % 3], scene, moves.size()));
+      moves.add(
+          new Level.Move(200, List.of(Load.values()).get(moves.size() % 3), scene, moves.size()));
     }
     try (Cluster cluster = Cluster.simulated(1)) {
       new Level(Level.MONTH, 0, 0, Oracle::new).play(cluster, moves, line -> {});
