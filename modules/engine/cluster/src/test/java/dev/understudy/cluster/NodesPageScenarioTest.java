@@ -76,7 +76,7 @@ class NodesPageScenarioTest {
   @DisplayName("The guest book of the page keeps a signature through loss and a crash")
   void guestBook() {
     Cluster cluster = Cluster.simulated(1).start(GuestBook::new, "oslo", "lima", "kyiv");
-    cluster.cut("oslo", "lima");
+    cluster.cut("oslo", "lima"); // only in this direction
     cluster.tell("anna", "oslo", new GuestBook.Sign("lovely"));
     cluster.runFor(Duration.ofSeconds(1));
     cluster.crash("kyiv");

@@ -79,7 +79,7 @@ final class StoreSearch {
   private static BrokenRun shrink(StorylineRun<?> run, Violation violation) {
     Broken broken = run.shrunk(violation).play(Keep.EVENTS).orElseThrow(BrokenRun::notRepeatable);
     String steps = broken.story().isEmpty()
-        ? "It takes no fault."
+        ? "This fails without any fault."
         : "What happened:\n" + String.join("\n", broken.story()).indent(2).stripTrailing();
     return new BrokenRun(steps, broken.violation(), broken.trace(), broken.end(), true);
   }

@@ -30,7 +30,7 @@ public final class StorylineRun<M> {
       Violation violation, List<String> story, Trace trace, ClusterView end, Throwable thrown) {
     /** The story, the promise, and what was found instead. */
     public String text() {
-      String faults = story.isEmpty() ? "It takes no fault.\n" : "What happened:\n";
+      String faults = story.isEmpty() ? "This fails without any fault.\n" : "What happened:\n";
       return faults + String.join("\n", story).indent(2) + "We promised \"" + violation.promise()
           + "\", but " + violation.found();
     }

@@ -103,6 +103,21 @@ public record Exercise(
     return new Exercise(folder, title, minutes, className, one, lessonClasses, foundation);
   }
 
+  /**
+   * This project with only the level of this number, counted from 1.
+   *
+   * @throws ExerciseException if there is no such level
+   */
+  public Exercise level(int level) {
+    if (!isProject()) {
+      throw new ExerciseException("--level is for projects, such as p1: " + label() + " has none");
+    }
+    if (level < 1 || level > groups.size()) {
+      throw new ExerciseException("--level " + level + ": give 1 to " + groups.size());
+    }
+    return only(groups.get(level - 1).name());
+  }
+
   /** The tags of the tests to run; empty for all. */
   Set<String> tags() {
     return isProject() ? groups.stream().map(Group::name).collect(Collectors.toSet()) : Set.of();

@@ -35,7 +35,7 @@ function drawMission(page) {
     error: `✗ An exception ends the run at ${when}`,
   }[outcome]);
   show('title', mission && !run.isRepair ? mission.title : `${label.concept}: ${label.design}`);
-  const found = scene.verdict?.words.replace(/^(?:[A-Z]+\d+ )?(.*?) — but (.*?)\.?$/m, 'Promised: $1.\nBut $2.');
+  const found = scene.verdict?.words.replace(/^(?:[A-Z]+\d+ )?(.*?) — but (.*?)\.?$/m, 'Promised: $1.\nBut $2.').replace(/:\.$/m, ':');
   const task = run.isRepair ? mission.moral : mission?.task ?? label.about;
   show('verdict', isReplay && found ? `${task}\n${found}` : found ?? task);
   show('offers', [mission, label, outcome], () => mission ? missionButtons(page, outcome) : []);

@@ -133,7 +133,7 @@ final class Caller extends Node {
 
   private void abandon() {
     if (open != null) {
-      traceReturn(sequence, Outcome.fail("abandoned"));
+      traceReturn(sequence, Outcome.unknown("it gives up"));
       open = null;
     }
   }

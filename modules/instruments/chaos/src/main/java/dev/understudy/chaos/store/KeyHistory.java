@@ -87,7 +87,25 @@ final class KeyHistory {
     return "no order of the writes to " + key + ", each taking effect once, explains "
         + (few.size() == 1 ? "this answer:" : "these answers:")
         + (omitted == 0 ? "" : "\n  (" + omitted + " earlier ones)")
-        + few.stream().skip(omitted).map(this::line).collect(Collectors.joining());
+        + few.stream().skip(omitted).map(this::line).collect(Collectors.joining())
+        + unanswered(few);
+  }
+
+  /** The writes without an answer whose values these answers show. */
+  private String unanswered(List<Answer> shown) {
+    Map<Id, Operation<Command, String>> open = new LinkedHashMap<>(writes);
+    answers.forEach(answer ->
+        open.remove(new Id(answer.operation().client(), answer.operation().number())));
+    return open.values().stream()
+        .filter(write -> shown.stream().anyMatch(answer -> shows(answer, write.command())))
+        .map(write -> "\n  since " + StorylineRun.time(write.called()) + "  " + write.client() + " "
+            + words(write.command()) + ", and has no answer yet")
+        .collect(Collectors.joining());
+  }
+
+  private boolean shows(Answer answer, Command write) {
+    String value = valueAfter(write, null);
+    return value != null && answer.result() != null && answer.result().contains(value);
   }
 
   private boolean hasResult(Command command) {

@@ -14,6 +14,7 @@ import dev.understudy.storage.Command;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -106,14 +107,24 @@ record Marathon(Supplier<? extends Node> store, List<String> names) implements S
           && body instanceof Envelope envelope
           && !envelope.message().equals(measured)) {
         measured = envelope.message();
-        int bytes = CODEC.encode(measured).length();
-        InvariantBroken.unless(
-            bytes <= MAX_MESSAGE_BYTES,
-            "no message exceeds 1 MiB",
-            () -> "the " + measured.getClass().getSimpleName() + " from " + from + " to " + to
-                + " has " + bytes + " bytes as JSON: send it in pieces");
+        tooLarge(measured).ifPresent(why -> {
+          throw new InvariantBroken(
+              "no message exceeds 1 MiB", "from " + from + " to " + to + ", " + why);
+        });
       }
       return false;
+    }
+
+    private static Optional<String> tooLarge(Object message) {
+      try {
+        int bytes = CODEC.encode(message).length();
+        return bytes <= MAX_MESSAGE_BYTES
+            ? Optional.empty()
+            : Optional.of(message.getClass().getSimpleName() + " has " + bytes
+                + " bytes as JSON: send it in pieces");
+      } catch (IllegalArgumentException beyondTheCodec) {
+        return Optional.of(beyondTheCodec.getMessage());
+      }
     }
   }
 

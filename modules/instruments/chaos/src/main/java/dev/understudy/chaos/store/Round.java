@@ -41,6 +41,11 @@ record Round(Tactic tactic, long seed, List<Extra> extras) {
     AFTERSHOCK
   }
 
+  /** True if no write reaches the old leader, so that it has no reason to doubt its own data. */
+  boolean sparesOldLeader() {
+    return seed % 2 == 0;
+  }
+
   boolean has(Extra extra) {
     return extras.contains(extra);
   }

@@ -95,6 +95,7 @@ record Rounds(
     }
     List<TraceEvent> events = trace.events().stream()
         .filter(event -> event.where().isEmpty() || lanes.containsAll(ends(event)))
+        .filter(event -> names.contains(event.where()) || !(event instanceof TraceEvent.Noted))
         .toList();
     return new Trace(trace.seed(), events, trace.hash());
   }

@@ -131,6 +131,9 @@ final class Tactics {
    */
   private void depose() {
     workload.expectService();
+    if (round.sparesOldLeader()) {
+      workload.quiesce();
+    }
     String leader = workload.serving();
     List<String> followers = followers();
     Harm clock = pick(List.of(Harm.DRIFT, Harm.DRIFT, Harm.DATE_BACK, Harm.PAUSE));
@@ -151,7 +154,7 @@ final class Tactics {
     Optional<Injury> trick = hasClock && clock != Harm.DRIFT
         ? Optional.of(nemesis.inflict(clock, leader))
         : Optional.empty();
-    workload.divide(List.of(leader), followers);
+    divideWriters(List.of(leader), followers);
     if (acks.isPresent() && random.nextInt(3) > 0) {
       sniffer.awaitMessage(followers, followers, Duration.ofMillis(50L << random.nextInt(6)));
       nemesis.heal(acks.get());
@@ -187,7 +190,7 @@ final class Tactics {
       nemesis.inflict(Harm.DATES_AHEAD, leader.get(0));
     }
     nemesis.heal(requests);
-    workload.divide(leader, followers());
+    divideWriters(leader, followers());
     awaitTakeover();
     readEverywhere();
   }
@@ -412,6 +415,10 @@ final class Tactics {
     sniffer.awaitExchange(hasLeader ? majority : minority, 5, MAX_WAIT);
     awaitAck();
     readEverywhere();
+  }
+
+  private void divideWriters(List<String> oldLeader, List<String> others) {
+    workload.divide(round.sparesOldLeader() ? others : oldLeader, others);
   }
 
   private void letOneFallBehind(Harm harm) {

@@ -66,6 +66,7 @@ class StoreSearchBrokenTwinTest {
     "RESTART_FORGETS_VIEW, PARTITIONS",
     "RESTART_FORGETS_LEASE, PARTITIONS",
     "SAVES_VIEW_BEFORE_LOG, PARTITIONS",
+    "READS_WHEN_IDLE, PARTITIONS",
     "LEASE_FROM_ARRIVAL, PARTITIONS",
     "LEASE_WITHOUT_MARGIN, CLOCKS",
     "LEASE_ON_WALL_CLOCK, CLOCKS",
@@ -92,7 +93,7 @@ class StoreSearchBrokenTwinTest {
   @DisplayName("Silence is a failure too")
   void silenceFails() {
     assertThat(Chaos.linearizableStore(() -> new Chatterer(0)).report())
-        .contains(StoreLevel.LIVENESS, "It takes no fault", "has no answer");
+        .contains(StoreLevel.LIVENESS, "without any fault", "has no answer");
   }
 
   @Test

@@ -24,6 +24,7 @@ final class Viewstamped extends Node {
     APPLIES_OLD_REQUESTS,
     LONGEST_LOG_WINS,
     OBEYS_OLD_PRIMARY,
+    READS_WHEN_IDLE,
     RESTART_FORGETS_VIEW,
     RESTART_FORGETS_LEASE,
     SAVES_VIEW_BEFORE_LOG,
@@ -177,7 +178,7 @@ final class Viewstamped extends Node {
     long granted = leases.values().stream()
         .filter(since -> clock() - since < millis || flaw == Flaw.LEASE_NEVER_ENDS)
         .count();
-    return granted + 1 >= quorum();
+    return granted + 1 >= quorum() || (flaw == Flaw.READS_WHEN_IDLE && commit == log.lastIndex());
   }
 
   private void restartTimer() {

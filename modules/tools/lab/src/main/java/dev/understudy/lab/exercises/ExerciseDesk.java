@@ -45,19 +45,7 @@ public record ExerciseDesk(
 
   /** The same, with only this level of a project unless the level is null. */
   Exercise named(String name, Integer level) {
-    Exercise exercise = named(name);
-    if (level == null) {
-      return exercise;
-    }
-    if (!exercise.isProject()) {
-      throw new WrongInput(
-          "--level is for projects, such as p1: " + exercise.label() + " has none");
-    }
-    if (level < 1 || level > exercise.groups().size()) {
-      throw new WrongInput(
-          "--level " + level + ": give 1 to " + exercise.groups().size());
-    }
-    return exercise.only(exercise.groups().get(level - 1).name());
+    return level == null ? named(name) : named(name).level(level);
   }
 
   /** True for a project with all its levels. */
@@ -101,7 +89,9 @@ public record ExerciseDesk(
       if (!failure.picture().isEmpty()) {
         Path picture = memory(exercise).keepPicture(failure.picture());
         answer.append("\n  picture  ").append(shown(picture));
-        if (!failure.picture().contains(TracedDisk.CACHE)) { // a disk alone is no cluster
+        if (exercise.isProject()) {
+          answer.append(play(exercise, verdict.firstFailure().orElseThrow()));
+        } else if (!failure.picture().contains(TracedDisk.CACHE)) { // a disk alone is no cluster
           answer.append("\n  play     ./lab play --exercise ").append(exercise.number());
         }
       }
@@ -111,6 +101,14 @@ public record ExerciseDesk(
       unfinishedFoundation(exercise).ifPresent(warning -> answer.append("\n\n").append(warning));
     }
     console.answer(answer.toString());
+  }
+
+  /** The playground has only the runs of the usual seed. */
+  private static String play(Exercise project, Verdict.Test failed) {
+    return failed.failure().flatMap(Verdict.Failure::seed).equals(Optional.of(1L))
+        ? "\n  play     ./lab play --exercise " + project.number()
+            + failed.group().replace("level", " --level ")
+        : "";
   }
 
   /** Warns if this is a learner's file that builds on an exercise that has not passed. */

@@ -2,6 +2,7 @@ package dev.understudy.lab.runs;
 
 import dev.understudy.chaos.Schedule;
 import dev.understudy.coach.Catalogue;
+import dev.understudy.coach.Exercise;
 import dev.understudy.lab.cli.Browser;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -46,6 +48,9 @@ public final class PlayCommand implements Callable<Integer> {
   @Option(names = "--exercise", paramLabel = "NN", description = "play your class of this exercise")
   private String exercise;
 
+  @Option(names = "--level", paramLabel = "N", description = "only this level of a project")
+  private Integer level;
+
   @Option(names = "--list", description = "name the missions and games")
   private boolean list;
 
@@ -58,10 +63,9 @@ public final class PlayCommand implements Callable<Integer> {
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
-      defaultValue = "10",
       description =
-          "stop code that takes longer for one step or test; ${DEFAULT-VALUE} unless given")
-  private int timeoutSeconds;
+          "stop code that takes longer for one step or test; 10 unless given, 60 for a project")
+  private Integer timeout;
 
   @Option(names = "--no-browser", description = "only print the address")
   private boolean noBrowser;
@@ -85,6 +89,8 @@ public final class PlayCommand implements Callable<Integer> {
       return Exit.of(true);
     }
     WrongInput.checkRange("--port", port, 0, 65_535);
+    boolean isProject = exercise != null && find(exercise).isProject(); // its tests are levels
+    int timeoutSeconds = Objects.requireNonNullElse(timeout, isProject ? 60 : 10);
     WrongInput.checkRange("--timeout", timeoutSeconds, 1, 3600);
     Guest guest = guest(choices.keySet());
     CountDownLatch ended = new CountDownLatch(1);
@@ -104,14 +110,19 @@ public final class PlayCommand implements Callable<Integer> {
     }
   }
 
+  private Exercise find(String name) {
+    return new Catalogue(project.exercises())
+        .find(name)
+        .orElseThrow(() -> NearMisses.unknown("exercise", name, List.of(), "./lab exercises list"));
+  }
+
   private Guest guest(Set<String> choices) {
-    if (exercise != null && what != null) {
+    if (level != null && exercise == null) {
+      throw new WrongInput("--level is for a project: give it with --exercise, such as p1");
+    } else if (exercise != null && what != null) {
       throw new WrongInput("give either " + what + " or --exercise, not both");
     } else if (exercise != null) {
-      return Guest.exercise(new Catalogue(project.exercises())
-          .find(exercise)
-          .orElseThrow(
-              () -> NearMisses.unknown("exercise", exercise, List.of(), "./lab exercises list")));
+      return Guest.exercise(level == null ? find(exercise) : find(exercise).level(level));
     } else if (what == null || choices.contains(what)) {
       return Guest.none();
     } else if (!new File(what).isFile()) {
