@@ -39,6 +39,7 @@ class PlayCommandRealTimeTest extends InEmptyProject {
   void refuses() throws IOException {
     lab.call("play", "lost-wirte").assertRefused("lost-write");
     lab.call("play", "raft", "--exercise", "11").assertRefused("not both");
+    lab.call("play", "raft", "--level", "1").assertRefused("give it with --exercise");
     lab.call("play", Files.writeString(folder.resolve("a.jsonl"), "{}").toString())
         .assertRefused("line 1");
   }

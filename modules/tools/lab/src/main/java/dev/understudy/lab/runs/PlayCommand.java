@@ -89,10 +89,10 @@ public final class PlayCommand implements Callable<Integer> {
       return Exit.of(true);
     }
     WrongInput.checkRange("--port", port, 0, 65_535);
+    Guest guest = guest(choices.keySet());
     boolean isProject = exercise != null && find(exercise).isProject(); // its tests are levels
     int timeoutSeconds = Objects.requireNonNullElse(timeout, isProject ? 60 : 10);
     WrongInput.checkRange("--timeout", timeoutSeconds, 1, 3600);
-    Guest guest = guest(choices.keySet());
     CountDownLatch ended = new CountDownLatch(1);
     try (Stoppable stoppable = new Stoppable(interruption, ended::countDown);
         PlaygroundServer server =
