@@ -45,7 +45,9 @@ class LinearizableStoresChaosTest {
     Rules rules = Rules.of(3, 2, 2);
 
     search(() -> new Keeper(rules)).assertKept();
-    assertThat(search(() -> new Keeper(rules.repair(Rules.Repair.NONE))).summary())
+    Supplier<Node> withoutRepair = () -> new Keeper(rules.repair(Rules.Repair.NONE));
+    assertThat(Chaos.linearizableStore(withoutRepair, StoreLevel.CLOCKS.runs(), "a", "b", "c")
+            .summary())
         .contains("broke the promise: " + StoreLevel.SAFETY);
   }
 
