@@ -149,10 +149,7 @@ public final class Judge implements AutoCloseable {
     try {
       Path place = Files.createTempDirectory(witness.folder(), "order");
       Path classes = Files.createDirectory(place.resolve("classes"));
-      List<String> problems = files.write(witness.javac(), classes);
-      if (Thread.interrupted()) {
-        throw new InterruptedException(); // the compiler could not read the class path
-      }
+      List<String> problems = write(files, witness.javac(), classes);
       if (!problems.isEmpty()) {
         stays = keepsJvm;
         return Verdict.problem(problems, "");
@@ -180,6 +177,22 @@ public final class Judge implements AutoCloseable {
     } finally {
       leave(witness, stays);
     }
+  }
+
+  /** An interrupted compiler cannot read its libraries, and reports errors or throws. */
+  private static List<String> write(ClassFiles files, Javac javac, Path classes)
+      throws IOException, InterruptedException {
+    try {
+      List<String> problems = files.write(javac, classes);
+      if (!Thread.interrupted()) {
+        return problems;
+      }
+    } catch (RuntimeException failure) {
+      if (!Thread.interrupted()) {
+        throw failure;
+      }
+    }
+    throw new InterruptedException();
   }
 
   private synchronized Witness take(Exercise exercise) {
