@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import javax.tools.DiagnosticListener;
 import javax.tools.JavaCompiler;
 import javax.tools.JavaCompiler.CompilationTask;
@@ -40,7 +41,11 @@ final class Javac implements AutoCloseable {
       files.handleOption("-cp", List.of(System.getProperty("java.class.path")).iterator());
     }
     files.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(classes));
-    return compiler.getTask(null, files, listener, OPTIONS, null, sources);
+    // The compiler reads its list of releases once. An interrupt would leave it empty for good.
+    return CompletableFuture.supplyAsync(
+            () -> compiler.getTask(null, files, listener, OPTIONS, null, sources),
+            work -> new Thread(work, "javac").start())
+        .join();
   }
 
   @Override
