@@ -3,6 +3,7 @@ package dev.understudy.coach;
 import dev.understudy.coach.Verdict.Failure;
 import dev.understudy.coach.Verdict.Test;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Describes a verdict for the learner. */
@@ -64,14 +65,19 @@ public final class Report {
     if (!failure.lastEvents().isEmpty() && !exercise.isProject()) { // its evidence is in the text
       text.append("\n\nthe last events were\n").append(failure.lastEvents());
     }
-    String level = exercise.isProject() ? test.group().replace("level", " --level ") : "";
-    failure.seed().ifPresent(seed -> text.append("\n\nreplay   " + replay(exercise, seed) + level));
+    replay(exercise, test).ifPresent(command -> text.append("\n\nreplay   ").append(command));
     return text.toString();
   }
 
   /** The command that reproduces a failure. */
   public static String replay(Exercise exercise, long seed) {
     return "./lab exercises run " + exercise.number() + " --seed " + seed;
+  }
+
+  /** The same for a failed test, with its level in a project; empty if it names no seed. */
+  public static Optional<String> replay(Exercise exercise, Test test) {
+    String level = exercise.isProject() ? test.group().replace("level", " --level ") : "";
+    return test.failure().flatMap(Failure::seed).map(seed -> replay(exercise, seed) + level);
   }
 
   private static String many(int number, String word) {

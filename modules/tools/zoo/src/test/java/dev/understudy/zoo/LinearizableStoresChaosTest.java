@@ -34,7 +34,7 @@ class LinearizableStoresChaosTest {
   void raftIsLinearizable() {
     RaftOptions options = RaftOptions.defaults().withElectionTimeout(TIMEOUT).withSnapshotEvery(10);
 
-    search(() -> new RaftNode(TIMEOUT)).assertKept();
+    Chaos.linearizableStore(() -> new RaftNode(TIMEOUT), RUNS, "a", "b", "c").assertKept();
     search(() -> new CoordinationNode(TIMEOUT)).assertKept();
     search(() -> new RaftServer(new KeyValueMachine(), options)).assertKept();
   }

@@ -108,8 +108,7 @@ public final class Feedback {
                 "output",
                 grade
                     .firstFailure(group)
-                    .map(test ->
-                        test.moral() + "\n\n" + explain(grade, test.failure().orElseThrow()))
+                    .map(test -> test.moral() + "\n\n" + explain(grade, test))
                     .orElse(String.join("\n", grade.verdict().problems())));
       }
     }
@@ -139,7 +138,7 @@ public final class Feedback {
 
   private static String failingRun(Grade grade, Verdict.Test test) {
     Verdict.Failure failure = test.failure().orElseThrow();
-    String html = element("p", "Failed: " + test.moral()) + element("pre", explain(grade, failure));
+    String html = element("p", "Failed: " + test.moral()) + element("pre", explain(grade, test));
     if (!failure.lastEvents().isEmpty()) {
       html += "<details><summary>The last events</summary>" + element("pre", failure.lastEvents())
           + "</details>";
@@ -161,12 +160,12 @@ public final class Feedback {
     return (file + "\n" + String.join("\n", grade.remarks())).strip();
   }
 
-  private static String explain(Grade grade, Verdict.Failure failure) {
+  private static String explain(Grade grade, Verdict.Test test) {
+    Verdict.Failure failure = test.failure().orElseThrow();
     return failure.text()
         + (failure.place().isEmpty() ? "" : "\nat " + failure.place())
-        + failure
-            .seed()
-            .map(seed -> "\n\nreplay: " + Report.replay(grade.exercise(), seed))
+        + Report.replay(grade.exercise(), test)
+            .map(command -> "\n\nreplay: " + command)
             .orElse("");
   }
 

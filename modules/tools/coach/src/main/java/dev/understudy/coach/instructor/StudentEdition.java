@@ -37,9 +37,10 @@ public final class StudentEdition {
       "notebooks",
       "pom.xml");
 
-  /** The answers, finished capstones, and the tests that need answers or the instructor's notes. */
+  /** The answers, finished capstones and stores, and the tests that need answers or the instructor's notes. */
   private static final String ANSWERS = "exercises/[^/]+/(solution|mutants|yours)|exercises/src"
-      + "|notebooks/answers(\\.json)?|.*/(Schedules|\\w*PaymentCluster)Test\\.java";
+      + "|notebooks/answers(\\.json)?|.*/(Schedules|\\w*PaymentCluster)Test\\.java"
+      + "|modules/instruments/chaos/src/test/.*/store"; // its store passes six levels of P1
 
   /** Files that builds and tools create. */
   private static final Set<String> MADE =

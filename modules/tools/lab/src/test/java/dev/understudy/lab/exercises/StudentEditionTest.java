@@ -44,6 +44,7 @@ class StudentEditionTest {
         "modules/toy/target/Toy.class",
         "modules/toy/Toy.java",
         "modules/toy/RaftPaymentClusterTest.java",
+        "modules/instruments/chaos/src/test/java/store/Viewstamped.java",
         "submissions/alice/Tiny.java",
         ".git/config")) {
       Files.createDirectories(project.resolve(name).getParent());
