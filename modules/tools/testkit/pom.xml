@@ -24,5 +24,11 @@
       <artifactId>understudy-chaos</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- Puts probes into a copy of the user's classes. -->
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm</artifactId>
+      <version>9.11.1</version>
+    </dependency>
   </dependencies>
 </project>

@@ -7,7 +7,9 @@ import dev.understudy.chaos.Subject;
 import dev.understudy.chaos.Swarm;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.raft.StateMachine;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -18,6 +20,10 @@ import java.util.random.RandomGenerator;
  * A chaos test of a {@link StateMachine}. Three members replicate it in virtual time while they crash,
  * pause, lose messages and exchange snapshots. They must behave like one instance to which none of this
  * happens. A failure is shrunk to the few commands and faults that it needs.
+ *
+ * <p>The class must also not read a clock, random numbers or its environment, nor depend on the order
+ * of a hash collection. That is checked on copies of the application's classes, as far as the commands
+ * reach. A library is not looked into, nor is a lambda that the constructor is given.
  *
  * <pre>{@code
  * MachineChaos.of(Stock::new, random -> new Order("bear", random.nextInt(-3, 4)))
@@ -35,9 +41,14 @@ public final class MachineChaos<C, R, S> {
   private final Supplier<? extends StateMachine<C, R, S>> machines;
   private final Function<RandomGenerator, C> commands;
   private final Map<String, Predicate<S>> invariants = new LinkedHashMap<>();
+  private final List<String> ignored = new ArrayList<>();
+  private final MachineChaos<?, ?, ?> previous; // null unless this is an upgrade
 
   private MachineChaos(
-      Supplier<? extends StateMachine<C, R, S>> machines, Function<RandomGenerator, C> commands) {
+      Supplier<? extends StateMachine<C, R, S>> machines,
+      Function<RandomGenerator, C> commands,
+      MachineChaos<?, ?, ?> previous) {
+    this.previous = previous;
     this.machines = machines;
     this.commands = commands;
   }
@@ -50,13 +61,39 @@ public final class MachineChaos<C, R, S> {
    */
   public static <C, R, S> MachineChaos<C, R, S> of(
       Supplier<? extends StateMachine<C, R, S>> machines, Function<RandomGenerator, C> commands) {
-    return new MachineChaos<>(machines, commands);
+    return new MachineChaos<>(machines, commands, null);
   }
 
   /** Adds an invariant that the state must satisfy after every command, and returns this test. */
   public MachineChaos<C, R, S> always(String invariant, Predicate<S> holds) {
     invariants.merge(invariant, holds, Predicate::and);
     return this;
+  }
+
+  /**
+   * Lets a method read a clock or the like, because the value only feeds a log or a metric. Returns
+   * this test.
+   *
+   * @param method as a failure names it: {@code "Stock.measure"}
+   */
+  public MachineChaos<C, R, S> ignoring(String method) {
+    ignored.add(method);
+    return this;
+  }
+
+  /**
+   * Returns a test of both classes, and of a rolling release from this one to the next. Members are
+   * restarted with the new class one at a time, during faults. It must read the old commands and
+   * state, and give the same answers and state whenever it takes over.
+   *
+   * @param machines makes a machine of the new class
+   * @param commands draws a command of the new class
+   */
+  public <D, Q, T> MachineChaos<D, Q, T> upgradingTo(
+      Supplier<? extends StateMachine<D, Q, T>> machines, Function<RandomGenerator, D> commands) {
+    MachineChaos<D, Q, T> next = new MachineChaos<>(machines, commands, this);
+    next.ignored.addAll(ignored);
+    return next;
   }
 
   /**
@@ -68,7 +105,23 @@ public final class MachineChaos<C, R, S> {
     if (seeds < 1) {
       throw new IllegalArgumentException("a test needs at least 1 seed, not " + seeds);
     }
-    Subject subject = new MachineSubject<>(machines, commands, invariants);
+    new Determinism<>(machines, commands, ignored)
+        .check(seeds, () -> play(new MachineSubject<>(machines, commands, invariants, null), seeds));
+    if (previous != null) {
+      previous.run(seeds);
+      Upgrade<?, ?, ?> upgrade = previous.asUpgrade();
+      for (int seed = 1; seed <= seeds; seed++) {
+        upgrade.check(machines.get(), seed);
+      }
+      play(new MachineSubject<>(machines, commands, invariants, upgrade), seeds);
+    }
+  }
+
+  private Upgrade<C, R, S> asUpgrade() {
+    return new Upgrade<>(machines, commands);
+  }
+
+  private static void play(Subject subject, int seeds) {
     boolean wasApplied = false;
     for (int seed = 1; seed <= seeds; seed++) {
       ChaosRun.Result run = ChaosRun.of(subject, Swarm.draw(subject, seed), Keep.NOTHING);

@@ -11,6 +11,7 @@ import dev.understudy.raft.OutcomeUnknownException;
 import dev.understudy.raft.RaftClient;
 import dev.understudy.raft.RaftOptions;
 import dev.understudy.raft.RaftServer;
+import dev.understudy.raft.RefusedException;
 import dev.understudy.raft.StateMachine;
 import dev.understudy.sim.RandomStream;
 import io.vertx.core.Future;
@@ -36,8 +37,13 @@ final class MachineSubject<C, R, S> implements Subject {
   private static final RaftOptions OPTIONS =
       RaftOptions.defaults().withElectionTimeout(Duration.ofMillis(150)).withSnapshotEvery(2);
 
-  /** The client submits this command. */
-  record Submit(String json) {}
+  sealed interface Act {}
+
+  /** The client submits this command, perhaps as the release before an upgrade writes it. */
+  record Submit(String json, boolean isOld) implements Act {}
+
+  /** One more member is restarted with the new class. */
+  record UpgradeNext() implements Act {}
 
   private record Call<R>(Submit submit, Future<R> answer) {}
 
@@ -46,12 +52,15 @@ final class MachineSubject<C, R, S> implements Subject {
   private final Map<String, Predicate<S>> invariants;
   private final Class<? extends StateMachine<C, R, S>> type;
   private final ValueCodec<C> codec;
+  private final Upgrade<?, ?, ?> upgrade; // null if all members start with the same class as they end
 
   @SuppressWarnings("unchecked") // getClass() loses the type arguments
   MachineSubject(
       Supplier<? extends StateMachine<C, R, S>> machines,
       Function<RandomGenerator, C> commands,
-      Map<String, Predicate<S>> invariants) {
+      Map<String, Predicate<S>> invariants,
+      Upgrade<?, ?, ?> upgrade) {
+    this.upgrade = upgrade;
     this.machines = machines;
     this.commands = commands;
     this.invariants = invariants;
@@ -84,17 +93,22 @@ final class MachineSubject<C, R, S> implements Subject {
 
   @Override
   public Class<?> acts() {
-    return Submit.class;
+    return Act.class;
   }
 
   @Override
   public Record drawAct(RandomStream random) {
-    return new Submit(codec.encode(commands.apply(random)));
+    if (upgrade != null && random.chance(0.6)) {
+      return random.chance(0.15) ? new UpgradeNext() : new Submit(upgrade.draw(random), true);
+    }
+    return new Submit(codec.encode(commands.apply(random)), false);
   }
 
   @Override
   public String words(Record act) {
-    return CLIENT + " submits " + codec.decode(((Submit) act).json());
+    return act instanceof Submit submit
+        ? CLIENT + " submits " + codec.decode(submit.json())
+        : "a member is restarted with the new class";
   }
 
   @Override
@@ -112,6 +126,7 @@ final class MachineSubject<C, R, S> implements Subject {
     private final Map<String, RaftServer> servers = new TreeMap<>();
     private final Reference<C, R, S> reference = new Reference<>(machines, invariants);
     private final ArrayDeque<Call<R>> calls = new ArrayDeque<>();
+    private final ArrayDeque<String> old = new ArrayDeque<>(); // members that are not upgraded yet
     private final Cluster cluster;
     private final Sometimes sometimes;
     private final RaftClient<C, R> client;
@@ -120,20 +135,29 @@ final class MachineSubject<C, R, S> implements Subject {
     Run(Cluster cluster, List<String> nodes, Sometimes sometimes) {
       this.cluster = cluster;
       this.sometimes = sometimes;
+      if (upgrade != null) {
+        old.addAll(nodes);
+      }
       cluster.startEach(this::newServer, nodes.toArray(String[]::new));
       client = RaftClient.of(type, cluster.client(CLIENT));
     }
 
     private RaftServer newServer(String name) {
       copies.put(name, machines.get());
-      servers.put(name, new RaftServer(copies.get(name), OPTIONS));
+      servers.put(name, new RaftServer(old.contains(name) ? upgrade.machines.get() : copies.get(name), OPTIONS));
       return servers.get(name);
     }
 
     @Override
     public void act(Record act) {
-      Submit submit = (Submit) act;
-      calls.add(new Call<>(submit, client.submit(codec.decode(submit.json()))));
+      if (act instanceof Submit submit) {
+        Future<R> answer = submit.isOld()
+            ? upgrade.submit(cluster.client(CLIENT), submit.json()).mapEmpty()
+            : client.submit(codec.decode(submit.json()));
+        calls.add(new Call<>(submit, answer));
+      } else if (!old.isEmpty()) {
+        cluster.end(cluster.begin(new Fault.Crash(old.poll(), null)));
+      }
     }
 
     @Override
@@ -141,15 +165,24 @@ final class MachineSubject<C, R, S> implements Subject {
       while (!calls.isEmpty() && calls.peek().answer().isComplete()) {
         Call<R> call = calls.poll();
         isInDoubt |= call.answer().cause() instanceof OutcomeUnknownException;
-        if (!isInDoubt) {
-          reference.checkAnswer(codec.decode(call.submit().json()), call.answer());
-          sometimes.saw(APPLIED, call.answer().succeeded() ? 1 : 0);
+        if (isInDoubt) {
+          continue;
         }
+        C command = codec.decode(call.submit().json());
+        if (upgrade == null) {
+          reference.checkAnswer(command, call.answer());
+        } else if (!(call.answer().cause() instanceof RefusedException)) {
+          reference.follow(command); // either class may have answered, and Upgrade compares them
+        }
+        sometimes.saw(APPLIED, call.answer().succeeded() ? 1 : 0);
       }
     }
 
     @Override
     public void judge(List<String> core) {
+      while (!old.isEmpty()) {
+        act(new UpgradeNext());
+      }
       Within within = new Within(cluster, Duration.ofMinutes(1));
       within.until(() -> calls.isEmpty() || calls.peekLast().answer().isComplete(), WORKS);
       check();

@@ -1,13 +1,13 @@
 package dev.understudy.testkit;
 
 import static dev.understudy.cluster.InvariantBroken.unless;
+import static dev.understudy.testkit.Codecs.copy;
 
 import dev.understudy.cluster.ValueCodec;
 import dev.understudy.raft.StateMachine;
 import io.vertx.core.Future;
 import java.util.ConcurrentModificationException;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -47,36 +47,50 @@ final class Reference<C, R, S> {
   /** Applies the next command, and compares with the cluster's result or refusal. */
   void checkAnswer(C command, Future<R> answer) {
     S before = copy(states, machine.snapshot());
-    Future<R> expected = apply(machine, command);
+    Future<R> expected = apply(machine, copy(commands, command));
     S after = machine.snapshot();
     boolean mayChange = expected.succeeded() && !machine.isReadOnly(command);
     unless(
-        mayChange || isSame(states, before, after),
+        mayChange || Codecs.isSame(states, before, after),
         UNCHANGED,
         () -> command + " changed " + before + " to " + after);
-    invariants.forEach(
-        (invariant, holds) -> unless(holds.test(after), invariant, () -> "the state is " + after));
+    checkInvariants(after);
     restored.restore(copy(states, after));
     unless(
-        isSame(states, after, restored.snapshot()),
+        Codecs.isSame(states, after, restored.snapshot()),
         REPLACED,
         () -> "restoring " + after + " over " + before + " gave " + restored.snapshot());
-    if (actsAlike(twin, apply(twin, command), expected)) { // or else apply is to blame
+    if (actsAlike(twin, apply(twin, copy(commands, command)), expected)) { // or else apply is to blame
       checkSnapshot(before, command, expected);
     }
     unless(
-        isSame(expected, answer),
+        isSame(results, expected, answer),
         SAME_ANSWER,
         () -> command + " got " + words(answer) + " instead of " + words(expected) + ADVICE);
+  }
+
+  /** Applies a command that the cluster has applied, and checks only the invariants. */
+  void follow(C command) {
+    Future<R> expected = apply(machine, command);
+    unless(
+        expected.succeeded(),
+        SAME_ANSWER,
+        () -> "the old class applied " + command + ", which got " + words(expected) + " from the new one");
+    checkInvariants(machine.snapshot());
+  }
+
+  private void checkInvariants(S state) {
+    invariants.forEach(
+        (invariant, holds) -> unless(holds.test(state), invariant, () -> "the state is " + state));
   }
 
   /** A new machine that has only the snapshot from before a command must execute it alike. */
   private void checkSnapshot(S before, C command, Future<R> expected) {
     StateMachine<C, R, S> fresh = machines.get();
     fresh.restore(copy(states, before));
-    Future<R> answer = apply(fresh, command);
+    Future<R> answer = apply(fresh, copy(commands, command));
     unless(actsAlike(fresh, answer, expected), COMPLETE, () -> {
-      String difference = isSame(expected, answer)
+      String difference = isSame(results, expected, answer)
           ? " left " + fresh.snapshot() + " instead of " + machine.snapshot()
           : " got " + words(answer) + " instead of " + words(expected);
       return "on a new machine restored from " + before + ", " + command + difference
@@ -85,20 +99,21 @@ final class Reference<C, R, S> {
   }
 
   private boolean actsAlike(StateMachine<C, R, S> other, Future<R> answer, Future<R> expected) {
-    return isSame(expected, answer) && isSame(states, machine.snapshot(), other.snapshot());
+    return isSame(results, expected, answer) && Codecs.isSame(states, machine.snapshot(), other.snapshot());
   }
 
   void checkState(String member, S state) {
     S expected = machine.snapshot();
     unless(
-        isSame(states, expected, state),
+        Codecs.isSame(states, expected, state),
         SAME_STATE,
         () -> member + " has " + state + " instead of " + expected + ADVICE);
   }
 
-  private Future<R> apply(StateMachine<C, R, S> instance, C command) {
+  /** The result or the refusal. */
+  static <C, R> Future<R> apply(StateMachine<C, R, ?> instance, C command) {
     try {
-      return Future.succeededFuture(instance.apply(copy(commands, command)));
+      return Future.succeededFuture(instance.apply(command));
     } catch (NullPointerException
         | IndexOutOfBoundsException
         | ClassCastException
@@ -110,22 +125,11 @@ final class Reference<C, R, S> {
     }
   }
 
-  private static <T> T copy(ValueCodec<T> codec, T value) {
-    return codec.decode(codec.encode(value));
+  static <T> boolean isSame(ValueCodec<T> codec, Future<T> one, Future<T> other) {
+    return one.failed() == other.failed() && Codecs.isSame(codec, one.result(), other.result());
   }
 
-  private boolean isSame(Future<R> one, Future<R> other) {
-    return one.failed() == other.failed() && isSame(results, one.result(), other.result());
-  }
-
-  /** Equal hash maps may differ as JSON, and arrays are equal only as JSON. */
-  private static <T> boolean isSame(ValueCodec<T> codec, T one, T other) {
-    String json = codec.encode(one);
-    String otherJson = codec.encode(other);
-    return json.equals(otherJson) || Objects.equals(codec.decode(json), codec.decode(otherJson));
-  }
-
-  private static String words(Future<?> answer) {
+  static String words(Future<?> answer) {
     return answer.succeeded()
         ? String.valueOf(answer.result())
         : "the refusal '" + answer.cause().getMessage() + "'";

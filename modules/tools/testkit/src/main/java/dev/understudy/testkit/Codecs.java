@@ -1,0 +1,26 @@
+package dev.understudy.testkit;
+
+import dev.understudy.cluster.ValueCodec;
+import dev.understudy.raft.StateMachine;
+import java.util.Objects;
+
+/** The codecs of a machine's three types. */
+record Codecs<C, R, S>(ValueCodec<C> commands, ValueCodec<R> results, ValueCodec<S> states) {
+  static <C, R, S> Codecs<C, R, S> of(Class<?> machine) {
+    return new Codecs<>(
+        ValueCodec.ofArgument(machine, StateMachine.class, 0),
+        ValueCodec.ofArgument(machine, StateMachine.class, 1),
+        ValueCodec.ofArgument(machine, StateMachine.class, 2));
+  }
+
+  static <T> T copy(ValueCodec<T> codec, T value) {
+    return codec.decode(codec.encode(value));
+  }
+
+  /** Equal hash maps may differ as JSON, and arrays are equal only as JSON. */
+  static <T> boolean isSame(ValueCodec<T> codec, T one, T other) {
+    String json = codec.encode(one);
+    String otherJson = codec.encode(other);
+    return json.equals(otherJson) || Objects.equals(codec.decode(json), codec.decode(otherJson));
+  }
+}

@@ -1,0 +1,84 @@
+package dev.understudy.testkit;
+
+import dev.understudy.cluster.Client;
+import dev.understudy.cluster.ValueCodec;
+import dev.understudy.raft.RaftClient;
+import dev.understudy.raft.StateMachine;
+import dev.understudy.sim.RandomStream;
+import io.vertx.core.Future;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * The release that a cluster is upgraded from. Each member changes its class at another place in the
+ * log, so they stay alike only if that place does not matter: to apply a command and then upgrade must
+ * give the same as to upgrade and then apply it.
+ */
+final class Upgrade<C, R, S> {
+  private static final String SAME = "SM9 the moment of an upgrade does not matter — but ";
+  private static final int COMMANDS = 100; // for each seed
+
+  final Supplier<? extends StateMachine<C, R, S>> machines;
+  private final Function<RandomGenerator, C> commands;
+  private final Class<? extends StateMachine<C, R, S>> type;
+  private final Codecs<C, R, S> from;
+
+  @SuppressWarnings("unchecked") // getClass() loses the type arguments
+  Upgrade(Supplier<? extends StateMachine<C, R, S>> machines, Function<RandomGenerator, C> commands) {
+    this.machines = machines;
+    this.commands = commands;
+    type = (Class<? extends StateMachine<C, R, S>>) machines.get().getClass();
+    from = Codecs.of(type);
+  }
+
+  /** Throws an {@link AssertionError} unless the new machine follows the old one step by step. */
+  <D, Q, T> void check(StateMachine<D, Q, T> next, int seed) {
+    StateMachine<C, R, S> old = machines.get();
+    Codecs<D, Q, T> to = Codecs.of(next.getClass());
+    RandomStream random = new RandomStream(seed, "commands");
+    String moment = "at the start";
+    for (int number = 1; number <= COMMANDS; number++) {
+      T late = read("the new class cannot read the old state", from.states(), old.snapshot(), to.states());
+      if (!Codecs.isSame(to.states(), late, next.snapshot())) {
+        throw new AssertionError(SAME + moment + ", a member that is upgraded then has " + late
+            + ", and one that was upgraded before has " + next.snapshot() + ". Let only new commands"
+            + " change a new field, or compute it from the old state with TypeRules.upgrade");
+      }
+      next.restore(late);
+      C command = commands.apply(random);
+      D stored = read("the new class cannot read the old command", from.commands(), command, to.commands());
+      Future<R> expected = Reference.apply(old, Codecs.copy(from.commands(), command));
+      Future<Q> given = Reference.apply(next, stored);
+      Future<R> answer = given.failed()
+          ? Future.failedFuture(given.cause())
+          : Future.succeededFuture(
+              read("an old client cannot read the new result", to.results(), given.result(), from.results()));
+      if (!Reference.isSame(from.results(), expected, answer)) {
+        throw new AssertionError(SAME + command + " got " + Reference.words(expected) + " from the old"
+            + " class, and " + Reference.words(answer) + " from the new one. Keep what an old command"
+            + " does, and add a new command");
+      }
+      moment = "after " + command;
+    }
+  }
+
+  /** An old command as JSON. */
+  String draw(RandomGenerator random) {
+    return from.commands().encode(commands.apply(random));
+  }
+
+  /** Sends a command as a client of the old release does. */
+  Future<R> submit(Client client, String json) {
+    return RaftClient.of(type, client).submit(from.commands().decode(json));
+  }
+
+  private static <A, B> B read(String failure, ValueCodec<A> writer, A value, ValueCodec<B> reader) {
+    String json = writer.encode(value);
+    try {
+      return reader.decode(json);
+    } catch (IllegalArgumentException unreadable) {
+      throw new AssertionError(SAME + failure + " " + json + ": " + unreadable.getMessage(), unreadable);
+    }
+  }
+}

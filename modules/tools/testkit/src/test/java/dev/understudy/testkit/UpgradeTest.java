@@ -1,0 +1,155 @@
+package dev.understudy.testkit;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.understudy.raft.StateMachine;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class UpgradeTest {
+  static class First implements StateMachine<First.Pay, Integer, First.Till> {
+    record Pay(int cents) {}
+
+    record Till(int sum) {}
+
+    private int sum;
+
+    @Override
+    public Integer apply(Pay pay) {
+      sum += pay.cents();
+      return sum;
+    }
+
+    @Override
+    public Till snapshot() {
+      return new Till(sum);
+    }
+
+    @Override
+    public void restore(Till till) {
+      sum = till.sum();
+    }
+  }
+
+  /** Adds a command and a field. Each subclass makes one mistake. */
+  static class Second implements StateMachine<Second.Order, Integer, Second.Till> {
+    sealed interface Order {}
+
+    record Pay(int cents) implements Order {}
+
+    record Tip(int coins) implements Order {}
+
+    record Till(int sum, int tips) {}
+
+    int sum;
+    int tips;
+
+    @Override
+    public Integer apply(Order order) {
+      if (order instanceof Pay pay) {
+        pay(pay.cents());
+      } else if (order instanceof Tip tip) {
+        tips += tip.coins();
+      }
+      return sum;
+    }
+
+    void pay(int cents) {
+      sum += cents;
+    }
+
+    @Override
+    public Till snapshot() {
+      return new Till(sum, tips);
+    }
+
+    @Override
+    public void restore(Till till) {
+      sum = till.sum();
+      tips = till.tips();
+    }
+  }
+
+  /** Holds one number, and its commands are one number. */
+  static class Bare implements StateMachine<Integer, Integer, Integer> {
+    private int last;
+
+    @Override
+    public Integer apply(Integer number) {
+      last = number;
+      return last;
+    }
+
+    @Override
+    public Integer snapshot() {
+      return last;
+    }
+
+    @Override
+    public void restore(Integer state) {
+      last = state;
+    }
+  }
+
+  private static MachineChaos<First.Pay, Integer, First.Till> first() {
+    return MachineChaos.of(First::new, random -> new First.Pay(random.nextInt(1, 9)));
+  }
+
+  private static MachineChaos<Second.Order, Integer, Second.Till> to(Supplier<Second> machines) {
+    return first()
+        .upgradingTo(
+            machines,
+            random ->
+                random.nextBoolean() ? new Second.Tip(1) : new Second.Pay(random.nextInt(-3, 9)));
+  }
+
+  @Test
+  @DisplayName("A release that adds a command and a field passes")
+  void sound() {
+    to(Second::new).run(Integer.getInteger("understudy.chaos.seeds", 3));
+  }
+
+  @Test
+  @DisplayName("An old command must do what it did, and leave a new field alone")
+  void oldCommands() {
+    Supplier<Second> rounding = () -> new Second() {
+      @Override
+      void pay(int cents) {
+        sum += cents / 2 * 2;
+      }
+    };
+    assertThatThrownBy(() -> to(rounding).run(1))
+        .hasMessageContainingAll("SM9", "from the old class");
+    Supplier<Second> counting = () -> new Second() {
+      @Override
+      void pay(int cents) {
+        super.pay(cents);
+        tips++;
+      }
+    };
+    assertThatThrownBy(() -> to(counting).run(1))
+        .hasMessageContainingAll("SM9", "tips=0", "upgraded before has", "tips=1");
+  }
+
+  @Test
+  @DisplayName("A new class that cannot read what is stored is found")
+  void unreadable() {
+    assertThatThrownBy(() -> first().upgradingTo(Bare::new, random -> 1).run(1))
+        .hasMessageContaining("cannot read the old state {\"sum\":0}");
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("Members of both releases differ over a new use of an old command")
+  void mixedCluster() {
+    Supplier<Second> refunding = () -> new Second() {
+      @Override
+      void pay(int cents) {
+        sum += cents < 0 ? 2 * cents : cents; // the first release never sent a negative amount
+      }
+    };
+    assertThatThrownBy(() -> to(refunding).run(10)).hasMessageContainingAll("SM2", "cents=-");
+  }
+}
