@@ -15,8 +15,12 @@ import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -24,8 +28,9 @@ import java.util.stream.Stream;
  * A client. It finds the leader, retries when it gets no answer, and numbers its operations, so
  * that the members apply each of them only once however often it is sent.
  *
- * <p>One operation is under way at a time; further ones wait. After {@link #DEADLINE} the client
- * gives up: a read has then failed, and the outcome of a write is unknown.
+ * <p>One operation is in flight at a time, unless the client is {@link #concurrent}; further ones
+ * wait. After {@link #DEADLINE} the client gives up: a read has then failed, and the outcome of a
+ * write is unknown.
  *
  * <p>An answer is a single value. A protocol that answers with several values and a causal context,
  * which the next write must return, needs its own client class.
@@ -34,28 +39,32 @@ public final class Client extends Node {
   /** The time limit for an operation, from its first attempt. */
   public static final Duration DEADLINE = Duration.ofSeconds(10);
 
+  /** How the reason of a failure begins if the operation never left the client's queue. */
+  public static final String NOT_SENT = "not sent: ";
+
+  private static final int LANES = 128; // of a concurrent client
   private static final Duration FIRST_PATIENCE = Duration.ofMillis(200);
   private static final Duration MOST_PATIENCE = Duration.ofSeconds(2);
   private static final Duration PAUSE_WITHOUT_LEADER = Duration.ofMillis(50);
   private static final Duration STAMP_LIFE = Duration.ofSeconds(1);
 
-  private record Call(
-      long sequence, Command command, String wish, Promise<Outcome<String>> promise) {}
-
   /** The state as seen by tests and tools. */
   public record State(long sequence, String target, int waiting, Duration patience) {}
 
   private final List<String> asks; // empty: all members
+  private final int lanes; // members remember one answer for each, so each has one call in flight
+  private final Duration deadline;
+  private final int maxWaiting;
   private final List<String> hinted = new ArrayList<>(); // members that are not among the peers
-  private final ArrayDeque<Call> calls = new ArrayDeque<>();
+  private final ArrayDeque<Call> queue = new ArrayDeque<>();
+  private final Map<Long, Call> inFlight = new LinkedHashMap<>(); // by sequence
+  private final BitSet busyLanes = new BitSet();
   private final OpenCalls openCalls = new OpenCalls();
   private long sequence; // volatile: each start is a new session
-  private int target;
-  private Duration patience = FIRST_PATIENCE;
-  private String silent = ""; // the member that last gave no answer to this call
-  private Duration silentUntil = Duration.ZERO;
+  private int lastTarget; // of the call that ended last; the next one begins there
+  private Duration lastPatience = FIRST_PATIENCE; // likewise, and only shown
   private Position position = Position.NONE; // of the operation that was done last
-  private Stamp stamp; // null unless the cluster gave one; the same for all attempts of a call
+  private Stamp lastStamp; // null unless the cluster gave one
   private Duration stampedAt = Duration.ZERO;
   private boolean wasStamped;
 
@@ -64,7 +73,34 @@ public final class Client extends Node {
    * serves clients. Without names it talks to all members, and to any leader that they name.
    */
   public Client(String... asks) {
-    this.asks = List.of(asks);
+    this(List.of(asks), 1, DEADLINE, Integer.MAX_VALUE);
+  }
+
+  private Client(List<String> asks, int lanes, Duration deadline, int maxWaiting) {
+    this.asks = asks;
+    this.lanes = lanes;
+    this.deadline = deadline;
+    this.maxWaiting = maxWaiting;
+  }
+
+  /** A {@link #concurrent(Duration, int) concurrent} client with 10 s and 10,000 operations. */
+  public static Client concurrent() {
+    return concurrent(DEADLINE, 10_000);
+  }
+
+  /**
+   * Creates a client for many callers, such as the requests of a web server. It has up to 128
+   * operations in flight, which share the commits of the cluster and take effect in any order.
+   *
+   * @param deadline the time limit for an operation, from its call; after that it is never sent
+   * @param maxWaiting how many more operations may wait; further ones fail at once
+   */
+  public static Client concurrent(Duration deadline, int maxWaiting) {
+    if (deadline.toMillis() < 1 || maxWaiting < 0) {
+      throw new IllegalArgumentException("expected a deadline of at least 1 ms and at least 0"
+          + " waiting operations, but got " + deadline.toMillis() + " ms and " + maxWaiting);
+    }
+    return new Client(List.of(), LANES, deadline, maxWaiting);
   }
 
   /** Sets a key. The result is the previous value, or null. */
@@ -107,10 +143,22 @@ public final class Client extends Node {
 
   /** Like {@link #execute(Command)}, with a requested durability, which the protocol defines. */
   public Future<Outcome<String>> execute(Command command, String wish) {
+    return call(command, wish, false);
+  }
+
+  /**
+   * Like {@link #execute(Command)}, but the command does not wait out an outage: if a sequential
+   * client gives up on an operation before it, it fails with {@link #NOT_SENT}.
+   */
+  public Future<Outcome<String>> offer(Command command) {
+    return call(command, "", true);
+  }
+
+  private Future<Outcome<String>> call(Command command, String wish, boolean failsInOutage) {
+    Duration calledAt = setting != null && isConcurrent() ? now() : Duration.ZERO;
     Supplier<Future<Outcome<String>>> operation =
-        () -> begin(promise -> enqueue(command, wish, promise));
-    boolean isEmbedded = setting != null && setting.world().isEmbedded();
-    return isEmbedded ? openCalls.run(promiseForCaller(), operation) : operation.get();
+        () -> begin(promise -> enqueue(new Call(command, wish, calledAt, failsInOutage, promise)));
+    return servesApplication() ? openCalls.run(promiseForCaller(), operation) : operation.get();
   }
 
   /**
@@ -124,12 +172,16 @@ public final class Client extends Node {
   @Override
   protected Handlers handlers() {
     return Handlers.of(ClientMessage.class, SessionMessage.class)
-        .on(Done.class, this::onDone)
-        .on(NotLeader.class, this::onNotLeader)
-        .on(Rejected.class, this::onRejected)
-        .on(Busy.class, this::onBusy)
-        .on(Stamp.class, this::onStamp)
-        .on(Forgotten.class, this::onForgotten)
+        .on(Done.class, (from, done) -> to(done.sequence(), call -> call.onDone(done)))
+        .on(
+            NotLeader.class,
+            (from, no) -> to(no.sequence(), call -> call.onNotLeader(from, no.leader())))
+        .on(
+            Rejected.class,
+            (from, no) -> to(no.sequence(), call -> call.end(Outcome.fail(no.reason()))))
+        .on(Busy.class, (from, busy) -> to(busy.sequence(), call -> call.onBusy(from)))
+        .on(Stamp.class, (from, stamp) -> to(stamp.sequence(), call -> call.onStamp(from, stamp)))
+        .on(Forgotten.class, (from, no) -> to(no.sequence(), call -> call.onForgotten(no)))
         .on(Roster.class, this::onRoster)
         .on(ConnectionRefused.class, this::onConnectionRefused)
         .answers(Request.class);
@@ -148,105 +200,50 @@ public final class Client extends Node {
 
   @Override
   public State state() {
-    return new State(sequence, targets().isEmpty() ? "" : target(), calls.size(), patience);
+    Optional<Call> oldest = inFlight.values().stream().findFirst();
+    return new State(
+        sequence,
+        targets().isEmpty() ? "" : member(oldest.map(call -> call.target).orElse(lastTarget)),
+        inFlight.size() + queue.size(),
+        oldest.map(call -> call.patience).orElse(lastPatience));
   }
 
-  private void enqueue(Command command, String wish, Promise<Outcome<String>> promise) {
+  private boolean isConcurrent() {
+    return lanes > 1;
+  }
+
+  private void enqueue(Call call) {
     // Before any attempt: a refusal by one member must not hide that another has taken the request.
     Optional<String> objection =
-        setting.world().objection(new Request(self(), sequence, command, wish));
+        setting.world().objection(new Request(self(), sequence, call.command, call.wish));
     if (objection.isPresent()) {
-      promise.complete(Outcome.fail(objection.get()));
-      return;
-    }
-    Call call = new Call(++sequence, command, wish, promise);
-    calls.add(call);
-    if (calls.size() == 1) {
-      beginCall();
-    }
-  }
-
-  private void beginCall() {
-    Call call = calls.peek();
-    traceCall(call.sequence(), call.command());
-    if (targets().isEmpty()) {
-      finish(
-          Outcome.fail(
-              "there was no member when this client joined: start the members first, in one process with Cluster.start"));
-      return;
-    }
-    patience = FIRST_PATIENCE;
-    silent = "";
-    if (stamp != null && now().minus(stampedAt).compareTo(STAMP_LIFE) > 0) {
-      stamp = null;
-    }
-    setTimer("give up", DEADLINE, this::giveUp);
-    attempt();
-  }
-
-  private void attempt() {
-    Call call = calls.peek();
-    String wish = stamp == null ? call.wish() : new Stamped(stamp.index(), call.wish()).text();
-    sendInSession(target(), new Request(sessionName(), call.sequence(), call.command(), wish));
-    setTimer("no answer", patience, this::onNoAnswer);
-  }
-
-  /** Doubles the wait, with some randomness so that clients do not retry all at the same time. */
-  private void onNoAnswer() {
-    long doubled = Math.min(patience.toMillis() * 2, MOST_PATIENCE.toMillis());
-    patience = Duration.ofMillis(doubled * 3 / 4 + random().nextInt((int) doubled / 4));
-    silent = target();
-    silentUntil = now().plus(patience);
-    askAnother();
-  }
-
-  /**
-   * During an election, skips the member that has just been silent. It is probably the leader that
-   * failed, and asking it would cost the doubled wait while its successor is already serving. In
-   * virtual time only clusters that give stamps get this, so that stored seeds and schedules of all
-   * others repeat their runs.
-   */
-  private void lookForLeader() {
-    boolean maySkip = (!setting.strict() || wasStamped) && now().compareTo(silentUntil) < 0;
-    if (maySkip && targets().get((target + 1) % targets().size()).equals(silent)) {
-      target++;
-    }
-    askAnother();
-  }
-
-  private void askAnother() {
-    target = (target + 1) % targets().size();
-    attempt();
-  }
-
-  private void onDone(String from, Done done) {
-    if (isCurrent(done.sequence())) {
-      position = done.position();
-      finish(Outcome.ok(done.result()));
+      call.promise.complete(Outcome.fail(objection.get()));
+    } else if (inFlight.size() == lanes && queue.size() >= maxWaiting) {
+      call.drop("too many operations are waiting; retry later");
+    } else {
+      call.number = ++sequence;
+      queue.add(call);
+      beginCalls();
     }
   }
 
-  private void onRejected(String from, Rejected rejected) {
-    if (isCurrent(rejected.sequence())) {
-      finish(Outcome.fail(rejected.reason()));
+  /** The queue needs no timer, because the calls in flight reach their deadlines first. */
+  private void beginCalls() {
+    while (inFlight.size() < lanes && !queue.isEmpty()) {
+      Call call = queue.poll();
+      if (call.isOverdue()) {
+        call.drop("it has waited " + limit() + " for the operations before it; retry later");
+      } else {
+        call.start();
+      }
     }
   }
 
-  /** A call keeps its first stamp: with a later one, a forgotten retry would pass as new. */
-  private void onStamp(String from, Stamp given) {
-    if (isCurrent(given.sequence()) && stamp == null) {
-      stamp = given;
-      stampedAt = now();
-      wasStamped = true;
-      target = Math.max(0, targets().indexOf(from));
-      attempt();
-    }
-  }
-
-  private void onForgotten(String from, Forgotten forgotten) {
-    if (isCurrent(forgotten.sequence())) {
-      stamp = null;
-      finish(Outcome.unknown(forgotten.reason()));
+  /** Passes an answer to its call, unless that has ended. */
+  private void to(long answered, Consumer<Call> handler) {
+    Call call = inFlight.get(answered);
+    if (call != null) {
+      handler.accept(call);
     }
   }
 
@@ -261,53 +258,9 @@ public final class Client extends Node {
     }
   }
 
-  /** Retries the same member after the wait for a missing answer. */
-  private void onBusy(String from, Busy busy) {
-    if (isCurrent(busy.sequence()) && from.equals(target())) {
-      setTimer("no answer", patience, this::attempt);
-    }
-  }
-
-  private void onNotLeader(String from, NotLeader answer) {
-    if (!isCurrent(answer.sequence()) || !from.equals(target())) {
-      return;
-    }
-    learn(answer.leader());
-    int leader = targets().indexOf(answer.leader());
-    if (leader >= 0 && leader != target) {
-      target = leader;
-      attempt();
-    } else {
-      setTimer("no answer", PAUSE_WITHOUT_LEADER, this::lookForLeader);
-    }
-  }
-
-  /** The member has died with the request, so no answer will come. */
+  /** The member has died with the requests, so no answer will come. */
   private void onConnectionRefused(String member, ConnectionRefused hint) {
-    if (!calls.isEmpty()) {
-      onNotLeader(member, new NotLeader(calls.peek().sequence(), ""));
-    }
-  }
-
-  private void giveUp() {
-    String silence = "no answer within " + DEADLINE.toSeconds() + " s";
-    List<String> troubles = setting.world().troubles();
-    if (!troubles.isEmpty()) {
-      silence += ": " + String.join("; ", troubles);
-    }
-    // A read without an answer changed nothing; a write may still be under way.
-    finish(calls.peek().command().isReadOnly() ? Outcome.fail(silence) : Outcome.unknown(silence));
-  }
-
-  private void finish(Outcome<String> outcome) {
-    cancelTimer("no answer");
-    cancelTimer("give up");
-    Call call = calls.poll();
-    traceReturn(call.sequence(), outcome);
-    call.promise().complete(outcome);
-    if (!calls.isEmpty()) {
-      beginCall();
-    }
+    List.copyOf(inFlight.values()).forEach(call -> call.onNotLeader(member, ""));
   }
 
   private List<String> targets() {
@@ -317,12 +270,186 @@ public final class Client extends Node {
         : Stream.concat(known.stream(), hinted.stream()).distinct().toList();
   }
 
-  private String target() {
+  private String member(int target) {
     List<String> targets = targets(); // may have become shorter
     return targets.get(target % targets.size());
   }
 
-  private boolean isCurrent(long answered) {
-    return !calls.isEmpty() && calls.peek().sequence() == answered;
+  private String limit() {
+    long millis = deadline.toMillis();
+    return millis % 1000 == 0 ? millis / 1000 + " s" : millis + " ms";
+  }
+
+  /** One operation, from its call through all attempts to its outcome. */
+  private final class Call {
+    private final Command command;
+    private final String wish;
+    private final Duration calledAt;
+    private final boolean failsInOutage;
+    private final Promise<Outcome<String>> promise;
+    private long number;
+    private int lane;
+    private int target;
+    private Stamp stamp; // the same for all attempts
+    private Duration patience = FIRST_PATIENCE;
+    private String silent = ""; // the member that last gave no answer
+    private Duration silentUntil = Duration.ZERO;
+
+    Call(
+        Command command,
+        String wish,
+        Duration calledAt,
+        boolean failsInOutage,
+        Promise<Outcome<String>> promise) {
+      this.command = command;
+      this.wish = wish;
+      this.calledAt = calledAt;
+      this.failsInOutage = failsInOutage;
+      this.promise = promise;
+    }
+
+    void start() {
+      lane = busyLanes.nextClearBit(0);
+      busyLanes.set(lane);
+      inFlight.put(number, this);
+      target = lastTarget;
+      traceCall(number, command);
+      if (targets().isEmpty()) {
+        end(
+            Outcome.fail(
+                "there was no member when this client joined: start the members first, in one process with Cluster.start"));
+        return;
+      }
+      stamp = now().minus(stampedAt).compareTo(STAMP_LIFE) > 0 ? null : lastStamp;
+      setTimer(inLane("give up"), timeLeft(), this::giveUp);
+      attempt();
+    }
+
+    private void attempt() {
+      if (isOverdue()) {
+        return; // after a pause, the timer that gives up may fire later than this one
+      }
+      String text = stamp == null ? wish : new Stamped(stamp.index(), wish).text();
+      sendInSession(member(target), new Request(inLane(sessionName()), number, command, text));
+      unlessAnswered(patience, this::onNoAnswer);
+    }
+
+    /** Doubles the wait, with some randomness so that clients do not retry all at the same time. */
+    private void onNoAnswer() {
+      long doubled = Math.min(patience.toMillis() * 2, MOST_PATIENCE.toMillis());
+      patience = Duration.ofMillis(doubled * 3 / 4 + random().nextInt((int) doubled / 4));
+      silent = member(target);
+      silentUntil = now().plus(patience);
+      askAnother();
+    }
+
+    /**
+     * During an election, skips the member that has just been silent. It is probably the leader that
+     * failed, and asking it would cost the doubled wait while its successor is already serving. In
+     * virtual time only clusters that give stamps get this, so that stored seeds and schedules of all
+     * others repeat their runs.
+     */
+    private void lookForLeader() {
+      boolean maySkip = (!setting.strict() || wasStamped) && now().compareTo(silentUntil) < 0;
+      if (maySkip && member(target + 1).equals(silent)) {
+        target++;
+      }
+      askAnother();
+    }
+
+    private void askAnother() {
+      target = (target + 1) % targets().size();
+      attempt();
+    }
+
+    void onDone(Done done) {
+      position = done.position();
+      end(Outcome.ok(done.result()));
+    }
+
+    /** A call keeps its first stamp: with a later one, a forgotten retry would pass as new. */
+    void onStamp(String from, Stamp given) {
+      if (stamp == null) {
+        stamp = given;
+        lastStamp = given;
+        stampedAt = now();
+        wasStamped = true;
+        target = Math.max(0, targets().indexOf(from));
+        attempt();
+      }
+    }
+
+    void onForgotten(Forgotten forgotten) {
+      lastStamp = null;
+      end(Outcome.unknown(forgotten.reason()));
+    }
+
+    /** Retries the same member after the wait for a missing answer. */
+    void onBusy(String from) {
+      if (from.equals(member(target))) {
+        unlessAnswered(patience, this::attempt);
+      }
+    }
+
+    void onNotLeader(String from, String leader) {
+      if (!from.equals(member(target))) {
+        return;
+      }
+      learn(leader);
+      int named = targets().indexOf(leader);
+      if (named >= 0 && named != target) {
+        target = named;
+        attempt();
+      } else {
+        unlessAnswered(PAUSE_WITHOUT_LEADER, this::lookForLeader);
+      }
+    }
+
+    private void giveUp() {
+      List<String> troubles = setting.world().troubles();
+      String silence = "no answer within " + limit()
+          + (troubles.isEmpty() ? "" : ": " + String.join("; ", troubles));
+      List<Call> hopeless = isConcurrent()
+          ? List.of()
+          : queue.stream().filter(next -> next.failsInOutage).toList();
+      if (!hopeless.isEmpty()) {
+        queue.removeIf(next -> next.failsInOutage);
+      }
+      // A read without an answer changed nothing; a write may still be in flight.
+      end(command.isReadOnly() ? Outcome.fail(silence) : Outcome.unknown(silence));
+      hopeless.forEach(next -> next.drop("the operation before it got " + silence));
+    }
+
+    void end(Outcome<String> outcome) {
+      cancelTimer(inLane("no answer"));
+      cancelTimer(inLane("give up"));
+      inFlight.remove(number);
+      busyLanes.clear(lane);
+      lastTarget = target;
+      lastPatience = patience;
+      traceReturn(number, outcome);
+      promise.complete(outcome);
+      beginCalls();
+    }
+
+    void drop(String reason) {
+      promise.complete(Outcome.fail(NOT_SENT + reason));
+    }
+
+    boolean isOverdue() {
+      return timeLeft().toMillis() < 1;
+    }
+
+    private Duration timeLeft() {
+      return isConcurrent() ? calledAt.plus(deadline).minus(now()) : deadline;
+    }
+
+    private void unlessAnswered(Duration wait, Runnable action) {
+      setTimer(inLane("no answer"), wait, action);
+    }
+
+    private String inLane(String name) {
+      return lane == 0 ? name : name + Envelope.LANE + lane;
+    }
   }
 }

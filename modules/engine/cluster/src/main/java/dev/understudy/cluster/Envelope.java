@@ -13,6 +13,15 @@ public record Envelope(long id, String from, String to, long answers, Object mes
   /** Separates the name of a node from what distinguishes its sessions. */
   static final char SESSION = '~';
 
+  /** Separates the name of a concurrent client from the number of one of its lanes. */
+  static final String LANE = SESSION + "lane";
+
+  /** Members take each lane for a client, and their answers all go to the same one. */
+  static String withoutLane(String name) {
+    int lane = name.indexOf(LANE);
+    return lane < 0 ? name : name.substring(0, lane);
+  }
+
   /** The node in the name of a sender or receiver, which may be that of one of its sessions. */
   public static String nodeOf(String name) {
     int session = name.indexOf(SESSION);

@@ -13,6 +13,7 @@ import java.util.Set;
 final class Life {
   private volatile boolean crashed;
   private final Promise<Throwable> failure = Promise.promise();
+  private final Promise<Void> end = Promise.promise();
   private volatile boolean started;
   private volatile boolean paused;
   private volatile long nanosPerEvent;
@@ -22,6 +23,7 @@ final class Life {
   void cutOff() {
     crashed = true;
     failCallers();
+    end.tryComplete();
   }
 
   /** Passes an answer to a caller that outlives this incarnation, or fails it at the end of that. */
@@ -58,6 +60,7 @@ final class Life {
 
   /** Ends this incarnation because it cannot go on. */
   void fail(Throwable cause) {
+    end.tryFail(cause);
     failure.tryComplete(cause);
     cutOff();
   }
@@ -65,6 +68,11 @@ final class Life {
   /** Completes with the cause if the node stops by itself. */
   Future<Throwable> failure() {
     return failure.future();
+  }
+
+  /** Completes when this incarnation ends, and fails with the cause if it stops by itself. */
+  Future<Void> end() {
+    return end.future();
   }
 
   boolean isCutOff() {

@@ -314,6 +314,19 @@ public abstract non-sealed class Node extends DurableNode {
     return setting == null || isOnLoop() ? Promise.promise() : setting.world().promiseForCaller();
   }
 
+  /**
+   * Completes when this node has crashed or was undeployed, and fails with the cause if it has stopped
+   * by itself. It calls back on any thread, and the node can do nothing any more.
+   */
+  protected final Future<Void> endOfLife() {
+    return life.end();
+  }
+
+  /** True if this node runs on the Vertx of an application, and not in a test or a notebook. */
+  protected final boolean servesApplication() {
+    return setting != null && setting.world().isEmbedded();
+  }
+
   /** A client inside this node, for code that runs next to the protocol. */
   public final Resident resident() {
     return resident;

@@ -47,7 +47,7 @@ final class Outbox {
       forResident.add(message);
       return;
     }
-    envelopes.add(envelope(ids.said(), from, to, answers, message));
+    envelopes.add(envelope(ids.said(), from, Envelope.withoutLane(to), answers, message));
   }
 
   /** Adds a message that expects an answer. */
