@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A client of a {@link StateMachine} that {@link RaftServer}s replicate. It finds the leader and
- * retries, and each command is applied at most once. Its commands run one after the other, in the order
- * of the calls; use several clients to have several in flight.
+ * retries, and each command is applied at most once. With a plain {@link Client} its commands run one
+ * after the other, in the order of the calls. With {@link Client#concurrent} many are in flight.
  *
  * @param <C> the commands
  * @param <R> their results
@@ -21,26 +21,28 @@ public final class RaftClient<C, R> {
 
   private final AtomicInteger waiting = new AtomicInteger();
   private final Encoding<C, R> encoding;
+  private final ClassLoader classes;
   private final Client client;
 
-  private RaftClient(Encoding<C, R> encoding, Client client) {
-    this.encoding = encoding;
+  private RaftClient(Class<?> machine, Client client) {
+    this.encoding = Encoding.of(machine);
+    this.classes = machine.getClassLoader();
     this.client = client;
   }
 
   /** Sends the commands of this machine through a client of any world. */
   public static <C, R> RaftClient<C, R> of(
       Class<? extends StateMachine<C, R, ?>> machine, Client client) {
-    return new RaftClient<>(Encoding.of(machine), client);
+    return new RaftClient<>(machine, client);
   }
 
   /**
    * Executes a write, or a read if the machine says that the command {@link StateMachine#isReadOnly is
    * read-only}. Both are linearizable. If a verticle calls this, the future completes on its context.
    *
-   * @return the result; or a failure with a {@link RefusedException}, or, after {@link
-   *     Client#DEADLINE} without an answer, with an {@link OutcomeUnknownException}. That time begins
-   *     when the commands before it have ended
+   * @return the result; or a failure with a {@link RefusedException}, or, at the client's deadline,
+   *     with an {@link OutcomeUnknownException}. The commands that wait behind such a command in a
+   *     sequential client fail with an {@link OverloadedException}
    */
   public Future<R> submit(C command) {
     Objects.requireNonNull(command, "the command is null");
@@ -52,19 +54,30 @@ public final class RaftClient<C, R> {
     }
     if (waiting.incrementAndGet() > MOST_WAITING) {
       waiting.decrementAndGet();
-      return Future.failedFuture(new RefusedException(MOST_WAITING
+      return Future.failedFuture(new OverloadedException(MOST_WAITING
           + " commands of this client are waiting: submit again when some have ended"));
     }
     return client
-        .execute(encoded)
+        .offer(encoded)
         .andThen(ended -> waiting.decrementAndGet())
-        .map(RaftClient::valueOf)
+        .map(outcome -> valueOf(outcome, classes))
         .map(encoding.readResult());
   }
 
   static String valueOf(Outcome<String> outcome) {
+    return valueOf(outcome, RaftClient.class.getClassLoader());
+  }
+
+  private static String valueOf(Outcome<String> outcome, ClassLoader classes) {
     if (outcome instanceof Outcome.Fail<String> fail) {
-      throw new RefusedException(fail.reason());
+      String reason = fail.reason();
+      if (reason.startsWith(MachineRefusedException.PREFIX)) {
+        throw new MachineRefusedException(
+            reason.substring(MachineRefusedException.PREFIX.length()), classes);
+      }
+      throw reason.startsWith(Client.NOT_SENT)
+          ? new OverloadedException(reason)
+          : new RefusedException(reason);
     }
     if (outcome instanceof Outcome.Unknown<String> unknown) {
       throw new OutcomeUnknownException(unknown.reason());

@@ -18,9 +18,11 @@ import dev.understudy.raft.ServerMessage.InstallSnapshotReply;
 import dev.understudy.raft.ServerMessage.Join;
 import dev.understudy.raft.ServerMessage.TimeoutNow;
 import dev.understudy.raft.ServerMessage.Welcome;
+import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -67,9 +69,19 @@ public final class RaftServer extends RaftNode {
       boolean isJoining,
       boolean isReady) {}
 
+  /**
+   * What needs an operator's attention.
+   *
+   * @param lag on the leader, the number of entries that each other member has not acknowledged
+   * @param warnings present troubles, such as a snapshot that fails or states that differ
+   */
+  public record Health(SortedMap<String, Long> lag, List<String> warnings) {}
+
   final Host host = new Host();
+  final Monitor monitor = new Monitor(this);
   final RaftOptions options;
   final EncodedMachine<?, ?, ?> machine;
+  final boolean isKeyValueStore;
   final Sessions sessions = new Sessions();
   final Snapshots snapshots = new Snapshots(this);
   final CatchUp catchUp = new CatchUp(this);
@@ -84,8 +96,6 @@ public final class RaftServer extends RaftNode {
   // Volatile.
   private long syncedIndex; // the end of the log after the turn before this one
   private Duration currentAt; // when it last had all that its leader had committed; null if never
-  private volatile Status status = new Status(
-      Role.FOLLOWER, 0, "", 0, 0, 0, 0, Configuration.NONE, Configuration.NONE, false, false);
 
   /** Creates a founder with the default options. */
   public RaftServer(StateMachine<?, ?, ?> machine) {
@@ -103,11 +113,35 @@ public final class RaftServer extends RaftNode {
     super(options.electionTimeout(), options.heartbeat(), MAX_BATCH);
     this.options = options;
     this.machine = new EncodedMachine<>(machine);
+    isKeyValueStore = machine instanceof KeyValueMachine;
+    endOfLife().onComplete(end -> monitor.onEnd(end.cause()));
   }
 
-  /** The status after the last turn. Any thread may call this, and it copies no data. */
+  /**
+   * The status after the last turn. A member that has stopped is a follower that is not ready. Any
+   * thread may call this, and it copies no data.
+   */
   public Status status() {
-    return status;
+    return monitor.status();
+  }
+
+  /** The health after the last turn. Any thread may call this. */
+  public Health health() {
+    return monitor.health();
+  }
+
+  /**
+   * Tells a listener of each change of the leader, the members or the readiness. If a verticle calls
+   * this, the listener runs on its context; otherwise it must not block.
+   */
+  public RaftServer onChange(Consumer<Status> listener) {
+    monitor.listen(listener);
+    return this;
+  }
+
+  /** Completes when this member ends, and fails with the cause if it has stopped by itself. */
+  public Future<Void> stopped() {
+    return monitor.watch(endOfLife());
   }
 
   @Override
@@ -207,7 +241,7 @@ public final class RaftServer extends RaftNode {
 
   @Override
   protected void endOfTurn() {
-    syncedIndex = status.lastIndex();
+    syncedIndex = status().lastIndex();
     vacancy.endOfTurn();
     if (isLeader()) {
       requests.expireIfCrowded();
@@ -220,7 +254,7 @@ public final class RaftServer extends RaftNode {
     reads.endOfTurn();
     catchUp.endOfTurn();
     snapshots.compactIfDue();
-    status = new Status(
+    monitor.endOfTurn(new Status(
         role,
         currentTerm,
         leader,
@@ -231,7 +265,7 @@ public final class RaftServer extends RaftNode {
         membership.latest(),
         membership.committed(),
         admission.isWaiting(),
-        isReady());
+        isReady()));
   }
 
   @Override
@@ -356,6 +390,10 @@ public final class RaftServer extends RaftNode {
 
     void setTimer(String name, Duration delay, Runnable action) {
       RaftServer.this.setTimer(name, delay, action);
+    }
+
+    boolean servesApplication() {
+      return RaftServer.this.servesApplication();
     }
 
     void trace(String remark) {

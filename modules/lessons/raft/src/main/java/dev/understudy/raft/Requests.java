@@ -4,7 +4,9 @@ import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.SessionMessage.Roster;
 import dev.understudy.cluster.SessionMessage.Stamp;
 import dev.understudy.cluster.SessionMessage.Stamped;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
@@ -19,7 +21,10 @@ final class Requests {
   private static final String EXPIRY = "raft expiry"; // its sequence is an index
 
   private final RaftServer raft;
-  private long expiryIndex; // volatile on leaders: of the last expiry that this one appended
+
+  // Volatile on leaders.
+  private final Map<String, Long> unanswered = new TreeMap<>(); // the sequence, by client
+  private long expiryIndex; // of the last expiry that this one appended
 
   Requests(RaftServer raft) {
     this.raft = raft;
@@ -35,9 +40,18 @@ final class Requests {
       giveStamp(request);
     } else if (stamp.get().wish().startsWith(Change.WISH)) {
       raft.membership.onRequest(request, stamp.get().wish().substring(Change.WISH.length()));
-    } else {
+    } else if (!absorbsRetry(request)) {
       onCommand(request, new Stamped(stamp.get().index(), "").text());
     }
+  }
+
+  /** A slow leader gets retries, and would become slower if each of them were another entry. */
+  private boolean absorbsRetry(Request request) {
+    Optional<Answer> known = raft.sessions.answerTo(request);
+    known.ifPresent(
+        answer -> raft.host.send(request.client(), answer.to(request, raft.position())));
+    return known.isPresent()
+        || unanswered.getOrDefault(request.client(), -1L) == request.sequence();
   }
 
   /** The commit index of a new leader may be so old that the stamp would count as expired. */
@@ -62,19 +76,27 @@ final class Requests {
     }
     boolean isReadOnly;
     try {
-      isReadOnly = raft.machine.isReadOnly(request);
+      isReadOnly =
+          isForLease(request) ? request.command().isReadOnly() : raft.machine.isReadOnly(request);
     } catch (RuntimeException | AssertionError | StackOverflowError unreadable) {
       raft.refuse(request, unreadable.toString());
       return;
     }
+    if (!wish.equals(SENT_ONCE)) {
+      unanswered.put(request.client(), request.sequence());
+    }
     if (isReadOnly) {
-      raft.reads.answer(request, () -> raft.machine.apply(request).to(request, raft.position()));
+      raft.reads.answer(request, () -> {
+        unanswered.remove(request.client(), request.sequence());
+        return execute(request).to(request, raft.position());
+      });
     } else {
       raft.propose(new Request(request.client(), request.sequence(), request.command(), wish));
     }
   }
 
   void becomeLeader() {
+    unanswered.clear();
     expiryIndex = raft.log.lastIndex();
     expireLater();
   }
@@ -112,16 +134,27 @@ final class Requests {
         raft.sessions.expire(request.sequence());
         yield null;
       }
-      case SENT_ONCE -> raft.machine.apply(request);
+      case SENT_ONCE -> execute(request);
       case Membership.AGREED ->
         once(request, index, () -> Answer.done(Encoding.unpack(request.command())));
       case Membership.REFUSED ->
         once(request, index, () -> Answer.refused(Encoding.unpack(request.command())));
-      default -> once(request, index, () -> raft.machine.apply(request));
+      default -> once(request, index, () -> execute(request));
     };
   }
 
+  private Answer execute(Request request) {
+    return isForLease(request)
+        ? raft.sessions.leases.apply(request.command())
+        : raft.machine.apply(request);
+  }
+
+  private boolean isForLease(Request request) {
+    return !raft.isKeyValueStore && Leases.accepts(request.command());
+  }
+
   private Answer once(Request request, long index, Supplier<Answer> execution) {
+    unanswered.remove(request.client(), request.sequence());
     return raft.sessions
         .known(request)
         .orElseGet(() -> raft.sessions.remember(request, index, execution.get()));

@@ -24,9 +24,10 @@ final class Sessions {
   /** The last request of a client, and the index of its entry. */
   record Session(String client, long sequence, long index, Answer answer) {}
 
-  /** All sessions, for a snapshot. */
-  record Table(long expiredTo, List<Session> sessions) {}
+  /** All sessions and leases, for a snapshot. */
+  record Table(long expiredTo, List<Session> sessions, Map<String, String> leases) {}
 
+  final Leases leases = new Leases();
   private final Map<String, Session> byClient = new LinkedHashMap<>(); // in the order of the log
   private long expiredTo; // the index of the newest session that has expired
   private long characters;
@@ -43,6 +44,13 @@ final class Sessions {
     return Stamped.parse(request.wish())
         .filter(stamp -> stamp.index() < expiredTo)
         .map(stamp -> EXPIRED);
+  }
+
+  /** The answer to this request, if it is the last one of its client that was applied. */
+  Optional<Answer> answerTo(Request request) {
+    return Optional.ofNullable(byClient.get(request.client()))
+        .filter(last -> last.sequence() == request.sequence())
+        .map(Session::answer);
   }
 
   Answer remember(Request request, long index, Answer answer) {
@@ -77,7 +85,7 @@ final class Sessions {
   }
 
   Table table() {
-    return new Table(expiredTo, List.copyOf(byClient.values()));
+    return new Table(expiredTo, List.copyOf(byClient.values()), leases.snapshot());
   }
 
   void restore(Table table) {
@@ -85,6 +93,7 @@ final class Sessions {
     characters = 0;
     expiredTo = table.expiredTo();
     table.sessions().forEach(this::add);
+    leases.restore(table.leases());
   }
 
   private Session oldest() {

@@ -1,0 +1,146 @@
+package dev.understudy.raft;
+
+import dev.understudy.raft.RaftNode.Role;
+import dev.understudy.raft.RaftServer.Health;
+import dev.understudy.raft.RaftServer.Status;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/** What an application sees of its member from any thread: status, health, changes and the log. */
+final class Monitor {
+  private static final Logger LOG = Logger.getLogger(RaftServer.class.getName());
+
+  private final RaftServer raft;
+  private final List<Consumer<Status>> listeners = new CopyOnWriteArrayList<>();
+  private final SortedMap<String, String> warnings = new TreeMap<>(); // by topic
+  private boolean hasEnded;
+  private volatile Health health = new Health(Collections.emptySortedMap(), List.of());
+  private volatile Status status = new Status(
+      Role.FOLLOWER, 0, "", 0, 0, 0, 0, Configuration.NONE, Configuration.NONE, false, false);
+
+  Monitor(RaftServer raft) {
+    this.raft = raft;
+  }
+
+  Status status() {
+    return status;
+  }
+
+  Health health() {
+    return health;
+  }
+
+  void listen(Consumer<Status> listener) {
+    listeners.add(onCallersContext(listener));
+  }
+
+  Future<Void> watch(Future<Void> end) {
+    return Future.future(seen -> end.onComplete(onCallersContext(seen::handle)::accept));
+  }
+
+  /** Reports a trouble with which the member goes on. It is logged once, until it is cleared. */
+  void warn(String topic, String text) {
+    if (warnings.put(topic, text) == null) {
+      LOG.warning(raft.self() + ": " + text);
+      raft.host.trace(text);
+    }
+  }
+
+  void clear(String topic) {
+    warnings.remove(topic);
+  }
+
+  void endOfTurn(Status now) {
+    SortedMap<String, Long> lag = new TreeMap<>();
+    if (raft.isLeader()) {
+      raft.others.forEach(one -> lag.put(one, now.lastIndex() - raft.matchIndex.get(one)));
+    }
+    publish(
+        now,
+        new Health(Collections.unmodifiableSortedMap(lag), List.copyOf(warnings.values())),
+        false);
+  }
+
+  /** The cause is null unless the member has stopped by itself. */
+  void onEnd(Throwable cause) {
+    Status last = status;
+    Status ended = new Status(
+        Role.FOLLOWER,
+        last.term(),
+        "",
+        last.logStart(),
+        last.commitIndex(),
+        last.lastIndex(),
+        last.sessions(),
+        last.members(),
+        last.committed(),
+        false,
+        false);
+    if (cause != null && raft.host.servesApplication()) {
+      LOG.log(Level.SEVERE, raft.self() + " has stopped: " + cause.getMessage(), cause);
+    }
+    List<String> why = cause == null ? List.of() : List.of("stopped: " + cause.getMessage());
+    publish(ended, new Health(Collections.emptySortedMap(), why), true);
+  }
+
+  /** The end may come from another thread while the last turn runs, and must stay. */
+  private void publish(Status now, Health itsHealth, boolean isEnd) {
+    Status before;
+    synchronized (this) {
+      if (hasEnded) {
+        return;
+      }
+      hasEnded = isEnd;
+      before = status;
+      health = itsHealth;
+      status = now;
+    }
+    boolean hasOtherLeader = !now.leader().equals(before.leader())
+        || (!now.leader().isEmpty() && now.term() != before.term());
+    boolean hasOtherMembers = !now.committed().equals(before.committed());
+    if (hasOtherLeader && !isEnd) {
+      log(
+          now.leader().isEmpty()
+              ? "no leader is known"
+              : now.leader() + " leads term " + now.term());
+    }
+    if (hasOtherMembers) {
+      log("the voters are " + now.committed().voters() + ", the learners "
+          + now.committed().learners());
+    }
+    if (hasOtherLeader || hasOtherMembers || now.isReady() != before.isReady()) {
+      listeners.forEach(listener -> listener.accept(now));
+    }
+  }
+
+  /** A test or a notebook has its trace for this. */
+  private void log(String change) {
+    if (raft.host.servesApplication()) {
+      LOG.info(raft.self() + ": " + change);
+    }
+  }
+
+  /** An exception of the application must not stop its member. */
+  private static <T> Consumer<T> onCallersContext(Consumer<T> listener) {
+    Context caller = Vertx.currentContext();
+    if (caller != null) {
+      return news -> caller.runOnContext(there -> listener.accept(news));
+    }
+    return news -> {
+      try {
+        listener.accept(news);
+      } catch (RuntimeException thrown) {
+        LOG.log(Level.WARNING, "a listener of a member has failed", thrown);
+      }
+    };
+  }
+}
