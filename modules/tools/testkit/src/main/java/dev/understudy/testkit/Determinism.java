@@ -60,7 +60,7 @@ final class Determinism<C, R, S> {
     } catch (ReflectiveOperationException | RuntimeException | LinkageError | StackOverflowError failed) {
       chaos.run(); // reports it if it is a bug of the class
       LOG.warning(type.getName() + " was not checked for clocks and hash order, because a copy of"
-          + " it failed with " + failed + ". Give it a constructor without parameters");
+          + " it failed with " + failed + ". Give it a constructor without parameters, or no lambdas");
       return;
     }
     chaos.run();
