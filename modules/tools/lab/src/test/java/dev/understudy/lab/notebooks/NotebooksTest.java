@@ -21,7 +21,6 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs the notebooks of the course, and the released ones. Learners change those of the course, so
@@ -54,8 +53,15 @@ class NotebooksTest {
         .matches(notebooks().size() + " notebooks, [1-9][0-9]* cells, 0 errors");
   }
 
+  /** Each release takes minutes, so the earlier ones run only on request, as before a release. */
+  static List<String> releases() {
+    return Boolean.getBoolean("understudy.released.all")
+        ? List.of("version-1", "0.3")
+        : List.of("0.3");
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"version-1", "0.3"})
+  @MethodSource("releases")
   @Tag("thorough")
   @Execution(ExecutionMode.CONCURRENT)
   @DisplayName("The notebooks of a released version still run")
