@@ -50,13 +50,14 @@ public final class RecordCodec {
   /** The longest JSON text that is written or read, in bytes. */
   public static final int MOST_BYTES = 16 << 20;
 
-  private static final int DEEPEST = 200; // reading 1000 levels overflows the stack
+  static final int DEEPEST = 200; // reading 1000 levels overflows the stack
 
   /**
    * Everything that can be written can be read, even if a single name or number has the full
    * length.
    */
   private final JsonMapper mapper = mapper(StreamReadConstraints.builder()
+          .maxNestingDepth(DEEPEST)
           .maxDocumentLength(MOST_BYTES)
           .maxStringLength(MOST_BYTES)
           .maxNameLength(MOST_BYTES)
@@ -68,7 +69,7 @@ public final class RecordCodec {
   /** The format, with these limits on what is read. */
   static JsonMapper.Builder mapper(StreamReadConstraints.Builder limits) {
     return JsonMapper.builder(JsonFactory.builder()
-            .streamReadConstraints(limits.maxNestingDepth(DEEPEST).build())
+            .streamReadConstraints(limits.build())
             .streamWriteConstraints(
                 StreamWriteConstraints.builder().maxNestingDepth(DEEPEST).build())
             .build())
@@ -248,7 +249,7 @@ public final class RecordCodec {
   }
 
   /** Tells Jackson which records a sealed interface permits. */
-  private static final class SealedTypes extends JacksonAnnotationIntrospector {
+  static class SealedTypes extends JacksonAnnotationIntrospector {
     private static final long serialVersionUID = 1;
 
     @Override
@@ -271,11 +272,11 @@ public final class RecordCodec {
     }
 
     /** An enum whose constants have bodies is sealed too. */
-    private static boolean isFamily(Class<?> type) {
+    boolean isFamily(Class<?> type) {
       return type.isSealed() && !type.isEnum();
     }
 
-    private static void collect(Class<?> type, List<NamedType> permitted) {
+    private void collect(Class<?> type, List<NamedType> permitted) {
       for (Class<?> subtype : type.getPermittedSubclasses()) {
         if (isFamily(subtype)) {
           collect(subtype, permitted);

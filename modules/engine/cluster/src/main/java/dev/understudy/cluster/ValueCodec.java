@@ -1,182 +1,183 @@
 package dev.understudy.cluster;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
+import dev.understudy.cluster.Fitting.Fit;
+import dev.understudy.cluster.Fitting.Grade;
 import java.io.IOException;
 import java.io.Reader;
+import java.io.StringReader;
 import java.io.Writer;
-import java.lang.reflect.RecordComponent;
-import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.nio.CharBuffer;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.UUID;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Converts the values of one type of an application to JSON and back, in the format of {@link
  * RecordCodec}. The type is checked when the codec is made, so that what is read equals what was
  * written. A value may be null and of any size. Maps and sets keep their order.
  *
+ * <p>It also reads what another release of the type wrote. A missing field is null, zero, false or
+ * empty, an unknown field is ignored, and a record may have become a case of a sealed interface. Any
+ * other change needs {@link TypeRules}.
+ *
  * @param <T> the type of the values
  */
 public final class ValueCodec<T> {
-  private static final List<Class<?>> SCALARS = List.of(
-      String.class,
-      Boolean.class,
-      Character.class,
-      Byte.class,
-      Short.class,
-      Integer.class,
-      Long.class,
-      Float.class,
-      Double.class,
-      BigInteger.class,
-      BigDecimal.class,
-      UUID.class,
-      Duration.class,
-      Instant.class,
-      LocalDate.class,
-      Void.class);
-  private static final List<Class<?>> KEYS =
-      List.of(String.class, Integer.class, Long.class, UUID.class);
-  private static final JsonMapper MAPPER = RecordCodec.mapper(StreamReadConstraints.builder()
-          .maxStringLength(Integer.MAX_VALUE)
-          .maxNameLength(Integer.MAX_VALUE)
-          .maxNumberLength(RecordCodec.MOST_BYTES))
-      .disable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
-      .addModule(new SimpleModule().addAbstractTypeMapping(Set.class, LinkedHashSet.class))
-      .build();
-
-  private final String name;
+  private final JavaType type;
+  private final TypeRules rules;
+  private final TypeForm form;
+  private final JsonMapper mapper;
   private final ObjectWriter writer;
   private final ObjectReader reader;
 
-  private ValueCodec(JavaType type, String place) {
-    check(type, place, new LinkedHashSet<>());
-    name = type.getRawClass().getSimpleName();
-    writer = MAPPER.writerFor(type);
-    reader = MAPPER.readerFor(type);
+  private ValueCodec(JavaType type, String place, Class<?> owner) {
+    this.type = type;
+    rules = TypeRules.of(owner);
+    mapper = rules.mapper();
+    form = new TypeForm(type, place, rules);
+    writer = mapper.writerFor(type);
+    reader = mapper.readerFor(type);
   }
 
   /**
-   * The codec of this type.
+   * The codec of this type, with the {@link TypeRules} that it declares.
    *
    * @throws IllegalArgumentException if it cannot be encoded; the message names the field
    */
   public static <T> ValueCodec<T> of(Class<T> type) {
-    return new ValueCodec<>(MAPPER.constructType(type), type.getSimpleName());
+    return new ValueCodec<>(ValueJson.PLAIN.constructType(type), type.getSimpleName(), type);
   }
 
-  /** The same for the type argument at this position, from 0, that a class gives to an interface. */
+  /**
+   * The same for the type argument at this position, from 0, that a class gives to an interface, with
+   * the rules of that class.
+   */
   public static <T> ValueCodec<T> ofArgument(Class<?> owner, Class<?> generic, int position) {
-    JavaType type =
-        MAPPER.constructType(owner).findSuperType(generic).containedTypeOrUnknown(position);
+    JavaType type = ValueJson.PLAIN
+        .constructType(owner)
+        .findSuperType(generic)
+        .containedTypeOrUnknown(position);
     return new ValueCodec<>(
-        type, "the type " + generic.getTypeParameters()[position] + " of " + owner.getName());
+        type,
+        "the type " + generic.getTypeParameters()[position] + " of " + owner.getName(),
+        owner);
   }
 
   /** Writes a value, or throws an {@link IllegalArgumentException} that says why it cannot. */
   public String encode(T value) {
     try {
-      return writer.writeValueAsString(value);
+      return writerOf(value).writeValueAsString(value);
     } catch (IOException cause) {
-      throw refusal("cannot write " + name + " as JSON", cause);
+      throw refusal("cannot write " + name() + " as JSON", cause);
     }
   }
 
   /** Reads a value, or throws an {@link IllegalArgumentException} that says why it cannot. */
   public T decode(String json) {
-    try {
-      return reader.readValue(json);
-    } catch (IOException cause) {
-      throw refusal("not a " + name, cause);
-    }
+    return read(() -> new StringReader(json));
   }
 
   /** Writes a large value as a text in parts of at most this many characters. */
   public List<String> encodeInParts(T value, int length) {
     PartWriter parts = new PartWriter(length);
     try {
-      writer.writeValue(parts, value);
+      writerOf(value).writeValue(parts, value);
       return parts.written;
     } catch (IOException cause) {
-      throw refusal("cannot write " + name + " as JSON", cause);
+      throw refusal("cannot write " + name() + " as JSON", cause);
     }
   }
 
   /** Reads what {@link #encodeInParts} wrote. */
   public T decodeParts(List<String> parts) {
+    return read(() -> new PartReader(parts.iterator()));
+  }
+
+  /** A hash that is equal for equal values in any JVM, whatever the order of their maps and sets. */
+  public long digest(T value) {
+    return new ValueDigest(rules).of(value);
+  }
+
+  /** Describes the type to another process. Types with the same names and fields have equal forms. */
+  public String form() {
+    return form.toString();
+  }
+
+  /** True if a codec with this {@link #form} reads the text, perhaps by ignoring some fields. */
+  public static boolean isReadable(String form, String json) {
+    return TypeForm.parse(form).fit(ValueJson.tree(json)).grade() != Grade.UNREADABLE;
+  }
+
+  /**
+   * Why a codec with this {@link #form} cannot read the text or would lose a value; empty if it reads
+   * all of it.
+   *
+   * @param others the forms of other readers, which know the defaults of the fields that it ignores
+   */
+  public static Optional<String> whyUnreadable(
+      String form, String json, Collection<String> others) {
+    Object tree = ValueJson.tree(json);
+    Fit fit = TypeForm.parse(form).fit(tree);
+    if (fit.grade().compareTo(Grade.LOSSY) >= 0) {
+      return Optional.of(fit.reason());
+    }
+    return others.stream()
+        .map(TypeForm::parse)
+        .flatMap(other -> {
+          Fit read = other.fit(fit.json());
+          return read.grade() == Grade.UNREADABLE
+              ? Stream.empty()
+              : Fitting.lostField(other.fit(tree).json(), read.json(), "").stream();
+        })
+        .findFirst()
+        .map(field -> "unknown field " + field + " with a value");
+  }
+
+  /** Jackson forgets the type arguments of a sealed interface at the top. */
+  private ObjectWriter writerOf(T value) {
+    return value instanceof Record && type.isInterface() && type.hasGenericTypes()
+        ? mapper
+            .writerFor(
+                mapper.getTypeFactory().constructSpecializedType(type, value.getClass(), true))
+            .withRootName(value.getClass().getSimpleName())
+        : writer;
+  }
+
+  /** Only the text of another release is held in memory as a tree. */
+  private T read(Supplier<Reader> json) {
     try {
-      return reader.readValue(new PartReader(parts.iterator()));
+      try {
+        return reader.readValue(json.get());
+      } catch (JsonProcessingException ofAnotherRelease) {
+        Fit fit = form.fit(ValueJson.tree(json.get()));
+        if (fit.grade() == Grade.UNREADABLE) {
+          throw new IllegalArgumentException("not a " + name() + ": " + fit.reason()
+              + ". If an earlier release wrote it, convert it with TypeRules.upgrade");
+        }
+        return reader.readValue(ValueJson.text(fit.json()));
+      }
     } catch (IOException cause) {
-      throw refusal("not a " + name, cause);
+      throw refusal("not a " + name(), cause);
     }
   }
 
-  private static IllegalArgumentException refusal(String what, IOException cause) {
+  private String name() {
+    return type.getRawClass().getSimpleName();
+  }
+
+  static IllegalArgumentException refusal(String what, IOException cause) {
     String why =
         cause instanceof JsonProcessingException json ? RecordCodec.reason(json) : cause.toString();
     return new IllegalArgumentException(what + ": " + why, cause);
-  }
-
-  private static void check(JavaType type, String place, Set<JavaType> seen) {
-    Class<?> raw = type.getRawClass();
-    if (raw.isPrimitive() || raw.isEnum() || SCALARS.contains(raw) || !seen.add(type)) {
-      return;
-    }
-    if (type.isContainerType()) {
-      JavaType key = type.getKeyType();
-      if (key != null && !key.isEnumType() && !KEYS.contains(key.getRawClass())) {
-        throw new IllegalArgumentException(place + " is a map with keys of " + key.toCanonical()
-            + ": use String, Integer, Long, UUID or an enum as the key, or a list of records");
-      }
-      check(type.getContentType(), "an element of " + place, seen);
-    } else if (raw.isRecord()) {
-      for (RecordComponent field : raw.getRecordComponents()) {
-        check(
-            MAPPER.getTypeFactory().resolveMemberType(field.getGenericType(), type.getBindings()),
-            raw.getSimpleName() + "." + field.getName(),
-            seen);
-      }
-    } else if (raw.isSealed() && raw.isInterface()) {
-      checkNames(raw, new TreeMap<>());
-      for (Class<?> permitted : raw.getPermittedSubclasses()) {
-        check(MAPPER.constructType(permitted), "a case of " + raw.getSimpleName(), seen);
-      }
-    } else {
-      throw new IllegalArgumentException(place + " is " + raw.getName()
-          + ", which cannot be stored and read back: use a record, a sealed interface of records,"
-          + " an enum, a string, a number, UUID, Instant, LocalDate, Duration, or a list, set, map"
-          + " or array of these");
-    }
-  }
-
-  /** JSON tells the cases of a sealed interface apart by their simple names. */
-  private static void checkNames(Class<?> family, Map<String, Class<?>> byName) {
-    for (Class<?> permitted : family.getPermittedSubclasses()) {
-      if (permitted.isSealed() && permitted.isInterface()) {
-        checkNames(permitted, byName);
-      } else if (byName.computeIfAbsent(permitted.getSimpleName(), name -> permitted)
-          != permitted) {
-        throw new IllegalArgumentException(permitted.getName() + " and "
-            + byName.get(permitted.getSimpleName()).getName() + " have the same name: rename one");
-      }
-    }
   }
 
   private static final class PartWriter extends Writer {

@@ -102,7 +102,7 @@ class StateMachineTest {
     assertThat(cluster.await(cluster.client("bob").get("a")).toString()).contains("RaftClient");
     assertThat(cluster.await(cluster.client("bob").put("", " null")))
         .isInstanceOf(Outcome.Fail.class);
-    assertThat(cluster.await(cluster.client("bob").put("", "{}")).toString())
+    assertThat(cluster.await(cluster.client("bob").put("", "{\"name\":\"a\"}")).toString())
         .contains("not a Note");
     restart();
     assertThat(write("d", 1).result()).containsExactly("a");
@@ -176,9 +176,9 @@ class StateMachineTest {
   @Test
   @DisplayName("A stored command whose record has changed is quoted, with the field and the repair")
   void changedRecord() {
-    Request old = new Request("alice", 1, Encoding.pack("{\"title\":\"old\",\"length\":1}"), "");
+    Request old = new Request("alice", 1, Encoding.pack("{\"title\":\"old\",\"size\":1}"), "");
     assertThatThrownBy(() -> new EncodedMachine<>(new Diary()).apply(old))
-        .hasMessageContainingAll("Diary cannot read", "\"old\"", "'at'", "journal is intact")
+        .hasMessageContainingAll("Diary cannot read", "\"old\"", "[size]", "journal is intact")
         .hasMessageNotContaining("DeserializationFeature");
   }
 
@@ -194,8 +194,8 @@ class StateMachineTest {
   @DisplayName("A type that would not come back from JSON is refused at once, with its field")
   void unfitTypes() {
     record Loose(List<Object> things) {}
-    record Maybe(Optional<String> name) {}
-    record Keyed(Map<Note, String> byNote) {}
+    record Maybe(Optional<?> name) {}
+    record Keyed(Map<Object, String> byNote) {}
     assertThatThrownBy(() -> ValueCodec.of(Loose.class)).hasMessageContaining("Loose.things");
     assertThatThrownBy(() -> ValueCodec.of(Maybe.class)).hasMessageContaining("Maybe.name");
     assertThatThrownBy(() -> ValueCodec.of(Keyed.class)).hasMessageContaining("Keyed.byNote");

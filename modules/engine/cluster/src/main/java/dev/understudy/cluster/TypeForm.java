@@ -1,0 +1,296 @@
+package dev.understudy.cluster;
+
+import com.fasterxml.jackson.annotation.JacksonAnnotation;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The JSON of a type, described without its classes. Describing a type also checks it. */
+final class TypeForm {
+  enum Kind {
+    SCALAR,
+    ENUM,
+    LIST,
+    MAP,
+    RECORD,
+    SEALED,
+    STORED_AS,
+    ANNOTATED
+  }
+
+  /**
+   * One type. A number is the position of another part.
+   *
+   * @param members its fields, cases or constants, or its element under the empty name
+   * @param old the types from which it can be upgraded
+   */
+  record Part(Kind kind, String name, SortedMap<String, Integer> members, List<Integer> old) {}
+
+  static final List<Class<?>> SCALARS = List.of(
+      String.class,
+      Boolean.class,
+      Character.class,
+      Byte.class,
+      Short.class,
+      Integer.class,
+      Long.class,
+      Float.class,
+      Double.class,
+      boolean.class,
+      char.class,
+      byte.class,
+      short.class,
+      int.class,
+      long.class,
+      float.class,
+      double.class,
+      byte[].class,
+      char[].class,
+      BigInteger.class,
+      BigDecimal.class,
+      UUID.class,
+      Duration.class,
+      Instant.class,
+      LocalDate.class,
+      Void.class,
+      JsonObject.class,
+      JsonArray.class);
+
+  /** The type itself is the first. */
+  final List<Part> parts = new ArrayList<>();
+
+  /** Null in the form of another process. */
+  final TypeRules rules;
+
+  private final List<JavaType> types = new ArrayList<>();
+
+  /** Throws an {@link IllegalArgumentException} that names the field which cannot be read back. */
+  TypeForm(JavaType type, String place, TypeRules rules) {
+    this.rules = rules;
+    add(type, place);
+  }
+
+  private TypeForm(Part[] parts) {
+    this.parts.addAll(List.of(parts));
+    rules = null;
+  }
+
+  static TypeForm parse(String form) {
+    try {
+      return new TypeForm(ValueJson.PLAIN.readValue(form, Part[].class));
+    } catch (JsonProcessingException cause) {
+      throw ValueCodec.refusal("not the form of a type", cause);
+    }
+  }
+
+  @Override
+  public String toString() {
+    return ValueJson.text(parts);
+  }
+
+  Fitting.Fit fit(Object json) {
+    return new Fitting(this).fit(0, json);
+  }
+
+  /** Runs the application's conversion from an old part to a part of today. */
+  Object upgrade(int old, int part, Object json) throws IOException {
+    TypeRules.Upgrade<?> upgrade =
+        upgradesOf(types.get(part)).get(parts.get(part).old().indexOf(old));
+    JsonMapper mapper = rules.mapper();
+    Object value = convert(upgrade, ValueJson.text(json));
+    JavaType type = upgrade.type().isInstance(value) ? types.get(part) : null;
+    return ValueJson.tree(mapper.writerFor(type).writeValueAsString(value));
+  }
+
+  private <O> Object convert(TypeRules.Upgrade<O> upgrade, String json) throws IOException {
+    return upgrade.convert().apply(rules.mapper().readValue(json, upgrade.old()));
+  }
+
+  private List<TypeRules.Upgrade<?>> upgradesOf(JavaType type) {
+    return rules.upgrades.stream()
+        .filter(upgrade -> type.hasRawClass(upgrade.type()))
+        .toList();
+  }
+
+  private int add(JavaType type, String place) {
+    if (!types.contains(type)) {
+      Kind kind = kindOf(type, place);
+      String name =
+          kind == Kind.LIST || kind == Kind.MAP ? "" : type.getRawClass().getSimpleName();
+      Part part = new Part(kind, name, new TreeMap<>(), new ArrayList<>());
+      types.add(type);
+      parts.add(part);
+      part.members().putAll(membersOf(type, kind, place));
+      for (TypeRules.Upgrade<?> upgrade : upgradesOf(type)) {
+        part.old().add(add(typeOf(upgrade.old()), "the old form of " + place));
+      }
+    }
+    return types.indexOf(type);
+  }
+
+  private Kind kindOf(JavaType type, String place) {
+    Class<?> raw = type.getRawClass();
+    TypeRules.Codec<?, ?> codec = rules.codecOf(raw);
+    if (codec != null && codec.type() == raw) {
+      return Kind.STORED_AS;
+    } else if (SCALARS.contains(raw)) {
+      return Kind.SCALAR;
+    } else if (raw.isEnum() && codec == null) {
+      return Kind.ENUM;
+    } else if (raw.isRecord() && codec == null) {
+      return isAnnotated(raw) ? Kind.ANNOTATED : Kind.RECORD;
+    } else if (type.isContainerType() || raw == Optional.class) {
+      return type.isMapLikeType() ? Kind.MAP : Kind.LIST;
+    } else if (raw.isSealed() && raw.isInterface()) {
+      return Kind.SEALED;
+    }
+    throw new IllegalArgumentException(place + " is " + raw.getName()
+        + ", which cannot be stored and read back: use a record, a sealed interface of records, an"
+        + " enum, a string, a number, UUID, Currency, a type of java.time, JsonObject, or a list, set,"
+        + " map or array of these, or add a codec with TypeRules.codec");
+  }
+
+  private Map<String, Integer> membersOf(JavaType type, Kind kind, String place) {
+    Class<?> raw = type.getRawClass();
+    Map<String, Integer> members = new LinkedHashMap<>();
+    switch (kind) {
+      case SCALAR -> {}
+      case STORED_AS ->
+        members.put("", add(typeOf(rules.codecOf(raw).stored()), "the stored form of " + place));
+      case ENUM ->
+        Stream.of(raw.getEnumConstants())
+            .forEach(
+                constant -> members.put(rules.mapper().valueToTree(constant).asText(), 0));
+      case LIST, MAP -> {
+        if (kind == Kind.MAP) {
+          add(type.getKeyType(), "a key of " + place);
+          add(type.getContentType(), "an element of " + place);
+        }
+        members.put("", add(Containers.elementOf(type), "an element of " + place));
+        checkContainer(type, place);
+      }
+      case RECORD, ANNOTATED -> {
+        for (RecordComponent field : sorted(raw.getRecordComponents(), RecordComponent::getName)) {
+          JavaType fieldType = ValueJson.PLAIN
+              .getTypeFactory()
+              .resolveMemberType(field.getGenericType(), type.getBindings());
+          members.put(nameOf(field), add(fieldType, raw.getSimpleName() + "." + field.getName()));
+        }
+      }
+      case SEALED -> addCases(type, raw, members);
+    }
+    return members;
+  }
+
+  /** JSON tells the cases of a sealed interface apart by their simple names. */
+  private void addCases(JavaType family, Class<?> branch, Map<String, Integer> cases) {
+    for (Class<?> permitted : sorted(branch.getPermittedSubclasses(), Class::getSimpleName)) {
+      if (permitted.isSealed() && permitted.isInterface()) {
+        addCases(family, permitted, cases);
+        continue;
+      }
+      JavaType type = permitted.getTypeParameters().length == 0
+          ? typeOf(permitted)
+          : ValueJson.PLAIN.getTypeFactory().constructSpecializedType(family, permitted, true);
+      int part = add(type, "a case of " + branch.getSimpleName());
+      Integer namesake = cases.put(permitted.getSimpleName(), part);
+      if (namesake != null && namesake != part) {
+        throw new IllegalArgumentException(permitted.getName() + " and "
+            + types.get(namesake).getRawClass().getName() + " have the same name: rename one");
+      }
+    }
+  }
+
+  private void checkContainer(JavaType type, String place) {
+    Class<?> raw = type.getRawClass();
+    JavaType key = type.isMapLikeType() ? type.getKeyType() : Containers.elementOf(type);
+    String problem = null;
+    if (type.isMapLikeType() && key.isArrayType()) {
+      problem = "has arrays as keys, which equal no copy: use lists";
+    } else if (Stream.of(SortedMap.class, SortedSet.class, PriorityQueue.class)
+            .anyMatch(type::isTypeOrSubTypeOf)
+        && !isComparable(key.getRawClass())) {
+      problem = "is sorted, and a comparator is not stored: make " + key.toCanonical()
+          + " Comparable, or declare a List, Set or Map";
+    } else if (!raw.getName().startsWith("java.") && hasOwnState(raw)) {
+      problem = "has fields next to its elements, which would be lost: use a record";
+    } else if (!raw.isArray()
+        && !List.of(List.class, Map.class).contains(raw)
+        && !canCreate(type)) {
+      problem = "cannot be created when it is read: declare a List, Set or Map";
+    }
+    if (problem != null) {
+      throw new IllegalArgumentException(place + ", a " + raw.getName() + ", " + problem);
+    }
+  }
+
+  private boolean canCreate(JavaType type) {
+    try {
+      return rules.mapper().readValue("[]", type) != null;
+    } catch (JsonProcessingException noConstructor) {
+      return false;
+    }
+  }
+
+  private static boolean hasOwnState(Class<?> type) {
+    return Stream.of(type.getDeclaredFields())
+        .anyMatch(field ->
+            (field.getModifiers() & (Modifier.STATIC | Modifier.FINAL | Modifier.TRANSIENT)) == 0);
+  }
+
+  private static boolean isComparable(Class<?> type) {
+    return Comparable.class.isAssignableFrom(type)
+        || (type.isSealed()
+            && Stream.of(type.getPermittedSubclasses()).allMatch(TypeForm::isComparable));
+  }
+
+  /** With any annotation of Jackson but a field's name, only Jackson knows the JSON of a record. */
+  private static boolean isAnnotated(Class<?> type) {
+    return Stream.<AnnotatedElement[]>of(
+            new Class<?>[] {type}, type.getDeclaredMethods(), type.getDeclaredConstructors())
+        .flatMap(Stream::of)
+        .flatMap(element -> Stream.of(element.getAnnotations()))
+        .anyMatch(note -> !(note instanceof JsonProperty)
+            && note.annotationType().isAnnotationPresent(JacksonAnnotation.class));
+  }
+
+  private static String nameOf(RecordComponent field) {
+    JsonProperty note = field.getAccessor().getAnnotation(JsonProperty.class);
+    return note == null || note.value().isEmpty() ? field.getName() : note.value();
+  }
+
+  /** The order of declarations does not change a form. */
+  private static <E> List<E> sorted(E[] all, Function<E, String> name) {
+    return Arrays.stream(all).sorted(Comparator.comparing(name)).toList();
+  }
+
+  private static JavaType typeOf(Class<?> type) {
+    return ValueJson.PLAIN.constructType(type);
+  }
+}

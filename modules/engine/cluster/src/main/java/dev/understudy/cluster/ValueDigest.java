@@ -1,0 +1,88 @@
+package dev.understudy.cluster;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.lang.reflect.Array;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Hashes a value to 64 bits. It adds up the hashes of what has no order, and chains the others. */
+final class ValueDigest {
+  private final TypeRules rules;
+  private final Map<Class<?>, List<Method>> accessors = new LinkedHashMap<>();
+
+  ValueDigest(TypeRules rules) {
+    this.rules = rules;
+  }
+
+  long of(Object value) {
+    long hash = 0;
+    if (value == null) {
+      return -1;
+    } else if (value instanceof String text) {
+      for (int i = 0; i < text.length(); i++) {
+        hash = chain(hash, text.charAt(i));
+      }
+    } else if (value instanceof Integer || value instanceof Long || value instanceof Byte) {
+      hash = ((Number) value).longValue();
+    } else if (rules.codecOf(value.getClass()) != null) {
+      hash = of(rules.codecOf(value.getClass()).store(value));
+    } else if (value instanceof Record) {
+      hash = ofRecord(value);
+    } else if (value instanceof Map<?, ?> map) {
+      for (Map.Entry<?, ?> entry : map.entrySet()) {
+        hash += chain(chain(0, of(entry.getKey())), of(entry.getValue()));
+      }
+    } else if (value instanceof Collection<?> elements) {
+      boolean isOrdered = value instanceof List || value instanceof Deque;
+      for (Object element : elements) {
+        hash = isOrdered ? chain(hash, of(element)) : hash + of(element);
+      }
+    } else if (value.getClass().isArray()) {
+      for (int i = 0; i < Array.getLength(value); i++) {
+        hash = chain(hash, of(Array.get(value, i)));
+      }
+    } else if (value instanceof Optional<?> optional) {
+      hash = of(optional.orElse(null));
+    } else if (value instanceof JsonObject || value instanceof JsonArray) {
+      hash = of(ValueJson.tree(value.toString()));
+    } else if (value instanceof Double || value instanceof Float) {
+      hash = Double.doubleToLongBits(((Number) value).doubleValue());
+    } else {
+      hash = of(value instanceof Enum<?> constant ? constant.name() : value.toString());
+    }
+    return chain(1, hash);
+  }
+
+  private long ofRecord(Object value) {
+    long hash = 0;
+    for (Method accessor : accessors.computeIfAbsent(value.getClass(), ValueDigest::accessorsOf)) {
+      try {
+        hash += chain(accessor.getName().hashCode(), of(accessor.invoke(value)));
+      } catch (ReflectiveOperationException thrown) {
+        throw new IllegalArgumentException("cannot call " + accessor, thrown);
+      }
+    }
+    return chain(value.getClass().getSimpleName().hashCode(), hash);
+  }
+
+  private static List<Method> accessorsOf(Class<?> type) {
+    List<Method> methods =
+        Stream.of(type.getRecordComponents()).map(RecordComponent::getAccessor).toList();
+    methods.forEach(method -> method.setAccessible(true));
+    return methods;
+  }
+
+  private static long chain(long hash, long next) {
+    long mixed = (31 * hash + next + 1) * 0x9E3779B97F4A7C15L;
+    mixed = (mixed ^ (mixed >>> 32)) * 0x9E3779B97F4A7C15L;
+    return mixed ^ (mixed >>> 29);
+  }
+}
