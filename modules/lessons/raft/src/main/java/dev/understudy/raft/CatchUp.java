@@ -14,8 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A follower that needs entries which the leader no longer has gets a snapshot instead (§7). The leader
- * takes a fresh one for it, and keeps that in memory only while the follower answers.
+ * A follower that needs entries which the leader no longer has gets a snapshot instead (§7).
  */
 final class CatchUp {
   /** A snapshot on its way to a follower, which has this many pieces of it. */
@@ -64,8 +63,10 @@ final class CatchUp {
   /** Begins a snapshot for a follower that has just answered, if it needs one. */
   void heard(String follower) {
     if (isNeededBy(follower) && !outgoing.containsKey(follower) && raft.commitIndex > 0) {
-      behind.add(follower);
-      send(follower, new Outgoing(raft.position(), raft.snapshots.take(), 0));
+      raft.snapshots.forFollower(follower).ifPresent(pieces -> {
+        behind.add(follower);
+        send(follower, new Outgoing(Snapshots.header(pieces).last(), pieces, 0));
+      });
     }
   }
 
@@ -130,8 +131,7 @@ final class CatchUp {
     if (index <= raft.commitIndex || hasEntry(index, request.lastTerm())) { // 6
       raft.commit(index); // keeps the later entries, which it may have acknowledged
     } else if (collect(request) && request.done()) { // 2, 3
-      raft.log.replace(index, incoming.pieces()); // 5, 7
-      raft.snapshots.restore(incoming.pieces()); // 8
+      raft.snapshots.install(incoming.pieces()); // 5, 7, 8
       raft.host.trace("installs a snapshot up to entry " + index);
     } else { // 4
       raft.host.send(

@@ -12,21 +12,60 @@ import java.util.TreeMap;
 
 /** A {@link StateMachine} as the log sees it: commands, results and state are text. */
 final class EncodedMachine<C, R, S> {
+  /** This release of the class cannot read a command or a snapshot. The state is unchanged. */
+  static final class Unreadable extends IllegalStateException {
+    private static final long serialVersionUID = 1;
+
+    Unreadable(String what, String why) {
+      super(what + ": " + why
+          + ". Its journal is intact: start the member with a release that reads this");
+    }
+  }
+
+  /** An error in {@code apply} that another JVM may not have. The state may be half changed. */
+  static final class LocalError extends IllegalStateException {
+    private static final long serialVersionUID = 1;
+
+    LocalError(String message, Throwable cause) {
+      super(message, cause);
+    }
+  }
+
   private static final RecordCodec MESSAGES = new RecordCodec();
   private static final int ALWAYS_FITS = RecordCodec.MOST_BYTES / 8; // characters, even if escaped
   private static final int QUOTED = 200; // characters of a command in a message
+  private static final int MAX_REASON = 4000; // characters
   private static final String REPAIR =
       ". The member stops. Its journal is intact: correct the class and start the member again";
 
   private final StateMachine<C, R, S> machine;
+  private final String name;
   private final Encoding<C, R> encoding;
   private final ValueCodec<S> states;
 
   EncodedMachine(StateMachine<C, R, S> machine) {
     this.machine = machine;
+    name = machine.getClass().getName();
     encoding = Encoding.of(machine.getClass());
     states = ValueCodec.ofArgument(machine.getClass(), StateMachine.class, 2);
     UsedMachines.claim(machine);
+  }
+
+  String commandForm() {
+    return ValueCodec.ofArgument(machine.getClass(), StateMachine.class, 0).form();
+  }
+
+  String stateForm() {
+    return states.form();
+  }
+
+  long digest() {
+    return states.digest(machine.snapshot());
+  }
+
+  /** True if this class writes the command as it came. Throws if it has no such command. */
+  boolean writesAlike(Command command) {
+    return encoding.writeCommand().apply(encoding.readCommand().apply(command)).equals(command);
   }
 
   /** Throws if the machine has no such command. */
@@ -34,20 +73,16 @@ final class EncodedMachine<C, R, S> {
     return machine.isReadOnly(encoding.readCommand().apply(request.command()));
   }
 
-  /**
-   * An exception of the machine is the same on every member, so it is only an answer. A command that
-   * this member cannot read stops it, because the others may have applied it. So does an error that
-   * depends on its JVM.
-   */
+  /** What the machine throws is the same on every member, and only an answer, or a LocalError. */
   Answer apply(Request request) {
     C command = read(request);
     R result;
     try {
       result = machine.apply(command);
-    } catch (RuntimeException | AssertionError thrown) {
-      return Answer.refused(thrown.toString());
-    } catch (StackOverflowError | LinkageError thrown) {
-      throw failureOf("apply", thrown, " for " + beginningOf(request));
+    } catch (VirtualMachineError | LinkageError thrown) {
+      throw new LocalError(failureOf("apply", thrown) + " for " + beginningOf(request) + REPAIR, thrown);
+    } catch (Throwable thrown) { // also checked exceptions, which other languages throw freely
+      return refusal(thrown);
     }
     try {
       String text = encoding.writeResult().apply(result);
@@ -55,56 +90,93 @@ final class EncodedMachine<C, R, S> {
         MESSAGES.encode(new Done(request.sequence(), text)); // throws if it could not be sent
       }
       return Answer.done(text);
-    } catch (IllegalArgumentException unwritable) {
-      return Answer.forgotten("the command was applied, but: " + unwritable.getMessage());
+    } catch (Throwable unwritable) {
+      return Answer.forgotten("the command was applied, but: " + describe(unwritable));
+    }
+  }
+
+  static Answer refusal(Throwable thrown) {
+    return Answer.refused(MachineRefusedException.PREFIX + describe(thrown));
+  }
+
+  /** The text of an application's exception, which may be huge or fail itself. */
+  static String describe(Throwable thrown) {
+    try {
+      return shortened(thrown.toString(), MAX_REASON);
+    } catch (Throwable speechless) {
+      return thrown.getClass().getName();
     }
   }
 
   private C read(Request request) {
     try {
       return encoding.readCommand().apply(request.command());
-    } catch (IllegalArgumentException unreadable) {
-      throw new IllegalStateException(
-          machine.getClass().getName() + " cannot read the command " + beginningOf(request)
-              + " of its log, which is " + unreadable.getMessage()
-              + ". Stored records must keep their names and fields" + REPAIR,
-          unreadable);
+    } catch (Throwable unreadable) {
+      throw unreadable(request, describe(unreadable));
     }
   }
 
-  private static String beginningOf(Request request) {
-    String text = request.command() instanceof Command.Put put
-        ? put.value()
-        : request.command().toString();
-    return text.length() <= QUOTED ? text : text.substring(0, QUOTED) + "…";
+  Unreadable unreadable(Request request, String why) {
+    return new Unreadable(name + " cannot read the command " + beginningOf(request), why);
   }
 
+  private static String beginningOf(Request request) {
+    return shortened(
+        request.command() instanceof Command.Put put ? put.value() : request.command().toString(),
+        QUOTED);
+  }
+
+  private static String shortened(String text, int length) {
+    return text.length() <= length
+        ? text
+        : text.substring(0, text.offsetByCodePoints(length, -1)) + "…";
+  }
+
+  /** Throws unless the state can be written and read back, since it will replace the log. */
   List<String> snapshot(int partLength) {
     try {
-      return states.encodeInParts(machine.snapshot(), partLength);
-    } catch (RuntimeException | AssertionError | StackOverflowError | LinkageError thrown) {
-      throw failureOf("snapshot", thrown, "");
+      List<String> parts = states.encodeInParts(machine.snapshot(), partLength);
+      if (!(machine instanceof KeyValueMachine)) {
+        states.decodeParts(parts);
+      }
+      return parts;
+    } catch (Throwable thrown) {
+      throw new IllegalStateException(failureOf("snapshot", thrown), thrown);
     }
   }
 
   void restore(List<String> parts) {
+    S state;
     try {
-      machine.restore(states.decodeParts(parts));
-    } catch (RuntimeException | AssertionError | StackOverflowError | LinkageError thrown) {
-      throw failureOf("restore", thrown, "");
+      state = states.decodeParts(parts);
+    } catch (RuntimeException | AssertionError | LinkageError thrown) {
+      throw new Unreadable(name + " cannot read a snapshot", describe(thrown));
+    }
+    try {
+      machine.restore(state);
+    } catch (Throwable thrown) {
+      throw new IllegalStateException(failureOf("restore", thrown) + REPAIR, thrown);
     }
   }
 
-  private IllegalStateException failureOf(String method, Throwable cause, String occasion) {
-    return new IllegalStateException(
-        machine.getClass().getName() + "." + method + " failed with " + cause + occasion + REPAIR,
-        cause);
+  private String failureOf(String method, Throwable cause) {
+    if (cause instanceof OutOfMemoryError full && machine instanceof KeyValueMachine) {
+      throw full; // the store has outgrown the heap, and its process reports that
+    }
+    return name + "." + method + " failed with " + describe(cause);
   }
 
   /** The keys of a key-value store; the state of any other machine as JSON under "state". */
   SortedMap<String, String> data() {
-    return machine instanceof KeyValueMachine store
-        ? store.data()
-        : new TreeMap<>(Collections.singletonMap("state", states.encode(machine.snapshot())));
+    if (machine instanceof KeyValueMachine store) {
+      return store.data();
+    }
+    String state;
+    try {
+      state = states.encode(machine.snapshot());
+    } catch (Throwable unwritable) {
+      state = failureOf("snapshot", unwritable);
+    }
+    return new TreeMap<>(Collections.singletonMap("state", state));
   }
 }

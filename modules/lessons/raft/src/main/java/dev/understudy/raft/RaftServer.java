@@ -8,6 +8,7 @@ import dev.understudy.cluster.ConnectionRefused;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Position;
 import dev.understudy.raft.Admission.Origin;
+import dev.understudy.raft.EncodedMachine.Unreadable;
 import dev.understudy.raft.RaftMessage.AppendEntries;
 import dev.understudy.raft.RaftMessage.AppendEntriesReply;
 import dev.understudy.raft.RaftMessage.Entry;
@@ -16,9 +17,12 @@ import dev.understudy.raft.ServerMessage.ConfirmReply;
 import dev.understudy.raft.ServerMessage.InstallSnapshot;
 import dev.understudy.raft.ServerMessage.InstallSnapshotReply;
 import dev.understudy.raft.ServerMessage.Join;
+import dev.understudy.raft.ServerMessage.Release;
+import dev.understudy.raft.ServerMessage.ReleaseReply;
 import dev.understudy.raft.ServerMessage.TimeoutNow;
 import dev.understudy.raft.ServerMessage.Welcome;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
@@ -90,12 +94,15 @@ public final class RaftServer extends RaftNode {
   final Admission admission = new Admission(this);
   final Transfer transfer = new Transfer(this);
   final ReadIndex reads = new ReadIndex(this);
+  final Releases releases = new Releases(this);
+  final Withdrawals withdrawals = new Withdrawals(this);
   private final Requests requests = new Requests(this);
   private final Vacancy vacancy = new Vacancy(this);
 
   // Volatile.
   private long syncedIndex; // the end of the log after the turn before this one
   private Duration currentAt; // when it last had all that its leader had committed; null if never
+  private boolean isSuspended; // it has met something that its release cannot read
 
   /** Creates a founder with the default options. */
   public RaftServer(StateMachine<?, ?, ?> machine) {
@@ -144,6 +151,25 @@ public final class RaftServer extends RaftNode {
     return monitor.watch(endOfLife());
   }
 
+  /**
+   * Replaces this member's log with a snapshot now. Any thread may call this while the member runs.
+   *
+   * @return the last entry that the snapshot covers; or a failure if the state cannot be written, or
+   *     a voter could not read it yet
+   */
+  public Future<Long> snapshot() {
+    Promise<Long> taken = promiseForCaller();
+    begin(snapshots::demand).onSuccess(taken::tryComplete).onFailure(taken::tryFail);
+    endOfLife().onComplete(end -> taken.tryFail("the member has ended before its snapshot"));
+    return taken.future();
+  }
+
+  @Override
+  protected List<String> decidingMembers() {
+    Status now = status();
+    return now.isReady() ? now.members().voters() : List.of();
+  }
+
   @Override
   protected Handlers handlers() {
     return super.handlers()
@@ -154,6 +180,8 @@ public final class RaftServer extends RaftNode {
         .on(TimeoutNow.class, transfer::onTimeoutNow)
         .on(Confirm.class, reads::onConfirm)
         .on(ConfirmReply.class, reads::onReply)
+        .on(Release.class, releases::onRelease)
+        .on(ReleaseReply.class, releases::onReply)
         .on(Join.class, admission::onJoin)
         .on(Welcome.class, admission::onWelcome);
   }
@@ -163,10 +191,15 @@ public final class RaftServer extends RaftNode {
     log = openLogAfterSnapshot(Entry.class);
     Origin origin = load(Origin.class).orElseGet(this::firstStart);
     admission.begin(origin, random().nextLong() ^ wallClock().toEpochMilli());
+    if (!isKeyValueStore) {
+      releases.begin(load(Releases.History.class));
+    }
     if (log.start() == 0) {
       membership.beginAt(0, Configuration.of(origin.founders()));
+      snapshots.keepInitialState();
     } else {
       snapshots.restore(loadSnapshot(Snapshots.Piece.class));
+      withdrawals.readLog(log.start(), commitIndex);
     }
     if (admission.isWaiting()) {
       trace("has an empty disk, and waits until an operator adds or replaces it");
@@ -197,7 +230,7 @@ public final class RaftServer extends RaftNode {
   }
 
   boolean mayLead() {
-    return membership.mayLead() && admission.mayVoteFor(log.lastIndex(), lastLogTerm());
+    return !isSuspended && membership.mayLead() && admission.mayVoteFor(log.lastIndex(), lastLogTerm());
   }
 
   @Override
@@ -210,7 +243,9 @@ public final class RaftServer extends RaftNode {
     followers.becomeLeader();
     membership.becomeLeader();
     requests.becomeLeader();
+    withdrawals.becomeLeader();
     super.becomeLeader();
+    releases.becomeLeader();
   }
 
   // Leader
@@ -236,7 +271,7 @@ public final class RaftServer extends RaftNode {
   @Override
   protected boolean mayLeaveDuringSync(Record message) {
     boolean isOfLeader = message instanceof AppendEntries || message instanceof Done;
-    return isOfLeader && commitIndex <= syncedIndex;
+    return isOfLeader && commitIndex <= syncedIndex && !withdrawals.isPending();
   }
 
   @Override
@@ -253,7 +288,7 @@ public final class RaftServer extends RaftNode {
     transfer.endOfTurn();
     reads.endOfTurn();
     catchUp.endOfTurn();
-    snapshots.compactIfDue();
+    snapshots.endOfTurn(isSuspended);
     monitor.endOfTurn(new Status(
         role,
         currentTerm,
@@ -275,7 +310,9 @@ public final class RaftServer extends RaftNode {
     if (!catchUp.isNeededBy(follower)) {
       long end = isHeartbeat ? last : followers.nextBatch(follower, last);
       if (isHeartbeat || end >= next) {
-        super.sendAppendEntries(follower, end);
+        long commit = withdrawals.commitIndexFor(end);
+        send(follower, new AppendEntries(currentTerm, next - 1, termAt(next - 1), log.slice(next, end), commit));
+        nextIndex.put(follower, end + 1);
       }
     } else if (isHeartbeat) {
       catchUp.sendHeartbeat(follower);
@@ -304,27 +341,48 @@ public final class RaftServer extends RaftNode {
 
   @Override
   void onAppendEntries(String sender, AppendEntries request) {
+    AppendEntries rest = snapshots.withoutCovered(request);
+    fromLeader(sender, request.term(), () -> {
+      super.onAppendEntries(sender, rest);
+      membership.readLogAfter(rest.prevLogIndex());
+      if (request.term() == currentTerm && commitIndex >= request.leaderCommit()) {
+        currentAt = now();
+      }
+    });
+  }
+
+  private void onInstallSnapshot(String sender, InstallSnapshot request) {
+    fromLeader(sender, request.term(), () -> catchUp.onInstallSnapshot(sender, request));
+  }
+
+  /** A member that cannot read what it gets takes nothing more, and waits for its upgrade. */
+  private void fromLeader(String sender, long term, Runnable handler) {
     if (admission.isWaiting()) {
       admission.askToJoin(sender);
       return;
     }
-    AppendEntries rest = snapshots.withoutCovered(request);
-    super.onAppendEntries(sender, rest);
-    membership.readLogAfter(rest.prevLogIndex());
-    if (request.term() == currentTerm && commitIndex >= request.leaderCommit()) {
-      currentAt = now();
-    }
-  }
-
-  private void onInstallSnapshot(String sender, InstallSnapshot request) {
-    if (admission.isWaiting()) {
-      admission.askToJoin(sender);
-    } else {
-      catchUp.onInstallSnapshot(sender, request);
+    releases.tell(sender, term);
+    try {
+      if (!isSuspended) {
+        handler.run();
+      }
+    } catch (Unreadable unreadable) {
+      isSuspended = true;
+      monitor.warn("release", "waits for its upgrade, because " + unreadable.getMessage());
     }
   }
 
   // All members
+
+  @Override
+  void commit(long index) {
+    try {
+      withdrawals.commit(index, super::commit);
+    } catch (Unreadable unreadable) {
+      commitIndex--; // that entry was not applied
+      throw unreadable;
+    }
+  }
 
   @Override
   protected Record apply(Request request, Position position) {
@@ -346,7 +404,7 @@ public final class RaftServer extends RaftNode {
   private boolean isReady() {
     boolean isMember = voters.contains(self()) || admission.isLearner(self());
     boolean isCurrent = isLeader() || (currentAt != null && isWithin(2, currentAt));
-    return isMember && hasLeader() && hasCommittedInTerm() && isCurrent;
+    return isMember && !isSuspended && hasLeader() && hasCommittedInTerm() && isCurrent;
   }
 
   // For the additions

@@ -1,9 +1,11 @@
 package dev.understudy.raft;
 
+import dev.understudy.cluster.ClientMessage.Busy;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.SessionMessage.Roster;
 import dev.understudy.cluster.SessionMessage.Stamp;
 import dev.understudy.cluster.SessionMessage.Stamped;
+import dev.understudy.raft.EncodedMachine.LocalError;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -74,24 +76,51 @@ final class Requests {
               + LONGEST_COMMAND + " allowed: split it");
       return;
     }
-    boolean isReadOnly;
-    try {
-      isReadOnly =
-          isForLease(request) ? request.command().isReadOnly() : raft.machine.isReadOnly(request);
-    } catch (RuntimeException | AssertionError | StackOverflowError unreadable) {
-      raft.refuse(request, unreadable.toString());
+    if (raft.withdrawals.isPending()) { // or further ones could hold up the commit indefinitely
+      raft.host.send(request.client(), new Busy(request.sequence(), 1));
       return;
+    }
+    boolean isReadOnly = request.command().isReadOnly();
+    Optional<String> objection = Optional.empty();
+    try {
+      if (!isForLease(request)) {
+        objection = raft.releases.objectionTo(request);
+        isReadOnly = objection.isEmpty() && raft.machine.isReadOnly(request);
+      }
+    } catch (Throwable thrown) {
+      objection = Optional.of(EncodedMachine.describe(thrown));
     }
     if (!wish.equals(SENT_ONCE)) {
       unanswered.put(request.client(), request.sequence());
     }
-    if (isReadOnly) {
-      raft.reads.answer(request, () -> {
-        unanswered.remove(request.client(), request.sequence());
-        return execute(request).to(request, raft.position());
-      });
+    if (objection.isPresent()) {
+      refuse(request, wish, objection.get());
+    } else if (isReadOnly) {
+      raft.reads.answer(request, () -> read(request).to(request, raft.position()));
     } else {
       raft.propose(new Request(request.client(), request.sequence(), request.command(), wish));
+    }
+  }
+
+  /** Through the log, because another leader may have taken this request, or may take a late copy. */
+  private void refuse(Request request, String wish, String reason) {
+    if (wish.equals(SENT_ONCE)) {
+      raft.refuse(request, reason);
+    } else {
+      raft.propose(new Request(
+          request.client(), request.sequence(), Encoding.pack(reason), wish + Membership.REFUSED));
+    }
+  }
+
+  /** A read changes nothing, so even an error of this JVM is only an answer. */
+  private Answer read(Request request) {
+    unanswered.remove(request.client(), request.sequence());
+    try {
+      return isForLease(request)
+          ? raft.sessions.leases.apply(request.command())
+          : raft.machine.apply(request);
+    } catch (LocalError error) {
+      return EncodedMachine.refusal(error.getCause());
     }
   }
 
@@ -134,19 +163,27 @@ final class Requests {
         raft.sessions.expire(request.sequence());
         yield null;
       }
-      case SENT_ONCE -> execute(request);
+      case Releases.WISH -> {
+        raft.releases.apply(Encoding.unpack(request.command()));
+        yield null;
+      }
+      case Withdrawals.WISH -> null;
+      case SENT_ONCE -> execute(request, index);
       case Membership.AGREED ->
         once(request, index, () -> Answer.done(Encoding.unpack(request.command())));
-      case Membership.REFUSED ->
-        once(request, index, () -> Answer.refused(Encoding.unpack(request.command())));
-      default -> once(request, index, () -> execute(request));
+      default -> once(request, index, () -> execute(request, index));
     };
   }
 
-  private Answer execute(Request request) {
-    return isForLease(request)
-        ? raft.sessions.leases.apply(request.command())
-        : raft.machine.apply(request);
+  private Answer execute(Request request, long index) {
+    if (request.wish().endsWith(Membership.REFUSED)) {
+      return Answer.refused(Encoding.unpack(request.command()));
+    }
+    if (isForLease(request)) {
+      return raft.sessions.leases.apply(request.command());
+    }
+    raft.releases.checkCommand(request);
+    return raft.withdrawals.answerAt(index).orElseGet(() -> raft.machine.apply(request));
   }
 
   private boolean isForLease(Request request) {

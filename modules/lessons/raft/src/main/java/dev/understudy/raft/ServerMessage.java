@@ -26,4 +26,10 @@ public sealed interface ServerMessage {
 
   /** Answers {@link Join}: the receiver is a learner at this committed position. */
   record Welcome(long nonce, Position position) implements ServerMessage {}
+
+  /** Tells the leader of this term which forms of commands and state the sender reads. */
+  record Release(long term, String forms) implements ServerMessage {}
+
+  /** Confirms the {@link Release} whose forms have this hash code. */
+  record ReleaseReply(long term, int hash) implements ServerMessage {}
 }

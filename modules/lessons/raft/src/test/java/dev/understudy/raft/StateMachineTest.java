@@ -133,7 +133,7 @@ class StateMachineTest {
   }
 
   @Test
-  @DisplayName("A snapshot that throws stops the member with the name of the method")
+  @DisplayName("A snapshot that throws stops nothing, and the log is kept")
   void snapshotThrows() {
     start(() -> new Diary() {
       @Override
@@ -141,22 +141,27 @@ class StateMachineTest {
         throw new UnsupportedOperationException("later");
       }
     });
-    assertThatThrownBy(() -> write("a", 1)).hasStackTraceContaining(".snapshot failed with");
+    List.of("a", "b", "c").forEach(title -> write(title, 1));
+    restart();
+    assertThat(write("d", 1).result()).containsExactly("a", "b", "c");
   }
 
   @Test
-  @DisplayName("A stack overflow in apply stops the member and names the command")
+  @DisplayName("A stack overflow in apply is undone and refused, also by the only member")
   void applyOverflows() {
     start(() -> new Diary() {
       @Override
       public List<String> apply(Note note) {
-        throw new StackOverflowError();
+        List<String> before = super.apply(note);
+        if (note.title().equals("deep")) {
+          throw new StackOverflowError();
+        }
+        return before;
       }
     });
-    assertThatThrownBy(() -> write("deep", 1))
-        .hasStackTraceContaining(
-            ".apply failed with java.lang.StackOverflowError for {\"title\":\"deep\"")
-        .hasStackTraceContaining("correct the class");
+    write("a", 1);
+    assertThat(write("deep", 1).cause()).hasCauseInstanceOf(StackOverflowError.class);
+    assertThat(write("b", 1).result()).containsExactly("a");
   }
 
   @Test
