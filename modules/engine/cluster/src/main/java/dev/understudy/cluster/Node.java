@@ -131,6 +131,14 @@ public abstract non-sealed class Node extends DurableNode {
     return false;
   }
 
+  /**
+   * The members of which a majority must agree before a folder is put out of use, and must keep their
+   * own; empty while this node catches up. By default it decides alone. Any thread may call this.
+   */
+  protected List<String> decidingMembers() {
+    return List.of(self());
+  }
+
   /** The names of the other members. Among processes, a client's list follows their changes. */
   protected final List<String> peers() {
     List<String> current = setting.client() ? setting.world().members() : List.of();

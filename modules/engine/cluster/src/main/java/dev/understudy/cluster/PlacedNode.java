@@ -1,5 +1,7 @@
 package dev.understudy.cluster;
 
+import java.util.List;
+
 /** A node as its {@link Placement} sees it. Any thread may call these methods. */
 public final class PlacedNode {
   private final Node node;
@@ -16,6 +18,11 @@ public final class PlacedNode {
   /** As {@link Node#mayRejoinEmpty}. */
   public boolean mayRejoinEmpty() {
     return node.mayRejoinEmpty();
+  }
+
+  /** As {@link Node#decidingMembers}. */
+  public List<String> decidingMembers() {
+    return node.decidingMembers();
   }
 
   /** Stops the node. {@link Cluster#failure} then returns the cause. */

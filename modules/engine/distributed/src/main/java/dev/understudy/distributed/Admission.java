@@ -133,6 +133,10 @@ final class Admission {
     own = own.with(change.apply(own.cluster()));
   }
 
+  void onVote(Agreement.Vote vote) {
+    own = own.with(vote);
+  }
+
   /** Refuses the folder if a sound witness remembers another one, or a later state of it. */
   void checkAgainst(FolderIdentity witness) {
     if (own.isSeated() && isOfOurCluster(witness) && objection(witness, own).isEmpty()) {
@@ -186,6 +190,14 @@ final class Admission {
   /** The folders of the peers that have greeted recently, in the order of their names. */
   List<FolderIdentity> recent() {
     return greetingsWithin(GRACE_TICKS).stream().map(Greeting::folder).toList();
+  }
+
+  /** The recent greetings of the peers whose messages count. */
+  List<Greeting> soundPeers() {
+    Map<String, Long> trusted = trusted();
+    return greetingsWithin(GRACE_TICKS).stream()
+        .filter(peer -> trusted.containsKey(peer.folder().member()))
+        .toList();
   }
 
   private List<Greeting> greetingsWithin(long age) {

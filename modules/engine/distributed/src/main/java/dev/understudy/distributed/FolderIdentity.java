@@ -1,5 +1,6 @@
 package dev.understudy.distributed;
 
+import dev.understudy.distributed.Agreement.Vote;
 import dev.understudy.distributed.ClusterIdentity.Seat;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.random.RandomGenerator;
  * @param cluster not founded until the folder has taken its seat
  * @param runs the last starts of its node, oldest first
  * @param marks how far each member's journal was seen to reach, its own too
+ * @param vote its part in the last change of the cluster
  */
 record FolderIdentity(
     String member,
@@ -23,7 +25,8 @@ record FolderIdentity(
     int disk,
     ClusterIdentity cluster,
     List<Run> runs,
-    SortedMap<String, Mark> marks) {
+    SortedMap<String, Mark> marks,
+    Vote vote) {
   /** The id of a folder that had data before it had an identity. Its replica ids stay the same. */
   static final String INHERITED = "1";
 
@@ -54,12 +57,19 @@ record FolderIdentity(
         disk,
         ClusterIdentity.planned(list.members()),
         List.of(),
-        new TreeMap<>());
+        new TreeMap<>(),
+        Vote.NONE);
   }
 
   /** A new id for a folder or a cluster. */
   static String newId(RandomGenerator random) {
     return Long.toHexString(random.nextLong() | Long.MIN_VALUE);
+  }
+
+  /** A higher id for a run or a ballot. Its lower half is random. */
+  static long idAfter(long last, RandomGenerator random) {
+    long count = (last >>> Integer.SIZE) + 1;
+    return (count << Integer.SIZE) | Integer.toUnsignedLong(random.nextInt());
   }
 
   boolean isSeated() {
@@ -97,25 +107,28 @@ record FolderIdentity(
 
   FolderIdentity withRun(long lsn, RandomGenerator random) {
     List<Run> next = new ArrayList<>(runs.subList(runs.size() < RUNS_KEPT ? 0 : 1, runs.size()));
-    long count = (run() >>> Integer.SIZE) + 1;
-    next.add(new Run((count << Integer.SIZE) | Integer.toUnsignedLong(random.nextInt()), lsn));
-    return new FolderIdentity(member, protocol, id, disk, cluster, next, marks);
+    next.add(new Run(idAfter(run(), random), lsn));
+    return new FolderIdentity(member, protocol, id, disk, cluster, next, marks, vote);
   }
 
   FolderIdentity with(String name, Mark mark) {
     SortedMap<String, Mark> next = new TreeMap<>(marks);
     next.put(name, mark);
-    return new FolderIdentity(member, protocol, id, disk, cluster, runs, next);
+    return new FolderIdentity(member, protocol, id, disk, cluster, runs, next, vote);
   }
 
   FolderIdentity with(ClusterIdentity next) {
-    return new FolderIdentity(member, protocol, id, disk, next, runs, marks);
+    return new FolderIdentity(member, protocol, id, disk, next, runs, marks, vote);
+  }
+
+  FolderIdentity with(Vote next) {
+    return new FolderIdentity(member, protocol, id, disk, cluster, runs, marks, next);
   }
 
   /** After it has taken the seat with its name in this cluster. */
   FolderIdentity seatedIn(ClusterIdentity host) {
     Seat seat = host.seat(member).takenBy(id);
     return new FolderIdentity(
-        member, protocol, id, seat.disk(), host.with(member, seat), runs, marks);
+        member, protocol, id, seat.disk(), host.with(member, seat), runs, marks, vote);
   }
 }

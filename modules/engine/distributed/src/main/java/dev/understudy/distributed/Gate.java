@@ -10,6 +10,7 @@ import io.vertx.core.Vertx;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -25,8 +26,8 @@ import java.util.logging.Logger;
 import java.util.random.RandomGenerator;
 
 /**
- * Stands between a member's node and the network, and carries out what {@link Admission} decides.
- * It greets the peers and writes the folder's identity on a thread of its own, so no event loop
+ * Stands between a member's node and the network, and carries out what {@link Admission} and
+ * {@link Agreement} decide. It greets the peers and writes the folder's identity on a thread of its own, so no event loop
  * waits for that disk.
  */
 final class Gate implements AutoCloseable {
@@ -36,11 +37,13 @@ final class Gate implements AutoCloseable {
   private final String self;
   private final MemberFolder folder;
   private final WaitingRoom room = new WaitingRoom();
+  private final CompletableFuture<Void> seated = new CompletableFuture<>();
   private final ScheduledThreadPoolExecutor thread =
       new ScheduledThreadPoolExecutor(1, Gate::daemon, new ThreadPoolExecutor.DiscardPolicy());
 
   // Guarded by this.
   private Admission admission;
+  private final Agreement agreement = new Agreement(new SecureRandom());
   private Consumer<Envelope> network = envelope -> {};
   private Consumer<ClusterFile> onList = changed -> {};
   private final Set<String> strangers = new TreeSet<>();
@@ -103,6 +106,15 @@ final class Gate implements AutoCloseable {
     }
   }
 
+  /** Completes when the node may start. A blank folder greets its peers until it has a seat. */
+  synchronized Future<Void> awaitSeat() {
+    if (!isBlank()) {
+      return Future.succeededFuture();
+    }
+    beginGreeting();
+    return forCaller(seated);
+  }
+
   private synchronized void beginGreeting() {
     if (!isGreeting) {
       isGreeting = true;
@@ -132,19 +144,28 @@ final class Gate implements AutoCloseable {
     });
   }
 
-  /** Changes the members or their seats, durably. The peers learn it from the next greeting. */
+  /** Changes the members or their seats, if a majority agrees. */
+  Future<Void> propose(UnaryOperator<ClusterIdentity> change) {
+    CompletableFuture<Void> result = new CompletableFuture<>();
+    return later(() -> agreement.propose(change, result)).compose(queued -> forCaller(result));
+  }
+
+  /** Stores what the protocol has decided. The peers learn it from the next greeting. */
   Future<Void> change(UnaryOperator<ClusterIdentity> change) {
     return later(() -> admission.onChange(change));
   }
 
   /** Handles an event on the gate's thread. The result arrives on the caller's context, if any. */
   private Future<Void> later(Runnable event) {
-    CompletableFuture<Void> handled = CompletableFuture.runAsync(() -> step(event), thread);
-    Context caller = Vertx.currentContext();
-    return (caller == null
-            ? Future.fromCompletionStage(handled)
-            : Future.fromCompletionStage(handled, caller))
+    return forCaller(CompletableFuture.runAsync(() -> step(event), thread))
         .compose(done -> failure == null ? Future.succeededFuture() : Future.failedFuture(failure));
+  }
+
+  private static Future<Void> forCaller(CompletableFuture<Void> result) {
+    Context caller = Vertx.currentContext();
+    return caller == null
+        ? Future.fromCompletionStage(result)
+        : Future.fromCompletionStage(result, caller);
   }
 
   // Messages
@@ -193,6 +214,7 @@ final class Gate implements AutoCloseable {
         throw new Admission.Unfit("was wiped or has lost its journal while the member ran");
       }
       admission.onTick();
+      agreement.onTick(identity.vote());
       save();
     });
     greet();
@@ -203,9 +225,13 @@ final class Gate implements AutoCloseable {
       Set<String> peers = new TreeSet<>(identity.cluster().members());
       admission.recent().forEach(peer -> peers.add(peer.member())); // such as one that was removed
       peers.remove(self);
-      peers.forEach(peer -> network.accept(
-          new Envelope(0, self, peer, 0, new Greeting(identity, isAdmitted, admission.backs()))));
+      Greeting greeting = new Greeting(identity, isAdmitted, admission.backs(), voters());
+      peers.forEach(peer -> network.accept(new Envelope(0, self, peer, 0, greeting)));
     }
+  }
+
+  private List<String> voters() {
+    return node == null ? List.of() : node.decidingMembers();
   }
 
   // Decisions
@@ -219,9 +245,11 @@ final class Gate implements AutoCloseable {
       FolderIdentity before = identity;
       noteProgress();
       event.run();
+      Runnable report = agreement.advance(admission, voters());
       FolderIdentity after = admission.folder();
       boolean isNews = after.run() != before.run()
           || !after.cluster().equals(before.cluster())
+          || !after.vote().equals(before.vote())
           || isAdmitted != admission.isAdmitted();
       if (isNews) { // progress alone waits for the next tick
         save();
@@ -232,6 +260,10 @@ final class Gate implements AutoCloseable {
       }
       hasListened = admission.hasListened();
       room.update(isAdmitted && node != null, admission.trusted());
+      report.run();
+      if (!isBlank()) {
+        seated.complete(null);
+      }
     } catch (Admission.Unfit unfit) {
       saveIfPossible();
       fail(new UnfitFolderException(folder.path(), self, unfit));
@@ -266,12 +298,18 @@ final class Gate implements AutoCloseable {
     failure = cause;
     isAdmitted = false;
     room.update(false, Map.of());
+    abandon(cause);
     if (node != null) {
       if (!isWatched) {
         LOG.severe(self + " stops: " + cause.getMessage());
       }
       node.stop(cause);
     }
+  }
+
+  private void abandon(RuntimeException cause) {
+    agreement.abandon(cause);
+    seated.completeExceptionally(cause);
   }
 
   // Questions
@@ -320,6 +358,7 @@ final class Gate implements AutoCloseable {
     }
     isClosed = true;
     isAdmitted = false;
+    abandon(new IllegalStateException(self + " has left its cluster: ask another member"));
     thread.shutdown();
     folder.close();
   }

@@ -2,6 +2,8 @@ package dev.understudy.distributed;
 
 import dev.understudy.cluster.RecordCodec;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -86,11 +88,14 @@ final class IdentityFile {
 
   private static Optional<FolderIdentity> read(Path folder) {
     try {
-      return Optional.of(CODEC.decode(
-          Buffer.buffer(Files.readAllBytes(folder.resolve(NAME))), FolderIdentity.class));
+      JsonObject json = new JsonObject(Buffer.buffer(Files.readAllBytes(folder.resolve(NAME))));
+      if (!json.containsKey("vote")) { // it is older than votes
+        json.put("vote", new JsonObject(CODEC.encode(Agreement.Vote.NONE)));
+      }
+      return Optional.of(CODEC.decode(json.toBuffer(), FolderIdentity.class));
     } catch (NoSuchFileException none) {
       return Optional.empty();
-    } catch (IllegalArgumentException damaged) {
+    } catch (IllegalArgumentException | DecodeException damaged) {
       throw new Admission.Unfit("has a damaged " + NAME);
     } catch (IOException failed) {
       throw new UncheckedIOException("cannot read " + folder.resolve(NAME) + ": " + failed, failed);

@@ -1,5 +1,7 @@
 package dev.understudy.distributed;
 
+import java.util.List;
+
 /** What the processes of members tell each other about their folders. No node sees it. */
 sealed interface IdentityMessage {
   /**
@@ -7,7 +9,8 @@ sealed interface IdentityMessage {
    *
    * @param isAdmitted whether the sender has finished its own checks
    * @param backs the member that it wants to found the cluster; "" if none
+   * @param voters the deciding members, as its node knows them; empty while that catches up
    */
-  record Greeting(FolderIdentity folder, boolean isAdmitted, String backs)
+  record Greeting(FolderIdentity folder, boolean isAdmitted, String backs, List<String> voters)
       implements IdentityMessage {}
 }

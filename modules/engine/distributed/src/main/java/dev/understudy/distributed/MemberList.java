@@ -4,17 +4,22 @@ import dev.understudy.cluster.Cluster;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Changes which processes and folders belong to a running cluster. A change is made at one member,
- * which stores it and tells the others; make one at a time. Each future has the new list.
+ * Changes which processes and folders belong to a running cluster. Any other member can be asked, and
+ * each future has the new list.
+ *
+ * <p>If the members run {@code RaftServer} or {@code Replica}, a majority decides each change, one at
+ * a time. Unless a majority works without the folder in question, the change waits for eight seconds
+ * and fails with an {@link IllegalArgumentException}. After an {@link IllegalStateException} it may
+ * still take effect, and can be repeated.
  *
  * <p>This decides who may connect. Who votes is for the protocol to decide: with Raft, call {@link
- * #add} or {@link #replace} before the same method of {@code RaftAdmin},
- * and {@link #remove} after {@code
- * RaftAdmin.remove}.
+ * #remove} and {@link #replace} after {@code RaftAdmin.remove}, and {@code RaftAdmin.add} after
+ * {@link #add} and {@link #replace}.
  */
 public final class MemberList {
   private final Gate gate;
@@ -38,6 +43,11 @@ public final class MemberList {
     return gate.list();
   }
 
+  /** Completes when the node may start: at once, unless the folder is empty and has no seat yet. */
+  public Future<Void> awaitSeat() {
+    return gate.awaitSeat();
+  }
+
   /** Lists a new member, which starts empty with the returned list. Repeating it changes nothing. */
   public Future<ClusterFile> add(String name, String address) {
     String listed = current().members().get(name);
@@ -52,18 +62,18 @@ public final class MemberList {
 
   /** Puts a member's folder out of use for good. It starts empty, with the returned list. */
   public Future<ClusterFile> replace(String name, String address) {
-    return admit(name, address)
-        .compose(admitted -> change(known -> known.withMembers(
+    return propose(name, known -> admitting(known, name, address)
+        .withMembers(
             known.version() + 1,
-            Stream.concat(known.members().stream(), Stream.of(name)).toList())));
+            Stream.concat(known.members().stream(), Stream.of(name)).toList()));
   }
 
   /** Takes another member off the list, and puts its folder out of use. */
   public Future<ClusterFile> remove(String name) {
-    return retire(name)
-        .compose(retired -> change(known -> known.withMembers(
+    return propose(name, known -> retiring(known, name)
+        .withMembers(
             known.version() + 1,
-            known.members().stream().filter(one -> !one.equals(name)).toList())));
+            known.members().stream().filter(one -> !one.equals(name)).toList()));
   }
 
   /**
@@ -76,33 +86,41 @@ public final class MemberList {
     ClusterIdentity now = gate.identity().cluster();
     return names.isEmpty() || now.withMembers(version, names).members().equals(now.members())
         ? Future.succeededFuture(current())
-        : change(known -> known.withMembers(version, names));
+        : whenSeated(() -> gate.change(known -> known.withMembers(version, names)));
   }
 
   /** Lets one empty folder take this name. A process that runs on its earlier folder ends. */
   public Future<ClusterFile> admit(String name, String address) {
-    return other(name)
-        .map(list -> list.withMember(name, address))
-        .compose(valid -> change(known -> known.vacating(name, address)));
+    return propose(name, known -> admitting(known, name, address));
   }
 
   /** Lets no folder have this name. A process that runs under it ends. */
   public Future<ClusterFile> retire(String name) {
-    return other(name)
-        .compose(list -> list.identity().seats().containsKey(name)
-            ? change(known -> known.retiring(name))
-            : refuse("there is no member '" + name + "', only " + list.members().keySet()));
+    return propose(name, known -> retiring(known, name));
   }
 
-  private Future<ClusterFile> other(String name) {
+  private ClusterIdentity admitting(ClusterIdentity known, String name, String address) {
+    current().following(known).withMember(name, address); // refuses an address that is taken
+    return known.vacating(name, address);
+  }
+
+  private static ClusterIdentity retiring(ClusterIdentity known, String name) {
+    if (!known.seats().containsKey(name)) {
+      throw new IllegalArgumentException(
+          "there is no member '" + name + "', only " + known.members());
+    }
+    return known.retiring(name);
+  }
+
+  private Future<ClusterFile> propose(String name, UnaryOperator<ClusterIdentity> change) {
     return name.equals(gate.identity().member())
         ? refuse(name + " cannot put its own folder out of use: ask another member")
-        : Future.succeededFuture(current());
+        : whenSeated(() -> gate.propose(change));
   }
 
-  private Future<ClusterFile> change(UnaryOperator<ClusterIdentity> change) {
+  private Future<ClusterFile> whenSeated(Supplier<Future<Void>> change) {
     return gate.isAdmitted() && gate.identity().isSeated()
-        ? gate.change(change).map(stored -> current())
+        ? change.get().map(stored -> current())
         : refuse(
             gate.identity().member() + " is not part of a running cluster: ask another member");
   }

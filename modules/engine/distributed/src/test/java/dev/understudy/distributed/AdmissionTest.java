@@ -50,7 +50,7 @@ class AdmissionTest {
   }
 
   private static void greet(Admission from, Admission to) {
-    to.onGreeting(new Greeting(from.folder(), from.isAdmitted(), from.backs()));
+    to.onGreeting(new Greeting(from.folder(), from.isAdmitted(), from.backs(), List.of()));
   }
 
   /** Only these reach each other, for longer than anybody waits. */
@@ -92,7 +92,7 @@ class AdmissionTest {
         int to = (from + random.nextInt(1, 5)) % 5;
         Optional.ofNullable(inFlight[from][to]).ifPresent(all[to]::onGreeting);
         inFlight[from][to] =
-            new Greeting(all[from].folder(), all[from].isAdmitted(), all[from].backs());
+            new Greeting(all[from].folder(), all[from].isAdmitted(), all[from].backs(), List.of());
       }
       for (int step = 0; step < 100; step++) {
         greet(all[step % 5], all[(step + 1 + step / 5 % 4) % 5]);

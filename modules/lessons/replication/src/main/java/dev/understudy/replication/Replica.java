@@ -146,6 +146,8 @@ public class Replica extends HostNode {
   private long syncedIndex; // volatile: the end of the log after the turn before this one
   private long writtenIndex; // volatile: the same for this turn
   private Root root; // volatile, as all that it knows of the standbys below
+  private List<String> everybody; // volatile: it follows from the peers
+  private volatile List<String> deciding = List.of(); // volatile: as after the last turn
 
   /** Creates a replica of a cluster that begins with this mode. */
   public Replica(Mode mode) {
@@ -224,8 +226,7 @@ public class Replica extends HostNode {
     root = new Root(data, rules.tree(), host, this::allegiance);
     membership = new Membership(load(Disks.class), disk(), peers(), rules, host);
     serveReads(data, this::roleForReaders, rules.reads());
-    List<String> everybody =
-        Stream.concat(peers().stream(), Stream.of(self())).sorted().toList();
+    everybody = Stream.concat(peers().stream(), Stream.of(self())).sorted().toList();
     boolean isMember = membership.isMember();
     epoch = load(Epoch.class).orElse(isMember ? new Epoch(1, everybody.get(0)) : UNKNOWN);
     // On the disk of a LogReplica, the leader of a later epoch has no configuration either.
@@ -331,6 +332,13 @@ public class Replica extends HostNode {
     data.shorten(root.isHandingOver() || leading != null && leading.isHandingOver());
     syncedIndex = writtenIndex;
     writtenIndex = data.lastIndex();
+    boolean suffices = leading != null && everybody.size() == 2; // for the other one to rejoin
+    deciding = suffices ? List.of(self()) : membership.isMember() ? everybody : List.of();
+  }
+
+  @Override
+  protected List<String> decidingMembers() {
+    return deciding;
   }
 
   /** Followers apply what is committed, so that must not rest on a copy that is not yet synced. */
