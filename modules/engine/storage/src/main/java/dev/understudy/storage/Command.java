@@ -1,6 +1,10 @@
 package dev.understudy.storage;
 
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
 
 /**
  * A command for a {@link KeyValueStore}. Journals store commands, and replicas apply them again.
@@ -84,28 +88,79 @@ public sealed interface Command {
   }
 
   /**
-   * Sets a key if it has the expected value, where null means absent. The result is the value
-   * found. The command was applied if and only if that equals {@code expected}.
+   * Sets a key if it has the expected value. Null means absent, so a null value removes the key. The
+   * result is the value found. The command was applied if and only if that equals {@code expected}.
    */
   record CompareAndSet(String key, String expected, String value) implements Command {
     public CompareAndSet {
       checkPresent(key, "key");
-      checkPresent(value, "value");
     }
 
     @Override
     public int length() {
-      return key.length() + value.length() + (expected == null ? 0 : expected.length());
+      return key.length() + characters(expected) + characters(value);
     }
 
     @Override
     public int bytes() {
-      return utf8(key) + utf8(value) + (expected == null ? 0 : utf8(expected));
+      return utf8(key) + utf8(expected) + utf8(value);
     }
   }
 
+  /**
+   * Like {@link CompareAndSet}, but it names values by their {@link #tag}, as HTTP does, and so need
+   * not carry two of them. The result is the value found; {@link #holds} says what followed.
+   *
+   * @param match tags separated by spaces, one of which the value must have; null for no condition
+   * @param noneMatch tags of which it must have none; null for no condition
+   * @param value the new value, or null to remove the key
+   */
+  record Conditional(String key, String match, String noneMatch, String value) implements Command {
+    /** The tag that every value has, and an absent one has not. */
+    public static final String ANY = "*";
+
+    public Conditional {
+      checkPresent(key, "key");
+    }
+
+    /** The first 128 bits of the value's SHA-256, in hexadecimal. */
+    public static String tag(String value) {
+      try {
+        byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
+        return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes), 0, 16);
+      } catch (NoSuchAlgorithmException impossible) {
+        throw new IllegalStateException("every JDK has SHA-256", impossible);
+      }
+    }
+
+    /** True if the command is applied when it finds this value, or null. */
+    public boolean holds(String found) {
+      return (match == null || names(match, found))
+          && (noneMatch == null || !names(noneMatch, found));
+    }
+
+    private static boolean names(String tags, String found) {
+      return found != null
+          && (tags.equals(ANY) || List.of(tags.split(" ", -1)).contains(tag(found)));
+    }
+
+    @Override
+    public int length() {
+      return key.length() + characters(match) + characters(noneMatch) + characters(value);
+    }
+
+    @Override
+    public int bytes() {
+      return utf8(key) + utf8(match) + utf8(noneMatch) + utf8(value);
+    }
+  }
+
+  private static int characters(String text) {
+    return text == null ? 0 : text.length();
+  }
+
   private static int utf8(String text) {
-    return text.getBytes(StandardCharsets.UTF_8).length;
+    return text == null ? 0 : text.getBytes(StandardCharsets.UTF_8).length;
   }
 
   private static void checkPresent(String part, String what) {

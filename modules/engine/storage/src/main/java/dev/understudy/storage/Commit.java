@@ -17,6 +17,7 @@ public record Commit(long epochMillis, String client, long sequence, Command com
   private static final int APPEND = 3;
   private static final int COMPARE_AND_SET = 4;
   private static final int GET = 5;
+  private static final int CONDITIONAL = 6;
 
   /** Refuses null for the client or the command. */
   public Commit {
@@ -51,6 +52,7 @@ public record Commit(long epochMillis, String client, long sequence, Command com
       case APPEND -> new Command.Append(key, fields.text());
       case COMPARE_AND_SET -> new Command.CompareAndSet(key, fields.text(), fields.text());
       case GET -> new Command.Get(key);
+      case CONDITIONAL -> new Command.Conditional(key, fields.text(), fields.text(), fields.text());
       default -> throw new IllegalArgumentException("there is no command of kind " + kind);
     };
   }
@@ -64,6 +66,8 @@ public record Commit(long epochMillis, String client, long sequence, Command com
       fields.text(append.suffix());
     } else if (command instanceof Command.CompareAndSet change) {
       fields.text(change.expected()).text(change.value());
+    } else if (command instanceof Command.Conditional change) {
+      fields.text(change.match()).text(change.noneMatch()).text(change.value());
     }
   }
 
@@ -74,6 +78,8 @@ public record Commit(long epochMillis, String client, long sequence, Command com
       return DELETE;
     } else if (command instanceof Command.Append) {
       return APPEND;
+    } else if (command instanceof Command.Conditional) {
+      return CONDITIONAL;
     }
     return command instanceof Command.CompareAndSet ? COMPARE_AND_SET : GET;
   }

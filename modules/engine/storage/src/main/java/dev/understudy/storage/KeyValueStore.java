@@ -40,9 +40,19 @@ public final class KeyValueStore {
       values.put(append.key(), before == null ? append.suffix() : before + append.suffix());
     } else if (command instanceof Command.CompareAndSet change
         && Objects.equals(before, change.expected())) {
-      values.put(change.key(), change.value());
+      set(change.key(), change.value());
+    } else if (command instanceof Command.Conditional change && change.holds(before)) {
+      set(change.key(), change.value());
     }
     return before;
+  }
+
+  private void set(String key, String value) {
+    if (value == null) {
+      values.remove(key);
+    } else {
+      values.put(key, value);
+    }
   }
 
   /** A copy of all keys and values. Later commands do not change it. */

@@ -57,6 +57,9 @@ public final class KeyValueModel implements Model<KeyValueModel.Value, Command, 
     if (command instanceof Command.CompareAndSet change) {
       return Objects.equals(found, change.expected()) ? change.value() : found;
     }
+    if (command instanceof Command.Conditional change) {
+      return change.holds(found) ? change.value() : found;
+    }
     return command instanceof Command.Delete ? null : found;
   }
 }

@@ -46,10 +46,14 @@ public final class NoLostWrite {
 
   /** False for a swap that found another value, because it wrote nothing. */
   private static boolean mayWrite(Operation<Command, String> operation) {
-    return operation.mayHaveHappened()
-        && !(operation.command() instanceof Command.CompareAndSet swap
-            && operation.outcome() instanceof Outcome.Ok<String> ok
-            && !Objects.equals(ok.value(), swap.expected()));
+    if (!(operation.outcome() instanceof Outcome.Ok<String> ok)) {
+      return operation.mayHaveHappened();
+    }
+    if (operation.command() instanceof Command.Conditional change) {
+      return change.holds(ok.value());
+    }
+    return !(operation.command() instanceof Command.CompareAndSet swap)
+        || Objects.equals(ok.value(), swap.expected());
   }
 
   private static boolean isLeft(History<Command, String> history, int write, String value) {
@@ -74,12 +78,18 @@ public final class NoLostWrite {
    * True if this command may have replaced the value; appended text may follow in what was found.
    */
   private static boolean isFound(Command command, String value) {
-    if (command instanceof Command.Delete) {
-      return true; // what is there may have been written afterwards
+    if (command instanceof Command.Put put) {
+      return isFound(put.value(), value);
+    } else if (command instanceof Command.CompareAndSet swap) {
+      return isFound(swap.value(), value);
+    } else if (command instanceof Command.Conditional change) {
+      return isFound(change.value(), value);
     }
-    String put = command instanceof Command.Put one
-        ? one.value()
-        : command instanceof Command.CompareAndSet swap ? swap.value() : null;
-    return put != null && value != null && value.startsWith(put);
+    return command instanceof Command.Delete;
+  }
+
+  /** After a removal, whatever is there may have been written afterwards. */
+  private static boolean isFound(String written, String value) {
+    return written == null || (value != null && value.startsWith(written));
   }
 }

@@ -57,7 +57,7 @@ public final class RegisterModel implements Model<String, Command, String> {
       return Optional.of(write.value());
     }
     return command instanceof Command.CompareAndSet swap && !outcome.equals(Outcome.ok(REFUSED))
-        ? Optional.of(swap.value())
+        ? Optional.of(Objects.requireNonNullElse(swap.value(), NIL))
         : Optional.empty();
   }
 
@@ -75,7 +75,7 @@ public final class RegisterModel implements Model<String, Command, String> {
       boolean swaps = state.equals(Objects.requireNonNullElse(swap.expected(), NIL));
       boolean isPossible = !(outcome instanceof Outcome.Ok<String> ok)
           || ok.value().equals(swaps ? SWAPPED : REFUSED);
-      return isPossible ? Optional.of(swaps ? swap.value() : state) : Optional.empty();
+      return isPossible ? Optional.of(swaps ? Objects.requireNonNullElse(swap.value(), NIL) : state) : Optional.empty();
     }
     throw new IllegalArgumentException(
         command + ": a register can be read, written and swapped, and nothing else");

@@ -299,7 +299,9 @@ public final class HistoryPicture implements Picture {
     if (!(operation.outcome() instanceof Outcome.Ok<?> ok)) {
       return asked + (operation.mayHaveHappened() ? " (outcome unknown)" : " (failed)");
     }
-    if (command instanceof Command.Get || command instanceof Command.CompareAndSet) {
+    if (command instanceof Command.Get
+        || command instanceof Command.CompareAndSet
+        || command instanceof Command.Conditional) {
       return asked + ": " + words(ok.value());
     }
     return command instanceof Command || ok.value() == null
@@ -317,6 +319,9 @@ public final class HistoryPicture implements Picture {
     if (command instanceof Command.CompareAndSet swap) {
       return "swap " + words(swap.key()) + " from " + words(swap.expected()) + " to "
           + words(swap.value());
+    }
+    if (command instanceof Command.Conditional change) {
+      return "on a condition, set " + words(change.key()) + " to " + words(change.value());
     }
     return command instanceof Command other
         ? (other.isReadOnly() ? "read " : "delete ") + words(other.key())

@@ -117,7 +117,9 @@ public class Keeper extends Node {
 
   private void onRequest(String client, Request request) {
     Command command = request.command();
-    if (command instanceof Command.Append || command instanceof Command.CompareAndSet) {
+    if (command instanceof Command.Append
+        || command instanceof Command.CompareAndSet
+        || command instanceof Command.Conditional) {
       send(
           client,
           new Rejected(

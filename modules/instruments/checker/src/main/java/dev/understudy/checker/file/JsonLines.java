@@ -77,6 +77,8 @@ public final class JsonLines {
     if (isCall) {
       if (command instanceof Command.CompareAndSet swap) {
         line.putArray("value").add(swap.expected()).add(swap.value());
+      } else if (command instanceof Command.Conditional change) {
+        line.putArray("value").add(change.match()).add(change.noneMatch()).add(change.value());
       } else if (command instanceof Command.Put put) {
         line.put("value", put.value());
       } else if (command instanceof Command.Append append) {
@@ -105,6 +107,9 @@ public final class JsonLines {
     }
     if (command instanceof Command.CompareAndSet) {
       return "cas";
+    }
+    if (command instanceof Command.Conditional) {
+      return "conditional";
     }
     return command instanceof Command.Get ? "get" : "delete";
   }

@@ -32,9 +32,15 @@ final class StoreDialect extends Dialect<KeyValueModel.Value, Command, String> {
           throw call.unexpected("[expected new]");
         }
         return new Command.CompareAndSet(
-            call.key(), call.text(pair.get(0)), needed(call, pair.get(1)));
+            call.key(), call.text(pair.get(0)), call.text(pair.get(1)));
+      case "conditional":
+        if (call.value() instanceof List<?> all && all.size() == 3) {
+          return new Command.Conditional(
+              call.key(), call.text(all.get(0)), call.text(all.get(1)), call.text(all.get(2)));
+        }
+        throw call.unexpected("[match none-match new]");
       default:
-        throw unknownFunction(call, "get, put, append, delete and cas");
+        throw unknownFunction(call, "get, put, append, delete, cas and conditional");
     }
   }
 

@@ -7,6 +7,7 @@ import dev.understudy.lab.cli.BrokenPromise;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.WrongInput;
+import dev.understudy.storage.Command.Conditional;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ import picocli.CommandLine.ScopeType;
 @Command(
     name = "client",
     mixinStandardHelpOptions = true,
-    synopsisSubcommandLabel = "put|get|load",
+    synopsisSubcommandLabel = "put|get|delete|load",
     description = "Reads and writes in a cluster that ./lab cluster start, or ./lab node, runs.",
     footer = {
       "",
@@ -52,8 +53,37 @@ public final class ClientCommand {
   @Command(description = "Writes a value, and says so when it is replicated.")
   int put(
       @Parameters(paramLabel = "KEY", description = "the key of the value") String key,
-      @Parameters(paramLabel = "VALUE", description = "what is kept") String value) {
-    return ask(client -> client.put(key, value), before -> "done: " + key);
+      @Parameters(paramLabel = "VALUE", description = "what is kept") String value,
+      @Option(names = "--if", paramLabel = "OLD", description = "only if the key has this value") String old,
+      @Option(names = "--if-absent", description = "only if the key has no value") boolean absent) {
+    if (old != null && absent) {
+      throw new WrongInput("--if and --if-absent exclude each other: give one of them");
+    }
+    if (absent) {
+      return change(new Conditional(key, null, Conditional.ANY, value));
+    }
+    return old == null
+        ? ask(client -> client.put(key, value), before -> "done: " + key)
+        : change(new Conditional(key, Conditional.tag(old), null, value));
+  }
+
+  @Command(description = "Removes a key, and says so when that is replicated.")
+  int delete(
+      @Parameters(paramLabel = "KEY", description = "which one") String key,
+      @Option(names = "--if", paramLabel = "OLD", description = "only if the key has this value") String old) {
+    return old == null
+        ? ask(client -> client.delete(key), before -> "done: " + key)
+        : change(new Conditional(key, Conditional.tag(old), null, null));
+  }
+
+  private int change(Conditional command) {
+    return ask(client -> client.execute(command), found -> {
+      if (!command.holds(found)) {
+        throw new BrokenPromise("nothing was changed: " + command.key()
+            + (found == null ? " has no value" : " has the value " + found));
+      }
+      return "done: " + command.key();
+    });
   }
 
   @Command(description = "Prints the value of a key.")
