@@ -7,6 +7,7 @@ import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.http.ClientAuth;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
@@ -16,11 +17,17 @@ import io.vertx.core.net.TrustOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 
 /**
  * An HTTP server that listens on the loopback address, or else requires mutual TLS. A handler sees
@@ -32,6 +39,9 @@ import java.util.concurrent.CompletionException;
  */
 public final class GuardedServer {
   private static final List<String> LOOPBACK_NAMES = List.of("127.0.0.1", "localhost");
+  private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern(
+          "EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US)
+      .withZone(ZoneOffset.UTC);
 
   private final HttpServerOptions options = new HttpServerOptions().setHttp2ClearTextEnabled(false);
   private final Map<String, Map<String, Handler<Exchange>>> routes = new LinkedHashMap<>();
@@ -83,10 +93,26 @@ public final class GuardedServer {
 
   /**
    * Adds a route. A path that ends in {@code *} is a prefix, and the first matching path wins. An
-   * {@link IllegalArgumentException} of the handler is answered with 400 and its message.
+   * {@link IllegalArgumentException} of the handler is answered with 400 and its message. A route
+   * for GET also answers HEAD. Any other refuses a request with a condition.
    */
   public GuardedServer on(String method, String path, Handler<Exchange> handler) {
-    routes.computeIfAbsent(path, first -> new TreeMap<>()).put(method, handler);
+    return onConditional(method, path, exchange -> {
+      if (hasCondition(exchange) && !method.equals("GET")) { // a malformed one fails a read too
+        throw new IllegalArgumentException(
+            method + " " + path + " cannot honour If-Match or If-None-Match: leave them out");
+      }
+      handler.handle(exchange);
+    });
+  }
+
+  /** Like {@link #on}, for a write that obeys {@link Exchange#ifMatch} and its opposite itself. */
+  public GuardedServer onConditional(String method, String path, Handler<Exchange> handler) {
+    Map<String, Handler<Exchange>> methods = routes.computeIfAbsent(path, first -> new TreeMap<>());
+    methods.put(method, handler);
+    if (method.equals("GET")) {
+      methods.putIfAbsent("HEAD", handler); // Vert.x leaves the body out
+    }
     return this;
   }
 
@@ -113,20 +139,37 @@ public final class GuardedServer {
     Handler<Exchange> handler = methods.get(request.method().name());
     request.response().putHeader("Cache-Control", "no-store");
     request.response().putHeader("X-Content-Type-Options", "nosniff");
+    request.response().putHeader("Date", DATE.format(Instant.now()));
     if (!hasOurHost(request) || !hasOurOrigin(exchange)) {
       turnAway(exchange, 403, "Host or Origin names another site: use the address of this server");
     } else if (token != null && !token.isIn(request)) {
+      request.response().putHeader("WWW-Authenticate", "Bearer");
       turnAway(exchange, 401, "the token is missing or wrong: send Authorization: Bearer TOKEN");
     } else if (methods.isEmpty()) {
       turnAway(exchange, 404, "there is no " + request.path() + ", only " + routes.keySet());
     } else if (handler == null) {
       request.response().putHeader("Allow", String.join(", ", methods.keySet()));
       turnAway(exchange, 405, "ask with " + String.join(" or ", methods.keySet()));
+    } else if (!isOnly(request, "Transfer-Encoding", "chunked")) {
+      turnAway(exchange, 501, "the only Transfer-Encoding is chunked");
+    } else if (!isOnly(request, "Content-Encoding", "identity")) {
+      request.response().putHeader("Accept-Encoding", "identity");
+      turnAway(exchange, 415, "a body is not decoded: send it without Content-Encoding");
+    } else if (request.method().equals(HttpMethod.PUT) && request.headers().contains("Content-Range")) {
+      turnAway(exchange, 400, "a PUT replaces everything: send it all, without Content-Range");
     } else if (request.canUpgradeToWebSocket()) {
       handle(exchange, handler); // an upgrade must begin before the request has ended
     } else {
       readBody(exchange, handler);
     }
+  }
+
+  private static boolean isOnly(HttpServerRequest request, String header, String value) {
+    return request.headers().getAll(header).stream().allMatch(value::equalsIgnoreCase);
+  }
+
+  private static boolean hasCondition(Exchange exchange) {
+    return Stream.of(exchange.ifMatch(), exchange.ifNoneMatch()).anyMatch(Optional::isPresent);
   }
 
   /** Another site can let its name resolve to this machine. A tunnel changes only the port. */

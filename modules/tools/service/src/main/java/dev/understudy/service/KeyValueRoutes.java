@@ -13,14 +13,21 @@ import dev.understudy.cluster.RecordCodec;
 import dev.understudy.http.Exchange;
 import dev.understudy.http.GuardedServer;
 import dev.understudy.storage.Command;
+import dev.understudy.storage.Command.Conditional;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Turns HTTP requests into commands of the key-value store, and outcomes into status codes. */
 final class KeyValueRoutes {
@@ -29,8 +36,10 @@ final class KeyValueRoutes {
   /** As JSON. With the name of its client, a command has to fit in a request between processes. */
   static final int MOST_COMMAND_BYTES = 31 << 10;
 
+  private static final int MAX_CONDITION_BYTES = 512; // that do not count towards that limit
+  private static final Pattern CHARSET = Pattern.compile("(?i);\\s*charset=\"?([^\\s\";]+)");
   private static final String CAS_BODY =
-      "the body must be {\"expected\": TEXT or null, \"value\": TEXT}";
+      "the body must be {\"expected\": TEXT or null, \"value\": TEXT or null}";
   private static final JsonMapper STRICT = JsonMapper.builder()
       .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
       .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
@@ -46,11 +55,8 @@ final class KeyValueRoutes {
   void addTo(GuardedServer server) {
     server
         .on("GET", "/kv/*", this::onGet)
-        .on(
-            "PUT",
-            "/kv/*",
-            exchange -> write(exchange, new Command.Put(key(exchange), body(exchange))))
-        .on("DELETE", "/kv/*", exchange -> write(exchange, new Command.Delete(key(exchange))))
+        .onConditional("PUT", "/kv/*", exchange -> write(exchange, body(exchange)))
+        .onConditional("DELETE", "/kv/*", this::onDelete)
         .on("POST", "/cas/*", this::onCompareAndSet);
   }
 
@@ -59,13 +65,51 @@ final class KeyValueRoutes {
       if (value == null) {
         exchange.refuse(404, "there is no such key");
       } else {
+        tag(exchange, value);
         exchange.send(200, value);
       }
     });
   }
 
-  private void write(Exchange exchange, Command command) {
-    execute(exchange, command, previous -> exchange.send(200, JsonObject.of("previous", previous)));
+  private void onDelete(Exchange exchange) {
+    if (exchange.body().length() > 0) {
+      throw new IllegalArgumentException("a DELETE has no body: give a condition with If-Match");
+    }
+    write(exchange, null);
+  }
+
+  /** Sets the key, or removes it for null. The condition is in the command, so it is atomic. */
+  private void write(Exchange exchange, String value) {
+    String key = key(exchange);
+    Conditional change =
+        new Conditional(key, tags(exchange.ifMatch()), tags(exchange.ifNoneMatch()), value);
+    Command plain = value == null ? new Command.Delete(key) : new Command.Put(key, value);
+    boolean isPlain = change.match() == null && change.noneMatch() == null;
+    execute(exchange, isPlain ? plain : change, found -> {
+      if (change.holds(found)) {
+        tag(exchange, value);
+        exchange.send(200, JsonObject.of("previous", found));
+      } else {
+        tag(exchange, found);
+        exchange.send(412, JsonObject.of("refused", "the condition does not hold", "found", found));
+      }
+    });
+  }
+
+  /** The tags as a command has them. One of another form names no value, and is left out. */
+  private static String tags(Optional<List<String>> header) {
+    return header
+        .map(tags -> tags.stream()
+            .filter(tag -> tag.matches("\\*|\"[0-9a-f]{32}\""))
+            .map(tag -> tag.replace("\"", ""))
+            .collect(Collectors.joining(" ")))
+        .orElse(null);
+  }
+
+  private static void tag(Exchange exchange, String value) {
+    if (value != null) {
+      exchange.request().response().putHeader("ETag", '"' + Conditional.tag(value) + '"');
+    }
   }
 
   private void onCompareAndSet(Exchange exchange) {
@@ -81,12 +125,16 @@ final class KeyValueRoutes {
   }
 
   private void execute(Exchange exchange, Command command, Consumer<String> onResult) {
-    int bytes = codec.encode(command, Command.class).length();
+    int bytes = bytes(command);
+    if (command instanceof Conditional change && change.value() != null) {
+      // Whatever a plain PUT can write, one with a condition can write too.
+      bytes = Math.max(bytes - MAX_CONDITION_BYTES, bytes(new Command.Put(change.key(), change.value())));
+    }
     if (bytes > MOST_COMMAND_BYTES) {
       exchange.refuse(
           413,
           "key and values have " + bytes + " bytes as JSON, and may have " + MOST_COMMAND_BYTES
-              + ": split the value");
+              + ": split the value, or name the old one with If-Match");
       return;
     }
     store.apply(command).otherwise(bug -> Outcome.unknown(bug.toString())).onSuccess(outcome -> {
@@ -100,12 +148,16 @@ final class KeyValueRoutes {
     });
   }
 
+  private int bytes(Command command) {
+    return codec.encode(command, Command.class).length();
+  }
+
   private static Command.CompareAndSet compareAndSet(String key, String body) {
     try {
       JsonNode json = STRICT.readTree(body.replaceFirst("^\uFEFF", ""));
       JsonNode expected = json.path("expected");
       JsonNode value = json.path("value");
-      if (json.size() == 2 && isText(value) && (expected.isNull() || isText(expected))) {
+      if (json.size() == 2 && isTextOrNull(value) && isTextOrNull(expected)) {
         return new Command.CompareAndSet(key, expected.textValue(), value.textValue());
       }
       throw new IllegalArgumentException(CAS_BODY);
@@ -115,8 +167,8 @@ final class KeyValueRoutes {
   }
 
   /** JSON can spell half a surrogate pair, which UTF-8 cannot store. */
-  private static boolean isText(JsonNode value) {
-    return value.isTextual() && UTF_8.newEncoder().canEncode(value.textValue());
+  private static boolean isTextOrNull(JsonNode value) {
+    return value.isNull() || (value.isTextual() && UTF_8.newEncoder().canEncode(value.textValue()));
   }
 
   /** The path after its first segment. Only percent signs are decoded, so "a+b//c" stays as it is. */
@@ -124,6 +176,9 @@ final class KeyValueRoutes {
     if (exchange.request().query() != null) {
       // To ignore "?expected=x" would turn an intended condition into an unconditional write.
       throw new IllegalArgumentException("this route has no parameters: write ? in a key as %3F");
+    }
+    if (exchange.request().headers().contains("If")) {
+      throw new IllegalArgumentException("WebDAV's header If is not honoured: use If-Match");
     }
     String path = exchange.request().path();
     String typed = path.substring(path.indexOf('/', 1) + 1).replace("+", "%2B");
@@ -139,7 +194,20 @@ final class KeyValueRoutes {
   }
 
   private static String body(Exchange exchange) {
-    return text("body", exchange.body().getBytes());
+    String text = text("body", exchange.body().getBytes());
+    Matcher declared = CHARSET.matcher(String.valueOf(exchange.request().getHeader("Content-Type")));
+    if (declared.find() && !text.equals(exchange.body().toString(charset(declared.group(1))))) {
+      throw new IllegalArgumentException("the body is " + declared.group(1) + ": send UTF-8");
+    }
+    return text;
+  }
+
+  private static Charset charset(String name) {
+    try {
+      return Charset.forName(name);
+    } catch (IllegalArgumentException unknown) {
+      throw new IllegalArgumentException("the charset " + name + " is unknown: send UTF-8", unknown);
+    }
   }
 
   private static String text(String what, byte[] bytes) {
