@@ -50,7 +50,7 @@ final class FaultNode extends Node {
 
   private void onKill(String client, Kill order) {
     answer();
-    setTimer("kill", TO_ANSWER, () -> end.accept(client + " has killed it"));
+    setTimer("kill", TO_ANSWER, () -> end.accept("./lab cluster kill has killed it"));
   }
 
   private void after(Runnable fault) {

@@ -22,6 +22,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
@@ -55,6 +56,7 @@ public final class MemberProcess {
   private final CompletableFuture<String> end = new CompletableFuture<>();
   private Consumer<Status> listener = role -> {};
   private Consumer<Running> services = running -> {};
+  private LongSupplier term = () -> 0;
   private boolean obeysClients;
   private boolean bringsList;
   private ClusterIdentity recorded = ClusterIdentity.NONE;
@@ -93,6 +95,12 @@ public final class MemberProcess {
   /** Calls the listener, on the node's event loop, each time the node changes its role. */
   public MemberProcess telling(Consumer<Status> newListener) {
     listener = newListener;
+    return this;
+  }
+
+  /** Asks for the term, on any thread. A node can have one before it traces a role, as after a restart. */
+  public MemberProcess withTerm(LongSupplier current) {
+    term = current;
     return this;
   }
 
@@ -137,7 +145,7 @@ public final class MemberProcess {
         last.interrupt();
       }
     } catch (UnfitFolderException refused) {
-      throw new IllegalArgumentException(refused.withCommand(), refused);
+      throw new IllegalArgumentException(causeOf(refused), refused);
     }
   }
 
@@ -244,11 +252,12 @@ public final class MemberProcess {
 
   private Status now() {
     String role = gate().isAdmitted() && hasNode ? status.role() : WAITING;
-    return new Status(options.name(), role, status.term(), joined.placement().dropped());
+    long latest = Math.max(status.term(), term.getAsLong());
+    return new Status(options.name(), role, latest, joined.placement().dropped());
   }
 
   private FaultMessage.Condition condition() {
-    return new FaultMessage.Condition(now().role(), status.term());
+    return new FaultMessage.Condition(now().role(), now().term());
   }
 
   private void onEvent(TraceEvent event) {
@@ -267,16 +276,17 @@ public final class MemberProcess {
     gate()
         .failure()
         .or(() -> hasNode ? joined.cluster().failure(options.name()) : Optional.empty())
-        .map(MemberProcess::causeOf)
+        .map(this::causeOf)
         .or(joined.placement()::refusal)
         .ifPresent(cause -> hasFailed = end.complete(cause));
     recordList();
     others = others();
   }
 
-  private static String causeOf(Throwable failure) {
+  private String causeOf(Throwable failure) {
     if (failure instanceof UnfitFolderException refused) {
-      return refused.withCommand();
+      boolean needsFlag = obeysClients && refused.withCommand().contains("./lab node ");
+      return refused.withCommand() + (needsFlag ? " --classroom" : "");
     }
     if (failure instanceof OutOfMemoryError) {
       return "its heap is full (" + failure + "): start it with a larger -Xmx";

@@ -27,7 +27,7 @@ public final class RunningMember {
    *
    * @param name its name
    * @param role the current role of its node
-   * @param term the term or epoch in which the node took this role
+   * @param term its term or epoch
    * @param dropped the number of messages that it could not send, or refused to handle
    */
   public record Status(String name, String role, long term, long dropped) {}

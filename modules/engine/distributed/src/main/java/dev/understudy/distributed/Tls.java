@@ -15,6 +15,8 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -64,12 +66,14 @@ public record Tls(Path folder) {
   }
 
   /** Refuses certificates that cannot be read, or that the other processes would refuse today. */
-  void check() {
-    checkDates(CERTIFICATE, certificates(CERTIFICATE).get(0));
-    List<X509Certificate> authorities = certificates(AUTHORITY);
-    if (authorities.size() == 1) { // an expired one may stand next to its successor
-      checkDates(AUTHORITY, authorities.get(0));
-    }
+  public void check() {
+    X509Certificate own = certificates(folder.resolve(CERTIFICATE)).get(0);
+    checkDates(CERTIFICATE, own);
+    // An expired authority may stand next to its successor, or next to another one.
+    Comparator<X509Certificate> byRelevance = Comparator.comparing(
+        authority -> authority.getSubjectX500Principal().equals(own.getIssuerX500Principal()));
+    checkDates(AUTHORITY, Collections.max(
+        certificates(folder.resolve(AUTHORITY)), byRelevance.thenComparing(X509Certificate::getNotAfter)));
   }
 
   private void checkDates(String name, X509Certificate certificate) {
@@ -77,7 +81,8 @@ public record Tls(Path folder) {
     Instant until = certificate.getNotAfter().toInstant();
     if (Instant.now().isAfter(until)) {
       throw new IllegalArgumentException("the certificate " + file(name) + " expired at " + until
-          + ": make new certificates, and give them to all members and clients");
+          + ": run ./lab cluster renew --data DIR in the operator's folder, or ask your own authority,"
+          + " and give the new folder tls to every member and client");
     }
     if (Instant.now().isBefore(from)) {
       throw new IllegalArgumentException("the certificate " + file(name) + " is not valid before "
@@ -85,9 +90,10 @@ public record Tls(Path folder) {
     }
   }
 
-  private List<X509Certificate> certificates(String name) {
+  /** The certificates in a PEM file: at least one, or an {@link IllegalArgumentException}. */
+  public static List<X509Certificate> certificates(Path file) {
     try {
-      String text = Files.readString(folder.resolve(name), StandardCharsets.ISO_8859_1);
+      String text = Files.readString(file, StandardCharsets.ISO_8859_1);
       List<X509Certificate> found = new ArrayList<>();
       Matcher block = PEM.matcher(text); // Vert.x, too, ignores what is around the blocks
       while (block.find()) {
@@ -102,7 +108,7 @@ public record Tls(Path folder) {
       return found;
     } catch (IOException | CertificateException unreadable) {
       throw new IllegalArgumentException(
-          file(name) + " is no certificate in PEM format (" + unreadable.getMessage()
+          file + " is no certificate in PEM format (" + unreadable.getMessage()
               + "): copy it again",
           unreadable);
     }

@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.channels.ClosedChannelException;
 import java.security.GeneralSecurityException;
+import java.security.cert.CertificateExpiredException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -131,6 +132,9 @@ final class Troubles {
     Throwable root = causes(failure).reduce(failure, (outer, inner) -> inner);
     if (isPlainText(root)) {
       return "this process uses TLS and the other does not: give both the cluster's folder tls";
+    } else if (root instanceof CertificateExpiredException) {
+      return "its certificate has expired (" + root.getMessage()
+          + "): renew it with ./lab cluster renew or at your own authority, and restart it";
     } else if (isRefusal(failure)) {
       return "TLS refused a certificate (" + root.getMessage()
           + "): both need an unexpired tls.crt from the authority in this cluster's ca.crt";

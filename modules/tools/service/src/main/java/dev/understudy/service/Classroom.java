@@ -22,8 +22,9 @@ import java.util.TreeMap;
  * @param handout the folder that every student gets; it lacks the operator's key
  */
 public record Classroom(String teacher, List<String> students, Path handout) {
+  static final String HANDOUT = "handout";
+
   private static final int USUAL_PORT = 7001;
-  private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   /**
    * Writes the list, the certificates and the handout to the teacher's folder. A second call with
@@ -33,12 +34,17 @@ public record Classroom(String teacher, List<String> students, Path handout) {
    * @throws IllegalArgumentException if a member is invalid, or the folder has another cluster
    */
   public static Classroom prepare(Path data, List<String> members) {
-    ClusterFile list = new ClusterFile("raft", TIMEOUT, addresses(members), new TreeMap<>());
+    return prepare(data, members, ClusterFile.last(data).map(ClusterFile::timeout).orElse(LocalCluster.TIMEOUT));
+  }
+
+  /** The same with this election timeout, which every member gets with the handout. */
+  public static Classroom prepare(Path data, List<String> members, Duration timeout) {
+    ClusterFile list = new ClusterFile("raft", timeout, addresses(members), new TreeMap<>());
     List<String> names = members.stream().map(member -> member.split("=")[0]).toList();
     List<String> hosts =
         names.stream().map(name -> HttpAddress.of(list, name).host()).toList();
     Classroom room =
-        new Classroom(names.get(0), names.subList(1, names.size()), data.resolve("handout"));
+        new Classroom(names.get(0), names.subList(1, names.size()), data.resolve(HANDOUT));
     checkIsHere(hosts.get(0));
     Optional<ClusterFile> stored = ClusterFile.last(data);
     if (stored.isEmpty()) {
@@ -52,6 +58,9 @@ public record Classroom(String teacher, List<String> students, Path handout) {
       throw new IllegalArgumentException(
           data + " has a cluster already, of " + stored.get().members()
               + ": continue it with ./lab node NAME --data " + data + ", or use a new folder");
+    } else if (!stored.get().timeout().equals(timeout)) {
+      throw new IllegalArgumentException("the students' handouts have a timeout of "
+          + stored.get().timeout().toMillis() + " ms: leave --timeout out, or use a new folder");
     }
     return room;
   }
@@ -64,7 +73,7 @@ public record Classroom(String teacher, List<String> students, Path handout) {
         throw new IllegalArgumentException(
             "'" + member + "' is no member: give NAME=HOST, such as athens=10.0.0.1");
       }
-      if (List.of("handout", Certificates.SHARED, Certificates.OPERATOR).contains(parts[0])) {
+      if (List.of(HANDOUT, Certificates.SHARED, Certificates.OPERATOR).contains(parts[0])) {
         throw new IllegalArgumentException(
             "'" + parts[0] + "' names a folder: choose another name");
       }

@@ -6,8 +6,6 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
-import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 
 /** Command lines for {@code curl} that a user can paste. */
@@ -39,8 +37,7 @@ public final class Curl {
   /** If the certificate does not name the host, curl compares the public key instead. */
   private static String trust(Path folder, X509Certificate certificate, String host) {
     try {
-      Collection<List<?>> names = certificate.getSubjectAlternativeNames();
-      if (names != null && names.stream().anyMatch(name -> host.equals(name.get(1)))) {
+      if (Certificates.names(certificate, host)) {
         return "--cacert " + Program.quoted(folder.resolve(Certificates.AUTHORITY));
       }
       byte[] hash =

@@ -8,8 +8,10 @@ import dev.understudy.distributed.MemberProcess;
 import dev.understudy.distributed.Tls;
 import dev.understudy.http.GuardedServer;
 import dev.understudy.http.Token;
+import dev.understudy.raft.RaftServer;
 import io.vertx.core.Future;
 import java.io.UncheckedIOException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -86,12 +88,14 @@ public final class MemberHttp {
     MemberMetrics metrics = new MemberMetrics(options.name());
     Client prober = member.cluster().client(prefix + "ready");
     Token token = Token.random();
+    Optional<X509Certificate> certificate =
+        options.tls().flatMap(tls -> Certificates.read(tls.folder().resolve(Certificates.CERTIFICATE)));
     int port = listen(wanted -> {
       GuardedServer server = server(wanted).closingIdleAfter(LONGEST_SILENCE);
       new KeyValueRoutes(
               command -> pool.run(client -> client.execute(command)).onSuccess(metrics::count))
           .addTo(server);
-      new StatusRoutes(member, () -> node, prober, metrics).addTo(server);
+      new StatusRoutes(member, () -> node, prober, metrics, certificate).addTo(server);
       new OperatorRoutes(options, token).addTo(server, orders);
       return server.open(member.vertx());
     });
@@ -104,6 +108,11 @@ public final class MemberHttp {
   /** Where the member answers, such as {@code http://127.0.0.1:8001}; "" until it does. */
   public String url() {
     return url;
+  }
+
+  /** The term of a Raft member, and otherwise 0. */
+  long term() {
+    return node.orElse(null) instanceof RaftServer server ? server.status().term() : 0;
   }
 
   private GuardedServer server(int port) {

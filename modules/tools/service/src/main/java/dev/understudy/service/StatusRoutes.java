@@ -10,6 +10,9 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -23,15 +26,18 @@ final class StatusRoutes {
   private final Supplier<Optional<Node>> node;
   private final Readiness readiness;
   private final MemberMetrics metrics;
+  private final Optional<X509Certificate> certificate; // as it was at the start
 
   StatusRoutes(
       MemberProcess.Running member,
       Supplier<Optional<Node>> node,
       Client prober,
-      MemberMetrics metrics) {
+      MemberMetrics metrics,
+      Optional<X509Certificate> certificate) {
     this.member = member;
     this.node = node;
     this.metrics = metrics;
+    this.certificate = certificate;
     readiness = new Readiness(member.vertx(), () -> Readiness.read(prober), this::askNode);
   }
 
@@ -62,8 +68,15 @@ final class StatusRoutes {
               .put("voters", List.copyOf(raft.members().voters()))
               .put("learners", List.copyOf(raft.members().learners()))
               .put("sessions", raft.sessions()));
-      exchange.send(200, json);
+      certificate.ifPresent(own -> json.put("certificateExpires", own.getNotAfter().toInstant().toString()));
+      exchange.send(200, json.put("warnings", warnings()));
     });
+  }
+
+  private List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
+    certificate.flatMap(own -> Certificates.warning(own, Instant.now())).ifPresent(warnings::add);
+    return warnings;
   }
 
   private void onReady(Exchange exchange) {

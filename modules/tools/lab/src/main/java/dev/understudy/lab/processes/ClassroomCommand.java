@@ -1,9 +1,11 @@
 package dev.understudy.lab.processes;
 
 import dev.understudy.lab.cli.Console;
+import dev.understudy.lab.cli.DurationConverter;
 import dev.understudy.lab.cli.Interruption;
 import dev.understudy.service.Classroom;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -31,6 +33,13 @@ public final class ClassroomCommand implements Callable<Integer> {
       description = "a new folder for each class")
   private Path data;
 
+  @Option(
+      names = "--timeout",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      description = "the election timeout of all members; as stored, or else 1s")
+  private Duration timeout;
+
   private final Console console;
   private final Interruption interruption;
 
@@ -41,7 +50,7 @@ public final class ClassroomCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Classroom room = Processes.told(() -> Classroom.prepare(data, members));
+    Classroom room = Processes.told(() -> timeout == null ? Classroom.prepare(data, members) : Classroom.prepare(data, members, timeout));
     console.answer(
         "Give each student a copy of " + room.handout() + ", and one of these commands:");
     for (String student : room.students()) {

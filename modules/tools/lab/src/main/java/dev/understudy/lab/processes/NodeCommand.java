@@ -192,9 +192,10 @@ public final class NodeCommand implements Callable<Integer> {
         .or(() -> ClusterFile.last(data).map(ClusterFile::protocol))
         .orElse(ProcessProtocol.RAFT.word());
     if (members != null) {
+      Duration timeout = ClusterFile.last(data).map(ClusterFile::timeout).orElse(LocalCluster.TIMEOUT);
       return new ClusterFolder(data)
           .reconcile(new ClusterFile(
-              runs, LocalCluster.TIMEOUT, new TreeMap<>(members), new TreeMap<>(clients)));
+              runs, timeout, new TreeMap<>(members), new TreeMap<>(clients)));
     }
     if (!clients.isEmpty()) {
       console.tell("lab: --clients has no effect without --members: the stored list is used");
