@@ -314,7 +314,10 @@ final class LocalWorld implements ClusterWorld {
     }
     LocalDisk disk = new LocalDisk(vertxOf(node), place.get());
     disks.put(node, disk);
-    WalJournal journal = new WalJournal(disk::living, codec, loss -> disk.crash()).gathering();
+    WalJournal journal = new WalJournal(disk::living, codec, loss -> disk.crash())
+        .gathering()
+        .reporting(damage -> System.getLogger(Node.class.getName())
+            .log(System.Logger.Level.WARNING, "in " + place.get() + " " + damage));
     return placement == null ? journal.sharing(recentEntries) : journal;
   }
 

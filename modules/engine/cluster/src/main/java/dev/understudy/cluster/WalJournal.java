@@ -37,6 +37,7 @@ final class WalJournal implements Journal {
   private WalContent content;
   private AsideFiles asideFiles;
   private boolean gathers;
+  private Consumer<String> onDamage = sentence -> {};
   private RecentEntries recent; // null unless other journals share it
   private List<Buffer> unwritten; // gathered, or behind what is set aside and not durable yet
   private boolean isAsideUnflushed;
@@ -84,6 +85,12 @@ final class WalJournal implements Journal {
     return this;
   }
 
+  /** Tells of each damaged snapshot that a start bypasses. */
+  WalJournal reporting(Consumer<String> damage) {
+    onDamage = damage;
+    return this;
+  }
+
   /** Encodes an entry only if no other journal with the same {@code entries} just did. */
   WalJournal sharing(RecentEntries entries) {
     recent = entries;
@@ -95,6 +102,7 @@ final class WalJournal implements Journal {
     disk = disks.get();
     return SnapshotJournal.open(disk, options).map(opened -> {
       journal = opened.journal();
+      journal.damagedSnapshots().forEach(onDamage);
       durableLsn = journal.durableLsn();
       content = new WalContent(codec, rules);
       front = null;

@@ -50,6 +50,17 @@ final class Recovery {
         scan.segments().subList(0, kept), report(bytesCut, file, damage.offset(), damage.found()));
   }
 
+  /** Reads and checks like {@link #run}, and repairs nothing. */
+  RecoveryReport inspect() {
+    scan.run();
+    scan.close();
+    checkWhatIsPromised(scan, base, rules);
+    JournalScan.Damage torn = scan.damage();
+    return torn == null
+        ? report(0, "", 0, "")
+        : report(0, scan.segments().get(torn.segment()).file().name(), torn.offset(), torn.found());
+  }
+
   /** Refuses a journal in which acknowledged records are damaged or missing. */
   static void checkWhatIsPromised(JournalScan scan, WriteAheadLog.Base base, JournalRules rules) {
     JournalScan.Damage damage = scan.damage();

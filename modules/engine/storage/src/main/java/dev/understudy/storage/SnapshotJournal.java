@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * A journal whose front can be replaced by a snapshot: fewer records with the same meaning. The two
@@ -83,6 +84,47 @@ public final class SnapshotJournal {
               loaded == null ? List.of() : loaded.state(),
               records);
         });
+  }
+
+  /**
+   * Reads what {@link #open} would find, and changes nothing: a torn tail stays where it is.
+   *
+   * @param records gets those of the snapshot, then the later ones
+   * @param damage gets the {@link #damagedSnapshots}
+   * @throws CorruptJournalException where opening would fail; or a {@link CorruptStoreException}
+   */
+  public static RecoveryReport read(
+      Disk disk, DurableStore.Options options, Consumer<Buffer> records, Consumer<String> damage) {
+    Snapshots<List<Buffer>> snapshots =
+        new Snapshots<>(disk, StoreRules.KEPT, options.blockBytes(), RecordsTarget::new);
+    SnapshotReader.Loaded<List<Buffer>> loaded = snapshots.takeLoaded();
+    if (loaded != null) {
+      loaded.state().forEach(records);
+    }
+    damageIn(snapshots).forEach(damage);
+    try {
+      return new Recovery(
+              disk,
+              options.log(),
+              JournalRules.KEPT,
+              loaded == null ? WriteAheadLog.Base.START : loaded.file().base(),
+              SnapshotNames.newestLsn(disk),
+              (lsn, payload) -> records.accept(copied(payload)))
+          .inspect();
+    } catch (CorruptJournalException cause) {
+      throw (RuntimeException) StoreOpening.refusal("journal", snapshots.damaged(), cause);
+    }
+  }
+
+  /** What is wrong with the snapshots that were bypassed when it was opened, a sentence each. */
+  public List<String> damagedSnapshots() {
+    return damageIn(snapshots);
+  }
+
+  private static List<String> damageIn(Snapshots<?> snapshots) {
+    return snapshots.damaged().stream()
+        .map(found -> "the snapshot " + found + "; other files make up for it, but check this disk")
+        .toList();
   }
 
   private static Buffer copied(ByteBuffer payload) {

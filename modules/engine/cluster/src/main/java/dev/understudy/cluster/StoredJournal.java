@@ -1,0 +1,116 @@
+package dev.understudy.cluster;
+
+import dev.understudy.storage.Disk;
+import dev.understudy.storage.RecoveryReport;
+import dev.understudy.storage.SnapshotJournal;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The journal of a node that does not run: what a backup reads, and what a restore writes. */
+public final class StoredJournal {
+  private final List<Buffer> records;
+  private final Journal.Recovered content;
+  private final long lsn;
+  private final List<String> flaws;
+  private final boolean isWhole;
+
+  private StoredJournal(List<Buffer> records, long lsn, List<String> flaws, boolean isWhole) {
+    this.records = records;
+    this.lsn = lsn;
+    this.flaws = List.copyOf(flaws);
+    this.isWhole = isWhole;
+    WalContent all = newContent();
+    records.forEach(all::take);
+    content = all.found();
+  }
+
+  /** A journal with these saved states, a snapshot up to index {@code start}, and later entries. */
+  public static StoredJournal of(
+      List<? extends Record> states,
+      long start,
+      List<? extends Record> snapshot,
+      List<? extends Record> entries) {
+    WalContent encoder = newContent();
+    List<Buffer> records = new ArrayList<>();
+    states.forEach(state -> records.add(encoder.done(WalContent.STATE, state)));
+    snapshot.forEach(piece -> records.add(encoder.piece(piece)));
+    records.add(WalContent.end(start, snapshot.size()));
+    entries.forEach(entry -> records.add(encoder.done(WalContent.ENTRY, entry)));
+    return new StoredJournal(records, records.size(), List.of(), true);
+  }
+
+  /** Reads what a node would find on this disk, like {@link SnapshotJournal#read}. */
+  public static StoredJournal read(Disk disk) {
+    List<Buffer> records = new ArrayList<>();
+    List<String> flaws = new ArrayList<>();
+    RecoveryReport report =
+        SnapshotJournal.read(disk, WalJournal.OPTIONS, records::add, flaws::add);
+    if (!report.isClean()) {
+      flaws.add("the journal has a torn end in " + report.file() + ", which is left out");
+    }
+    return new StoredJournal(records, report.base() + report.records(), flaws, true);
+  }
+
+  private static WalContent newContent() {
+    return new WalContent(new RecordCodec(), WalRules.KEPT);
+  }
+
+  /** Writes it to an empty disk, and succeeds when it is durable. */
+  public Future<Void> writeTo(Disk disk) {
+    return SnapshotJournal.open(disk, WalJournal.OPTIONS).compose(opened -> {
+      opened.journal().append(records);
+      return opened.journal().flush().andThen(done -> opened.journal().close());
+    });
+  }
+
+  /** Adds its records to a digest. */
+  public void update(MessageDigest digest) {
+    records.forEach(record -> digest.update(record.getBytes()));
+  }
+
+  /** The saved record of this type, if any. */
+  public <R extends Record> Optional<R> state(Class<R> type) {
+    return content.state(type);
+  }
+
+  /** The index before the first entry of the log. */
+  public long start() {
+    return content.start();
+  }
+
+  /** The records of the snapshot; none if the log is whole. */
+  public <R extends Record> List<R> snapshot(Class<R> type) {
+    return content.snapshot(type);
+  }
+
+  /** The entries after {@link #start}. */
+  public <E extends Record> List<E> log(Class<E> type) {
+    return content.log(type);
+  }
+
+  /** The number of its last record. */
+  public long lsn() {
+    return lsn;
+  }
+
+  /** The damage that was found, a sentence each. */
+  public List<String> flaws() {
+    return flaws;
+  }
+
+  /** False if it may lack something that its node has acknowledged. */
+  public boolean isWhole() {
+    return isWhole;
+  }
+
+  /** The same journal, which is not {@link #isWhole whole} for this reason. */
+  public StoredJournal lacking(String reason) {
+    return new StoredJournal(
+        records, lsn, Stream.concat(flaws.stream(), Stream.of(reason)).toList(), false);
+  }
+}
