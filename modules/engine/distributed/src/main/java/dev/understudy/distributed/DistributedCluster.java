@@ -1,6 +1,7 @@
 package dev.understudy.distributed;
 
 import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.StoredJournal;
 import dev.understudy.cluster.trace.Recorder;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -127,6 +128,32 @@ public final class DistributedCluster {
       }
     }
     return open(JoinOptions.guest(cluster, protocol).with(Tls.in(data)));
+  }
+
+  /** The name and the list that a member's folder remembers; empty if it has no sound identity. */
+  public static Optional<JoinOptions> memberIn(Path folder) {
+    return Restoration.memberIn(folder);
+  }
+
+  /**
+   * Reads the journal in the folder of a member that does not run, and changes nothing. This blocks.
+   *
+   * @throws IllegalArgumentException if the folder is in use, has no journal, or is damaged
+   */
+  public static StoredJournal journalIn(Path folder) {
+    return Restoration.journalIn(folder);
+  }
+
+  /**
+   * Makes the folder of a member of a new cluster, as a whole or not at all. This blocks. Members that
+   * get the same journal, list and label belong together, and refuse every other folder.
+   *
+   * @param label any text; a new one tells a second restore from the first
+   * @return the list with the new identity
+   * @throws IllegalArgumentException if the folder exists and is not empty
+   */
+  public static ClusterFile restore(JoinOptions member, StoredJournal journal, String label) {
+    return Restoration.restore(member, journal, label);
   }
 
   /** Another process listens at the address of this one. */

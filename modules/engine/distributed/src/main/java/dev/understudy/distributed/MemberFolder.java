@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 final class MemberFolder implements AutoCloseable {
   static final String JOURNAL = "journal";
-  private static final String STARTS = "starts";
+  static final String STARTS = "starts";
 
   private final Path folder;
   private final List<Path> created; // by this process, innermost first

@@ -1,0 +1,167 @@
+package dev.understudy.distributed;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.understudy.cluster.StoredJournal;
+import dev.understudy.distributed.FolderIdentity.Mark;
+import dev.understudy.storage.CorruptJournalException;
+import dev.understudy.storage.CorruptStoreException;
+import dev.understudy.storage.Disk;
+import dev.understudy.storage.RealDisk;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Reads the folder of a member that does not run, and writes the first one of a restored member. */
+final class Restoration {
+  private Restoration() {}
+
+  static Optional<JoinOptions> memberIn(Path folder) {
+    return IdentityFile.readIfSound(folder).map(own -> {
+      SortedMap<String, String> members = new TreeMap<>();
+      own.cluster().members().forEach(name -> members.put(name, own.cluster().seat(name).address()));
+      members.values().removeIf(String::isEmpty);
+      ClusterFile list = new ClusterFile(
+          own.protocol(), Duration.ofSeconds(1), members, new TreeMap<>(), own.cluster());
+      return JoinOptions.member(own.member(), list, folder, IdentityMessage.class);
+    });
+  }
+
+  static StoredJournal journalIn(Path folder) {
+    if (!MemberFolder.hasJournal(folder)) {
+      throw new IllegalArgumentException(folder + " is missing or has no journal");
+    }
+    Path lock = folder.resolve(MemberFolder.STARTS);
+    try (FileChannel starts = Files.exists(lock) ? FileChannel.open(lock) : null) {
+      if (starts != null && starts.tryLock(0, Long.MAX_VALUE, true) == null) {
+        throw new OverlappingFileLockException();
+      }
+      return examined(folder, on(folder.resolve(MemberFolder.JOURNAL), disk -> Future.succeededFuture(StoredJournal.read(disk))));
+    } catch (OverlappingFileLockException inUse) {
+      throw new IllegalArgumentException(
+          folder + " is in use: stop its member first, or back up the running cluster", inUse);
+    } catch (CorruptJournalException | CorruptStoreException damage) {
+      throw new IllegalArgumentException(folder + " is damaged: " + damage.getMessage(), damage);
+    } catch (IOException failed) {
+      throw new UncheckedIOException("cannot read " + folder + ": " + failed, failed);
+    }
+  }
+
+  /** Makes the checks of a start. A folder that fails them may still be the best that is left. */
+  private static StoredJournal examined(Path folder, StoredJournal journal) {
+    try {
+      memberIn(folder).ifPresent(member -> {
+        Admission start = IdentityFile.examine(folder, member.name(), member.cluster());
+        start.onOpened(journal.lsn(), false);
+        IdentityFile.neighbours(folder, member.cluster()).forEach(start::checkAgainst);
+      });
+      return journal;
+    } catch (Admission.Unfit | UnfitFolderException unfit) {
+      return journal.lacking(
+          unfit instanceof UnfitFolderException it
+              ? it.problem().replaceFirst("\\. $", "")
+              : "the folder " + unfit.getMessage());
+    }
+  }
+
+  static ClusterFile restore(JoinOptions member, StoredJournal journal, String label) {
+    ClusterFile list = member.cluster();
+    if (member.data().isEmpty() || !list.members().containsKey(member.name())) {
+      throw new IllegalArgumentException("'" + member.name()
+          + "' is not a member with a folder: the members are " + list.members().keySet());
+    }
+    Path folder = member.data().get().toAbsolutePath();
+    String[] files = folder.toFile().list();
+    if (files == null ? Files.exists(folder) : files.length > 0) {
+      throw new IllegalArgumentException(
+          folder + " is not empty: move it away, or restore into another folder");
+    }
+    FolderIdentity identity = identityOf(member.name(), list, journal, label);
+    try {
+      Path part =
+          Files.createTempDirectory(Files.createDirectories(folder.getParent()), ".restoring");
+      try {
+        on(part.resolve(MemberFolder.JOURNAL), journal::writeTo);
+        IdentityFile.claimJournal(part, identity);
+        IdentityFile.write(part, identity);
+        Files.deleteIfExists(folder); // fails unless it is empty
+        Files.move(part, folder, StandardCopyOption.ATOMIC_MOVE);
+        on(folder.getParent(), Disk::syncDirectory);
+      } finally {
+        deleteIfThere(part);
+      }
+    } catch (IOException failed) {
+      throw new UncheckedIOException("cannot restore into " + folder + ": " + failed, failed);
+    }
+    return list.with(identity.cluster());
+  }
+
+  /**
+   * Each machine computes the same id. All seats are taken from the start, or two empty folders could
+   * take theirs and outvote a restored one.
+   */
+  private static FolderIdentity identityOf(
+      String name, ClusterFile list, StoredJournal journal, String label) {
+    MessageDigest digest;
+    try {
+      digest = MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new AssertionError(impossible);
+    }
+    journal.update(digest);
+    digest.update(List.of(list.protocol(), list.members(), label).toString().getBytes(UTF_8));
+    String id = HexFormat.of().formatHex(digest.digest(), 0, Long.BYTES);
+    ClusterIdentity cluster = ClusterIdentity.planned(list.members()).founded(id, false);
+    for (String member : cluster.members()) {
+      cluster = cluster.with(member, cluster.seat(member).takenBy(id));
+    }
+    FolderIdentity first = FolderIdentity.first(name, list, id)
+        .seatedIn(cluster)
+        .withRun(journal.lsn(), new SecureRandom());
+    return first.with(name, new Mark(id, first.run(), journal.lsn()));
+  }
+
+  private static <T> T on(Path folder, Function<Disk, Future<T>> work) {
+    Vertx vertx = Vertx.vertx(new VertxOptions().setMaxEventLoopExecuteTime(Long.MAX_VALUE));
+    try {
+      Promise<Void> loop = Promise.promise();
+      Future<T> result = loop.future().compose(now -> work.apply(new RealDisk(vertx, folder)));
+      vertx.runOnContext(loop::complete);
+      return result.toCompletionStage().toCompletableFuture().join();
+    } catch (CompletionException failed) {
+      throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
+    } finally {
+      var unused = vertx.close();
+    }
+  }
+
+  private static void deleteIfThere(Path folder) throws IOException {
+    if (Files.exists(folder)) {
+      try (Stream<Path> files = Files.walk(folder)) {
+        files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
+      }
+    }
+  }
+}

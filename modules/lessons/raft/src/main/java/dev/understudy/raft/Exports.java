@@ -1,0 +1,135 @@
+package dev.understudy.raft;
+
+import dev.understudy.cluster.Client;
+import dev.understudy.cluster.ClientMessage.Request;
+import dev.understudy.cluster.ValueCodec;
+import dev.understudy.raft.Snapshots.Piece;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * A member's part in a {@link RaftBackup}. A leader takes a snapshot after a linearizable read, and an
+ * operator fetches it piece by piece. Every process notes its commit index, in case only its folder is
+ * left one day.
+ */
+final class Exports {
+  /** The beginning of the wish of a request for a piece. The operator's credential follows. */
+  static final String WISH = "raft export ";
+
+  /** The log is committed up to this index at least. Durable, and never read by a member. */
+  record Committed(long index) {}
+
+  /** Asks for a piece of the snapshot with this id, or of a new one if that is "". */
+  private record Wanted(String id, int number) {}
+
+  /** That piece, and the number of all; 0 if this leader does not have the snapshot. */
+  private record Page(String id, int pieces, String text) {}
+
+  private static final ValueCodec<Wanted> WANTED = ValueCodec.of(Wanted.class);
+  private static final ValueCodec<Page> PAGES = ValueCodec.of(Page.class);
+  private static final Duration NOTE_INTERVAL = Duration.ofMillis(500);
+  private static final int MAX_ATTEMPTS = 3;
+
+  private final RaftServer raft;
+
+  // Volatile.
+  private final Map<String, List<Piece>> held = new TreeMap<>(); // by id
+  private long notedIndex;
+  private boolean isNoteDue;
+
+  Exports(RaftServer raft) {
+    this.raft = raft;
+  }
+
+  // Members
+
+  /** Raft need not store the commit index, so it is not worth a sync for each commit. */
+  void noteCommitLater() {
+    if (!isNoteDue && raft.commitIndex > notedIndex) {
+      isNoteDue = true;
+      raft.host.setTimer("note commit", NOTE_INTERVAL, () -> {
+        isNoteDue = false;
+        notedIndex = raft.commitIndex;
+        raft.host.save(new Committed(notedIndex));
+      });
+    }
+  }
+
+  void onRequest(Request request, String credential) {
+    if (raft.options.operator().test(credential)) {
+      raft.reads.answer(request, () -> answer(request).to(request, raft.position()));
+    } else {
+      raft.refuse(
+          request,
+          "only an operator may take a backup, and " + raft.self()
+              + " does not accept this credential (see RaftOptions.withOperator)");
+    }
+  }
+
+  /** A retry has the same id, so it does not cost another snapshot. */
+  private Answer answer(Request request) {
+    try {
+      Wanted wanted = WANTED.decode(Encoding.unpack(request.command()));
+      String id = wanted.id().isEmpty() ? request.client() + " " + request.sequence() : wanted.id();
+      if (wanted.id().isEmpty()) {
+        held.computeIfAbsent(id, first -> raft.snapshots.take());
+      }
+      raft.host.setTimer("export " + id, Client.DEADLINE, () -> held.remove(id));
+      List<Piece> pieces = held.getOrDefault(id, List.of());
+      String text = pieces.isEmpty() ? "" : pieces.get(wanted.number()).text();
+      return Answer.done(PAGES.encode(new Page(id, pieces.size(), text)));
+    } catch (RuntimeException failed) {
+      return Answer.refused("no backup was taken: " + failed.getMessage());
+    }
+  }
+
+  // Operator
+
+  static Future<List<Piece>> fetch(Client client, String credential) {
+    return Future.future(done -> new Fetch(client, credential, done).next(""));
+  }
+
+  /** Starts over if the leader changes. */
+  private static final class Fetch {
+    private final Client client;
+    private final String credential;
+    private final Promise<List<Piece>> done;
+    private final List<Piece> pieces = new ArrayList<>();
+    private int attempts;
+
+    Fetch(Client client, String credential, Promise<List<Piece>> done) {
+      this.client = client;
+      this.credential = credential;
+      this.done = done;
+    }
+
+    void next(String id) {
+      client
+          .execute(Encoding.pack(WANTED.encode(new Wanted(id, pieces.size()))), WISH + credential)
+          .map(RaftClient::valueOf)
+          .map(PAGES::decode)
+          .onFailure(done::fail)
+          .onSuccess(this::onPage);
+    }
+
+    private void onPage(Page page) {
+      pieces.add(new Piece(page.text()));
+      if (pieces.size() == page.pieces()) {
+        done.complete(pieces);
+      } else if (page.pieces() > 0) {
+        next(page.id());
+      } else if (++attempts < MAX_ATTEMPTS) {
+        pieces.clear();
+        next("");
+      } else {
+        done.fail(new RefusedException("no backup was taken, because the leader changed "
+            + MAX_ATTEMPTS + " times: try again, or raise the election timeout"));
+      }
+    }
+  }
+}

@@ -1,0 +1,299 @@
+package dev.understudy.raft;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.understudy.cluster.Client;
+import dev.understudy.cluster.ClientMessage.Request;
+import dev.understudy.cluster.Position;
+import dev.understudy.cluster.RecordCodec;
+import dev.understudy.cluster.StoredJournal;
+import dev.understudy.cluster.ValueCodec;
+import dev.understudy.raft.Admission.Origin;
+import dev.understudy.raft.RaftMessage.Entry;
+import dev.understudy.raft.RaftNode.HardState;
+import dev.understudy.raft.Snapshots.Header;
+import dev.understudy.raft.Snapshots.Piece;
+import dev.understudy.storage.Command;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+
+/**
+ * The data of a cluster of {@link RaftServer}s: a snapshot and the entries after it. Nothing here needs
+ * the class of the state machine, because the restored members apply the entries.
+ *
+ * <pre>{@code
+ * RaftBackup.take(client, credential);                  // while the cluster runs
+ * RaftBackup.of(DistributedCluster.journalIn(folder));  // from a member that does not
+ * DistributedCluster.restore(me, backup.journalFor(names), "");  // on each new member
+ * }</pre>
+ */
+public final class RaftBackup {
+  /** The first record of a file. The pieces and the entries follow, a line each. */
+  private record Head(
+      long committedIndex,
+      boolean mayLackWrites,
+      List<String> voters,
+      List<String> flaws,
+      int pieces) {}
+
+  private static final String SEAL = "understudy-raft-backup-1 crc32c "; // begins the last line
+  private static final RecordCodec LINES = new RecordCodec();
+  private static final ValueCodec<Header> HEADERS = ValueCodec.of(Header.class);
+
+  private final Head head;
+  private final List<Piece> snapshot; // empty if the entries begin with the first one
+  private final List<Entry> entries;
+
+  private RaftBackup(Head head, List<Piece> snapshot, List<Entry> entries) {
+    this.head = head;
+    this.snapshot = List.copyOf(snapshot);
+    this.entries = List.copyOf(entries);
+  }
+
+  /**
+   * Takes a backup of a running cluster, with every write that was acknowledged before this call.
+   *
+   * @param credential for {@link RaftOptions#withOperator}
+   * @return the backup, or a failure like that of {@link RaftClient#submit}
+   */
+  public static Future<RaftBackup> take(Client client, String credential) {
+    return Exports.fetch(client, credential).map(RaftBackup::ofSnapshot);
+  }
+
+  /** A backup of the state that this instance has now, as if that many entries had led to it. */
+  public static RaftBackup of(StateMachine<?, ?, ?> machine, long index) {
+    Header header = new Header(new Position(1, Math.max(1, index)), Configuration.NONE, 1);
+    String sessions = ValueCodec.of(Sessions.Table.class).encode(new Sessions().table());
+    List<String> state = new EncodedMachine<>(machine).snapshot(RaftOptions.defaults().batchBytes());
+    return ofSnapshot(Stream.concat(Stream.of(HEADERS.encode(header), sessions), state.stream())
+        .map(Piece::new)
+        .toList());
+  }
+
+  /**
+   * Everything that one member has stored, committed or not. See {@link #toString} before a restore.
+   *
+   * @throws IllegalArgumentException if the journal has no entry of Raft
+   */
+  public static RaftBackup of(StoredJournal journal) {
+    if (journal.state(HardState.class).isEmpty() && journal.state(Origin.class).isEmpty()) {
+      throw new IllegalArgumentException("this journal is not that of a RaftServer");
+    }
+    List<Piece> pieces = journal.snapshot(Piece.class);
+    List<String> founders = journal.state(Origin.class).map(Origin::founders).orElse(List.of());
+    Header base = pieces.isEmpty()
+        ? new Header(Position.NONE, Configuration.of(founders), 0)
+        : headerOf(pieces);
+    List<Entry> tail = journal.log(Entry.class).stream()
+        .skip(base.last().index() - journal.start())
+        .toList();
+    if (pieces.isEmpty() && tail.isEmpty()) {
+      throw new IllegalArgumentException("this member has no data: no leader has sent it any");
+    }
+    List<String> voters = tail.stream()
+        .filter(RaftBackup::isConfiguration)
+        .map(entry -> Configuration.CODEC.decode(Encoding.unpack(entry.request().command())))
+        .reduce(base.members(), (older, newer) -> newer)
+        .voters();
+    long noted = journal.state(Exports.Committed.class).map(Exports.Committed::index).orElse(0L);
+    boolean isSoleVoter = founders.size() == 1 && voters.equals(founders);
+    Head head = new Head(
+        Math.max(base.last().index(), noted),
+        !isSoleVoter || !journal.isWhole(),
+        voters,
+        journal.flaws(),
+        pieces.size());
+    return new RaftBackup(head, pieces, tail);
+  }
+
+  private static RaftBackup ofSnapshot(List<Piece> pieces) {
+    Header header = headerOf(pieces);
+    Head head =
+        new Head(header.last().index(), false, header.members().voters(), List.of(), pieces.size());
+    return new RaftBackup(head, pieces, List.of());
+  }
+
+  // What it has
+
+  /** The entries up to this index are known to be committed. */
+  public long committedIndex() {
+    return head.committedIndex();
+  }
+
+  /** The index of its last entry. */
+  public long lastIndex() {
+    return base().index() + entries.size();
+  }
+
+  /** The term of that entry. Of two members' backups, prefer the later term, then the higher index. */
+  public long lastTerm() {
+    return entries.isEmpty() ? base().epoch() : entries.get(entries.size() - 1).term();
+  }
+
+  /**
+   * The commands after {@link #committedIndex}, as JSON. A restored cluster applies them, although their
+   * clients may never have got an answer.
+   */
+  public List<String> unconfirmed() {
+    return entries.stream()
+        .skip(committedIndex() - base().index())
+        .filter(RaftBackup::isCommand)
+        .map(Entry::request)
+        .map(request -> (request.command() instanceof Command.Put put && put.key().isEmpty())
+            ? put.value()
+            : LINES.encode(request.command(), Command.class).toString())
+        .toList();
+  }
+
+  /** True if it is from one folder, and the cluster could acknowledge writes that this one lacks. */
+  public boolean mayLackWrites() {
+    return head.mayLackWrites();
+  }
+
+  /** The voters of the old cluster, sorted. */
+  public List<String> voters() {
+    return head.voters();
+  }
+
+  /** Says which writes it has, which were perhaps never acknowledged, and which may be missing. */
+  @Override
+  public String toString() {
+    List<String> lines = new ArrayList<>();
+    lines.add("The backup ends with entry " + lastIndex() + ". "
+        + (committedIndex() == 0
+            ? "It does not record which entries were committed."
+            : "The entries up to " + committedIndex() + " are known to be committed."));
+    if (committedIndex() < lastIndex()) {
+      lines.add("Entries " + (committedIndex() + 1) + " to " + lastIndex() + " are included, and"
+          + " their commands (" + unconfirmed().size() + ") may never have been acknowledged.");
+    }
+    if (mayLackWrites()) {
+      lines.add("Writes that were acknowledged but are not in this folder are missing: any after"
+          + " entry " + lastIndex() + ", and any of a leader that this member never heard of.");
+    }
+    head.flaws().forEach(flaw -> lines.add("Damage: " + flaw + "."));
+    return String.join("\n", lines);
+  }
+
+  // Restore
+
+  /**
+   * The first journal of each of these voters of a new cluster. No entry names an old member. The old
+   * sessions stay until the old entries are applied, which may be retries. Then they expire, or a new
+   * client with the name of an old one would get that one's answers.
+   */
+  public StoredJournal journalFor(Collection<String> voters) {
+    Configuration members = Configuration.of(List.copyOf(voters));
+    List<Piece> pieces = new ArrayList<>(snapshot);
+    if (!pieces.isEmpty()) {
+      Header old = headerOf(pieces);
+      pieces.set(0, new Piece(HEADERS.encode(new Header(old.last(), members, old.sessionParts()))));
+    }
+    List<Entry> log = new ArrayList<>(entries);
+    log.replaceAll(entry -> isConfiguration(entry) ? new Entry(entry.term(), null) : entry);
+    log.add(new Entry(lastTerm(), new Request("", lastIndex(), Encoding.pack(""), "raft expiry")));
+    List<Record> states =
+        List.of(new HardState(lastTerm(), ""), new Origin(members.voters(), Position.NONE));
+    return StoredJournal.of(states, base().index(), pieces, log);
+  }
+
+  // Files
+
+  /** Writes it to a file with a checksum, which is replaced as a whole or not at all. This blocks. */
+  public void writeTo(Path file) {
+    List<String> lines = Stream.of(List.of(head), snapshot, entries)
+        .flatMap(List::stream)
+        .map(record -> LINES.encode(record).toString())
+        .toList();
+    try {
+      Path part = Files.createTempFile(file.toAbsolutePath().getParent(), ".backup", ".part");
+      try {
+        Files.write(part, lines);
+        Files.writeString(
+            part, sealOf(lines) + "\n", StandardOpenOption.APPEND);
+        sync(part, StandardOpenOption.WRITE);
+        Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+          sync(part.getParent(), StandardOpenOption.READ);
+        }
+      } finally {
+        Files.deleteIfExists(part);
+      }
+    } catch (IOException failed) {
+      throw new UncheckedIOException("cannot write the backup to " + file + ": " + failed, failed);
+    }
+  }
+
+  /**
+   * Reads a file of {@link #writeTo}. This blocks.
+   *
+   * @throws IllegalArgumentException if it is damaged, cut off or no backup
+   */
+  public static RaftBackup read(Path file) {
+    String damage = file + " is damaged, cut off or no backup of a RaftServer: use another copy";
+    List<String> lines;
+    try {
+      lines = new ArrayList<>(Files.readAllLines(file));
+    } catch (CharacterCodingException noText) {
+      throw new IllegalArgumentException(damage, noText);
+    } catch (IOException failed) {
+      throw new UncheckedIOException("cannot read the backup " + file + ": " + failed, failed);
+    }
+    if (lines.size() < 2 || !lines.remove(lines.size() - 1).equals(sealOf(lines))) {
+      throw new IllegalArgumentException(damage);
+    }
+    Head head = decode(lines.subList(0, 1), Head.class).get(0);
+    return new RaftBackup(
+        head,
+        decode(lines.subList(1, 1 + head.pieces()), Piece.class),
+        decode(lines.subList(1 + head.pieces(), lines.size()), Entry.class));
+  }
+
+  private static String sealOf(List<String> lines) {
+    CRC32C checksum = new CRC32C();
+    lines.forEach(line -> checksum.update((line + "\n").getBytes(UTF_8)));
+    return SEAL + Long.toHexString(checksum.getValue());
+  }
+
+  private static <R> List<R> decode(List<String> lines, Class<R> type) {
+    return lines.stream().map(line -> LINES.decode(Buffer.buffer(line), type)).toList();
+  }
+
+  private static void sync(Path path, StandardOpenOption access) throws IOException {
+    try (FileChannel channel = FileChannel.open(path, access)) {
+      channel.force(true);
+    }
+  }
+
+  private Position base() {
+    return snapshot.isEmpty() ? Position.NONE : headerOf(snapshot).last();
+  }
+
+  private static Header headerOf(List<Piece> pieces) {
+    return HEADERS.decode(pieces.get(0).text());
+  }
+
+  /** False for the entries that Raft itself needs. */
+  private static boolean isCommand(Entry entry) {
+    Request request = entry.request();
+    return request != null && (request.wish().equals("raft once") || !request.wish().contains("raft "));
+  }
+
+  private static boolean isConfiguration(Entry entry) {
+    Request request = entry.request();
+    return request != null && request.wish().equals(Membership.AGREED);
+  }
+}
