@@ -55,6 +55,7 @@ final class Admission {
   private long ticks;
   private String backs = "";
   private boolean mayRejoinEmpty;
+  private boolean awaitsSeat;
   private boolean isAdmitted;
 
   /**
@@ -98,6 +99,11 @@ final class Admission {
     }
     own = next.with(self, new Mark(next.id(), next.run(), lsn));
     decide();
+  }
+
+  /** The operator has said that this empty folder will be added, or will replace another. */
+  void awaitSeat() {
+    awaitsSeat = true;
   }
 
   /** A trusted member, or this one, has made its journal durable up to this record. */
@@ -246,6 +252,9 @@ final class Admission {
         known = known.merge(peer.cluster());
         host = Optional.of(peer);
       }
+    }
+    if (awaitsSeat && !(known.isFounded() && fits(own, known.seat(self)))) {
+      return;
     }
     if (!known.isFounded()) {
       foundIfBacked();

@@ -151,8 +151,8 @@ final class Agreement {
     return new IllegalArgumentException(
         voters.isEmpty()
             ? self + " has no leader or has not caught up: ask a member that is ready"
-            : "nothing was changed, since no majority of " + voters + " would work without "
-                + missing + ": first start those that are down, and finish replacing any other");
+            : "no majority of " + voters + " would work without " + missing + ", so the list stays"
+                + " as it is: first start those that are down, and finish an earlier replacement");
   }
 
   private static Vote vote(Admission member) {

@@ -141,7 +141,9 @@ public record ClusterFile(
     }
     List<String> names = List.copyOf(members.keySet());
     boolean isRevised = identity.version() > 0 && names.equals(identity.members());
-    if (!isRevised && !names.equals(stored.members()) && !names.equals(stored.founders())) {
+    boolean isEarlier = !stored.founders().containsAll(names) // that of a member that joined later
+        && stored.seats().keySet().containsAll(names);
+    if (!isRevised && !isEarlier && !names.equals(stored.members()) && !names.equals(stored.founders())) {
       throw new IllegalArgumentException("the members of this cluster are " + stored.members()
           + ", not " + names
           + ": start with those, and change them with ./lab cluster add or remove"
@@ -327,9 +329,10 @@ public record ClusterFile(
     return freeAddress(new SplittableRandom(), taken);
   }
 
-  /** True if nothing on the loopback interface listens at the port of this member. */
+  /** True if this member could listen at its address; if that is elsewhere, at its port here. */
   public boolean hasFreePort(String member) {
-    return isFree(address(member).port());
+    Address address = address(member);
+    return isFree(address.isOfThisMachine() ? address.host() : LOOPBACK, address.port());
   }
 
   boolean hasFreePorts() {
@@ -354,15 +357,15 @@ public record ClusterFile(
   private static String freeAddress(SplittableRandom random, Set<Integer> taken) {
     int port = random.nextInt(LOWEST_PORT, HIGHEST_PORT);
     while (Stream.of(port, port + TO_HTTP_PORT)
-        .anyMatch(one -> taken.contains(one) || !isFree(one))) {
+        .anyMatch(one -> taken.contains(one) || !isFree(LOOPBACK, one))) {
       port = random.nextInt(LOWEST_PORT, HIGHEST_PORT);
     }
     taken.addAll(List.of(port, port + TO_HTTP_PORT));
     return LOOPBACK + ":" + port;
   }
 
-  private static boolean isFree(int port) {
-    try (ServerSocket probe = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+  private static boolean isFree(String host, int port) {
+    try (ServerSocket probe = new ServerSocket(port, 1, InetAddress.getByName(host))) {
       return probe.isBound();
     } catch (IOException inUse) {
       return false;

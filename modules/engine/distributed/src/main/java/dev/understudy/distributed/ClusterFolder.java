@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,11 +32,18 @@ public final class ClusterFolder {
   public final class Plan {
     private final SortedMap<String, FolderIdentity> sound = new TreeMap<>();
     private final SortedMap<String, UnfitFolderException> unfit = new TreeMap<>();
+    private final List<String> replaced = new ArrayList<>(); // by a command that was interrupted
     private ClusterFile list;
 
     private Plan(ClusterFile known) {
       list = known;
       for (String name : list.members().keySet()) {
+        if (isInTheWay(list, name)) {
+          replaced.add(name);
+          sound.put(
+              name, FolderIdentity.first(name, list, FolderIdentity.newId(new SecureRandom())));
+          continue;
+        }
         try {
           sound.put(name, IdentityFile.examine(data.resolve(name), name, list).folder());
         } catch (UnfitFolderException refused) {
@@ -85,6 +94,7 @@ public final class ClusterFolder {
 
     /** Gives each sound folder its identity, and writes the list. */
     public void write() {
+      replaced.forEach(ClusterFolder.this::setAside);
       sound.forEach((name, identity) -> {
         try (MemberFolder folder = MemberFolder.take(data.resolve(name))) {
           IdentityFile.write(
@@ -195,6 +205,35 @@ public final class ClusterFolder {
         stored -> stored
             .filter(list -> !list.identity().isForeignTo(known))
             .map(list -> list.following(known)));
+  }
+
+  /**
+   * Ends a member and sets its folder aside, but only a folder that the cluster has put out of use in
+   * favour of an empty one. Returns its new path.
+   */
+  public Optional<Path> makeRoomFor(String name) {
+    AtomicReference<Path> aside = new AtomicReference<>();
+    ClusterFile.update(data, stored -> {
+      if (stored.filter(list -> isInTheWay(list, name)).isPresent()) {
+        RunningMember.find(data, name).ifPresent(RunningMember::kill);
+        setAside(name).ifPresent(aside::set);
+      }
+      return stored;
+    });
+    return Optional.ofNullable(aside.get());
+  }
+
+  private boolean isInTheWay(ClusterFile list, String name) {
+    ClusterIdentity.Seat seat = list.identity().seat(name);
+    if (seat.disk() < 2 || !seat.isVacant()) {
+      return false;
+    }
+    try {
+      FolderIdentity folder = IdentityFile.examine(data.resolve(name), name, list).folder();
+      return !folder.isSeated() && !Admission.fits(folder, seat);
+    } catch (UnfitFolderException unfit) {
+      return true;
+    }
   }
 
   /** Renames the folder of a member that has ended, and returns its new path; empty if it has none. */

@@ -106,11 +106,12 @@ final class Gate implements AutoCloseable {
     }
   }
 
-  /** Completes when the node may start. A blank folder greets its peers until it has a seat. */
+  /** A blank folder founds nothing, and waits for a vacant seat. Any other is ready at once. */
   synchronized Future<Void> awaitSeat() {
     if (!isBlank()) {
       return Future.succeededFuture();
     }
+    admission.awaitSeat();
     beginGreeting();
     return forCaller(seated);
   }

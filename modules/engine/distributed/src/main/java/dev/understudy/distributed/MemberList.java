@@ -43,7 +43,10 @@ public final class MemberList {
     return gate.list();
   }
 
-  /** Completes when the node may start: at once, unless the folder is empty and has no seat yet. */
+  /**
+   * Completes when the node of this process may start. An empty folder founds nothing, and waits
+   * until {@link #add} or {@link #replace} lets it in. Its list needs only names and addresses.
+   */
   public Future<Void> awaitSeat() {
     return gate.awaitSeat();
   }

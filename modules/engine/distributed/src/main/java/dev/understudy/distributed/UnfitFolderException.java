@@ -24,7 +24,7 @@ final class UnfitFolderException extends IllegalArgumentException {
       case Admission.REMOVED -> "To bring it back, run: ./lab cluster add " + arguments;
       case Admission.REPLACED ->
         "Use its new folder. If it has none yet, move this one away and run: ./lab node "
-            + arguments;
+            + arguments + "; or repeat ./lab cluster replace";
       default -> REBUILD + "run: ./lab cluster replace " + arguments;
     };
   }

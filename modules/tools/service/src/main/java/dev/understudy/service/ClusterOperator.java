@@ -8,12 +8,14 @@ import dev.understudy.distributed.RunningMember;
 import dev.understudy.distributed.Tls;
 import dev.understudy.replication.Operator;
 import dev.understudy.service.MemberOrders.View;
+import io.vertx.core.Future;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,7 +23,9 @@ import java.util.stream.Stream;
  * Changes the members and the leader of a cluster of {@link StoreMember}s while it serves, with the
  * credential in the cluster's folder. Each method blocks until its change is done, and can be called
  * again if it was interrupted. It throws {@link IllegalArgumentException} if the change is refused,
- * and {@link IllegalStateException} if the cluster does not carry it out in time.
+ * and {@link IllegalStateException} if a step stalls for ten seconds.
+ *
+ * <p>The checks here only give early and clear messages. The members decide, so operators may overlap.
  */
 public final class ClusterOperator {
   private static final Duration TO_CATCH_UP =
@@ -69,7 +73,16 @@ public final class ClusterOperator {
       throw new IllegalArgumentException(
           data.resolve(name) + " exists: move it away, or choose another name");
     }
-    joinRaft(name, address);
+    admitLearner(name, address);
+    try {
+      promoteLearner(name);
+    } catch (IllegalStateException failed) {
+      if (steps.findLeader().filter(now -> now.learners().contains(name)).isEmpty()) {
+        throw failed;
+      }
+      remove(name);
+      throw new IllegalStateException(name + " is not added: " + failed.getMessage(), failed);
+    }
   }
 
   /** Removes a member and ends its process. Its folder stays, and is never admitted again. */
@@ -77,8 +90,7 @@ public final class ClusterOperator {
     raftList("remove a member");
     steps.leader();
     addressOf(name);
-    leaveRaft(name);
-    steps.order(steps.leader().name(), "/retire", name);
+    steps.repeat("/remove", name, leader -> !leader.has(name) && seatOf(name, leader).isRetired());
     RunningMember.find(data, name).ifPresent(RunningMember::kill);
   }
 
@@ -91,9 +103,11 @@ public final class ClusterOperator {
   public void replace(String name, String address) {
     ClusterFile list = ClusterFile.read(data);
     addressOf(name);
+    ProcessProtocol protocol = protocolOf(list, "replace a member");
     checkAddress(list, name, address);
-    if (protocolOf(list, "replace a member") == ProcessProtocol.RAFT) {
-      joinRaft(name, address);
+    if (protocol == ProcessProtocol.RAFT) {
+      admitLearner(name, address);
+      promoteLearner(name);
     } else {
       replaceReplica(list, name, address);
     }
@@ -142,68 +156,117 @@ public final class ClusterOperator {
 
   /** Replaces the leader of replication with the most recent member, and returns that. */
   public String promote() {
-    ProcessProtocol protocol = protocolOf(ClusterFile.read(data), "promote");
-    if (protocol != ProcessProtocol.REPLICATION) {
+    ClusterFile list = ClusterFile.read(data);
+    if (protocolOf(list, "promote") != ProcessProtocol.REPLICATION) {
       throw new IllegalArgumentException(
           "raft elects its leaders itself: there is nothing to promote");
     }
+    try {
+      if (list.isLocal() || steps.findLeader().isPresent()) {
+        steps.majorityWithout(""); // an attempt that fails would still depose the leader
+      }
+    } catch (IllegalArgumentException noCredential) { // any client may promote
+      progress.accept("the members cannot be checked first: " + noCredential.getMessage());
+    }
     try (var here = DistributedCluster.connect(data, OperatorSteps.TO_OBEY)) {
       Operator operator = here.cluster().join(here.newName(), new Operator());
-      return here.cluster().await(operator.promoteAfter(Duration.ZERO));
+      Future<String> promoted = operator.promoteAfter(Duration.ZERO);
+      if (!here.cluster().waitFor(promoted::isComplete, OperatorSteps.TO_OBEY)) {
+        throw new IllegalStateException("no majority accepts a new leader: " + steps.advice());
+      }
+      return here.cluster().await(promoted);
     }
   }
 
-  /** The removal is committed first, so nothing that the old folder promised counts for the new. */
-  private void joinRaft(String name, String address) {
-    boolean isCatchingUp = steps.leader().learners().contains(name)
-        && address.equals(addressOf(name))
-        && steps.view(name).isPresent();
-    if (!isCatchingUp) {
-      leaveRaft(name);
-      vacate(steps.leader().name(), name, address);
-      steps.repeat("/learner", name, leader -> leader.has(name));
-      start(name);
+  /** Leaves alone a learner that runs at this address: an earlier command has started it. */
+  private void admitLearner(String name, String address) {
+    View before = steps.leader();
+    if (!before.learners().contains(name)
+        || !address.equals(addressOf(name))
+        || steps.view(name).isEmpty()) {
+      steps.repeat(
+          "/admit",
+          name + "=" + address,
+          hasNewSeat(name, address, before).and(leader -> leader.learners().contains(name)));
     }
-    steps.repeat("/voter", name, leader -> leader.voters().contains(name), TO_CATCH_UP);
   }
 
-  private void leaveRaft(String name) {
-    steps.repeat("/remove", name, leader -> !leader.has(name) && !leader.name().equals(name));
+  private void promoteLearner(String name) {
+    makeRoomFor(name);
+    start(name);
+    awaitCatchUp(name, leader -> leader.voters().contains(name)
+        || steps
+            .order(leader.name(), "/voter", name)
+            .filter(after -> after.voters().contains(name))
+            .isPresent());
   }
 
   private void replaceReplica(ClusterFile list, String name, String address) {
-    List<View> others = steps.majorityWithout(list, name);
-    int disk = vacate(others.get(0).name(), name, address);
-    if (others.stream().noneMatch(View::leads)) {
-      steps.await(
-          name + " still runs on its old folder",
-          () -> Optional.of(name)
-              .filter(old -> steps.view(old).filter(View::counts).isEmpty()));
+    if (list.members().size() < 3) {
+      throw new IllegalArgumentException("the others are no majority without " + name
+          + ": take a backup (./lab backup create), and restore it as a new cluster");
+    }
+    View witness = steps.majorityWithout(name).get(0);
+    View after = steps.repeat(
+        "/admit",
+        name + "=" + address,
+        () -> steps.view(witness.name()),
+        hasNewSeat(name, address, witness));
+    int disk = seatOf(name, after).disk();
+    makeRoomFor(name);
+    steps.await(
+        name + " still runs on its old folder",
+        () -> Optional.of(name).filter(old -> steps
+            .view(old)
+            .filter(view -> view.counts() && seatOf(name, view).disk() < disk)
+            .isEmpty()));
+    if (steps.findLeader().isEmpty()) {
       progress.accept(promote() + " leads");
     }
     start(name);
-    steps.await(
-        name + " has not caught up",
-        TO_CATCH_UP,
-        () -> steps
-            .view(name)
-            .filter(view -> view.counts() && view.identity().seats().get(name).disk() == disk));
+    awaitCatchUp(name, leader -> steps
+        .view(name)
+        .filter(view -> view.counts() && seatOf(name, view).disk() >= disk)
+        .isPresent());
   }
 
-  /** Makes room for a new folder, and returns the number of its disk. */
-  private int vacate(String witness, String name, String address) {
-    View view = steps.order(witness, "/admit", name + "=" + address);
-    RunningMember.find(data, name).ifPresent(RunningMember::kill);
+  private static Predicate<View> hasNewSeat(String name, String address, View before) {
+    return view -> {
+      Seat seat = seatOf(name, view);
+      return seat.disk() > seatOf(name, before).disk()
+          && seat.address().equals(address)
+          && !seat.isRetired();
+    };
+  }
+
+  private static Seat seatOf(String name, View view) {
+    return view.identity().seats().getOrDefault(name, new Seat(0, "", "", List.of()));
+  }
+
+  /** Much data or a person may take minutes. Without a leader or the local member it fails early. */
+  private void awaitCatchUp(String name, Predicate<View> isDone) {
+    boolean isLocal = ClusterFile.read(data).isLocal();
+    steps.await(name + " has not caught up", TO_CATCH_UP, () -> {
+      if (isLocal) {
+        steps.await(name + " does not catch up", () -> steps.view(name).filter(View::isInTouch));
+      }
+      return Optional.of(steps.leader()).filter(isDone);
+    });
+  }
+
+  private void makeRoomFor(String name) {
     folder
-        .setAside(name)
+        .makeRoomFor(name)
         .ifPresent(old -> progress.accept("the old folder of " + name + " is now " + old));
-    return view.identity().seats().get(name).disk();
   }
 
   private void start(String name) {
     ClusterFile list = ClusterFile.read(data);
+    Certificates.cover(data, addressOf(name), progress);
     if (list.isLocal()) {
-      starter.accept(name);
+      if (RunningMember.find(data, name).isEmpty()) {
+        starter.accept(name);
+      }
     } else {
       String members =
           list.members().entrySet().stream().map(Object::toString).collect(Collectors.joining(","));
@@ -212,7 +275,8 @@ public final class ClusterOperator {
           + name + " --data DIR --protocol " + list.protocol() + " --members " + members
           + (Files.exists(data.resolve("handout")) ? " --classroom" : ""));
     }
-    progress.accept("waiting for " + name + " to catch up");
+    progress.accept("waiting for " + name + " to catch up, for at most " + TO_CATCH_UP.toMinutes()
+        + " minutes");
   }
 
   /** A member that an interrupted change has taken off the list still has its seat. */
@@ -232,9 +296,12 @@ public final class ClusterOperator {
       throw new IllegalArgumentException(address + " is not on the loopback interface, and this"
           + " cluster runs without TLS: use 127.0.0.1, or restart it with certificates");
     }
-    if (next.isLocal() && !address.equals(list.members().get(name)) && !next.hasFreePort(name)) {
-      throw new IllegalArgumentException(
-          "another process listens at " + address + ": choose another port");
+    boolean isOwn = address.equals(list.members().get(name));
+    if (next.isLocal()
+        && !next.hasFreePort(name)
+        && !(isOwn && (RunningMember.find(data, name).isPresent() || steps.view(name).isPresent()))) {
+      throw new IllegalArgumentException("another process listens at " + address
+          + ", or this user may not: choose another port, with " + name + "=HOST:PORT");
     }
   }
 

@@ -58,7 +58,7 @@ public final class OperatorClient {
     try {
       HttpURLConnection request = open(data, address + path);
       request.setRequestMethod(method);
-      request.setConnectTimeout(CONNECT_MILLIS);
+      request.setConnectTimeout((int) Math.min(CONNECT_MILLIS, patience.toMillis()));
       request.setReadTimeout(Math.toIntExact(patience.toMillis()));
       here.ifPresent(file -> request.setRequestProperty("Authorization", "Bearer " + file.token()));
       return Optional.of(send(request, argument.getBytes(StandardCharsets.UTF_8)));
