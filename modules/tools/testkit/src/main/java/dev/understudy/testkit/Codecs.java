@@ -2,7 +2,6 @@ package dev.understudy.testkit;
 
 import dev.understudy.cluster.ValueCodec;
 import dev.understudy.raft.StateMachine;
-import java.util.Objects;
 
 /** The codecs of a machine's three types. */
 record Codecs<C, R, S>(ValueCodec<C> commands, ValueCodec<R> results, ValueCodec<S> states) {
@@ -17,10 +16,10 @@ record Codecs<C, R, S>(ValueCodec<C> commands, ValueCodec<R> results, ValueCodec
     return codec.decode(codec.encode(value));
   }
 
-  /** Equal hash maps may differ as JSON, and arrays are equal only as JSON. */
+  /** Equal maps and sets may differ as JSON. */
   static <T> boolean isSame(ValueCodec<T> codec, T one, T other) {
     String json = codec.encode(one);
     String otherJson = codec.encode(other);
-    return json.equals(otherJson) || Objects.equals(codec.decode(json), codec.decode(otherJson));
+    return json.equals(otherJson) || codec.digest(codec.decode(json)) == codec.digest(codec.decode(otherJson));
   }
 }
