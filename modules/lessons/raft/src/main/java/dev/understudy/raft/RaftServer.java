@@ -96,6 +96,7 @@ public final class RaftServer extends RaftNode {
   final ReadIndex reads = new ReadIndex(this);
   final Releases releases = new Releases(this);
   final Withdrawals withdrawals = new Withdrawals(this);
+  final Exports exports = new Exports(this);
   private final Requests requests = new Requests(this);
   private final Vacancy vacancy = new Vacancy(this);
 
@@ -289,6 +290,9 @@ public final class RaftServer extends RaftNode {
     reads.endOfTurn();
     catchUp.endOfTurn();
     snapshots.endOfTurn(isSuspended);
+    if (!sessionName().equals(self())) { // only among processes does a folder outlive its cluster
+      exports.noteCommitLater();
+    }
     monitor.endOfTurn(new Status(
         role,
         currentTerm,

@@ -19,8 +19,8 @@ final class Requests {
   static final int LONGEST_COMMAND = 1 << 20; // characters
   static final int MOST_SESSIONS = 10_000;
 
-  private static final String SENT_ONCE = "raft once"; // needs no session
-  private static final String EXPIRY = "raft expiry"; // its sequence is an index
+  static final String SENT_ONCE = "raft once"; // needs no session
+  static final String EXPIRY = "raft expiry"; // its sequence is an index
 
   private final RaftServer raft;
 
@@ -42,6 +42,8 @@ final class Requests {
       giveStamp(request);
     } else if (stamp.get().wish().startsWith(Change.WISH)) {
       raft.membership.onRequest(request, stamp.get().wish().substring(Change.WISH.length()));
+    } else if (stamp.get().wish().startsWith(Exports.WISH)) {
+      raft.exports.onRequest(request, stamp.get().wish().substring(Exports.WISH.length()));
     } else if (!absorbsRetry(request)) {
       onCommand(request, new Stamped(stamp.get().index(), "").text());
     }
