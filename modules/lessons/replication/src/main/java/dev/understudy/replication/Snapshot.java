@@ -93,7 +93,7 @@ public final class Snapshot {
    * Creates a snapshot of a store that has applied the entries up to this one. The time depends on
    * the size of the store.
    */
-  static Snapshot of(ExactlyOnceStore store, long index, long epoch, int mostCharacters) {
+  public static Snapshot of(ExactlyOnceStore store, long index, long epoch, int mostCharacters) {
     Cutter cutter = new Cutter(mostCharacters);
     store.snapshot().forEach((key, value) -> cutter.add(value, text -> new Part.Value(key, text)));
     store

@@ -6,6 +6,7 @@ import dev.understudy.cluster.ValueCodec;
 import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.MemberProcess;
 import dev.understudy.raft.RaftNode;
+import dev.understudy.raft.RaftServer;
 import dev.understudy.replication.Replica;
 import dev.understudy.storage.Command;
 import io.vertx.core.Future;
@@ -28,13 +29,16 @@ final class Export {
   private static final int PAGE_CHARACTERS = 1 << 20;
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final Duration PATIENCE_PER_MEMBER = Duration.ofSeconds(10);
-  private static final long PAUSE_MILLIS = 200;
+  private static final Duration SEARCH = Duration.ofSeconds(10); // for a leader
+  private static final Duration PING_TIMEOUT = Duration.ofSeconds(2);
+  private static final String PING = "ping"; // an unknown cursor, which is answered at once
+  private static final long PAUSE_MILLIS = 50;
 
-  /** The keys after the entry at this position. */
-  record Content(Position position, SortedMap<String, String> values) {}
+  /** The keys after the entry at this position, and the members that do not vote. */
+  record Content(Position position, SortedMap<String, String> values, List<String> learners) {}
 
   /** Some of them, and the argument that asks for the next page; "" after the last one. */
-  private record Page(Position position, List<Command.Put> keys, String next) {}
+  private record Page(Position position, List<Command.Put> keys, List<String> learners, String next) {}
 
   /** The keys that an operator has not fetched yet. */
   private record Cursor(Position position, Iterator<Map.Entry<String, String>> rest) {}
@@ -93,12 +97,16 @@ final class Export {
             : Future.succeededFuture());
   }
 
-  static Content contentOf(Record state) {
+  private static Content contentOf(Record state) {
     if (state instanceof Replica.State replica) {
-      return new Content(new Position(replica.epoch(), replica.applied()), replica.content());
+      return new Content(new Position(replica.epoch(), replica.applied()), replica.content(), List.of());
     }
     RaftNode.State raft = (RaftNode.State) state;
-    return new Content(new Position(raft.currentTerm(), raft.commitIndex()), raft.data());
+    return new Content(new Position(raft.currentTerm(), raft.commitIndex()), raft.data(), List.of());
+  }
+
+  private List<String> learners() {
+    return node instanceof RaftServer raft ? raft.status().committed().learners() : List.of();
   }
 
   private Page nextPage(Cursor cursor) {
@@ -117,25 +125,26 @@ final class Export {
       cursors.put(next, cursor);
       member.vertx().setTimer(PATIENCE.toMillis(), gone -> cursors.remove(next));
     }
-    return new Page(cursor.position(), keys, next);
+    return new Page(cursor.position(), keys, learners(), next);
   }
 
   // At the operator
 
-  /** Asks the members in turn, until one of them leads and delivers everything. */
-  static Content fetch(Path data, ClusterFile list) throws InterruptedException {
+  /** Asks the members in turn, until one of them leads and delivers everything; empty if none does. */
+  static Optional<Content> fetch(Path data, ClusterFile list) throws InterruptedException {
+    List<String> members = List.copyOf(list.members().keySet());
     long began = System.nanoTime();
-    do {
-      for (String member : list.members().keySet()) {
-        Optional<Content> content = fetchFrom(data, member);
-        if (content.isPresent()) {
-          return content.get();
-        }
+    for (int turn = 0; System.nanoTime() - began < SEARCH.toNanos(); turn++) {
+      String member = members.get(turn % members.size());
+      // A member that is paused or cut off must not use up the time of the others.
+      boolean answers = OperatorClient.ask(data, member, ORDER, PING, PING_TIMEOUT).isPresent();
+      Optional<Content> content = answers ? fetchFrom(data, member) : Optional.empty();
+      if (content.isPresent()) {
+        return content;
       }
       Thread.sleep(PAUSE_MILLIS);
-    } while (System.nanoTime() - began < PATIENCE.toNanos());
-    throw new IllegalStateException("no backup was made, because no leader answered within "
-        + PATIENCE.toSeconds() + " s: look at ./lab cluster status --data " + data);
+    }
+    return Optional.empty();
   }
 
   private static Optional<Content> fetchFrom(Path data, String member) {
@@ -148,6 +157,6 @@ final class Export {
       page.ifPresent(some -> some.keys().forEach(put -> values.put(put.key(), put.value())));
       cursor = page.map(Page::next).orElse("");
     } while (!cursor.isEmpty());
-    return page.map(last -> new Content(last.position(), values));
+    return page.map(last -> new Content(last.position(), values, last.learners()));
   }
 }

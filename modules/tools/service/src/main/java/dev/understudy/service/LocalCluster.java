@@ -137,8 +137,8 @@ public final class LocalCluster {
       throw new IllegalArgumentException(
           plan.causes() + "A member can only be rebuilt from a majority, not from "
               + sound + " of " + size
-              + ": put the right folders back, restore a backup (./lab backup restore),"
-              + " or start an empty cluster in another folder");
+              + ": put the right folders back, or restore a backup (./lab backup restore). To get one"
+              + " from the folders that are left: ./lab backup create --data " + data + " --to TARGET");
     }
   }
 

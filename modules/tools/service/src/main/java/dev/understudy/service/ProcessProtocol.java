@@ -77,13 +77,6 @@ public enum ProcessProtocol {
     };
   }
 
-  /** Creates a founder for a cluster in this process, whose journal a member can continue. */
-  Node founder() {
-    return this == RAFT
-        ? new RaftServer(new KeyValueMachine())
-        : Replica.withExpiringSessions(Duration.ofMinutes(1));
-  }
-
   /** The options with which a member joins the cluster in this folder. */
   public JoinOptions options(Path data, String name, ClusterFile cluster) {
     return JoinOptions.member(name, cluster, data.resolve(name), messages)

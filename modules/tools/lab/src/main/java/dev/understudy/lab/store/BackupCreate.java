@@ -2,7 +2,6 @@ package dev.understudy.lab.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.understudy.distributed.ClusterFile;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Interruption;
@@ -33,7 +32,8 @@ import picocli.CommandLine.Option;
           + "otherwise. An interrupted backup leaves nothing behind.",
       "",
       "If --data is the folder of a running cluster, the backup is a full one of all its keys,"
-          + " with every write that was acknowledged before."
+          + " with every write that was acknowledged before. If the cluster does not run, or --data"
+          + " is the folder of one member, the command says what the folders have and may lack."
     })
 final class BackupCreate implements Callable<Integer> {
   @Mixin
@@ -64,6 +64,17 @@ final class BackupCreate implements Callable<Integer> {
       description = "write down the rows of this table (keys T/...) as lines of JSON; repeatable")
   private List<String> tables = List.of();
 
+  @Option(
+      names = "--accept-loss",
+      description = "back up a minority of a cluster's folders, which may lack acknowledged writes")
+  private boolean acceptsLoss;
+
+  @Option(
+      names = "--credential",
+      paramLabel = "FILE",
+      description = "has the operator's secret, if --data is the folder of an application's running member")
+  private Path credential;
+
   @Mixin
   private final Output output;
 
@@ -78,7 +89,7 @@ final class BackupCreate implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    return ClusterFile.last(where.data()).isPresent() ? backUpCluster() : backUp(where.data());
+    return ClusterBackup.accepts(where.data()) ? backUpCluster() : backUp(where.data(), "");
   }
 
   private int backUpCluster() throws IOException, InterruptedException {
@@ -89,9 +100,23 @@ final class BackupCreate implements Callable<Integer> {
     request().checkIsOutside(where.data());
     return new StoreCalls(console, interruption)
         .withCluster(Files.createTempDirectory("backup"), store -> {
-          ClusterBackup.export(where.data(), store);
-          return backUp(store);
+          if (credential == null) {
+            return backUp(store, ClusterBackup.export(where.data(), store, this::onLoss));
+          }
+          if (!Files.isRegularFile(credential)) {
+            throw new WrongInput("--credential " + credential + ": give a file with the secret");
+          }
+          ClusterBackup.exportRunning(where.data(), Files.readString(credential).strip(), store);
+          return backUp(store, "");
         });
+  }
+
+  private void onLoss(String statement) {
+    if (!acceptsLoss) {
+      throw new WrongInput("no backup was made, because acknowledged writes may be missing.\n"
+          + statement + "\nIf no better folder is left: ./lab backup create --data " + where.data()
+          + " --to " + to + " --accept-loss");
+    }
   }
 
   private BackupRequest request() {
@@ -102,7 +127,7 @@ final class BackupCreate implements Callable<Integer> {
         tables);
   }
 
-  private int backUp(Path data) throws InterruptedException {
+  private int backUp(Path data, String statement) throws InterruptedException {
     BackupRequest request = request();
     Progress progress = new Progress(console);
     try {
@@ -116,7 +141,9 @@ final class BackupCreate implements Callable<Integer> {
       if (answer.has("notNoted")) {
         console.tell("lab: " + answer.path("notNoted").asText());
       }
-      output.answer(() -> answer, () -> BackupAnswers.created(answer, String.valueOf(copyTo)));
+      output.answer(
+          () -> statement.isEmpty() ? answer : answer.put("statement", statement),
+          () -> (BackupAnswers.created(answer, String.valueOf(copyTo)) + "\n" + statement).strip());
       return Exit.HOLDS;
     } finally {
       progress.end();

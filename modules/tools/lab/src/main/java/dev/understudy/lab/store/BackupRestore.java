@@ -21,6 +21,9 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -38,7 +41,8 @@ import picocli.CommandLine.Option;
           + "completely or not at all.",
       "",
       "The backup of a cluster becomes a new cluster. --to-index and --to-time choose the last"
-          + " backup up to that point."
+          + " backup up to that point. For several machines, restore the same backup on each, with the"
+          + " same --members and its own --only."
     })
 final class BackupRestore implements Callable<Integer> {
   private static final String SCHEMA = "understudy-backup-restore-1";
@@ -51,6 +55,22 @@ final class BackupRestore implements Callable<Integer> {
       paramLabel = "DIR",
       description = "the folder of the new store or cluster")
   private Path into;
+
+  @Option(
+      names = "--members",
+      paramLabel = "NAME=HOST:PORT",
+      split = ",",
+      description = "the voters of the new cluster; the old ones on this machine unless given")
+  private Map<String, String> members = new TreeMap<>();
+
+  @Option(names = "--only", paramLabel = "NAME", description = "the member of this machine")
+  private String only;
+
+  @Option(
+      names = "--label",
+      paramLabel = "WORD",
+      description = "the same on each machine; a new one if this backup is restored a second time")
+  private String label = "";
 
   @ArgGroup
   private Until until;
@@ -119,6 +139,9 @@ final class BackupRestore implements Callable<Integer> {
         (vertx, target, job) -> Future.succeededFuture(Contents.of(target).links()));
     boolean isCluster = links.stream()
         .anyMatch(link -> ClusterBackup.isOfCluster(link.manifest().system()));
+    if (members.isEmpty() ? (only != null || !label.isEmpty()) : !isCluster) {
+      throw new WrongInput("--only and --label need --members, and that the backup of a cluster");
+    }
     return isCluster ? restoreCluster(links) : restoreStore();
   }
 
@@ -143,17 +166,21 @@ final class BackupRestore implements Callable<Integer> {
 
   private int restoreCluster(List<Link> links) throws IOException, InterruptedException {
     long began = System.nanoTime();
-    Restore.checkFolder(into);
     Path data = into.toAbsolutePath().normalize();
-    return calls.withCluster(Files.createTempDirectory(data.getParent(), ".restoring"), scratch -> {
+    boolean joinsFiles = only != null && Files.isDirectory(data);
+    if (!joinsFiles) {
+      Restore.checkFolder(into);
+    }
+    Path room = joinsFiles ? data : data.getParent();
+    return calls.withCluster(Files.createTempDirectory(room, ".restoring"), scratch -> {
       Restored restored =
           restore(until == null ? goal() : goal().lastWholeOf(links), scratch.resolve("store"));
-      ClusterBackup.found(scratch.resolve("store"), scratch, data);
+      String next = ClusterBackup.found(
+          scratch.resolve("store"), scratch, into, new TreeMap<>(members), Optional.ofNullable(only), label);
       double seconds = (System.nanoTime() - began) / 1e9;
       output.answer(
-          () -> json(restored, seconds).put("cluster", true),
-          () -> text(restored, seconds) + "\nIt is a new cluster: ./lab cluster start --data "
-              + into);
+          () -> json(restored, seconds).put("cluster", true).put("statement", next),
+          () -> text(restored, seconds) + "\n" + next);
       return Exit.HOLDS;
     });
   }

@@ -8,6 +8,7 @@ import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.DistributedCluster;
 import dev.understudy.lab.CommandLineOnTrial;
 import dev.understudy.lab.InEmptyProject;
+import dev.understudy.launch.TemporaryFiles;
 import dev.understudy.storage.Command;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,6 +61,7 @@ class ClusterBackupRealTimeTest extends InEmptyProject {
   void stop() {
     lab("cluster stop --data /old");
     lab("cluster stop --data /new");
+    lab("cluster stop --data /third");
   }
 
   @ParameterizedTest
@@ -76,7 +78,8 @@ class ClusterBackupRealTimeTest extends InEmptyProject {
     assertThat(lab("backup restore --from /vault --into /old").err()).contains("not empty");
     ClusterFile old = ClusterFile.read(folder.resolve("old"));
     must("cluster stop --data /old");
-    assertThat(lab("backup create --data /old --to /vault").err()).contains("no cluster runs");
+    assertThat(must("backup create --data /old --to /vault"))
+        .contains("no acknowledged write is missing");
 
     must("backup verify --from /abroad");
     must("backup restore --from /abroad --into /new --to-time " + beforeTheMistake);
@@ -86,5 +89,22 @@ class ClusterBackupRealTimeTest extends InEmptyProject {
     assertThat(founded.protocol()).isEqualTo(protocol);
     assertThat(founded.identity().isForeignTo(old.identity())).isTrue();
     assertThat(lab("backup create --data /new --to /vault").err()).contains("a target of its own");
+
+    forAllKeys("new", key -> new Command.Append(key, "!"));
+    assertThat(lab("backup create --data /new/athens --to /last").err()).contains("in use");
+    must("cluster stop --data /new");
+    TemporaryFiles.delete(folder.resolve("new/byzantium"));
+    assertThat(lab("cluster start --data /new").err()).contains("./lab backup create");
+    assertThat(lab("backup create --data /new --to /last").err())
+        .contains("are missing", "--accept-loss");
+    assertThat(folder.resolve("last")).doesNotExist();
+    must("backup create --data /new/athens --to /last --accept-loss");
+    String restore = "backup restore --from /last --into /third"
+        + " --members delphi=127.0.0.1:7001,ithaca=127.0.0.1:7002 --only ";
+    assertThat(must(restore + "delphi")).contains("are missing");
+    assertThat(lab(restore + "ithaca --label other").err()).contains("another cluster");
+    must(restore + "ithaca");
+    must("cluster start --data /third");
+    assertThat(forAllKeys("third", Command.Get::new)).containsOnly(Outcome.ok(VALUE + "!"));
   }
 }
