@@ -82,6 +82,14 @@ final class TypeForm {
       JsonObject.class,
       JsonArray.class);
 
+  private static final List<String> HARMLESS = List.of(
+      "JsonProperty",
+      "JsonPropertyOrder",
+      "JsonCreator",
+      "JsonIgnore",
+      "JsonIgnoreProperties",
+      "JsonInclude");
+
   /** The type itself is the first. */
   final List<Part> parts = new ArrayList<>();
 
@@ -270,13 +278,13 @@ final class TypeForm {
             && Stream.of(type.getPermittedSubclasses()).allMatch(TypeForm::isComparable));
   }
 
-  /** With any annotation of Jackson but a field's name, only Jackson knows the JSON of a record. */
+  /** Only Jackson knows the JSON of a record whose annotations change it. */
   private static boolean isAnnotated(Class<?> type) {
     return Stream.<AnnotatedElement[]>of(
             new Class<?>[] {type}, type.getDeclaredMethods(), type.getDeclaredConstructors())
         .flatMap(Stream::of)
         .flatMap(element -> Stream.of(element.getAnnotations()))
-        .anyMatch(note -> !(note instanceof JsonProperty)
+        .anyMatch(note -> !HARMLESS.contains(note.annotationType().getSimpleName())
             && note.annotationType().isAnnotationPresent(JacksonAnnotation.class));
   }
 

@@ -65,8 +65,8 @@ final class ValueJson {
 
           @Override
           boolean isFamily(Class<?> type) {
-            return super.isFamily(type)
-                && rules.codecOf(type) == null; // ZoneId is sealed in Java 21
+            // In Java 21, classes such as EnumSet and ZoneId are sealed too.
+            return type.isSealed() && type.isInterface() && rules.codecOf(type) == null;
           }
         })
         .disable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** A release reads what another one wrote, or says why it cannot. It never guesses. */
+@SuppressWarnings({"UnusedVariable", "SameNameButDifferent"
+}) // rules are found by type; releases share names
 class TypeRulesTest {
   private interface First {
     record Lend(String book, int days) {}
