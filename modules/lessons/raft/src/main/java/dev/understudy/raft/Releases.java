@@ -96,24 +96,26 @@ final class Releases {
   /** Throws if this member would drop a field of a committed command that another one reads. */
   void checkCommand(Request request) {
     if (!committed.members().isEmpty()) {
-      droppedField(Forms::commands, () -> Encoding.unpack(request.command())).ifPresent(why -> {
+      Supplier<String> json = () -> Encoding.unpack(request.command());
+      droppedField(raft.membership.committed(), Forms::commands, json).ifPresent(why -> {
         throw raft.machine.unreadable(request, why);
       });
     }
   }
 
   /** The same for the state in a snapshot. */
-  void checkState(List<String> parts) {
-    droppedField(Forms::state, () -> String.join("", parts)).ifPresent(why -> {
+  void checkState(Configuration members, List<String> parts) {
+    droppedField(members, Forms::state, () -> String.join("", parts)).ifPresent(why -> {
       throw new Unreadable(raft.self() + " cannot read a snapshot", why);
     });
   }
 
   /** Anything else that it cannot read shows when it decodes the text. */
-  private Optional<String> droppedField(Function<Forms, String> kind, Supplier<String> json) {
-    boolean isMixed = committed.members().entrySet().stream()
-        .anyMatch(member -> !member.getKey().equals(raft.self())
-            && !kind.apply(member.getValue().last()).equals(kind.apply(own.last())));
+  private Optional<String> droppedField(Configuration members, Function<Forms, String> kind, Supplier<String> json) {
+    boolean isMixed = members.members().stream()
+        .filter(member -> !member.equals(raft.self()))
+        .map(committed.members()::get)
+        .anyMatch(its -> its != null && !kind.apply(its.last()).equals(kind.apply(own.last())));
     return isMixed
         ? whyUnreadable(kind, own, json.get(), committed)
             .filter(why -> ValueCodec.isReadable(kind.apply(own.last()), json.get()))
@@ -127,6 +129,7 @@ final class Releases {
         : objection(members, Forms::state, () -> String.join("", parts), Optional.empty());
   }
 
+  /** Members with this one's form have its reason, if it has one. */
   private Optional<String> objection(
       List<String> members, Function<Forms, String> kind, Supplier<String> json, Optional<String> here) {
     Table table = raft.isLeader() ? latest : committed;
@@ -166,7 +169,7 @@ final class Releases {
   // Follower
 
   void tell(String leader, long term) {
-    if (own != null && term > toldTerm) {
+    if (own != null && term > toldTerm && term >= raft.currentTerm) {
       raft.host.send(leader, new Release(term, HISTORIES.encode(own)));
     }
   }

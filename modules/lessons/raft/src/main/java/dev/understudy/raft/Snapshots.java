@@ -66,7 +66,7 @@ final class Snapshots {
     return snapshotBytes;
   }
 
-  /** Takes a snapshot at the end of this turn, or as soon as the one before is on the disk. */
+  /** Completes the promise when a snapshot of all that is applied now is on the disk. */
   void demand(Promise<Long> taken) {
     demands.add(new Demand(raft.commitIndex, taken));
     retryNow();
@@ -224,7 +224,7 @@ final class Snapshots {
     Header header = header(pieces);
     int sessions = raft.releases.restore(texts.get(1)) ? 2 : 1;
     List<String> state = texts.subList(sessions + header.sessionParts(), texts.size());
-    raft.releases.checkState(state);
+    raft.releases.checkState(header.members(), state);
     raft.machine.restore(state);
     raft.sessions.restore(TABLES.decodeParts(texts.subList(sessions, sessions + header.sessionParts())));
     raft.commitIndex = header.last().index();

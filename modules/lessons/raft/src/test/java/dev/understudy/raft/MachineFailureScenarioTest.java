@@ -4,6 +4,7 @@ import static dev.understudy.raft.Shelves.VOTERS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.understudy.cluster.ClientMessage.Done;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.fault.Fault.Traffic;
 import io.vertx.core.Future;
@@ -170,6 +171,32 @@ class MachineFailureScenarioTest {
     assertThatThrownBy(() -> shop.pass(2000))
         .hasStackTraceContaining(".apply failed with java.lang.StackOverflowError for \"deep\"")
         .hasStackTraceContaining("correct the class");
+  }
+
+  @Test
+  @DisplayName("A leader does not withdraw a command that it has answered before a withdrawal")
+  void answeredHere() {
+    shop.roll(
+        () -> new Clumsy() {
+          private int attempts;
+
+          @Override
+          void count(String word) {
+            super.count(word.equals("once") && ++attempts > 1 ? "deep" : word);
+          }
+        },
+        List.of("athens"));
+    shop.lead("athens");
+    RaftServer leader = shop.nodes.get("athens");
+    long loss = shop.cluster.begin(new Fault.Loss(new Traffic("", "", "AppendEntriesReply"), 1));
+    Future<?> answered = leader.resident().execute(Encoding.pack("\"once\""));
+    Future<?> withdrawn = leader.resident().execute(Encoding.pack("\"deep\""));
+    shop.pass(30);
+    shop.cluster.end(loss); // so that both are committed at once
+    shop.until(leader.withdrawals::isPending);
+    assertThat(leader.mayLeaveDuringSync(new Done(1, ""))).as("its commit index is set back").isFalse();
+    assertThatThrownBy(() -> shop.ended(withdrawn)).hasStackTraceContaining("for \"once\"");
+    assertThat(answered.succeeded()).isTrue();
   }
 
   @Test

@@ -105,6 +105,18 @@ class ReleaseScenarioTest {
   }
 
   @Test
+  @DisplayName("A voter that has never said what it reads holds nothing up until it does")
+  void neverHeard() {
+    startAgain(new Shelves(1, 6, Second::new));
+    shop.cluster.crash("cyrene");
+    assertThat(shop.order(new Lend()).result()).isEqualTo(1);
+    shop.restart("cyrene", First::new);
+    shop.until(() -> shop.warnings("cyrene").contains("waits for its upgrade"));
+    shop.pass(200);
+    assertRefused(new Lend(), "cyrene");
+  }
+
+  @Test
   @DisplayName("A class that never changes adds no entry to the log")
   void unchanged() {
     startAgain(new Shelves(1, 1000, First::new));
