@@ -14,6 +14,7 @@ import dev.understudy.raft.RaftMessage.AppendEntriesReply;
 import dev.understudy.raft.RaftMessage.Entry;
 import dev.understudy.raft.ServerMessage.Confirm;
 import dev.understudy.raft.ServerMessage.ConfirmReply;
+import dev.understudy.raft.ServerMessage.Digest;
 import dev.understudy.raft.ServerMessage.InstallSnapshot;
 import dev.understudy.raft.ServerMessage.InstallSnapshotReply;
 import dev.understudy.raft.ServerMessage.Join;
@@ -98,6 +99,7 @@ public final class RaftServer extends RaftNode {
   final Withdrawals withdrawals = new Withdrawals(this);
   final Exports exports = new Exports(this);
   private final Requests requests = new Requests(this);
+  private final Digests digests = new Digests(this);
   private final Vacancy vacancy = new Vacancy(this);
 
   // Volatile.
@@ -183,6 +185,7 @@ public final class RaftServer extends RaftNode {
         .on(ConfirmReply.class, reads::onReply)
         .on(Release.class, releases::onRelease)
         .on(ReleaseReply.class, releases::onReply)
+        .on(Digest.class, digests::onDigest)
         .on(Join.class, admission::onJoin)
         .on(Welcome.class, admission::onWelcome);
   }
@@ -289,6 +292,7 @@ public final class RaftServer extends RaftNode {
     transfer.endOfTurn();
     reads.endOfTurn();
     catchUp.endOfTurn();
+    digests.endOfTurn();
     snapshots.endOfTurn(isSuspended);
     if (!sessionName().equals(self())) { // only among processes does a folder outlive its cluster
       exports.noteCommitLater();
@@ -390,6 +394,7 @@ public final class RaftServer extends RaftNode {
 
   @Override
   protected Record apply(Request request, Position position) {
+    digests.answerIfAt(position.index() - 1);
     snapshots.applied(request);
     Answer answer = requests.apply(request, position.index());
     return answer == null ? null : answer.to(request, position);

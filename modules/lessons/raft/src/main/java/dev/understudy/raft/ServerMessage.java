@@ -30,6 +30,9 @@ public sealed interface ServerMessage {
   /** Tells the leader of this term which forms of commands and state the sender reads. */
   record Release(long term, String forms) implements ServerMessage {}
 
+  /** The hash of the sender's state after this entry, and that of the form of its state. */
+  record Digest(long index, int form, long hash, boolean isAnswer) implements ServerMessage {}
+
   /** Confirms the {@link Release} whose forms have this hash code. */
   record ReleaseReply(long term, int hash) implements ServerMessage {}
 }

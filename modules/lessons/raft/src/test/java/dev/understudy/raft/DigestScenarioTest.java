@@ -1,0 +1,114 @@
+package dev.understudy.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.understudy.cluster.Client;
+import dev.understudy.cluster.Cluster;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DigestScenarioTest {
+  /** The fee is a setting of each member. No result shows it. */
+  static final class Fees implements StateMachine<String, Void, Map<String, Integer>> {
+    private final int fee;
+    private Map<String, Integer> owed;
+
+    Fees(int fee, Map<String, Integer> owed) {
+      this.fee = fee;
+      this.owed = owed;
+    }
+
+    @Override
+    public Void apply(String reader) {
+      if (reader.isEmpty()) {
+        throw new IllegalArgumentException("a reader needs a name");
+      }
+      owed.merge(reader, fee, Integer::sum);
+      return null;
+    }
+
+    @Override
+    public Map<String, Integer> snapshot() {
+      return owed;
+    }
+
+    @Override
+    public void restore(Map<String, Integer> state) {
+      owed = state;
+    }
+  }
+
+  private static final RaftOptions QUICK =
+      RaftOptions.defaults().withElectionTimeout(Duration.ofMillis(200));
+
+  @AutoClose
+  private final Cluster cluster = Cluster.simulated(1);
+
+  @ParameterizedTest
+  @ValueSource(strings = {"oslo", "riga", "bern"})
+  @DisplayName("The member with another setting is named, whether it leads or follows")
+  void differ(String odd) {
+    cluster.startEach(
+        name -> new RaftServer(new Fees(name.equals(odd) ? 3 : 2, new TreeMap<>()), QUICK),
+        "oslo",
+        "riga",
+        "bern");
+    cluster.await(RaftClient.of(Fees.class, cluster.client("ada")).submit("ada"));
+    cluster.runFor(Duration.ofSeconds(5));
+    assertThat(warnings().get(odd)).isNotEmpty();
+    assertThat(warnings().get(cluster.awaitLeader()))
+        .isNotEmpty()
+        .allMatch(warning -> warning.contains(odd) && warning.contains("differ at entry"));
+  }
+
+  @Test
+  @DisplayName("Equal states raise no alarm under load, with lag, snapshots and maps in other orders")
+  void equal() {
+    cluster.startEach(
+        name -> new RaftServer(
+            new Fees(2, name.equals("oslo") ? new TreeMap<>() : new LinkedHashMap<>()),
+            QUICK.withSnapshotEvery(30)),
+        "oslo",
+        "riga",
+        "bern");
+    RaftClient<String, Void> web =
+        RaftClient.of(Fees.class, cluster.join("web", Client.concurrent()));
+    cluster.reorder(true);
+    cluster.duplicate(0.1);
+    for (int round = 0; round < 12; round++) {
+      cluster.pause(cluster.members().get(round % 3), Duration.ofMillis(50L * round + 1));
+      cluster.await(Future.all(
+          IntStream.range(0, 80).mapToObj(i -> web.submit("reader " + i % 13)).toList()));
+      cluster.runFor(Duration.ofMillis(50L * round + 2));
+    }
+    assertThat(cluster.trace().toString()).contains("isAnswer=true").doesNotContain("differ");
+  }
+
+  @Test
+  @DisplayName("A refusal by the class has its own type, and the exception of the class as its cause")
+  void refusal() {
+    cluster.start(() -> new RaftServer(new Fees(2, new TreeMap<>()), QUICK), "oslo");
+    Future<Void> call = RaftClient.of(Fees.class, cluster.client("ada")).submit("");
+    cluster.await(call.otherwiseEmpty());
+    assertThat(call.cause())
+        .isInstanceOf(MachineRefusedException.class)
+        .hasMessage("java.lang.IllegalArgumentException: a reader needs a name")
+        .cause()
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessage("a reader needs a name");
+  }
+
+  private Map<String, List<String>> warnings() {
+    return cluster.read(RaftServer.class, member -> member.health().warnings());
+  }
+}
