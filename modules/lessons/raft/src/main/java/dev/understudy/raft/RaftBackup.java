@@ -96,7 +96,7 @@ public final class RaftBackup {
     List<String> founders = journal.state(Origin.class).map(Origin::founders).orElse(List.of());
     Header base = pieces.isEmpty()
         ? new Header(Position.NONE, Configuration.of(founders), 0)
-        : headerOf(pieces);
+        : Snapshots.header(pieces);
     List<Entry> tail = journal.log(Entry.class).stream()
         .skip(base.last().index() - journal.start())
         .toList();
@@ -104,7 +104,7 @@ public final class RaftBackup {
       throw new IllegalArgumentException("this member has no data: no leader has sent it any");
     }
     List<String> voters = tail.stream()
-        .filter(RaftBackup::isConfiguration)
+        .filter(entry -> has(Membership.AGREED, entry))
         .map(entry -> Configuration.CODEC.decode(Encoding.unpack(entry.request().command())))
         .reduce(base.members(), (older, newer) -> newer)
         .voters();
@@ -120,7 +120,7 @@ public final class RaftBackup {
   }
 
   private static RaftBackup ofSnapshot(List<Piece> pieces) {
-    Header header = headerOf(pieces);
+    Header header = Snapshots.header(pieces);
     Head head =
         new Head(header.last().index(), false, header.members().voters(), List.of(), pieces.size());
     return new RaftBackup(head, pieces, List.of());
@@ -199,12 +199,13 @@ public final class RaftBackup {
     Configuration members = Configuration.of(List.copyOf(voters));
     List<Piece> pieces = new ArrayList<>(snapshot);
     if (!pieces.isEmpty()) {
-      Header old = headerOf(pieces);
+      Header old = Snapshots.header(pieces);
       pieces.set(0, new Piece(HEADERS.encode(new Header(old.last(), members, old.sessionParts()))));
+      pieces.subList(1, 2).removeIf(piece -> piece.text().startsWith(Releases.PIECE));
     }
     List<Entry> log = new ArrayList<>(entries);
-    log.replaceAll(entry -> isConfiguration(entry) ? new Entry(entry.term(), null) : entry);
-    log.add(new Entry(lastTerm(), new Request("", lastIndex(), Encoding.pack(""), "raft expiry")));
+    log.replaceAll(entry -> (has(Membership.AGREED, entry) || has(Releases.WISH, entry)) ? new Entry(entry.term(), null) : entry);
+    log.add(new Entry(lastTerm(), new Request("", lastIndex(), Encoding.pack(""), Requests.EXPIRY)));
     List<Record> states =
         List.of(new HardState(lastTerm(), ""), new Origin(members.voters(), Position.NONE));
     return StoredJournal.of(states, base().index(), pieces, log);
@@ -279,21 +280,16 @@ public final class RaftBackup {
   }
 
   private Position base() {
-    return snapshot.isEmpty() ? Position.NONE : headerOf(snapshot).last();
-  }
-
-  private static Header headerOf(List<Piece> pieces) {
-    return HEADERS.decode(pieces.get(0).text());
+    return snapshot.isEmpty() ? Position.NONE : Snapshots.header(snapshot).last();
   }
 
   /** False for the entries that Raft itself needs. */
   private static boolean isCommand(Entry entry) {
     Request request = entry.request();
-    return request != null && (request.wish().equals("raft once") || !request.wish().contains("raft "));
+    return request != null && (request.wish().equals(Requests.SENT_ONCE) || !request.wish().contains("raft "));
   }
 
-  private static boolean isConfiguration(Entry entry) {
-    Request request = entry.request();
-    return request != null && request.wish().equals(Membership.AGREED);
+  private static boolean has(String wish, Entry entry) {
+    return entry.request() != null && entry.request().wish().equals(wish);
   }
 }
