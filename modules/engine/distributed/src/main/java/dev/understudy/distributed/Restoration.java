@@ -41,7 +41,8 @@ final class Restoration {
   static Optional<JoinOptions> memberIn(Path folder) {
     return IdentityFile.readIfSound(folder).map(own -> {
       SortedMap<String, String> members = new TreeMap<>();
-      own.cluster().members().forEach(name -> members.put(name, own.cluster().seat(name).address()));
+      Stream.concat(own.cluster().members().stream(), Stream.of(own.member()))
+          .forEach(name -> members.put(name, own.cluster().seat(name).address()));
       members.values().removeIf(String::isEmpty);
       ClusterFile list = new ClusterFile(
           own.protocol(), Duration.ofSeconds(1), members, new TreeMap<>(), own.cluster());
@@ -79,11 +80,12 @@ final class Restoration {
         IdentityFile.neighbours(folder, member.cluster()).forEach(start::checkAgainst);
       });
       return journal;
-    } catch (Admission.Unfit | UnfitFolderException unfit) {
-      return journal.lacking(
-          unfit instanceof UnfitFolderException it
-              ? it.problem().replaceFirst("\\. $", "")
-              : "the folder " + unfit.getMessage());
+    } catch (Admission.Unfit unfit) {
+      return journal.lacking("the folder " + unfit.getMessage());
+    } catch (UnfitFolderException unfit) {
+      return journal.lacking(unfit.problem().replaceFirst("\\. $", ""));
+    } catch (IllegalArgumentException outside) {
+      return journal.lacking("the folder is not yet or no longer that of a member");
     }
   }
 
@@ -101,8 +103,8 @@ final class Restoration {
     }
     FolderIdentity identity = identityOf(member.name(), list, journal, label);
     try {
-      Path part =
-          Files.createTempDirectory(Files.createDirectories(folder.getParent()), ".restoring");
+      Path part = folder.resolveSibling("." + folder.getFileName() + ".restoring");
+      deleteIfThere(part); // left by a restore that was killed
       try {
         on(part.resolve(MemberFolder.JOURNAL), journal::writeTo);
         IdentityFile.claimJournal(part, identity);

@@ -134,7 +134,7 @@ final class Export {
   static Optional<Content> fetch(Path data, ClusterFile list) throws InterruptedException {
     List<String> members = List.copyOf(list.members().keySet());
     long began = System.nanoTime();
-    for (int turn = 0; System.nanoTime() - began < SEARCH.toNanos(); turn++) {
+    for (int turn = 0; turn < members.size() || System.nanoTime() - began < SEARCH.toNanos(); turn++) {
       String member = members.get(turn % members.size());
       // A member that is paused or cut off must not use up the time of the others.
       boolean answers = OperatorClient.ask(data, member, ORDER, PING, PING_TIMEOUT).isPresent();

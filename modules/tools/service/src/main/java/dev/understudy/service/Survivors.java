@@ -16,11 +16,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -28,7 +30,7 @@ import java.util.stream.Stream;
  * of the voters has every acknowledged write. Among fewer, nobody can tell.
  */
 final class Survivors {
-  /** One folder's log. It has a {@code raft} backup, or the data of a {@code replica}. */
+  /** One folder's log. It has either a {@code raft} backup or the data of a {@code replica}. */
   record Copy(
       Path folder,
       long epoch,
@@ -43,9 +45,10 @@ final class Survivors {
       .thenComparingLong(Copy::committed);
 
   private final ClusterFile list;
-  private final SortedSet<String> whole = new TreeSet<>(); // members that have forgotten nothing
+  private final List<Copy> copies = new ArrayList<>();
+  private final SortedMap<String, Copy> whole = new TreeMap<>(); // have forgotten nothing, by member
   private final List<String> troubles = new ArrayList<>();
-  private Copy best;
+  private final Copy best;
 
   /** Reads the folder of a member, or all those in the folder of a cluster. */
   Survivors(Path data, ClusterFile list) {
@@ -57,16 +60,20 @@ final class Survivors {
         troubles.add("Not used: " + folder.getFileName() + ": " + unusable.getMessage() + ".");
       }
     }
-    if (best == null) {
+    if (copies.isEmpty()) {
       throw new IllegalArgumentException(
           String.join("\n", with("no folder of a member in " + data + " can be backed up.")));
     }
+    best = whole.values().stream()
+        .max(UP_TO_DATE)
+        .filter(this::hasMajority)
+        .orElseGet(() -> Collections.max(copies, UP_TO_DATE));
   }
 
   /** This folder if it is a member's, or else those of members in it. */
   static List<Path> foldersIn(Path data) {
     File[] inside = data.toFile().listFiles(file -> !file.getName().startsWith("."));
-    return isOfMember(data) || inside == null
+    return (isOfMember(data) || inside == null)
         ? Stream.of(data).filter(Survivors::isOfMember).toList()
         : Stream.of(inside).map(File::toPath).filter(Survivors::isOfMember).sorted().toList();
   }
@@ -109,9 +116,9 @@ final class Survivors {
     Copy copy = isReplica ? ofReplica(folder, journal) : ofRaft(folder, journal);
     journal.flaws().forEach(flaw -> troubles.add("Damage in " + folder + ": " + flaw + "."));
     if (journal.isWhole() && journal.state(Disks.class).map(Disks::joined).orElse(true)) {
-      member.map(JoinOptions::name).ifPresent(whole::add);
+      member.ifPresent(it -> whole.merge(it.name(), copy, BinaryOperator.maxBy(UP_TO_DATE)));
     }
-    best = best == null || UP_TO_DATE.compare(copy, best) > 0 ? copy : best;
+    copies.add(copy);
   }
 
   private Copy ofRaft(Path folder, StoredJournal journal) {
@@ -141,19 +148,23 @@ final class Survivors {
   }
 
   boolean mayLackWrites() {
-    return 2 * sound().size() <= best.voters().size();
+    return !whole.containsValue(best) || !hasMajority(best);
   }
 
-  private List<String> sound() {
-    return best.voters().stream().filter(whole::contains).toList();
+  private boolean hasMajority(Copy copy) {
+    return 2 * soundVoters(copy) > copy.voters().size();
+  }
+
+  private long soundVoters(Copy copy) {
+    return copy.voters().stream().filter(whole::containsKey).count();
   }
 
   /** What the best folder has, what was perhaps never acknowledged, and what may be missing. */
   String statement() {
     String name = best.folder().toAbsolutePath().normalize().getFileName().toString();
-    List<String> lines = with("Of the voters " + best.voters() + ", sound folders are here of "
-        + sound() + ". The most up-to-date log is in " + name + ", and ends with entry "
-        + best.index() + ".");
+    List<String> lines = with("Sound folders of voters: " + soundVoters(best) + " of "
+        + best.voters().size() + ". The most up-to-date log is in " + name
+        + ", and ends with entry " + best.index() + ".");
     if (best.committed() > 0) {
       lines.add("The entries up to " + best.committed() + " are known to be committed.");
     }

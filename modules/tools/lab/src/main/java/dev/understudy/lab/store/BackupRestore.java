@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -180,9 +181,18 @@ final class BackupRestore implements Callable<Integer> {
       double seconds = (System.nanoTime() - began) / 1e9;
       output.answer(
           () -> json(restored, seconds).put("cluster", true).put("statement", next),
-          () -> text(restored, seconds) + "\n" + next);
+          () -> text(restored, seconds) + "\n" + laterOnes(links, restored) + next);
       return Exit.HOLDS;
     });
+  }
+
+  /** The newest backup may be that of a member that lagged. */
+  private String laterOnes(List<Link> links, Restored restored) {
+    return links.stream()
+        .filter(link -> until == null && link.manifest().to().lsn() > restored.reached().lsn())
+        .map(link -> "The older " + link.id() + " reaches further, to entry "
+            + link.manifest().to().lsn() + ": --to-time " + link.manifest().to().time() + "\n")
+        .collect(Collectors.joining());
   }
 
   private Restored restore(Goal goal, Path folder) throws InterruptedException {

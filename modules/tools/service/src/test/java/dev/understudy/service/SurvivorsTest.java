@@ -1,0 +1,80 @@
+package dev.understudy.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.understudy.cluster.StoredJournal;
+import dev.understudy.distributed.ClusterFile;
+import dev.understudy.distributed.DistributedCluster;
+import dev.understudy.distributed.JoinOptions;
+import dev.understudy.launch.TemporaryFiles;
+import dev.understudy.raft.RaftMessage;
+import dev.understudy.raft.RaftMessage.Entry;
+import dev.understudy.raft.RaftNode.HardState;
+import dev.understudy.storage.RealDisk;
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which of the folders that are left is backed up, and what is said about it. */
+class SurvivorsTest {
+  private final Vertx vertx = Vertx.vertx();
+  private final ClusterFile list =
+      ClusterFile.local("shop", Duration.ofSeconds(1), List.of("a", "b", "c"), 0);
+
+  @TempDir
+  private Path data;
+
+  @AfterEach
+  void close() {
+    vertx.close().await();
+  }
+
+  private static StoredJournal journal(long... terms) {
+    List<Entry> log = Arrays.stream(terms).mapToObj(term -> new Entry(term, null)).toList();
+    return StoredJournal.of(List.of(new HardState(9, "")), 0, List.of(), log);
+  }
+
+  /** A member of the cluster with this label, which once had two entries and now has these. */
+  private ClusterFile member(String name, String label, long... terms) {
+    JoinOptions member = JoinOptions.member(name, list, data.resolve(name), RaftMessage.class);
+    ClusterFile founded = DistributedCluster.restore(member, journal(1, 1), label);
+    Path journal = data.resolve(name).resolve("journal");
+    TemporaryFiles.delete(journal);
+    vertx
+        .timer(1)
+        .compose(onLoop -> journal(terms).writeTo(new RealDisk(vertx, journal)))
+        .await();
+    return founded;
+  }
+
+  @Test
+  @DisplayName("A later term beats a longer log, and only a majority has every acknowledged write")
+  void majority() {
+    ClusterFile founded = member("a", "", 1, 1, 1, 1);
+    assertThat(new Survivors(data, founded).mayLackWrites()).isTrue();
+    member("b", "", 1, 1, 2);
+    Survivors both = new Survivors(data, Survivors.listOf(data));
+    assertThat(both.mayLackWrites()).isFalse();
+    assertThat(both.statement()).contains("2 of 3", "is in b", "entry 3", "no acknowledged write");
+  }
+
+  @Test
+  @DisplayName("A folder that has lost its end, or is of another cluster, makes no majority")
+  void unsound() {
+    ClusterFile founded = member("a", "", 1, 1);
+    member("b", "", 1);
+    member("c", "other", 1, 1, 5);
+    Survivors survivors = new Survivors(data, founded);
+    assertThat(survivors.mayLackWrites()).isTrue();
+    assertThat(survivors.statement())
+        .contains("1 of 3", "is in a", "lost the end", "c: it belongs to another cluster");
+    assertThatThrownBy(() -> Survivors.listOf(data)).hasMessageContaining("several clusters");
+  }
+}
