@@ -102,7 +102,7 @@ class StateMachineTest {
     assertThat(cluster.await(cluster.client("bob").get("a")).toString()).contains("RaftClient");
     assertThat(cluster.await(cluster.client("bob").put("", " null")))
         .isInstanceOf(Outcome.Fail.class);
-    assertThat(cluster.await(cluster.client("bob").put("", "{}")).toString())
+    assertThat(cluster.await(cluster.client("bob").put("", "{\"name\":\"a\"}")).toString())
         .contains("not a Note");
     restart();
     assertThat(write("d", 1).result()).containsExactly("a");
@@ -133,7 +133,7 @@ class StateMachineTest {
   }
 
   @Test
-  @DisplayName("A snapshot that throws stops the member with the name of the method")
+  @DisplayName("A snapshot that throws stops nothing, and the log is kept")
   void snapshotThrows() {
     start(() -> new Diary() {
       @Override
@@ -141,22 +141,27 @@ class StateMachineTest {
         throw new UnsupportedOperationException("later");
       }
     });
-    assertThatThrownBy(() -> write("a", 1)).hasStackTraceContaining(".snapshot failed with");
+    List.of("a", "b", "c").forEach(title -> write(title, 1));
+    restart();
+    assertThat(write("d", 1).result()).containsExactly("a", "b", "c");
   }
 
   @Test
-  @DisplayName("A stack overflow in apply stops the member and names the command")
+  @DisplayName("A stack overflow in apply is undone and refused, also by the only member")
   void applyOverflows() {
     start(() -> new Diary() {
       @Override
       public List<String> apply(Note note) {
-        throw new StackOverflowError();
+        List<String> before = super.apply(note);
+        if (note.title().equals("deep")) {
+          throw new StackOverflowError();
+        }
+        return before;
       }
     });
-    assertThatThrownBy(() -> write("deep", 1))
-        .hasStackTraceContaining(
-            ".apply failed with java.lang.StackOverflowError for {\"title\":\"deep\"")
-        .hasStackTraceContaining("correct the class");
+    write("a", 1);
+    assertThat(write("deep", 1).cause()).hasCauseInstanceOf(StackOverflowError.class);
+    assertThat(write("b", 1).result()).containsExactly("a");
   }
 
   @Test
@@ -176,9 +181,9 @@ class StateMachineTest {
   @Test
   @DisplayName("A stored command whose record has changed is quoted, with the field and the repair")
   void changedRecord() {
-    Request old = new Request("alice", 1, Encoding.pack("{\"title\":\"old\",\"length\":1}"), "");
+    Request old = new Request("alice", 1, Encoding.pack("{\"title\":\"old\",\"size\":1}"), "");
     assertThatThrownBy(() -> new EncodedMachine<>(new Diary()).apply(old))
-        .hasMessageContainingAll("Diary cannot read", "\"old\"", "'at'", "journal is intact")
+        .hasMessageContainingAll("Diary cannot read", "\"old\"", "[size]", "journal is intact")
         .hasMessageNotContaining("DeserializationFeature");
   }
 
@@ -194,8 +199,8 @@ class StateMachineTest {
   @DisplayName("A type that would not come back from JSON is refused at once, with its field")
   void unfitTypes() {
     record Loose(List<Object> things) {}
-    record Maybe(Optional<String> name) {}
-    record Keyed(Map<Note, String> byNote) {}
+    record Maybe(Optional<?> name) {}
+    record Keyed(Map<Object, String> byNote) {}
     assertThatThrownBy(() -> ValueCodec.of(Loose.class)).hasMessageContaining("Loose.things");
     assertThatThrownBy(() -> ValueCodec.of(Maybe.class)).hasMessageContaining("Maybe.name");
     assertThatThrownBy(() -> ValueCodec.of(Keyed.class)).hasMessageContaining("Keyed.byNote");
