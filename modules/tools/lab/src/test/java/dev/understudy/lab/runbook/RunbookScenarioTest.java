@@ -1,0 +1,221 @@
+package dev.understudy.lab.runbook;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.fault.Fault;
+import dev.understudy.raft.RaftAdmin;
+import dev.understudy.raft.RaftClient;
+import dev.understudy.raft.RaftOptions;
+import dev.understudy.raft.RaftServer;
+import dev.understudy.raft.StateMachine;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Follows the runbook's recipes for applications, in virtual time. */
+class RunbookScenarioTest {
+  private static final String REFUSED = "A command is refused during a release";
+  private static final String WAITS = "A member waits for its upgrade";
+  private static final String SNAPSHOT = "A snapshot fails";
+  private static final String DIFFER = "Members differ";
+  private static final String STOPPED = "A member has stopped";
+  private static final List<String> MEMBERS = List.of("athens", "byzantium", "cyrene");
+  private static final RaftOptions OPTIONS = RaftOptions.defaults().withOperator("secret"::equals);
+
+  /** Adds up sales at a price from its settings. */
+  private static final class Till implements StateMachine<Till.Sale, Integer, Integer> {
+    record Sale(int items) {}
+
+    private final int price;
+    private int sum;
+
+    Till(int price) {
+      this.price = price;
+    }
+
+    @Override
+    public Integer apply(Sale sale) {
+      sum += sale.items() * price;
+      return sum;
+    }
+
+    @Override
+    public Integer snapshot() {
+      if (sum < 0) {
+        throw new IllegalStateException("the sum is negative");
+      }
+      return sum;
+    }
+
+    @Override
+    public void restore(Integer state) {
+      sum = state;
+    }
+  }
+
+  /** The second release, in which a sale may have a tip. */
+  private static final class TipJar implements StateMachine<TipJar.Sale, Integer, Integer> {
+    record Sale(int items, int tip) {}
+
+    private int sum;
+
+    @Override
+    public Integer apply(Sale sale) {
+      sum += sale.items() + sale.tip();
+      return sum;
+    }
+
+    @Override
+    public Integer snapshot() {
+      return sum;
+    }
+
+    @Override
+    public void restore(Integer state) {
+      sum = state;
+    }
+  }
+
+  @RegisterExtension
+  final Runbook page = new Runbook();
+
+  @AutoClose
+  private final Cluster cluster = Cluster.simulated(1);
+
+  private final Map<String, Supplier<RaftServer>> releases = new TreeMap<>();
+  private final Map<String, RaftServer> servers = new TreeMap<>();
+
+  @BeforeEach
+  void start() {
+    MEMBERS.forEach(name -> releases.put(name, () -> new RaftServer(new Till(1), OPTIONS)));
+    cluster.startEach(
+        name -> servers.compute(name, (same, old) -> releases.get(name).get()),
+        MEMBERS.toArray(String[]::new));
+    page.let("NAME", "cyrene");
+    assertThat(sell(1)).isEqualTo(1);
+  }
+
+  @Test
+  @DisplayName("Every section of the runbook has a test that follows it")
+  void complete() {
+    assertThat(Stream.of(RunbookRealTimeTest.class, RunbookScenarioTest.class)
+            .flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
+            .map(method -> method.getAnnotation(Follows.class))
+            .filter(Objects::nonNull)
+            .flatMap(follows -> Arrays.stream(follows.value())))
+        .containsExactlyInAnyOrderElementsOf(page.titles());
+  }
+
+  @Test
+  @Follows({REFUSED, WAITS})
+  @DisplayName("The new release on the last member ends a refusal, and repairs a rollback")
+  void release() {
+    var client = RaftClient.of(TipJar.class, cluster.client("bob"));
+    TipJar.Sale sale = new TipJar.Sale(1, 5);
+    restart("athens", TipJar::new);
+    restart("byzantium", TipJar::new);
+    Future<Integer> early = client.submit(sale);
+    until(early::isComplete);
+    page.assertShows(REFUSED, early.cause().getMessage());
+    restart("cyrene", TipJar::new);
+    assertThat(cluster.await(client.submit(sale))).isEqualTo(7);
+
+    restart("cyrene", () -> new Till(1));
+    until(() -> page.shows(WAITS, warnings()));
+    assertThat(servers.get("cyrene").status().isReady()).isFalse();
+    restart("cyrene", TipJar::new);
+    assertEachServes(7);
+  }
+
+  @Test
+  @Follows(SNAPSHOT)
+  @DisplayName("A command that repairs the state ends the warning about snapshots")
+  void snapshot() {
+    assertThat(sell(-5)).isEqualTo(-4);
+    until(servers.get(cluster.awaitLeader()).snapshot()::failed);
+    until(() -> page.shows(SNAPSHOT, warnings()));
+    assertThat(sell(6)).isEqualTo(2);
+    assertEachServes(2);
+  }
+
+  @Test
+  @Follows(DIFFER)
+  @DisplayName("A member with a wrong state is replaced, because a restart keeps that state")
+  void differ() {
+    restart("cyrene", () -> new Till(2));
+    assertThat(sell(1)).isEqualTo(2);
+    until(() -> page.shows(DIFFER, warnings()));
+    cluster.await(servers.get("cyrene").snapshot());
+    restart("cyrene", () -> new Till(1));
+    until(() -> page.shows(DIFFER, servers.get("cyrene").health().warnings().toString()));
+
+    cluster.await(admin().transfer("athens"));
+    cluster.crash("cyrene");
+    cluster.loseDisk("cyrene");
+    releases.put("cyrene", () -> new RaftServer(new Till(1), OPTIONS.joining()));
+    cluster.restart("cyrene");
+    cluster.await(admin().replace("cyrene"));
+    assertEachServes(2);
+  }
+
+  @Test
+  @Follows(STOPPED)
+  @DisplayName("A member that a full disk has stopped continues from its folder")
+  void stopped() {
+    Future<Void> end = servers.get("cyrene").stopped();
+    long full = cluster.begin(new Fault.DiskFull("cyrene", 0));
+    assertThat(sell(1)).isEqualTo(2);
+    until(end::failed);
+    page.assertShows(STOPPED, warnings());
+    assertThat(servers.get("cyrene").status().isReady()).isFalse();
+    cluster.end(full);
+    restart("cyrene", () -> new Till(1));
+    assertEachServes(2);
+  }
+
+  private void restart(String name, Supplier<StateMachine<?, ?, ?>> machine) {
+    releases.put(name, () -> new RaftServer(machine.get(), OPTIONS));
+    if (cluster.isRunning(name)) {
+      cluster.crash(name);
+    }
+    cluster.restart(name);
+    cluster.runFor(Duration.ofSeconds(5));
+  }
+
+  private void assertEachServes(int sum) {
+    until(() -> warnings().isEmpty());
+    for (String name : MEMBERS) {
+      cluster.await(admin().transfer(name));
+      assertThat(sell(0)).as(name).isEqualTo(sum);
+    }
+  }
+
+  private int sell(int items) {
+    return cluster.await(RaftClient.of(Till.class, cluster.client("alice")).submit(new Till.Sale(items)));
+  }
+
+  private RaftAdmin admin() {
+    return new RaftAdmin(cluster.client("operator"), "secret");
+  }
+
+  private String warnings() {
+    return String.join("\n", servers.values().stream().flatMap(server -> server.health().warnings().stream()).toList());
+  }
+
+  private void until(BooleanSupplier condition) {
+    cluster.runUntil(condition, Duration.ofMinutes(5));
+  }
+}
