@@ -5,19 +5,25 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.Node;
 import dev.understudy.raft.KeyValueMachine;
 import dev.understudy.raft.RaftBackup;
 import dev.understudy.raft.RaftMessage;
 import dev.understudy.raft.RaftOptions;
 import dev.understudy.raft.RaftServer;
 import io.vertx.core.Vertx;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+import java.util.logging.StreamHandler;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -80,6 +86,7 @@ class RestorationRealTimeTest {
     assertThat(backup.toString()).contains("torn end", "check this disk");
     assertThat(backup.mayLackWrites()).isFalse();
     assertThat(segment).hasSize(size);
+    assertThat(warningsOfAStart(member("athens", list, "old"))).contains("check this disk");
 
     var journal = backup.journalFor(List.of("athens"));
     assertThatThrownBy(() -> DistributedCluster.restore(member("athens", list, "old"), journal, ""))
@@ -92,6 +99,17 @@ class RestorationRealTimeTest {
       here.runUntil(() -> isCommitNoted(data.resolve("new/journal"), copy), LIMIT);
     }
     assertThat(data.toFile().list()).containsExactlyInAnyOrder("old", "new", "copy");
+  }
+
+  private String warningsOfAStart(JoinOptions member) {
+    var written = new ByteArrayOutputStream();
+    var handler = new StreamHandler(written, new SimpleFormatter());
+    Logger logger = Logger.getLogger(Node.class.getName());
+    logger.addHandler(handler);
+    start(member).close();
+    logger.removeHandler(handler);
+    handler.close();
+    return written.toString(StandardCharsets.UTF_8);
   }
 
   private static boolean isCommitNoted(Path journal, Path copy) {
@@ -120,7 +138,7 @@ class RestorationRealTimeTest {
     Admission empty =
         new Admission("b", FolderIdentity.first("b", list, "f0"), list, new SplittableRandom(1));
     FolderIdentity restored = IdentityFile.readIfSound(data.resolve("1/a")).orElseThrow();
-    assertThatThrownBy(() -> empty.onGreeting(new IdentityMessage.Greeting(restored, true, "")))
+    assertThatThrownBy(() -> empty.onGreeting(new IdentityMessage.Greeting(restored, true, "", List.of())))
         .hasMessageContaining("is empty");
   }
 }

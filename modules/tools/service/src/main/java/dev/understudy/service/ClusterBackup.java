@@ -273,13 +273,13 @@ public final class ClusterBackup {
   private static String howToStart(ClusterFile list, List<String> names, Path data) {
     String start = names.isEmpty()
         ? "./lab cluster start --data " + data
-        : "./lab node " + (names.size() == 1 ? names.get(0) : "NAME") + " --data " + data
-            + "\nIts id must be " + list.identity().id() + " on every machine.";
+        : "./lab node " + (names.size() == 1 ? names.get(0) : "NAME") + " --data " + data;
     return "It is a new cluster: "
         + (List.of("raft", "replication").contains(list.protocol())
             ? start
             : "start the application on the folders in " + data + ", as the cluster '"
-                + list.protocol() + "' of " + list.members().keySet());
+                + list.protocol() + "' of " + list.members().keySet())
+        + (names.isEmpty() ? "" : "\nIts id must be " + list.identity().id() + " on every machine.");
   }
 
   /** The same on every machine: a snapshot of the keys, or the journal of the {@link RaftBackup}. */
