@@ -1,5 +1,6 @@
 package dev.understudy.distributed;
 
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.net.PemKeyCertOptions;
@@ -10,16 +11,16 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.PublicKey;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
@@ -61,8 +62,18 @@ public record Tls(Path folder) {
         .setTrustAll(false)
         .setClientAuth(ClientAuth.REQUIRED)
         .setTrustOptions(new PemTrustOptions().addCertPath(file(AUTHORITY)))
-        .setKeyCertOptions(
-            new PemKeyCertOptions().setCertPath(file(CERTIFICATE)).setKeyPath(file(KEY)));
+        .setKeyCertOptions(shown().setKeyPath(file(KEY)));
+  }
+
+  /** If ca.crt has a certificate for this key, the others know that one whatever tls.crt they have. */
+  private PemKeyCertOptions shown() {
+    PublicKey own = certificates(folder.resolve(CERTIFICATE)).get(0).getPublicKey();
+    for (String block : blocks(folder.resolve(AUTHORITY))) {
+      if (parse(folder.resolve(AUTHORITY), block).getPublicKey().equals(own)) {
+        return new PemKeyCertOptions().setCertValue(Buffer.buffer(block));
+      }
+    }
+    return new PemKeyCertOptions().setCertPath(file(CERTIFICATE));
   }
 
   /** Refuses certificates that cannot be read, or that the other processes would refuse today. */
@@ -92,26 +103,35 @@ public record Tls(Path folder) {
 
   /** The certificates in a PEM file: at least one, or an {@link IllegalArgumentException}. */
   public static List<X509Certificate> certificates(Path file) {
+    return blocks(file).stream().map(block -> parse(file, block)).toList();
+  }
+
+  /** Vert.x, too, ignores what is around the blocks. */
+  private static List<String> blocks(Path file) {
     try {
       String text = Files.readString(file, StandardCharsets.ISO_8859_1);
-      List<X509Certificate> found = new ArrayList<>();
-      Matcher block = PEM.matcher(text); // Vert.x, too, ignores what is around the blocks
-      while (block.find()) {
-        InputStream bytes =
-            new ByteArrayInputStream(block.group().getBytes(StandardCharsets.ISO_8859_1));
-        found.add(
-            (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(bytes));
-      }
+      List<String> found = PEM.matcher(text).results().map(MatchResult::group).toList();
       if (found.isEmpty()) {
-        throw new CertificateException("no line BEGIN CERTIFICATE with its END");
+        throw new IOException("no line BEGIN CERTIFICATE with its END");
       }
       return found;
-    } catch (IOException | CertificateException unreadable) {
-      throw new IllegalArgumentException(
-          file + " is no certificate in PEM format (" + unreadable.getMessage()
-              + "): copy it again",
-          unreadable);
+    } catch (IOException failed) {
+      throw unreadable(file, failed);
     }
+  }
+
+  private static X509Certificate parse(Path file, String block) {
+    InputStream bytes = new ByteArrayInputStream(block.getBytes(StandardCharsets.ISO_8859_1));
+    try {
+      return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(bytes);
+    } catch (CertificateException failed) {
+      throw unreadable(file, failed);
+    }
+  }
+
+  private static IllegalArgumentException unreadable(Path file, Exception cause) {
+    return new IllegalArgumentException(
+        file + " is no certificate in PEM format (" + cause.getMessage() + "): copy it again", cause);
   }
 
   private String file(String name) {

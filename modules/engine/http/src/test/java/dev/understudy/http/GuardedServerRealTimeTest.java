@@ -59,6 +59,7 @@ class GuardedServerRealTimeTest {
     "PUT /other,   127.0.0.1:PORT,   -,                       right, 404",
     "GET /notes/a, 127.0.0.1:PORT,   -,                       right, 405",
     "GET /wrong,   127.0.0.1:PORT,   -,                       right, 400",
+    "HEAD /wrong,  127.0.0.1:PORT,   -,                       right, 400",
     "GET /broken,  127.0.0.1:PORT,   -,                       right, 500"
   })
   void guards(String line, String host, String origin, String token, int status)
@@ -76,6 +77,7 @@ class GuardedServerRealTimeTest {
     assertThat(status(PUT + "Content-Length: 5|Expect: 100-continue||")).isEqualTo(413);
     assertThat(status(PUT + "Content-Length: 4|Expect: 100-continue||")).isEqualTo(100);
     assertThat(status(PUT + "Transfer-Encoding: chunked||3|abc|2|de|1|f|0||")).isEqualTo(413);
+    assertThat(status(PUT + "Transfer-Encoding: gzip, chunked||1|a|0||")).isEqualTo(501);
     assertThat(status(PUT + "Transfer-Encoding: chunked||3|abc|1|d|0||")).isEqualTo(200);
     assertThat(handled).containsExactly("abcd");
   }

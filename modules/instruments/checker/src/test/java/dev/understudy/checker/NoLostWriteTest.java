@@ -72,6 +72,14 @@ class NoLostWriteTest {
     assertThat(lost("a", PUT_A, ok("bob", 3, 4, swap, "other"))).isEmpty();
     assertThat(lost("a", PUT_A, ok("bob", 3, 4, swap, "a"))).hasSize(1);
     assertThat(lost("b", PUT_A, ok("bob", 3, 4, swap, "a"))).isEmpty();
+    for (Command release : List.of(
+        new CompareAndSet("toy", "a", null),
+        new Command.Conditional("toy", Command.Conditional.tag("a"), null, null))) {
+      assertThat(lost(null, PUT_A, ok("bob", 3, 4, release, "a"))).isEmpty();
+      assertThat(lost(null, PUT_A, ok("bob", 3, 4, release, "other"))).hasSize(1);
+      assertThat(new KeyValueModel().step(new KeyValueModel.Value("a"), release, Outcome.ok("a")))
+          .contains(new KeyValueModel.Value(null));
+    }
   }
 
   @Test

@@ -7,7 +7,7 @@ import dev.understudy.http.Token;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.PemKeyCertOptions;
-import io.vertx.core.net.PemTrustOptions;
+import io.vertx.core.net.TrustOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -43,9 +43,9 @@ import javax.security.auth.x500.X500Principal;
  * as {@code tls/operator.crt}.
  *
  * <p>{@code tls/ca.crt} has two certificates. One is the authority, whose key is the operator's; with
- * it an HTTP client checks hosts and dates. The other is the members' own key, signed by itself. The
- * JDK accepts every certificate with a name and a key that it trusts, and a renewal keeps both. So
- * members with old and new certificates accept each other, and can restart one at a time.
+ * it an HTTP client checks hosts and dates. The other is signed by the members' own key and never
+ * changes; members show it to each other. A renewal keeps the keys, so members with old and new
+ * folders accept each other, and can restart one at a time.
  */
 public final class Certificates {
   /** How long new certificates are valid. */
@@ -150,7 +150,9 @@ public final class Certificates {
   /** True if an HTTP client accepts the certificate at this host. */
   static boolean names(X509Certificate certificate, String host) {
     return hosts(certificate).stream()
-        .anyMatch(named -> Arrays.equals(Signer.host(named), Signer.host(host)));
+        .anyMatch(named -> named.contains(":") && host.contains(":")
+            ? Arrays.equals(Signer.host(named), Signer.host(host)) // IPv6 has many spellings
+            : named.equalsIgnoreCase(host) || named.equals(host.replaceFirst("^[^.]+", "*")));
   }
 
   /** The certificate and the key in this folder. */
@@ -161,13 +163,9 @@ public final class Certificates {
   }
 
   /** The authority in this folder, and the operator if there is one. */
-  static PemTrustOptions trusted(Path folder) {
-    PemTrustOptions trusted = new PemTrustOptions();
-    Stream.of(AUTHORITY, OF_OPERATOR)
-        .map(folder::resolve)
-        .filter(Files::exists)
-        .forEach(file -> trusted.addCertValue(content(file)));
-    return trusted;
+  static TrustOptions trusted(Path folder) {
+    return new TrustedKeys(Stream.of(AUTHORITY, OF_OPERATOR)
+        .map(folder::resolve).filter(Files::exists).flatMap(file -> Tls.certificates(file).stream()).toList()).options();
   }
 
   /** The same for a client of the JDK, which cannot parse PEM itself. */
@@ -219,10 +217,8 @@ public final class Certificates {
     hosts.addAll(more);
     ClusterFile.last(data).ifPresent(list ->
         list.members().keySet().forEach(name -> hosts.add(HttpAddress.of(list, name).host())));
-    Instant last = Instant.now().plus(AUTHORITY_LIFE);
-    // TLS sends a chain only if the peer knows one of its issuers, and it may not know this authority.
-    String chain = pem(authority.sign(members, until, hosts)) + pem(members.signAuthority(authority, last));
-    StringBuilder roots = new StringBuilder(pem(authority.signAuthority(authority, last)));
+    String certificate = pem(authority.sign(members, until, hosts));
+    StringBuilder roots = new StringBuilder(pem(authority.signAsAuthority(Instant.now().plus(AUTHORITY_LIFE))));
     for (X509Certificate other : trusted) {
       if (!other.getPublicKey().equals(authority.keys().getPublic())) {
         roots.append(pem(other.getEncoded()));
@@ -230,7 +226,7 @@ public final class Certificates {
     }
     replace(data.resolve(OPERATOR).resolve(AUTHORITY), roots.toString());
     share(data, AUTHORITY, roots.toString());
-    share(data, CERTIFICATE, chain);
+    share(data, CERTIFICATE, certificate);
     return true;
   }
 

@@ -10,17 +10,16 @@ import dev.understudy.http.GuardedServer;
 import dev.understudy.http.Token;
 import dev.understudy.raft.RaftServer;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.io.UncheckedIOException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -33,8 +32,7 @@ import java.util.stream.Stream;
  * }</pre>
  */
 public final class MemberHttp {
-  static final int CLIENTS = 32;
-
+  private static final int MAX_WAITING = 1024;
   private static final int HIGHEST_PORT = 65_535;
   private static final Duration LONGEST_SILENCE = Duration.ofMinutes(10); // an order may be slow
 
@@ -80,20 +78,16 @@ public final class MemberHttp {
 
   /** Starts to answer, until the member ends. It blocks until the port is open. */
   public void open(MemberProcess.Running member) {
-    String prefix = options.name() + "/http-";
-    List<Client> clients = IntStream.range(0, CLIENTS)
-        .mapToObj(i -> member.cluster().client(prefix + i))
-        .toList();
-    ClientPool pool = new ClientPool(member.vertx(), clients);
+    Client client = member.cluster().join(options.name() + "/http", Client.concurrent(Client.DEADLINE, MAX_WAITING));
     MemberMetrics metrics = new MemberMetrics(options.name());
-    Client prober = member.cluster().client(prefix + "ready");
+    Client prober = member.cluster().client(options.name() + "/http-ready");
     Token token = Token.random();
     Optional<X509Certificate> certificate =
         options.tls().flatMap(tls -> Certificates.read(tls.folder().resolve(Certificates.CERTIFICATE)));
     int port = listen(wanted -> {
       GuardedServer server = server(wanted).closingIdleAfter(LONGEST_SILENCE);
       new KeyValueRoutes(
-              command -> pool.run(client -> client.execute(command)).onSuccess(metrics::count))
+              command -> onThisLoop(member.vertx(), client.execute(command)).onSuccess(metrics::count))
           .addTo(server);
       new StatusRoutes(member, () -> node, prober, metrics, certificate).addTo(server);
       new OperatorRoutes(options, token).addTo(server, orders);
@@ -113,6 +107,11 @@ public final class MemberHttp {
   /** The term of a Raft member, and otherwise 0. */
   long term() {
     return node.orElse(null) instanceof RaftServer server ? server.status().term() : 0;
+  }
+
+  /** A client answers on its own event loop. */
+  private static <T> Future<T> onThisLoop(Vertx vertx, Future<T> answer) {
+    return Future.fromCompletionStage(answer.toCompletionStage(), vertx.getOrCreateContext());
   }
 
   private GuardedServer server(int port) {

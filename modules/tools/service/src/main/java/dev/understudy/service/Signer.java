@@ -44,9 +44,9 @@ record Signer(X500Principal name, KeyPair keys) {
   private static final String ISSUER_KEY = "0603551d23";
   private static final String BYTE = "(25[0-5]|(2[0-4]|1\\d|[1-9])?\\d)";
 
-  /** Certifies that the subject is an authority. */
-  byte[] signAuthority(Signer subject, Instant until) throws GeneralSecurityException {
-    return sign(subject, until, hex(IS_AUTHORITY));
+  /** Certifies that this signer is an authority. */
+  byte[] signAsAuthority(Instant until) throws GeneralSecurityException {
+    return sign(this, until, hex(IS_AUTHORITY));
   }
 
   /** Certifies that the subject is a client, and the server at these hosts. */

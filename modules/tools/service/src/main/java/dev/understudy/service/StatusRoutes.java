@@ -6,6 +6,7 @@ import dev.understudy.distributed.MemberProcess;
 import dev.understudy.distributed.RunningMember;
 import dev.understudy.http.Exchange;
 import dev.understudy.http.GuardedServer;
+import dev.understudy.raft.RaftServer;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -75,6 +76,9 @@ final class StatusRoutes {
 
   private List<String> warnings() {
     List<String> warnings = new ArrayList<>();
+    if (node.get().orElse(null) instanceof RaftServer server) {
+      warnings.addAll(server.health().warnings());
+    }
     certificate.flatMap(own -> Certificates.warning(own, Instant.now())).ifPresent(warnings::add);
     return warnings;
   }

@@ -24,6 +24,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One of three members, which need not be the leader, answers HTTP. */
@@ -98,6 +100,70 @@ class MemberHttpRealTimeTest {
     assertThat(ask("POST", "/cas/c", create)).startsWith("409").contains("\"found\":\"\"");
     assertThat(ask("POST", "/cas/c", change)).startsWith("200");
     assertThat(ask("GET", "/kv/c", "")).isEqualTo("200 new");
+    assertThat(ask("POST", "/cas/c", "{\"expected\":\"new\",\"value\":null}")).startsWith("200");
+    assertThat(ask("GET", "/kv/c", "")).startsWith("404");
+  }
+
+  @ParameterizedTest
+  @DisplayName("Conditions and other headers mean what RFC 9110 says, and a refusal changes nothing")
+  @CsvSource(delimiter = '|', textBlock = """
+      PUT    | If-Match: TAG                              | 200 | 200 new
+      PUT    | If-Match: "a,b" ,, TAG                     | 200 | 200 new
+      PUT    | If-Match: "a" & If-Match: TAG              | 200 | 200 new
+      PUT    | If-Match: *                                | 200 | 200 new
+      PUT    | If-Match: W/TAG                            | 412 | 200 old
+      PUT    | If-Match: "*"                              | 412 | 200 old
+      PUT    | If-Match: TAG & If-None-Match: TAG         | 412 | 200 old
+      PUT    | If-None-Match: *                           | 412 | 200 old
+      PUT    | If-None-Match: W/TAG                       | 412 | 200 old
+      PUT    | If-None-Match: "a"                         | 200 | 200 new
+      PUT    | If-None-Match: old                         | 400 | 200 old
+      PUT    | If-None-Match: *, "a"                      | 400 | 200 old
+      PUT    | If-None-Match: "a" "b"                     | 400 | 200 old
+      PUT    | Content-Range: bytes 0-2/9                 | 400 | 200 old
+      PUT    | Content-Encoding: gzip                     | 415 | 200 old
+      PUT    | Content-Type: text/plain; charset=utf-16   | 400 | 200 old
+      PUT    | Content-Type: text/plain; charset=us-ascii | 200 | 200 new
+      DELETE | If-Match: TAG                              | 200 | 404
+      DELETE | If-Match: "a"                              | 412 | 200 old
+      GET    | If-None-Match: "a", W/TAG                  | 304 | 200 old
+      HEAD   | If-None-Match: *                           | 304 | 200 old
+      GET    | If-Match: "a" & If-None-Match: TAG         | 412 | 200 old
+      GET    | If-Match: TAG & Range: bytes=0-0           | 200 | 200 old
+      GET    | If-Match: old                              | 400 | 200 old
+      """)
+  void conditions(String method, String headers, String status, String after) throws Exception {
+    String tag = tag(request("/kv/if").PUT(BodyPublishers.ofString("old")));
+    assertThat(tag(request("/kv/if").method("HEAD", BodyPublishers.noBody()))).isEqualTo(tag);
+    HttpRequest.Builder request =
+        request("/kv/if").method(method, BodyPublishers.ofString(method.equals("PUT") ? "new" : ""));
+    for (String header : headers.replace("TAG", tag).split(" & ", -1)) {
+      request.headers(header.split(": ", 2));
+    }
+    assertThat(send(request)).startsWith(status);
+    assertThat(ask("GET", "/kv/if", "")).startsWith(after);
+  }
+
+  @Test
+  @DisplayName("Of many writers with the same condition one wins, even with the largest values")
+  void race() throws Exception {
+    assertThat(send(request("/kv/race").header("If-Match", "*"))).startsWith("404");
+    assertThat(send(request("/kv/race").header("If-Match", "*").DELETE())).startsWith("412");
+    String large = "v".repeat(KeyValueRoutes.MOST_COMMAND_BYTES - 60);
+    for (String header : List.of("If-None-Match", "If-Match")) {
+      String tag = header.equals("If-Match") ? tag(request("/kv/race")) : "*";
+      var answers = IntStream.range(0, 8)
+          .mapToObj(i -> request("/kv/race").header(header, tag).PUT(BodyPublishers.ofString(large + header + i)))
+          .map(put -> client.sendAsync(put.build(), HttpResponse.BodyHandlers.discarding()))
+          .toList();
+      assertThat(answers.stream().map(answer -> answer.join().statusCode()))
+          .containsOnly(200, 412)
+          .containsOnlyOnce(200);
+    }
+  }
+
+  private String tag(HttpRequest.Builder request) throws Exception {
+    return client.send(request.build(), HttpResponse.BodyHandlers.discarding()).headers().firstValue("ETag").orElseThrow();
   }
 
   @Test
@@ -121,17 +187,21 @@ class MemberHttpRealTimeTest {
     assertThat(send(request("/kv/r").PUT(BodyPublishers.ofByteArray(new byte[] {-4}))))
         .startsWith("400")
         .contains("UTF-8");
+    assertThat(ask("DELETE", "/kv/r", "{\"expected\":\"old\"}")).startsWith("400");
+    String create = "{\"expected\":null,\"value\":\"v\"}";
+    assertThat(send(request("/cas/r").header("If-Match", "*").POST(BodyPublishers.ofString(create))))
+        .startsWith("400");
     assertThat(ask("GET", "/kv/r", "")).startsWith("404");
   }
 
   @Test
   @DisplayName("The sessions of the cluster do not grow with the requests")
   void sessions() throws Exception {
-    for (int i = 0; i < 2 * MemberHttp.CLIENTS; i++) {
+    for (int i = 0; i < 200; i++) {
       assertThat(ask("PUT", "/kv/s", "" + i)).startsWith("200");
     }
     awaitReady();
-    assertThat(athens.status().sessions()).isBetween(1, MemberHttp.CLIENTS);
+    assertThat(athens.status().sessions()).isBetween(1, 128);
     assertThat(ask("GET", "/status", "")).contains("\"votes\":true", "byzantium");
     assertThat(ask("GET", "/metrics", "")).contains("understudy_replica_log_applied_index{");
   }
