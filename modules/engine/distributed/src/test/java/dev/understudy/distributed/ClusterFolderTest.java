@@ -81,6 +81,23 @@ class ClusterFolderTest {
   }
 
   @Test
+  @DisplayName("Only a folder that the cluster has put out of use is set aside, also by a start")
+  void interruptedReplace() {
+    Path data = founded("data");
+    ClusterFolder folder = new ClusterFolder(data);
+    assertThat(folder.makeRoomFor("c")).isEmpty();
+    ClusterFile list = ClusterFile.read(data);
+    folder.record(list.identity().vacating("c", list.members().get("c")));
+    assertThat(plan(data).unfit()).isEmpty();
+    assertThat(data.resolve("c.old-1")).doesNotExist();
+    plan(data).write();
+    assertThat(data.resolve("c.old-1")).exists();
+    assertThat(folder.makeRoomFor("c")).as("for a command that comes late").isEmpty();
+    folder.record(ClusterFile.read(data).identity().vacating("c", list.members().get("c")));
+    assertThat(folder.makeRoomFor("c")).contains(data.resolve("c.old-2"));
+  }
+
+  @Test
   @DisplayName("A first start that ends before the journal is open has lost nothing")
   void failedFirstStart() {
     try (Gate first = Gate.at(temporary.resolve("a"), "a", fresh)) {

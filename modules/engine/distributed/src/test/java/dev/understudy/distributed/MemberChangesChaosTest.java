@@ -259,7 +259,7 @@ class MemberChangesChaosTest {
       List.copyOf(members.folders.keySet()).forEach(members::start);
     }
 
-    /** No command is finished: the folders that are still in use must be enough. */
+    /** No command is finished: the folders still in use must serve all writes, and decide again. */
     void audit() {
       commands.clear();
       startAll();
@@ -276,6 +276,9 @@ class MemberChangesChaosTest {
         await(read::isComplete);
         assertThat(read.result()).as(deadEnd()).isEqualTo(Outcome.ok("kept"));
       }
+      Future<Void> next = members.propose(leader().orElseThrow(), known -> known);
+      await(next::isComplete);
+      assertThat(next.cause()).as(deadEnd()).isNull();
       assertThat(acknowledged).as("seed " + seed).isNotEmpty();
     }
 

@@ -22,8 +22,10 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -120,6 +122,20 @@ class ClusterOperatorRealTimeTest {
     }
   }
 
+  /** Repeats a command that has given up on a busy machine, or had to wait for another. */
+  private static void patiently(Runnable command) {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        command.run();
+        return;
+      } catch (IllegalStateException | IllegalArgumentException failed) {
+        if (attempt == 10 || !failed.getMessage().matches(".*(repeat the command|no majority).*")) {
+          throw failed;
+        }
+      }
+    }
+  }
+
   @AfterEach
   void stop() {
     if (ClusterFile.existsIn(data)) {
@@ -172,13 +188,21 @@ class ClusterOperatorRealTimeTest {
     cluster.start(plan());
     try (var here = DistributedCluster.joinAsClient(data)) {
       write(here.next(), 0);
-      operator.add("delphi");
+      patiently(() -> operator.add("delphi"));
+      ClusterOperator unlucky = new ClusterOperator(
+          data,
+          name -> {
+            throw new IllegalStateException("it dies");
+          },
+          line -> {});
+      assertThatThrownBy(() -> unlucky.add("ephesus")).isInstanceOf(IllegalStateException.class);
+      assertThat(ClusterFile.read(data).members()).doesNotContainKey("ephesus");
       assertThatThrownBy(
               () -> here.cluster().await(new RaftAdmin(here.next(), "").remove("delphi")))
           .hasMessageContaining("only an operator");
-      operator.transfer("athens");
-      operator.replace("athens");
-      operator.remove("byzantium");
+      patiently(() -> operator.transfer("athens"));
+      patiently(() -> operator.replace("athens"));
+      patiently(() -> operator.remove("byzantium"));
       assertThat(ClusterFile.read(data).members()).containsOnlyKeys("athens", "cyrene", "delphi");
       assertThat(RunningMember.find(data, "byzantium")).isEmpty();
       RunningMember.find(data, "cyrene").orElseThrow().kill(); // the last of the old folders
@@ -195,12 +219,18 @@ class ClusterOperatorRealTimeTest {
     cluster.startOthers("byzantium");
     try (var here = DistributedCluster.joinAsClient(data)) {
       write(here.next(), 0);
-      operator.replace("byzantium");
-      operator.replace("cyrene");
+      patiently(() -> operator.replace("byzantium"));
+      List<CompletableFuture<Void>> atOnce = Stream.of("byzantium", "cyrene")
+          .map(name -> CompletableFuture.runAsync(
+              () -> patiently(
+                  () -> new ClusterOperator(data, cluster::start, line -> {}).replace(name)),
+              task -> new Thread(task).start()))
+          .toList();
+      atOnce.forEach(CompletableFuture::join);
       assertThatThrownBy(() -> operator.add("delphi"))
           .hasMessageContaining("replication cannot add");
       RunningMember.find(data, "athens").orElseThrow().kill(); // the last of the old folders
-      operator.promote();
+      patiently(operator::promote);
       assertNothingIsLost(here);
     }
   }
