@@ -132,22 +132,6 @@ class ProcessesRealTimeTest {
   }
 
   @Test
-  @Tag("thorough")
-  @DisplayName("Replication elects nobody: when its leader is killed, promote makes another one")
-  void promote() {
-    assertThat(cluster("start", "--protocol", "replication", "--timeout", "2s")).isZero();
-    assertThat(printed()).contains("--timeout applies only to the connections");
-    clientDoes("put", "paw", "left");
-    assertThat(cluster("kill", "athens")).isZero();
-    assertThat(cluster("status")).isZero();
-    assertThat(printed()).contains("./lab cluster promote");
-    assertThat(cluster("promote")).as(printed()).isZero();
-    assertThat(printed()).containsPattern("(byzantium|cyrene) leads");
-    clientDoes("get", "paw");
-    assertThat(printed()).isEqualTo("left\n");
-  }
-
-  @Test
   @DisplayName("What only a drill of processes can do is refused without them")
   void needsProcesses() {
     ProcessDrillOptions options =

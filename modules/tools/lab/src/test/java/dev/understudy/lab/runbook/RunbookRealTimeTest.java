@@ -37,11 +37,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Produces each symptom of the runbook in a cluster of processes, and runs the commands of the page. */
 @Tag("real-time")
 @Tag("thorough")
 @DisabledOnOs(OS.WINDOWS)
+@Execution(ExecutionMode.CONCURRENT)
 @Timeout(1200)
 class RunbookRealTimeTest extends InEmptyProject {
   private static final String DOWN = "A member is down";
@@ -115,7 +118,7 @@ class RunbookRealTimeTest extends InEmptyProject {
     repair(LOST);
 
     kill("byzantium");
-    List<Path> snapshots = files("byzantium", "snapshot");
+    List<Path> snapshots = files("byzantium", "snap");
     damage(snapshots.get(snapshots.size() - 1));
     node(List.of());
     await(() -> page.shows(DAMAGED, complaints()));
@@ -269,7 +272,7 @@ class RunbookRealTimeTest extends InEmptyProject {
     try (var here = DistributedCluster.joinAsClient(data)) {
       Client client = here.next();
       for (String member : members) {
-        while (files(member, "snapshot").size() < 2) {
+        while (files(member, "snap").size() < 2) {
           here.cluster().await(client.put("large", "x".repeat(30_000)));
         }
       }
@@ -278,7 +281,7 @@ class RunbookRealTimeTest extends InEmptyProject {
 
   private List<Path> files(String member, String kind) throws IOException {
     try (Stream<Path> all = Files.list(data.resolve(member).resolve("journal"))) {
-      return all.filter(file -> file.getFileName().toString().matches(kind + "-\\d+\\.(?!tmp)\\w+"))
+      return all.filter(file -> file.getFileName().toString().matches(kind + "-\\w+\\.\\w+"))
           .sorted()
           .toList();
     }

@@ -188,9 +188,7 @@ class RunbookScenarioTest {
 
   private void restart(String name, Supplier<StateMachine<?, ?, ?>> machine) {
     releases.put(name, () -> new RaftServer(machine.get(), OPTIONS));
-    if (cluster.isRunning(name)) {
-      cluster.crash(name);
-    }
+    cluster.crash(name);
     cluster.restart(name);
     cluster.runFor(Duration.ofSeconds(5));
   }
