@@ -22,6 +22,7 @@ public final class StoreMember {
     orders = new MemberOrders(options.name(), http);
     export = new Export(http);
     process = new MemberProcess(data, options)
+        .withTerm(http::term)
         .serving(orders::open)
         .serving(export::serve)
         .serving(http::open);
