@@ -270,10 +270,12 @@ public final class ClusterOperator {
     } else {
       String members =
           list.members().entrySet().stream().map(Object::toString).collect(Collectors.joining(","));
-      progress.accept("on the machine of " + name
-          + ", with the certificates in DIR/tls and no folder DIR/" + name + ", run: ./lab node "
-          + name + " --data DIR --protocol " + list.protocol() + " --members " + members
-          + (Files.exists(data.resolve("handout")) ? " --classroom" : ""));
+      boolean isClass = Files.exists(data.resolve("handout"));
+      String there = isClass ? "handout" : "DIR";
+      progress.accept("on the machine of " + name + ", with the certificates in " + there
+          + "/tls and no folder " + there + "/" + name + ", run: ./lab node " + name + " --data "
+          + there + " --protocol " + list.protocol() + " --members " + members
+          + (isClass ? " --classroom" : ""));
     }
     progress.accept("waiting for " + name + " to catch up, for at most " + TO_CATCH_UP.toMinutes()
         + " minutes");

@@ -4,6 +4,7 @@ import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.RunningMember;
 import dev.understudy.distributed.Tls;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.HttpsURLConnection;
@@ -46,6 +48,20 @@ public final class OperatorClient {
     return exchange(data, member, "GET", "/ready", "", Readiness.PATIENCE.multipliedBy(2))
         .filter(answer -> answer.status() == 200)
         .isPresent();
+  }
+
+  /** What the member warns of in its status; nothing if it does not answer. */
+  public static List<String> warnings(Path data, String member) {
+    try {
+      return exchange(data, member, "GET", "/status", "", Readiness.PATIENCE)
+          .filter(answer -> answer.status() == 200)
+          .stream()
+          .flatMap(answer -> answer.body().toJsonObject().getJsonArray("warnings", JsonArray.of()).stream())
+          .map(String::valueOf)
+          .toList();
+    } catch (IllegalArgumentException certificate) {
+      return List.of(certificate.getMessage());
+    }
   }
 
   private static Optional<Answer> exchange(

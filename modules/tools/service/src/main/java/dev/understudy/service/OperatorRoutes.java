@@ -8,6 +8,7 @@ import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerRequest;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -55,14 +56,14 @@ final class OperatorRoutes {
         });
   }
 
-  /** Compares whole certificates: the key that a class shares could sign one with any name. */
+  /** Compares keys, which a renewal keeps. The key that a class shares could sign any name. */
   private boolean hasCertificate(HttpServerRequest request) {
     if (operator.isEmpty()) {
       return false;
     }
     try {
       operator.get().checkValidity();
-      return operator.get().equals(request.connection().peerCertificates().get(0));
+      return operator.get().getPublicKey().equals(request.connection().peerCertificates().get(0).getPublicKey());
     } catch (SSLPeerUnverifiedException | CertificateException invalid) {
       return false;
     }
@@ -73,8 +74,11 @@ final class OperatorRoutes {
       return "use the folder in which this member runs, whose http.json has the token";
     }
     return operator
-        .map(known -> "use the folder that has operator/tls.key, whose certificate is valid until "
-            + known.getNotAfter().toInstant())
+        .map(known -> known.getNotAfter().toInstant())
+        .map(end -> end.isAfter(Instant.now())
+            ? "use the folder that has operator/tls.key, whose certificate is valid until " + end
+            : "this member's tls/operator.crt expired at " + end
+                + "; run ./lab cluster renew, give it the new folder tls, and restart it")
         .orElse("this member knows none; make one with ./lab cluster certificates, copy"
             + " tls/operator.crt to every member, and restart them");
   }

@@ -24,6 +24,7 @@ import dev.understudy.service.Certificates;
 import dev.understudy.service.ClusterOperator;
 import dev.understudy.service.Curl;
 import dev.understudy.service.LocalCluster;
+import dev.understudy.service.OperatorClient;
 import dev.understudy.service.OwnNode;
 import dev.understudy.service.ProcessProtocol;
 import java.nio.file.Files;
@@ -230,6 +231,9 @@ public final class ClusterCommand {
             .lastWords(name)
             .filter(words -> process.isEmpty() && words.matches(".*( ends: |OutOfMemory).*"))
             .ifPresent(words -> console.tell("the log of " + name + " says: " + words));
+        if (condition.isPresent()) {
+          OperatorClient.warnings(data, name).forEach(text -> console.tell(name + " warns: " + text));
+        }
         long pid = process.map(RunningMember::pid).orElse(0L);
         long term = condition.map(Condition::term).orElse(0L);
         if (json) {
@@ -311,6 +315,20 @@ public final class ClusterCommand {
       Certificates.create(data, hosts);
       console.answer("give " + data.resolve("tls") + " to every member and client, and keep "
           + data.resolve("operator") + " to yourself: it changes the members");
+    });
+  }
+
+  @Command(description = "Renews the certificates. The members then restart one at a time.")
+  int renew(
+      @Parameters(paramLabel = "HOST", arity = "0..*", description = "a further name or address")
+          List<String> hosts) {
+    return done(() -> {
+      console.answer(
+          Certificates.renew(data, hosts == null ? List.of() : hosts)
+              ? "the certificates are valid for " + Certificates.DAYS + " days"
+              : "only the operator's certificate is renewed: get tls/tls.crt from your own authority");
+      console.answer("give " + data.resolve("tls") + " to every client and then to every member;"
+          + " restart one member at a time, and wait until it is ready");
     });
   }
 
