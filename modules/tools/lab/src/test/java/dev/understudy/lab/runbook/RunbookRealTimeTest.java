@@ -121,7 +121,8 @@ class RunbookRealTimeTest extends InEmptyProject {
     List<Path> snapshots = files("byzantium", "snap");
     damage(snapshots.get(snapshots.size() - 1));
     node(List.of());
-    await(() -> page.shows(DAMAGED, complaints()));
+    assertServed();
+    page.assertShows(DAMAGED, complaints());
     kill("byzantium");
     for (Path file : files("byzantium", "wal")) {
       damage(file);
@@ -371,7 +372,7 @@ class RunbookRealTimeTest extends InEmptyProject {
       if (Instant.now().isAfter(end)) {
         throw new AssertionError("waited in vain: " + said("cluster status") + (nodes.isEmpty() ? "" : complaints()));
       }
-      Thread.sleep(200);
+      Thread.sleep(400);
     }
   }
 }
