@@ -59,11 +59,16 @@ final class Restoration {
       if (starts != null && starts.tryLock(0, Long.MAX_VALUE, true) == null) {
         throw new OverlappingFileLockException();
       }
-      return examined(folder, on(folder.resolve(MemberFolder.JOURNAL), disk -> Future.succeededFuture(StoredJournal.read(disk))));
+      return examined(
+          folder,
+          on(
+              folder.resolve(MemberFolder.JOURNAL),
+              disk -> Future.succeededFuture(StoredJournal.read(disk))));
     } catch (OverlappingFileLockException inUse) {
       throw new IllegalArgumentException(
           folder + " is in use: stop its member first, or back up the running cluster"
- + " (RaftBackup.take; ./lab backup create with the cluster's folder, or with --credential)", inUse);
+              + " (RaftBackup.take; ./lab backup create with the cluster's folder, or with --credential)",
+          inUse);
     } catch (CorruptJournalException | CorruptStoreException damage) {
       throw new IllegalArgumentException(folder + " is damaged: " + damage.getMessage(), damage);
     } catch (IOException failed) {

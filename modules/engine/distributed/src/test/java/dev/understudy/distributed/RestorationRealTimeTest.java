@@ -62,12 +62,16 @@ class RestorationRealTimeTest {
 
   private static Path newest(Path folder, String suffix) throws IOException {
     try (Stream<Path> files = Files.list(folder.resolve("journal"))) {
-      return files.filter(file -> file.toString().endsWith(suffix)).max(Path::compareTo).orElseThrow();
+      return files
+          .filter(file -> file.toString().endsWith(suffix))
+          .max(Path::compareTo)
+          .orElseThrow();
     }
   }
 
   @Test
-  @DisplayName("A folder with a torn end and a bad snapshot is read unchanged, and founds a cluster")
+  @DisplayName(
+      "A folder with a torn end and a bad snapshot is read unchanged, and founds a cluster")
   void roundTrip() throws IOException {
     ClusterFile list = ClusterFile.local("shop", SeveralPlacements.SILENCE, List.of("athens"), 0);
     Path old = data.resolve("old");
@@ -125,12 +129,14 @@ class RestorationRealTimeTest {
   }
 
   @Test
-  @DisplayName("Machines agree on the new identity, which has no seat for an empty or an old folder")
+  @DisplayName(
+      "Machines agree on the new identity, which has no seat for an empty or an old folder")
   void identity() {
     ClusterFile list = ClusterFile.local("shop", SeveralPlacements.SILENCE, List.of("a", "b"), 0);
     var journal = RaftBackup.of(new KeyValueMachine(), 1).journalFor(List.of("a", "b"));
     ClusterFile first = DistributedCluster.restore(member("a", list, "1/a"), journal, "");
-    assertThat(DistributedCluster.restore(member("b", list, "2/b"), journal, "")).isEqualTo(first);
+    assertThat(DistributedCluster.restore(member("b", list, "2/b"), journal, ""))
+        .isEqualTo(first);
     ClusterFile second = DistributedCluster.restore(member("b", list, "3/b"), journal, "again");
     assertThat(second.identity().isForeignTo(first.identity())).isTrue();
     assertThatThrownBy(() -> Gate.at(data.resolve("3/b"), "b", first))
@@ -138,7 +144,8 @@ class RestorationRealTimeTest {
     Admission empty =
         new Admission("b", FolderIdentity.first("b", list, "f0"), list, new SplittableRandom(1));
     FolderIdentity restored = IdentityFile.readIfSound(data.resolve("1/a")).orElseThrow();
-    assertThatThrownBy(() -> empty.onGreeting(new IdentityMessage.Greeting(restored, true, "", List.of())))
+    assertThatThrownBy(
+            () -> empty.onGreeting(new IdentityMessage.Greeting(restored, true, "", List.of())))
         .hasMessageContaining("is empty");
   }
 }

@@ -77,7 +77,8 @@ public final class RaftBackup {
   public static RaftBackup of(StateMachine<?, ?, ?> machine, long index) {
     Header header = new Header(new Position(1, Math.max(1, index)), Configuration.NONE, 1);
     String sessions = ValueCodec.of(Sessions.Table.class).encode(new Sessions().table());
-    List<String> state = new EncodedMachine<>(machine).snapshot(RaftOptions.defaults().batchBytes());
+    List<String> state =
+        new EncodedMachine<>(machine).snapshot(RaftOptions.defaults().batchBytes());
     return ofSnapshot(Stream.concat(Stream.of(HEADERS.encode(header), sessions), state.stream())
         .map(Piece::new)
         .toList());
@@ -108,7 +109,8 @@ public final class RaftBackup {
         .map(entry -> Configuration.CODEC.decode(Encoding.unpack(entry.request().command())))
         .reduce(base.members(), (older, newer) -> newer)
         .voters();
-    long noted = journal.state(Exports.Committed.class).map(Exports.Committed::index).orElse(0L);
+    long noted =
+        journal.state(Exports.Committed.class).map(Exports.Committed::index).orElse(0L);
     boolean isSoleVoter = founders.size() == 1 && voters.equals(founders);
     Head head = new Head(
         Math.max(base.last().index(), noted),
@@ -152,9 +154,10 @@ public final class RaftBackup {
         .skip(committedIndex() - base().index())
         .filter(RaftBackup::isCommand)
         .map(Entry::request)
-        .map(request -> (request.command() instanceof Command.Put put && put.key().isEmpty())
-            ? put.value()
-            : LINES.encode(request.command(), Command.class).toString())
+        .map(request ->
+            (request.command() instanceof Command.Put put && put.key().isEmpty())
+                ? put.value()
+                : LINES.encode(request.command(), Command.class).toString())
         .toList();
   }
 
@@ -204,8 +207,11 @@ public final class RaftBackup {
       pieces.subList(1, 2).removeIf(piece -> piece.text().startsWith(Releases.PIECE));
     }
     List<Entry> log = new ArrayList<>(entries);
-    log.replaceAll(entry -> (has(Membership.AGREED, entry) || has(Releases.WISH, entry)) ? new Entry(entry.term(), null) : entry);
-    log.add(new Entry(lastTerm(), new Request("", lastIndex(), Encoding.pack(""), Requests.EXPIRY)));
+    log.replaceAll(entry -> (has(Membership.AGREED, entry) || has(Releases.WISH, entry))
+        ? new Entry(entry.term(), null)
+        : entry);
+    log.add(
+        new Entry(lastTerm(), new Request("", lastIndex(), Encoding.pack(""), Requests.EXPIRY)));
     List<Record> states =
         List.of(new HardState(lastTerm(), ""), new Origin(members.voters(), Position.NONE));
     return StoredJournal.of(states, base().index(), pieces, log);
@@ -223,8 +229,7 @@ public final class RaftBackup {
       Path part = Files.createTempFile(file.toAbsolutePath().getParent(), ".backup", ".part");
       try {
         Files.write(part, lines);
-        Files.writeString(
-            part, sealOf(lines) + "\n", StandardOpenOption.APPEND);
+        Files.writeString(part, sealOf(lines) + "\n", StandardOpenOption.APPEND);
         sync(part, StandardOpenOption.WRITE);
         Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
         if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
@@ -286,7 +291,8 @@ public final class RaftBackup {
   /** False for the entries that Raft itself needs. */
   private static boolean isCommand(Entry entry) {
     Request request = entry.request();
-    return request != null && (request.wish().equals(Requests.SENT_ONCE) || !request.wish().contains("raft "));
+    return request != null
+        && (request.wish().equals(Requests.SENT_ONCE) || !request.wish().contains("raft "));
   }
 
   private static boolean has(String wish, Entry entry) {

@@ -100,8 +100,9 @@ public final class ClusterBackup {
       throws InterruptedException {
     ClusterFile list = Survivors.listOf(data);
     if (OwnNode.runs(list.protocol())) {
-      throw new IllegalArgumentException("only your own " + list.protocol() + " knows what its"
-          + " journals mean: stop the cluster and copy its folder. ./lab cluster start runs the copy");
+      throw new IllegalArgumentException(
+          "only your own " + list.protocol() + " knows what its"
+              + " journals mean: stop the cluster and copy its folder. ./lab cluster start runs the copy");
     }
     ClusterBackup backup = new ClusterBackup(store);
     boolean mayRunElsewhere =
@@ -114,13 +115,16 @@ public final class ClusterBackup {
         List<String> voters = now.members().keySet().stream()
             .filter(name -> !content.get().learners().contains(name))
             .toList();
-        backup.write(now, voters, content.get().position().index(), content.get().values());
+        backup.write(
+            now, voters, content.get().position().index(), content.get().values());
         return "";
       }
       if (runsHere || Survivors.foldersIn(data).isEmpty()) {
-        throw new IllegalStateException("no backup was made, because no leader answered: look at"
-            + " ./lab cluster status --data " + data + ". If a majority is lost for good, stop the"
-            + " other members (./lab cluster stop), and repeat this command where their folders are");
+        throw new IllegalStateException(
+            "no backup was made, because no leader answered: look at"
+                + " ./lab cluster status --data " + data
+                + ". If a majority is lost for good, stop the"
+                + " other members (./lab cluster stop), and repeat this command where their folders are");
       }
     }
     Survivors survivors = new Survivors(data, list);
@@ -178,7 +182,8 @@ public final class ClusterBackup {
   private void write(
       ClusterFile list, List<String> voters, long index, SortedMap<String, String> values)
       throws InterruptedException {
-    Shape shape = new Shape(list.protocol(), list.timeout(), voters, list.clients().size());
+    Shape shape =
+        new Shape(list.protocol(), list.timeout(), voters, list.clients().size());
     sessions.put(SHAPE, new Session(1, SHAPES.encode(shape)));
     UUID id = UUID.nameUUIDFromBytes(list.identity().id().getBytes(StandardCharsets.UTF_8));
     String system = MARK + HexFormat.of().toHexDigits(id.getLeastSignificantBits());
@@ -205,7 +210,13 @@ public final class ClusterBackup {
    */
   public static void found(Path store, Path scratch, Path data)
       throws IOException, InterruptedException {
-    found(store, scratch, data, new TreeMap<>(), Optional.empty(), UUID.randomUUID().toString());
+    found(
+        store,
+        scratch,
+        data,
+        new TreeMap<>(),
+        Optional.empty(),
+        UUID.randomUUID().toString());
   }
 
   /**
@@ -263,8 +274,9 @@ public final class ClusterBackup {
         || ClusterFile.last(data)
             .filter(other -> other.identity().isForeignTo(list.identity()))
             .isPresent()) {
-      throw new IllegalArgumentException(data + " has " + place.getFileName() + " already, or"
-          + " belongs to another cluster: restore into a new folder, and copy the certificates there");
+      throw new IllegalArgumentException(
+          data + " has " + place.getFileName() + " already, or"
+              + " belongs to another cluster: restore into a new folder, and copy the certificates there");
     }
     Files.move(member, place, StandardCopyOption.ATOMIC_MOVE);
     list.write(data);
@@ -279,7 +291,9 @@ public final class ClusterBackup {
             ? start
             : "start the application on the folders in " + data + ", as the cluster '"
                 + list.protocol() + "' of " + list.members().keySet())
-        + (names.isEmpty() ? "" : "\nIts id must be " + list.identity().id() + " on every machine.");
+        + (names.isEmpty()
+            ? ""
+            : "\nIts id must be " + list.identity().id() + " on every machine.");
   }
 
   /** The same on every machine: a snapshot of the keys, or the journal of the {@link RaftBackup}. */

@@ -38,7 +38,8 @@ final class Export {
   record Content(Position position, SortedMap<String, String> values, List<String> learners) {}
 
   /** Some of them, and the argument that asks for the next page; "" after the last one. */
-  private record Page(Position position, List<Command.Put> keys, List<String> learners, String next) {}
+  private record Page(
+      Position position, List<Command.Put> keys, List<String> learners, String next) {}
 
   /** The keys that an operator has not fetched yet. */
   private record Cursor(Position position, Iterator<Map.Entry<String, String>> rest) {}
@@ -99,10 +100,12 @@ final class Export {
 
   private static Content contentOf(Record state) {
     if (state instanceof Replica.State replica) {
-      return new Content(new Position(replica.epoch(), replica.applied()), replica.content(), List.of());
+      return new Content(
+          new Position(replica.epoch(), replica.applied()), replica.content(), List.of());
     }
     RaftNode.State raft = (RaftNode.State) state;
-    return new Content(new Position(raft.currentTerm(), raft.commitIndex()), raft.data(), List.of());
+    return new Content(
+        new Position(raft.currentTerm(), raft.commitIndex()), raft.data(), List.of());
   }
 
   private List<String> learners() {
@@ -134,10 +137,13 @@ final class Export {
   static Optional<Content> fetch(Path data, ClusterFile list) throws InterruptedException {
     List<String> members = List.copyOf(list.members().keySet());
     long began = System.nanoTime();
-    for (int turn = 0; turn < members.size() || System.nanoTime() - began < SEARCH.toNanos(); turn++) {
+    for (int turn = 0;
+        turn < members.size() || System.nanoTime() - began < SEARCH.toNanos();
+        turn++) {
       String member = members.get(turn % members.size());
       // A member that is paused or cut off must not use up the time of the others.
-      boolean answers = OperatorClient.ask(data, member, ORDER, PING, PING_TIMEOUT).isPresent();
+      boolean answers =
+          OperatorClient.ask(data, member, ORDER, PING, PING_TIMEOUT).isPresent();
       Optional<Content> content = answers ? fetchFrom(data, member) : Optional.empty();
       if (content.isPresent()) {
         return content;

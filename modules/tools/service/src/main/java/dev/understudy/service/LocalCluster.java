@@ -134,11 +134,11 @@ public final class LocalCluster {
   private void checkMajority(ClusterFolder.Plan plan, int sound) {
     int size = plan.list().members().size();
     if (2 * sound <= size) {
-      throw new IllegalArgumentException(
-          plan.causes() + "A member can only be rebuilt from a majority, not from "
-              + sound + " of " + size
-              + ": put the right folders back, or restore a backup (./lab backup restore). To get one"
-              + " from the folders that are left: ./lab backup create --data " + data + " --to TARGET");
+      throw new IllegalArgumentException(plan.causes()
+          + "A member can only be rebuilt from a majority, not from "
+          + sound + " of " + size
+          + ": put the right folders back, or restore a backup (./lab backup restore). To get one"
+          + " from the folders that are left: ./lab backup create --data " + data + " --to TARGET");
     }
   }
 

@@ -46,7 +46,8 @@ final class Survivors {
 
   private final ClusterFile list;
   private final List<Copy> copies = new ArrayList<>();
-  private final SortedMap<String, Copy> whole = new TreeMap<>(); // have forgotten nothing, by member
+  private final SortedMap<String, Copy> whole =
+      new TreeMap<>(); // have forgotten nothing, by member
   private final List<String> troubles = new ArrayList<>();
   private final Copy best;
 
@@ -75,7 +76,11 @@ final class Survivors {
     File[] inside = data.toFile().listFiles(file -> !file.getName().startsWith("."));
     return (isOfMember(data) || inside == null)
         ? Stream.of(data).filter(Survivors::isOfMember).toList()
-        : Stream.of(inside).map(File::toPath).filter(Survivors::isOfMember).sorted().toList();
+        : Stream.of(inside)
+            .map(File::toPath)
+            .filter(Survivors::isOfMember)
+            .sorted()
+            .toList();
   }
 
   static boolean isOfMember(Path folder) {
@@ -108,7 +113,9 @@ final class Survivors {
 
   private void read(Path folder) {
     Optional<JoinOptions> member = DistributedCluster.memberIn(folder);
-    if (member.filter(it -> it.cluster().identity().isForeignTo(list.identity())).isPresent()) {
+    if (member
+        .filter(it -> it.cluster().identity().isForeignTo(list.identity()))
+        .isPresent()) {
       throw new IllegalArgumentException("it belongs to another cluster");
     }
     StoredJournal journal = DistributedCluster.journalIn(folder);
@@ -130,7 +137,11 @@ final class Survivors {
 
   private Copy ofReplica(Path folder, StoredJournal journal) {
     ReplicaData data = new ReplicaData(
-        journal.snapshot(Chunk.class), journal.log(Entry.class), LogBounds.DEFAULT, new Rules(), null);
+        journal.snapshot(Chunk.class),
+        journal.log(Entry.class),
+        LogBounds.DEFAULT,
+        new Rules(),
+        null);
     if (data.lastIndex() == 0) {
       throw new IllegalArgumentException("this member has no data: no leader has sent it any");
     }

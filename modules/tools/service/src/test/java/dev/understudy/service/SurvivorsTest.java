@@ -37,7 +37,8 @@ class SurvivorsTest {
   }
 
   private static StoredJournal journal(long... terms) {
-    List<Entry> log = Arrays.stream(terms).mapToObj(term -> new Entry(term, null)).toList();
+    List<Entry> log =
+        Arrays.stream(terms).mapToObj(term -> new Entry(term, null)).toList();
     return StoredJournal.of(List.of(new HardState(9, "")), 0, List.of(), log);
   }
 

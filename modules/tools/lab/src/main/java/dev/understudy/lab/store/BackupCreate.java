@@ -72,7 +72,8 @@ final class BackupCreate implements Callable<Integer> {
   @Option(
       names = "--credential",
       paramLabel = "FILE",
-      description = "has the operator's secret, if --data is the folder of an application's running member")
+      description =
+          "has the operator's secret, if --data is the folder of an application's running member")
   private Path credential;
 
   @Mixin

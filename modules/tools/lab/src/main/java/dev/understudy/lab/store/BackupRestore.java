@@ -177,7 +177,12 @@ final class BackupRestore implements Callable<Integer> {
       Restored restored =
           restore(until == null ? goal() : goal().lastWholeOf(links), scratch.resolve("store"));
       String next = ClusterBackup.found(
-          scratch.resolve("store"), scratch, into, new TreeMap<>(members), Optional.ofNullable(only), label);
+          scratch.resolve("store"),
+          scratch,
+          into,
+          new TreeMap<>(members),
+          Optional.ofNullable(only),
+          label);
       double seconds = (System.nanoTime() - began) / 1e9;
       output.answer(
           () -> json(restored, seconds).put("cluster", true).put("statement", next),
@@ -189,7 +194,8 @@ final class BackupRestore implements Callable<Integer> {
   /** The newest backup may be that of a member that lagged. */
   private String laterOnes(List<Link> links, Restored restored) {
     return links.stream()
-        .filter(link -> until == null && link.manifest().to().lsn() > restored.reached().lsn())
+        .filter(link ->
+            until == null && link.manifest().to().lsn() > restored.reached().lsn())
         .map(link -> "The older " + link.id() + " reaches further, to entry "
             + link.manifest().to().lsn() + ": --to-time " + link.manifest().to().time() + "\n")
         .collect(Collectors.joining());
