@@ -18,7 +18,8 @@ import java.util.logging.Logger;
 final class Digests {
   private static final Logger LOG = Logger.getLogger(Digests.class.getName());
   private static final String TOPIC = "differs from ";
-  private static final int INTERVAL = 10; // election timeouts, and as many again for each MiB of state
+  private static final int INTERVAL =
+      10; // election timeouts, and as many again for each MiB of state
 
   private final RaftServer raft;
 

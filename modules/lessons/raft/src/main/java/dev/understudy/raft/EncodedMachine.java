@@ -80,7 +80,8 @@ final class EncodedMachine<C, R, S> {
     try {
       result = machine.apply(command);
     } catch (VirtualMachineError | LinkageError thrown) {
-      throw new LocalError(failureOf("apply", thrown) + " for " + beginningOf(request) + REPAIR, thrown);
+      throw new LocalError(
+          failureOf("apply", thrown) + " for " + beginningOf(request) + REPAIR, thrown);
     } catch (Throwable thrown) { // also checked exceptions, which other languages throw freely
       return refusal(thrown);
     }
@@ -122,7 +123,9 @@ final class EncodedMachine<C, R, S> {
 
   private static String beginningOf(Request request) {
     return shortened(
-        request.command() instanceof Command.Put put ? put.value() : request.command().toString(),
+        request.command() instanceof Command.Put put
+            ? put.value()
+            : request.command().toString(),
         QUOTED);
   }
 

@@ -234,7 +234,9 @@ public final class RaftServer extends RaftNode {
   }
 
   boolean mayLead() {
-    return !isSuspended && membership.mayLead() && admission.mayVoteFor(log.lastIndex(), lastLogTerm());
+    return !isSuspended
+        && membership.mayLead()
+        && admission.mayVoteFor(log.lastIndex(), lastLogTerm());
   }
 
   @Override
@@ -319,7 +321,10 @@ public final class RaftServer extends RaftNode {
       long end = isHeartbeat ? last : followers.nextBatch(follower, last);
       if (isHeartbeat || end >= next) {
         long commit = withdrawals.commitIndexFor(end);
-        send(follower, new AppendEntries(currentTerm, next - 1, termAt(next - 1), log.slice(next, end), commit));
+        send(
+            follower,
+            new AppendEntries(
+                currentTerm, next - 1, termAt(next - 1), log.slice(next, end), commit));
         nextIndex.put(follower, end + 1);
       }
     } else if (isHeartbeat) {

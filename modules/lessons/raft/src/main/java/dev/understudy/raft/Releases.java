@@ -111,7 +111,8 @@ final class Releases {
   }
 
   /** Anything else that it cannot read shows when it decodes the text. */
-  private Optional<String> droppedField(Configuration members, Function<Forms, String> kind, Supplier<String> json) {
+  private Optional<String> droppedField(
+      Configuration members, Function<Forms, String> kind, Supplier<String> json) {
     boolean isMixed = members.members().stream()
         .filter(member -> !member.equals(raft.self()))
         .map(committed.members()::get)
@@ -131,7 +132,10 @@ final class Releases {
 
   /** Members with this one's form have its reason, if it has one. */
   private Optional<String> objection(
-      List<String> members, Function<Forms, String> kind, Supplier<String> json, Optional<String> here) {
+      List<String> members,
+      Function<Forms, String> kind,
+      Supplier<String> json,
+      Optional<String> here) {
     Table table = raft.isLeader() ? latest : committed;
     SortedMap<String, String> reasons = new TreeMap<>();
     here.ifPresent(why -> reasons.put(raft.self(), why));
@@ -152,14 +156,20 @@ final class Releases {
       Function<Forms, String> kind, History reader, String json, Table table) {
     List<History> histories = new ArrayList<>(table.members().values());
     histories.addAll(List.of(own, reader));
-    List<String> all = histories.stream().flatMap(it -> it.releases().stream()).map(kind).distinct().toList();
+    List<String> all = histories.stream()
+        .flatMap(it -> it.releases().stream())
+        .map(kind)
+        .distinct()
+        .toList();
     Stream<String> earlier = histories.stream()
-        .flatMap(it -> it.releases().stream().limit(Math.max(0, it.releases().indexOf(reader.last()))))
+        .flatMap(it ->
+            it.releases().stream().limit(Math.max(0, it.releases().indexOf(reader.last()))))
         .map(kind)
         .distinct();
     return ValueCodec.whyUnreadable(kind.apply(reader.last()), json, all)
         .filter(why -> !ValueCodec.isReadable(kind.apply(reader.last()), json)
-            || earlier.allMatch(form -> ValueCodec.whyUnreadable(form, json, all).isPresent()));
+            || earlier.allMatch(
+                form -> ValueCodec.whyUnreadable(form, json, all).isPresent()));
   }
 
   private History saidBy(String member, Table table) {

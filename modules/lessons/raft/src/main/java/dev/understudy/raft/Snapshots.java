@@ -128,7 +128,8 @@ final class Snapshots {
       isOwed = true;
       failures++;
       failedAt = raft.host.now();
-      raft.monitor.warn(TOPIC, "keeps its log and will try a snapshot again: " + failure.getMessage());
+      raft.monitor.warn(
+          TOPIC, "keeps its log and will try a snapshot again: " + failure.getMessage());
       failDemands(failure.getMessage());
       return Optional.empty();
     }
@@ -226,7 +227,8 @@ final class Snapshots {
     List<String> state = texts.subList(sessions + header.sessionParts(), texts.size());
     raft.releases.checkState(header.members(), state);
     raft.machine.restore(state);
-    raft.sessions.restore(TABLES.decodeParts(texts.subList(sessions, sessions + header.sessionParts())));
+    raft.sessions.restore(
+        TABLES.decodeParts(texts.subList(sessions, sessions + header.sessionParts())));
     raft.commitIndex = header.last().index();
   }
 

@@ -72,7 +72,8 @@ class DigestScenarioTest {
   }
 
   @Test
-  @DisplayName("Equal states raise no alarm under load, with lag, snapshots and maps in other orders")
+  @DisplayName(
+      "Equal states raise no alarm under load, with lag, snapshots and maps in other orders")
   void equal() {
     cluster.startEach(
         name -> new RaftServer(
@@ -95,7 +96,8 @@ class DigestScenarioTest {
   }
 
   @Test
-  @DisplayName("A refusal by the class has its own type, and the exception of the class as its cause")
+  @DisplayName(
+      "A refusal by the class has its own type, and the exception of the class as its cause")
   void refusal() {
     cluster.start(() -> new RaftServer(new Fees(2, new TreeMap<>()), QUICK), "oslo");
     Future<Void> call = RaftClient.of(Fees.class, cluster.client("ada")).submit("");

@@ -46,7 +46,8 @@ class MachineFailureScenarioTest {
         case "long" -> throw new IllegalStateException("🧸".repeat(100_000));
         case "read" -> throw new NoClassDefFoundError("Printer");
         case "cycle" -> tree.branches().add(tree);
-        case "fork" -> tree.branches().addAll(List.of(new Tree(0, List.of()), new Tree(0, List.of())));
+        case "fork" ->
+          tree.branches().addAll(List.of(new Tree(0, List.of()), new Tree(0, List.of())));
         case "prune" -> tree.branches().clear();
         default -> count(word);
       }
@@ -134,7 +135,8 @@ class MachineFailureScenarioTest {
   }
 
   @Test
-  @DisplayName("A follower that gets a withdrawn entry long before its withdrawal does not apply it")
+  @DisplayName(
+      "A follower that gets a withdrawn entry long before its withdrawal does not apply it")
   void lateFollower() {
     try (Shelves slow = new Shelves(1, 1000, Clumsy::new)) {
       slow.lead("athens");
@@ -194,13 +196,16 @@ class MachineFailureScenarioTest {
     shop.pass(30);
     shop.cluster.end(loss); // so that both are committed at once
     shop.until(leader.withdrawals::isPending);
-    assertThat(leader.mayLeaveDuringSync(new Done(1, ""))).as("its commit index is set back").isFalse();
+    assertThat(leader.mayLeaveDuringSync(new Done(1, "")))
+        .as("its commit index is set back")
+        .isFalse();
     assertThatThrownBy(() -> shop.ended(withdrawn)).hasStackTraceContaining("for \"once\"");
     assertThat(answered.succeeded()).isTrue();
   }
 
   @Test
-  @DisplayName("A leader that lacks a class answers, and stops only if the others can do without it")
+  @DisplayName(
+      "A leader that lacks a class answers, and stops only if the others can do without it")
   void missingClass() {
     shop.lead("athens");
     shop.cluster.crash("cyrene");
@@ -214,14 +219,17 @@ class MachineFailureScenarioTest {
   }
 
   @Test
-  @DisplayName("A state that cannot be written or read back keeps the log, until a later attempt works")
+  @DisplayName(
+      "A state that cannot be written or read back keeps the log, until a later attempt works")
   void unwritableState() {
     int counted = 0;
     for (String word : List.of("cycle", "fork")) {
       shop.lead("athens");
       shop.cluster.crash("cyrene");
       count(20);
-      assertThat(say(word).failed()).as("its result is a cycle too").isEqualTo(word.equals("cycle"));
+      assertThat(say(word).failed())
+          .as("its result is a cycle too")
+          .isEqualTo(word.equals("cycle"));
       counted += 40;
       assertThat(count(20)).isEqualTo(counted);
       assertThat(shop.warnings("athens")).contains(".snapshot failed with");

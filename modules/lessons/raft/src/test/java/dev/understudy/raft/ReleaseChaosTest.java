@@ -18,7 +18,8 @@ class ReleaseChaosTest {
   private static final int SEEDS = Integer.getInteger("understudy.chaos.seeds", 20);
 
   @Test
-  @DisplayName("In a rolling release with crashes nobody stops, and exactly what succeeded is applied")
+  @DisplayName(
+      "In a rolling release with crashes nobody stops, and exactly what succeeded is applied")
   void rolling() {
     long refused = 0;
     for (int seed = 1; seed <= SEEDS; seed++) {
@@ -33,7 +34,8 @@ class ReleaseChaosTest {
 
   private static long play(Shelves shop, Random random) {
     RaftClient<First.Add, Integer> old = RaftClient.of(First.class, shop.cluster.client("bob"));
-    RaftClient<Second.Order, Integer> young = RaftClient.of(Second.class, shop.cluster.client("carol"));
+    RaftClient<Second.Order, Integer> young =
+        RaftClient.of(Second.class, shop.cluster.client("carol"));
     List<Future<Integer>> adds = new ArrayList<>();
     List<Future<Integer>> loans = new ArrayList<>();
     shop.cluster.duplicate(0.1);
@@ -57,7 +59,8 @@ class ReleaseChaosTest {
     adds.forEach(shop::ended);
     loans.forEach(shop::ended);
     assertThat(adds.stream().map(Future::result))
-        .containsExactlyInAnyOrderElementsOf(IntStream.rangeClosed(1, 48).boxed().toList());
+        .containsExactlyInAnyOrderElementsOf(
+            IntStream.rangeClosed(1, 48).boxed().toList());
     assertThat(loans.stream().map(Future::cause).filter(Objects::nonNull))
         .allMatch(cause -> cause.getMessage().contains("cannot read"));
     assertThat(shop.states()).hasSize(1);

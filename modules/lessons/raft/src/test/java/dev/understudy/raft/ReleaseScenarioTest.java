@@ -123,7 +123,8 @@ class ReleaseScenarioTest {
     shop.add(1);
     shop.roll(First::new, VOTERS);
     assertThat(shop.nodes.get("athens").log.entries())
-        .noneMatch(entry -> entry.request() != null && entry.request().wish().equals(Releases.WISH));
+        .noneMatch(
+            entry -> entry.request() != null && entry.request().wish().equals(Releases.WISH));
   }
 
   @Test
@@ -174,7 +175,8 @@ class ReleaseScenarioTest {
   }
 
   @Test
-  @DisplayName("A state that an old voter cannot read stays out of snapshots, so that it catches up")
+  @DisplayName(
+      "A state that an old voter cannot read stays out of snapshots, so that it catches up")
   void newState() {
     shop.add(10);
     shop.roll(

@@ -101,7 +101,8 @@ final class Shelves implements AutoCloseable {
         .withFounders(VOTERS);
     cluster.startEach(
         name -> nodes.compute(
-            name, (same, old) -> new RaftServer(releases.getOrDefault(name, first).get(), options)),
+            name,
+            (same, old) -> new RaftServer(releases.getOrDefault(name, first).get(), options)),
         "athens",
         "byzantium",
         "cyrene",
@@ -160,7 +161,8 @@ final class Shelves implements AutoCloseable {
 
   void until(BooleanSupplier condition) {
     if (!cluster.waitFor(condition, Duration.ofSeconds(30))) {
-      throw new AssertionError("waited in vain: " + nodes.values().stream().map(RaftServer::health).toList());
+      throw new AssertionError(
+          "waited in vain: " + nodes.values().stream().map(RaftServer::health).toList());
     }
   }
 

@@ -54,21 +54,26 @@ class WithdrawalChaosTest {
   void agreement() {
     long withdrawn = 0;
     for (int seed = 1; seed <= SEEDS; seed++) {
-      try (Shelves shop = new Shelves(seed, seed % 2 == 0 ? 6 : 40, () -> new Numbers(() -> false))) {
+      try (Shelves shop =
+          new Shelves(seed, seed % 2 == 0 ? 6 : 40, () -> new Numbers(() -> false))) {
         withdrawn += play(shop, new Random(seed));
       } catch (RuntimeException | AssertionError failure) {
         throw new AssertionError("seed " + seed + ": " + failure.getMessage(), failure);
       }
     }
-    assertThat(withdrawn).as("most are withdrawn, and some stand").isBetween(6L * SEEDS, 12L * SEEDS - 1);
+    assertThat(withdrawn)
+        .as("most are withdrawn, and some stand")
+        .isBetween(6L * SEEDS, 12L * SEEDS - 1);
   }
 
   private static long play(Shelves shop, Random random) {
     for (String name : VOTERS) {
-      shop.restart(name, () -> new Numbers(() -> {
-        RaftServer server = shop.nodes.get(name);
-        return server.isLeader() && server.hasCommittedInTerm();
-      }));
+      shop.restart(
+          name,
+          () -> new Numbers(() -> {
+            RaftServer server = shop.nodes.get(name);
+            return server.isLeader() && server.hasCommittedInTerm();
+          }));
     }
     shop.cluster.duplicate(0.1);
     List<Future<Integer>> calls = new ArrayList<>();
