@@ -83,8 +83,11 @@ public record Tls(Path folder) {
     // An expired authority may stand next to its successor, or next to another one.
     Comparator<X509Certificate> byRelevance = Comparator.comparing(
         authority -> authority.getSubjectX500Principal().equals(own.getIssuerX500Principal()));
-    checkDates(AUTHORITY, Collections.max(
-        certificates(folder.resolve(AUTHORITY)), byRelevance.thenComparing(X509Certificate::getNotAfter)));
+    checkDates(
+        AUTHORITY,
+        Collections.max(
+            certificates(folder.resolve(AUTHORITY)),
+            byRelevance.thenComparing(X509Certificate::getNotAfter)));
   }
 
   private void checkDates(String name, X509Certificate certificate) {
@@ -131,7 +134,8 @@ public record Tls(Path folder) {
 
   private static IllegalArgumentException unreadable(Path file, Exception cause) {
     return new IllegalArgumentException(
-        file + " is no certificate in PEM format (" + cause.getMessage() + "): copy it again", cause);
+        file + " is no certificate in PEM format (" + cause.getMessage() + "): copy it again",
+        cause);
   }
 
   private String file(String name) {

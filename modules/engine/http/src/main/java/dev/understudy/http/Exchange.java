@@ -79,7 +79,8 @@ public record Exchange(HttpServerRequest request, Buffer body) {
   }
 
   private boolean namesContent(List<String> tags) {
-    return tags.contains(ANY) || !Collections.disjoint(tags, request.response().headers().getAll("ETag"));
+    return tags.contains(ANY)
+        || !Collections.disjoint(tags, request.response().headers().getAll("ETag"));
   }
 
   /** Answers with exactly this text. */

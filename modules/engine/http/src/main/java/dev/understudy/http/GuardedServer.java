@@ -155,7 +155,8 @@ public final class GuardedServer {
     } else if (!isOnly(request, "Content-Encoding", "identity")) {
       request.response().putHeader("Accept-Encoding", "identity");
       turnAway(exchange, 415, "a body is not decoded: send it without Content-Encoding");
-    } else if (request.method().equals(HttpMethod.PUT) && request.headers().contains("Content-Range")) {
+    } else if (request.method().equals(HttpMethod.PUT)
+        && request.headers().contains("Content-Range")) {
       turnAway(exchange, 400, "a PUT replaces everything: send it all, without Content-Range");
     } else if (request.canUpgradeToWebSocket()) {
       handle(exchange, handler); // an upgrade must begin before the request has ended

@@ -212,8 +212,10 @@ class StorageLawsTest {
         text.map(Command.Delete::new),
         Combinators.combine(text, text).as(Command.Put::new),
         Combinators.combine(text, text).as(Command.Append::new),
-        Combinators.combine(text, text.injectNull(0.5), text.injectNull(0.2)).as(Command.CompareAndSet::new),
-        Combinators.combine(text, text.injectNull(0.5), text.injectNull(0.5), text.injectNull(0.2)).as(Command.Conditional::new));
+        Combinators.combine(text, text.injectNull(0.5), text.injectNull(0.2))
+            .as(Command.CompareAndSet::new),
+        Combinators.combine(text, text.injectNull(0.5), text.injectNull(0.5), text.injectNull(0.2))
+            .as(Command.Conditional::new));
   }
 
   @Provide

@@ -75,7 +75,9 @@ public final class RegisterModel implements Model<String, Command, String> {
       boolean swaps = state.equals(Objects.requireNonNullElse(swap.expected(), NIL));
       boolean isPossible = !(outcome instanceof Outcome.Ok<String> ok)
           || ok.value().equals(swaps ? SWAPPED : REFUSED);
-      return isPossible ? Optional.of(swaps ? Objects.requireNonNullElse(swap.value(), NIL) : state) : Optional.empty();
+      return isPossible
+          ? Optional.of(swaps ? Objects.requireNonNullElse(swap.value(), NIL) : state)
+          : Optional.empty();
     }
     throw new IllegalArgumentException(
         command + ": a register can be read, written and swapped, and nothing else");

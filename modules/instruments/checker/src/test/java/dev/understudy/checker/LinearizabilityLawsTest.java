@@ -87,8 +87,8 @@ class LinearizabilityLawsTest {
     Arbitrary<String> text = Arbitraries.of("a", "b");
     Arbitrary<Command> put = Combinators.combine(key, text).as(Command.Put::new);
     Arbitrary<Command> append = Combinators.combine(key, text).as(Command.Append::new);
-    Arbitrary<Command> change =
-        Combinators.combine(key, text.injectNull(0.5), text.injectNull(0.2)).as(Command.CompareAndSet::new);
+    Arbitrary<Command> change = Combinators.combine(key, text.injectNull(0.5), text.injectNull(0.2))
+        .as(Command.CompareAndSet::new);
     Arbitrary<Command> get = key.map(Command.Get::new);
     Arbitrary<Command> delete = key.map(Command.Delete::new);
     return Arbitraries.oneOf(put, append, change, get, get, delete)

@@ -115,6 +115,9 @@ public final class Certificates {
       String certificate = pem(operator.sign(operator, until, LOOPBACK));
       replace(data.resolve(OPERATOR).resolve(CERTIFICATE), certificate);
       share(data, OF_OPERATOR, certificate);
+      replace(
+          data.resolve(OPERATOR).resolve(AUTHORITY),
+          Files.readString(data.resolve(SHARED).resolve(AUTHORITY)));
       return isOurs;
     } catch (IOException | GeneralSecurityException failed) {
       throw unwritten(data, failed);
@@ -125,7 +128,8 @@ public final class Certificates {
   static void cover(Path data, String address, Consumer<String> progress) {
     String host = HttpAddress.of("//" + address).host();
     Path file = data.resolve(SHARED).resolve(CERTIFICATE);
-    String lacks = "the certificate " + file + " does not name " + host + ", so curl will refuse it: ";
+    String lacks =
+        "the certificate " + file + " does not name " + host + ", so curl will refuse it: ";
     try {
       if (read(file).filter(certificate -> !names(certificate, host)).isPresent()) {
         progress.accept(
@@ -135,15 +139,16 @@ public final class Certificates {
                 : lacks + "get one that does from your authority");
       }
     } catch (IOException | GeneralSecurityException | IllegalArgumentException failed) {
-      progress.accept(lacks + "run ./lab cluster renew " + host + " (here: " + failed.getMessage() + ")");
+      progress.accept(
+          lacks + "run ./lab cluster renew " + host + " (here: " + failed.getMessage() + ")");
     }
   }
 
   /** What to tell the operator about a certificate that a member has loaded, if its end is near. */
   static Optional<String> warning(X509Certificate certificate, Instant now) {
     Instant end = certificate.getNotAfter().toInstant();
-    return Optional.of("its certificate " + (now.isAfter(end) ? "expired" : "expires") + " at " + end
-            + ": run ./lab cluster renew, give it the new folder tls, and restart it")
+    return Optional.of("its certificate " + (now.isAfter(end) ? "expired" : "expires") + " at "
+            + end + ": run ./lab cluster renew, give it the new folder tls, and restart it")
         .filter(text -> now.plus(NOTICE).isAfter(end));
   }
 
@@ -165,7 +170,11 @@ public final class Certificates {
   /** The authority in this folder, and the operator if there is one. */
   static TrustOptions trusted(Path folder) {
     return new TrustedKeys(Stream.of(AUTHORITY, OF_OPERATOR)
-        .map(folder::resolve).filter(Files::exists).flatMap(file -> Tls.certificates(file).stream()).toList()).options();
+            .map(folder::resolve)
+            .filter(Files::exists)
+            .flatMap(file -> Tls.certificates(file).stream())
+            .toList())
+        .options();
   }
 
   /** The same for a client of the JDK, which cannot parse PEM itself. */
@@ -215,10 +224,13 @@ public final class Certificates {
     Signer members = load(shared);
     Set<String> hosts = new LinkedHashSet<>(hosts(current));
     hosts.addAll(more);
-    ClusterFile.last(data).ifPresent(list ->
-        list.members().keySet().forEach(name -> hosts.add(HttpAddress.of(list, name).host())));
+    ClusterFile.last(data)
+        .ifPresent(list -> list.members()
+            .keySet()
+            .forEach(name -> hosts.add(HttpAddress.of(list, name).host())));
     String certificate = pem(authority.sign(members, until, hosts));
-    StringBuilder roots = new StringBuilder(pem(authority.signAsAuthority(Instant.now().plus(AUTHORITY_LIFE))));
+    StringBuilder roots =
+        new StringBuilder(pem(authority.signAsAuthority(Instant.now().plus(AUTHORITY_LIFE))));
     for (X509Certificate other : trusted) {
       if (!other.getPublicKey().equals(authority.keys().getPublic())) {
         roots.append(pem(other.getEncoded()));
@@ -244,8 +256,9 @@ public final class Certificates {
 
   private static Signer operator(Path data) throws IOException, GeneralSecurityException {
     if (!Files.exists(data.resolve(OPERATOR).resolve(KEY))) {
-      throw new IllegalArgumentException(data + " has no operator/tls.key, which signs certificates:"
-          + " use the operator's folder, or make an operator with ./lab cluster certificates");
+      throw new IllegalArgumentException(
+          data + " has no operator/tls.key, which signs certificates:"
+              + " use the operator's folder, or make an operator with ./lab cluster certificates");
     }
     return load(data.resolve(OPERATOR));
   }
@@ -253,20 +266,25 @@ public final class Certificates {
   private static Signer load(Path folder) throws IOException, GeneralSecurityException {
     X509Certificate certificate = Tls.certificates(folder.resolve(CERTIFICATE)).get(0);
     String text = Files.readString(folder.resolve(KEY), StandardCharsets.ISO_8859_1);
-    byte[] key = Base64.getMimeDecoder().decode(text.replaceAll("(?s).*BEGIN PRIVATE KEY|-END.*", ""));
+    byte[] key =
+        Base64.getMimeDecoder().decode(text.replaceAll("(?s).*BEGIN PRIVATE KEY|-END.*", ""));
     KeyFactory keys = KeyFactory.getInstance(certificate.getPublicKey().getAlgorithm());
     return new Signer(
         certificate.getSubjectX500Principal(),
-        new KeyPair(certificate.getPublicKey(), keys.generatePrivate(new PKCS8EncodedKeySpec(key))));
+        new KeyPair(
+            certificate.getPublicKey(), keys.generatePrivate(new PKCS8EncodedKeySpec(key))));
   }
 
   /** Writes a new key, and returns the file of a certificate that is signed with that key. */
-  private static Path generate(String name, Path folder) throws IOException, GeneralSecurityException {
+  private static Path generate(String name, Path folder)
+      throws IOException, GeneralSecurityException {
     KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
     generator.initialize(new ECGenParameterSpec("secp256r1"));
-    Signer own = new Signer(new X500Principal("CN=understudy-" + name), generator.generateKeyPair());
+    Signer own =
+        new Signer(new X500Principal("CN=understudy-" + name), generator.generateKeyPair());
     Token.writeSecretFile(
-        Files.createDirectories(folder).resolve(KEY), pem("PRIVATE KEY", own.keys().getPrivate().getEncoded()));
+        Files.createDirectories(folder).resolve(KEY),
+        pem("PRIVATE KEY", own.keys().getPrivate().getEncoded()));
     return Files.writeString(folder.resolve(CERTIFICATE), pem(own.sign(own, end(), LOOPBACK)));
   }
 
@@ -297,8 +315,10 @@ public final class Certificates {
   private static RuntimeException unwritten(Path data, Exception cause) {
     return cause instanceof IOException failed
         ? new UncheckedIOException(failed)
-        : new IllegalArgumentException("a key in " + data + " is damaged, or not in PKCS #8 ("
-            + cause.getMessage() + "): copy it again", cause);
+        : new IllegalArgumentException(
+            "a key in " + data + " is damaged, or not in PKCS #8 (" + cause.getMessage()
+                + "): copy it again",
+            cause);
   }
 
   private static String pem(byte[] certificate) {

@@ -34,7 +34,10 @@ public record Classroom(String teacher, List<String> students, Path handout) {
    * @throws IllegalArgumentException if a member is invalid, or the folder has another cluster
    */
   public static Classroom prepare(Path data, List<String> members) {
-    return prepare(data, members, ClusterFile.last(data).map(ClusterFile::timeout).orElse(LocalCluster.TIMEOUT));
+    return prepare(
+        data,
+        members,
+        ClusterFile.last(data).map(ClusterFile::timeout).orElse(LocalCluster.TIMEOUT));
   }
 
   /** The same with this election timeout, which every member gets with the handout. */

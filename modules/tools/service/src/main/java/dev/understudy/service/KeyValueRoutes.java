@@ -128,7 +128,8 @@ final class KeyValueRoutes {
     int bytes = bytes(command);
     if (command instanceof Conditional change && change.value() != null) {
       // Whatever a plain PUT can write, one with a condition can write too.
-      bytes = Math.max(bytes - MAX_CONDITION_BYTES, bytes(new Command.Put(change.key(), change.value())));
+      bytes = Math.max(
+          bytes - MAX_CONDITION_BYTES, bytes(new Command.Put(change.key(), change.value())));
     }
     if (bytes > MOST_COMMAND_BYTES) {
       exchange.refuse(
@@ -195,7 +196,8 @@ final class KeyValueRoutes {
 
   private static String body(Exchange exchange) {
     String text = text("body", exchange.body().getBytes());
-    Matcher declared = CHARSET.matcher(String.valueOf(exchange.request().getHeader("Content-Type")));
+    Matcher declared =
+        CHARSET.matcher(String.valueOf(exchange.request().getHeader("Content-Type")));
     if (declared.find() && !text.equals(exchange.body().toString(charset(declared.group(1))))) {
       throw new IllegalArgumentException("the body is " + declared.group(1) + ": send UTF-8");
     }
@@ -206,7 +208,8 @@ final class KeyValueRoutes {
     try {
       return Charset.forName(name);
     } catch (IllegalArgumentException unknown) {
-      throw new IllegalArgumentException("the charset " + name + " is unknown: send UTF-8", unknown);
+      throw new IllegalArgumentException(
+          "the charset " + name + " is unknown: send UTF-8", unknown);
     }
   }
 

@@ -78,16 +78,19 @@ public final class MemberHttp {
 
   /** Starts to answer, until the member ends. It blocks until the port is open. */
   public void open(MemberProcess.Running member) {
-    Client client = member.cluster().join(options.name() + "/http", Client.concurrent(Client.DEADLINE, MAX_WAITING));
+    Client client = member
+        .cluster()
+        .join(options.name() + "/http", Client.concurrent(Client.DEADLINE, MAX_WAITING));
     MemberMetrics metrics = new MemberMetrics(options.name());
     Client prober = member.cluster().client(options.name() + "/http-ready");
     Token token = Token.random();
-    Optional<X509Certificate> certificate =
-        options.tls().flatMap(tls -> Certificates.read(tls.folder().resolve(Certificates.CERTIFICATE)));
+    Optional<X509Certificate> certificate = options
+        .tls()
+        .flatMap(tls -> Certificates.read(tls.folder().resolve(Certificates.CERTIFICATE)));
     int port = listen(wanted -> {
       GuardedServer server = server(wanted).closingIdleAfter(LONGEST_SILENCE);
-      new KeyValueRoutes(
-              command -> onThisLoop(member.vertx(), client.execute(command)).onSuccess(metrics::count))
+      new KeyValueRoutes(command ->
+              onThisLoop(member.vertx(), client.execute(command)).onSuccess(metrics::count))
           .addTo(server);
       new StatusRoutes(member, () -> node, prober, metrics, certificate).addTo(server);
       new OperatorRoutes(options, token).addTo(server, orders);

@@ -53,7 +53,8 @@ record Signer(X500Principal name, KeyPair keys) {
   byte[] sign(Signer subject, Instant until, Collection<String> hosts)
       throws GeneralSecurityException {
     byte[] names = der(SEQUENCE, hosts.stream().map(Signer::host).toArray(byte[][]::new));
-    return sign(subject, until, join(hex(FOR_SERVERS_AND_CLIENTS), extension(SUBJECT_NAMES, names)));
+    return sign(
+        subject, until, join(hex(FOR_SERVERS_AND_CLIENTS), extension(SUBJECT_NAMES, names)));
   }
 
   private byte[] sign(Signer subject, Instant until, byte[] extensions)
@@ -71,9 +72,13 @@ record Signer(X500Principal name, KeyPair keys) {
         der(SEQUENCE, time(yesterday), time(until)),
         subject.name().getEncoded(),
         key.getEncoded(),
-        der(0xa3, der(SEQUENCE, extensions,
-            extension(SUBJECT_KEY, der(OCTETS, id(key))),
-            extension(ISSUER_KEY, der(SEQUENCE, der(0x80, id(keys.getPublic())))))));
+        der(
+            0xa3,
+            der(
+                SEQUENCE,
+                extensions,
+                extension(SUBJECT_KEY, der(OCTETS, id(key))),
+                extension(ISSUER_KEY, der(SEQUENCE, der(0x80, id(keys.getPublic())))))));
     Signature signature = Signature.getInstance(isRsa ? "SHA256withRSA" : "SHA256withECDSA");
     signature.initSign(keys.getPrivate());
     signature.update(content);
@@ -81,11 +86,13 @@ record Signer(X500Principal name, KeyPair keys) {
   }
 
   /** An IP address or a host name. Only literals reach {@link InetAddress}, so nothing is looked up. */
-  static byte[] host(String host) {
+  static byte[] host(String given) {
+    String host = given.replaceFirst("\\.$|%.*", ""); // a certificate has no final dot, and no zone
     String wrong = "no certificate can be made for '" + host + "': give host names or IP addresses";
     if (host.matches("(?![\\d.]+$)(\\*\\.)?[\\w-]+(\\.[\\w-]+)*")) {
       return der(0x82, host.getBytes(US_ASCII));
-    } else if (!host.matches("(" + BYTE + "\\.){3}" + BYTE + "|\\[?\\p{XDigit}*:[\\p{XDigit}:.]+]?")) {
+    } else if (!host.matches(
+        "(" + BYTE + "\\.){3}" + BYTE + "|\\[?\\p{XDigit}*:[\\p{XDigit}:.]+]?")) {
       throw new IllegalArgumentException(wrong);
     }
     try {
@@ -115,7 +122,8 @@ record Signer(X500Principal name, KeyPair keys) {
   /** A tag, a length and the parts. A length above 127 is preceded by the number of its bytes. */
   private static byte[] der(int tag, byte[]... parts) {
     byte[] content = join(parts);
-    int bytes = content.length < 0x80 ? 0 : (BigInteger.valueOf(content.length).bitLength() + 7) / 8;
+    int bytes =
+        content.length < 0x80 ? 0 : (BigInteger.valueOf(content.length).bitLength() + 7) / 8;
     Buffer head = Buffer.buffer().appendByte((byte) tag);
     head.appendByte((byte) (bytes == 0 ? content.length : 0x80 + bytes));
     for (int i = bytes - 1; i >= 0; i--) {

@@ -69,7 +69,8 @@ final class StatusRoutes {
               .put("voters", List.copyOf(raft.members().voters()))
               .put("learners", List.copyOf(raft.members().learners()))
               .put("sessions", raft.sessions()));
-      certificate.ifPresent(own -> json.put("certificateExpires", own.getNotAfter().toInstant().toString()));
+      certificate.ifPresent(
+          own -> json.put("certificateExpires", own.getNotAfter().toInstant().toString()));
       exchange.send(200, json.put("warnings", warnings()));
     });
   }

@@ -81,17 +81,25 @@ class CertificatesRealTimeTest {
   @Test
   @DisplayName("A late member's host joins the others, in the handout too, if the operator adds it")
   void lateMember() throws Exception {
-    Path handout = Classroom.prepare(data, List.of("a=127.0.0.1", "b=b.example")).handout();
+    Path handout =
+        Classroom.prepare(data, List.of("a=127.0.0.1", "b=b.example")).handout();
     List<String> said = new ArrayList<>();
     Certificates.cover(data, "[fd00::4]:7001", said::add);
     Certificates.cover(data, "[fd00::4]:7002", said::add);
     assertThat(said).singleElement().asString().contains("now names fd00::4");
     X509Certificate certificate = first(handout.resolve("tls/tls.crt"));
     certificate.verify(first(handout.resolve("tls/ca.crt")).getPublicKey());
-    assertThat(List.of("fd00::4", "b.example")).allMatch(host -> Certificates.names(certificate, host));
+    assertThat(List.of("fd00::4", "b.example"))
+        .allMatch(host -> Certificates.names(certificate, host));
 
     Certificates.cover(handout, "c.example:7001", said::add);
     assertThat(said.get(1)).contains("does not name c.example", "./lab cluster renew c.example");
+
+    Files.delete(handout.resolve("tls/operator.crt")); // as after the loss of the operator's folder
+    Certificates.create(handout, List.of());
+    assertThat(Certificates.renew(handout, List.of("c.example."))).isTrue();
+    assertThat(Certificates.names(first(handout.resolve("tls/tls.crt")), "c.example"))
+        .isTrue();
   }
 
   @Test
@@ -132,11 +140,13 @@ class CertificatesRealTimeTest {
       start(name, list);
     }
     try (var here = DistributedCluster.joinAsClient(data)) { // keeps the old certificate
-      CompletableFuture<Void> load = CompletableFuture.runAsync(() -> write(here), task -> new Thread(task).start());
+      CompletableFuture<Void> load =
+          CompletableFuture.runAsync(() -> write(here), task -> new Thread(task).start());
       Instant end = Instant.now().plus(Duration.ofDays(20)).truncatedTo(ChronoUnit.SECONDS);
       Certificates.renew(data, List.of(), end);
-      HttpClient http =
-          HttpClient.newBuilder().sslContext(Certificates.context(data.resolve("tls"))).build();
+      HttpClient http = HttpClient.newBuilder()
+          .sslContext(Certificates.context(data.resolve("tls")))
+          .build();
       for (String name : list.members().keySet()) {
         awaitService(here, http, list);
         members.remove(name).close();
@@ -153,7 +163,8 @@ class CertificatesRealTimeTest {
   }
 
   /** Old and new members alike are ready, obey the renewed operator, and acknowledge writes. */
-  private void awaitService(DistributedCluster.Client here, HttpClient http, ClusterFile list) throws Exception {
+  private void awaitService(DistributedCluster.Client here, HttpClient http, ClusterFile list)
+      throws Exception {
     for (String name : list.members().keySet()) {
       HttpResponse<String> ready;
       do {
@@ -191,7 +202,8 @@ class CertificatesRealTimeTest {
     Cluster cluster = DistributedCluster.join(options);
     cluster.start(http.watching(() -> new RaftServer(new KeyValueMachine(), slow)), name);
     Vertx vertx = GuardedServer.smallVertx();
-    http.open(new MemberProcess.Running(cluster, vertx, () -> new RunningMember.Status(name, "", 0, 0)));
+    http.open(
+        new MemberProcess.Running(cluster, vertx, () -> new RunningMember.Status(name, "", 0, 0)));
     members.put(name, new Member(cluster, vertx, http.url()));
   }
 

@@ -105,7 +105,8 @@ class MemberHttpRealTimeTest {
   }
 
   @ParameterizedTest
-  @DisplayName("Conditions and other headers mean what RFC 9110 says, and a refusal changes nothing")
+  @DisplayName(
+      "Conditions and other headers mean what RFC 9110 says, and a refusal changes nothing")
   @CsvSource(delimiter = '|', textBlock = """
       PUT    | If-Match: TAG                              | 200 | 200 new
       PUT    | If-Match: "a,b" ,, TAG                     | 200 | 200 new
@@ -135,8 +136,8 @@ class MemberHttpRealTimeTest {
   void conditions(String method, String headers, String status, String after) throws Exception {
     String tag = tag(request("/kv/if").PUT(BodyPublishers.ofString("old")));
     assertThat(tag(request("/kv/if").method("HEAD", BodyPublishers.noBody()))).isEqualTo(tag);
-    HttpRequest.Builder request =
-        request("/kv/if").method(method, BodyPublishers.ofString(method.equals("PUT") ? "new" : ""));
+    HttpRequest.Builder request = request("/kv/if")
+        .method(method, BodyPublishers.ofString(method.equals("PUT") ? "new" : ""));
     for (String header : headers.replace("TAG", tag).split(" & ", -1)) {
       request.headers(header.split(": ", 2));
     }
@@ -153,7 +154,9 @@ class MemberHttpRealTimeTest {
     for (String header : List.of("If-None-Match", "If-Match")) {
       String tag = header.equals("If-Match") ? tag(request("/kv/race")) : "*";
       var answers = IntStream.range(0, 8)
-          .mapToObj(i -> request("/kv/race").header(header, tag).PUT(BodyPublishers.ofString(large + header + i)))
+          .mapToObj(i -> request("/kv/race")
+              .header(header, tag)
+              .PUT(BodyPublishers.ofString(large + header + i)))
           .map(put -> client.sendAsync(put.build(), HttpResponse.BodyHandlers.discarding()))
           .toList();
       assertThat(answers.stream().map(answer -> answer.join().statusCode()))
@@ -163,7 +166,11 @@ class MemberHttpRealTimeTest {
   }
 
   private String tag(HttpRequest.Builder request) throws Exception {
-    return client.send(request.build(), HttpResponse.BodyHandlers.discarding()).headers().firstValue("ETag").orElseThrow();
+    return client
+        .send(request.build(), HttpResponse.BodyHandlers.discarding())
+        .headers()
+        .firstValue("ETag")
+        .orElseThrow();
   }
 
   @Test
@@ -189,7 +196,8 @@ class MemberHttpRealTimeTest {
         .contains("UTF-8");
     assertThat(ask("DELETE", "/kv/r", "{\"expected\":\"old\"}")).startsWith("400");
     String create = "{\"expected\":null,\"value\":\"v\"}";
-    assertThat(send(request("/cas/r").header("If-Match", "*").POST(BodyPublishers.ofString(create))))
+    assertThat(
+            send(request("/cas/r").header("If-Match", "*").POST(BodyPublishers.ofString(create))))
         .startsWith("400");
     assertThat(ask("GET", "/kv/r", "")).startsWith("404");
   }

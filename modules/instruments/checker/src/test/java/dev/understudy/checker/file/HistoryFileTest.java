@@ -216,7 +216,8 @@ class HistoryFileTest {
         operation("bob", 2, new Command.Append("k", "x"), Outcome.fail("it failed"), 7, 8),
         operation("carol", 1, new Command.Delete("k"), Outcome.unknown("nobody knows"), 9, 10),
         operation("dave", 1, new Command.CompareAndSet("k", "c", null), Outcome.ok("c"), 11, 12),
-        operation("dave", 2, new Command.Conditional("k", null, "*", "d"), Outcome.ok(null), 13, 14));
+        operation(
+            "dave", 2, new Command.Conditional("k", null, "*", "d"), Outcome.ok(null), 13, 14));
     String text = JsonLines.text(History.of(operations));
     assertThat(text).startsWith("{\"schema\":\"understudy-history-1\"}\n").endsWith("}\n");
     assertThat(read(Dialect.STORE, text).history().operations()).hasToString(operations.toString());

@@ -50,7 +50,9 @@ public final class ClassroomCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Classroom room = Processes.told(() -> timeout == null ? Classroom.prepare(data, members) : Classroom.prepare(data, members, timeout));
+    Classroom room = Processes.told(() -> timeout == null
+        ? Classroom.prepare(data, members)
+        : Classroom.prepare(data, members, timeout));
     console.answer(
         "Give each student a copy of " + room.handout() + ", and one of these commands:");
     for (String student : room.students()) {

@@ -54,7 +54,8 @@ public final class ClientCommand {
   int put(
       @Parameters(paramLabel = "KEY", description = "the key of the value") String key,
       @Parameters(paramLabel = "VALUE", description = "what is kept") String value,
-      @Option(names = "--if", paramLabel = "OLD", description = "only if the key has this value") String old,
+      @Option(names = "--if", paramLabel = "OLD", description = "only if the key has this value")
+          String old,
       @Option(names = "--if-absent", description = "only if the key has no value") boolean absent) {
     if (old != null && absent) {
       throw new WrongInput("--if and --if-absent exclude each other: give one of them");
@@ -70,7 +71,8 @@ public final class ClientCommand {
   @Command(description = "Removes a key, and says so when that is replicated.")
   int delete(
       @Parameters(paramLabel = "KEY", description = "which one") String key,
-      @Option(names = "--if", paramLabel = "OLD", description = "only if the key has this value") String old) {
+      @Option(names = "--if", paramLabel = "OLD", description = "only if the key has this value")
+          String old) {
     return old == null
         ? ask(client -> client.delete(key), before -> "done: " + key)
         : change(new Conditional(key, Conditional.tag(old), null, null));

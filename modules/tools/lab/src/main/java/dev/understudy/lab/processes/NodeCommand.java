@@ -192,10 +192,11 @@ public final class NodeCommand implements Callable<Integer> {
         .or(() -> ClusterFile.last(data).map(ClusterFile::protocol))
         .orElse(ProcessProtocol.RAFT.word());
     if (members != null) {
-      Duration timeout = ClusterFile.last(data).map(ClusterFile::timeout).orElse(LocalCluster.TIMEOUT);
+      Duration timeout =
+          ClusterFile.last(data).map(ClusterFile::timeout).orElse(LocalCluster.TIMEOUT);
       return new ClusterFolder(data)
-          .reconcile(new ClusterFile(
-              runs, timeout, new TreeMap<>(members), new TreeMap<>(clients)));
+          .reconcile(
+              new ClusterFile(runs, timeout, new TreeMap<>(members), new TreeMap<>(clients)));
     }
     if (!clients.isEmpty()) {
       console.tell("lab: --clients has no effect without --members: the stored list is used");
