@@ -55,6 +55,7 @@ final class Admission {
   private long ticks;
   private String backs = "";
   private boolean mayRejoinEmpty;
+  private boolean awaitsSeat;
   private boolean isAdmitted;
 
   /**
@@ -100,6 +101,11 @@ final class Admission {
     decide();
   }
 
+  /** The operator has said that this empty folder will be added, or will replace another. */
+  void awaitSeat() {
+    awaitsSeat = true;
+  }
+
   /** A trusted member, or this one, has made its journal durable up to this record. */
   void onProgress(String member, long run, long lsn) {
     Mark known = own.markOf(member);
@@ -131,6 +137,10 @@ final class Admission {
   /** An operator or the protocol has changed the members. */
   void onChange(UnaryOperator<ClusterIdentity> change) {
     own = own.with(change.apply(own.cluster()));
+  }
+
+  void onVote(Agreement.Vote vote) {
+    own = own.with(vote);
   }
 
   /** Refuses the folder if a sound witness remembers another one, or a later state of it. */
@@ -188,6 +198,14 @@ final class Admission {
     return greetingsWithin(GRACE_TICKS).stream().map(Greeting::folder).toList();
   }
 
+  /** The recent greetings of the peers whose messages count. */
+  List<Greeting> soundPeers() {
+    Map<String, Long> trusted = trusted();
+    return greetingsWithin(GRACE_TICKS).stream()
+        .filter(peer -> trusted.containsKey(peer.folder().member()))
+        .toList();
+  }
+
   private List<Greeting> greetingsWithin(long age) {
     return heard.values().stream()
         .filter(peer -> ticks - peer.tick() <= age)
@@ -234,6 +252,9 @@ final class Admission {
         known = known.merge(peer.cluster());
         host = Optional.of(peer);
       }
+    }
+    if (awaitsSeat && !(known.isFounded() && fits(own, known.seat(self)))) {
+      return;
     }
     if (!known.isFounded()) {
       foundIfBacked();

@@ -4,6 +4,7 @@ import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.RunningMember;
 import dev.understudy.distributed.Tls;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.HttpsURLConnection;
@@ -48,6 +50,20 @@ public final class OperatorClient {
         .isPresent();
   }
 
+  /** What the member warns of in its status; nothing if it does not answer. */
+  public static List<String> warnings(Path data, String member) {
+    try {
+      return exchange(data, member, "GET", "/status", "", Readiness.PATIENCE)
+          .filter(answer -> answer.status() == 200)
+          .stream()
+          .flatMap(answer -> answer.body().toJsonObject().getJsonArray("warnings", JsonArray.of()).stream())
+          .map(String::valueOf)
+          .toList();
+    } catch (IllegalArgumentException certificate) {
+      return List.of(certificate.getMessage());
+    }
+  }
+
   private static Optional<Answer> exchange(
       Path data, String member, String method, String path, String argument, Duration patience) {
     // A copy of the folder has the token too, but the member does not run in it.
@@ -58,7 +74,7 @@ public final class OperatorClient {
     try {
       HttpURLConnection request = open(data, address + path);
       request.setRequestMethod(method);
-      request.setConnectTimeout(CONNECT_MILLIS);
+      request.setConnectTimeout((int) Math.min(CONNECT_MILLIS, patience.toMillis()));
       request.setReadTimeout(Math.toIntExact(patience.toMillis()));
       here.ifPresent(file -> request.setRequestProperty("Authorization", "Bearer " + file.token()));
       return Optional.of(send(request, argument.getBytes(StandardCharsets.UTF_8)));
