@@ -74,7 +74,9 @@ final class Agreement {
    * @return tells the caller of a change how it has ended; to be run when the folder's identity is durable
    */
   Runnable advance(Admission member, List<String> voters) {
-    member.soundPeers().forEach(peer -> member.onVote(vote(member).after(peer.folder().vote())));
+    member
+        .soundPeers()
+        .forEach(peer -> member.onVote(vote(member).after(peer.folder().vote())));
     Motion motion = motions.peek();
     try {
       if (motion != null) {

@@ -143,7 +143,10 @@ public record ClusterFile(
     boolean isRevised = identity.version() > 0 && names.equals(identity.members());
     boolean isEarlier = !stored.founders().containsAll(names) // that of a member that joined later
         && stored.seats().keySet().containsAll(names);
-    if (!isRevised && !isEarlier && !names.equals(stored.members()) && !names.equals(stored.founders())) {
+    if (!isRevised
+        && !isEarlier
+        && !names.equals(stored.members())
+        && !names.equals(stored.founders())) {
       throw new IllegalArgumentException("the members of this cluster are " + stored.members()
           + ", not " + names
           + ": start with those, and change them with ./lab cluster add or remove"

@@ -229,7 +229,8 @@ public final class ClusterFolder {
       return false;
     }
     try {
-      FolderIdentity folder = IdentityFile.examine(data.resolve(name), name, list).folder();
+      FolderIdentity folder =
+          IdentityFile.examine(data.resolve(name), name, list).folder();
       return !folder.isSeated() && !Admission.fits(folder, seat);
     } catch (UnfitFolderException unfit) {
       return true;

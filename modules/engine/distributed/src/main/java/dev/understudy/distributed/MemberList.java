@@ -65,18 +65,22 @@ public final class MemberList {
 
   /** Puts a member's folder out of use for good. It starts empty, with the returned list. */
   public Future<ClusterFile> replace(String name, String address) {
-    return propose(name, known -> admitting(known, name, address)
-        .withMembers(
-            known.version() + 1,
-            Stream.concat(known.members().stream(), Stream.of(name)).toList()));
+    return propose(
+        name,
+        known -> admitting(known, name, address)
+            .withMembers(
+                known.version() + 1,
+                Stream.concat(known.members().stream(), Stream.of(name)).toList()));
   }
 
   /** Takes another member off the list, and puts its folder out of use. */
   public Future<ClusterFile> remove(String name) {
-    return propose(name, known -> retiring(known, name)
-        .withMembers(
-            known.version() + 1,
-            known.members().stream().filter(one -> !one.equals(name)).toList()));
+    return propose(
+        name,
+        known -> retiring(known, name)
+            .withMembers(
+                known.version() + 1,
+                known.members().stream().filter(one -> !one.equals(name)).toList()));
   }
 
   /**

@@ -54,7 +54,9 @@ class MemberChangesChaosTest {
   @EnumSource
   @DisplayName("No overlap or interruption of changes leaves sound folders unusable")
   void survives(Kind kind) {
-    int changes = LongStream.rangeClosed(1, SEEDS).mapToInt(seed -> play(kind, seed, false)).sum();
+    int changes = LongStream.rangeClosed(1, SEEDS)
+        .mapToInt(seed -> play(kind, seed, false))
+        .sum();
     assertThat(changes).as("folders that were put out of use").isGreaterThan(SEEDS / 2);
   }
 
@@ -62,7 +64,8 @@ class MemberChangesChaosTest {
   @EnumSource(names = {"REPLICATION", "LIST_ONLY"})
   @DisplayName("If the member that is asked decides alone, some seed ends the cluster for good")
   void withoutTheMajority(Kind kind) {
-    assertThatThrownBy(() -> LongStream.rangeClosed(1, SEEDS).forEach(seed -> play(kind, seed, true)))
+    assertThatThrownBy(
+            () -> LongStream.rangeClosed(1, SEEDS).forEach(seed -> play(kind, seed, true)))
         .hasMessageContaining("a dead end");
   }
 
@@ -73,7 +76,9 @@ class MemberChangesChaosTest {
       run.members.decideAlone = decideAlone;
       run.disturb();
       run.audit();
-      return run.members.known().seats().values().stream().mapToInt(seat -> seat.disk() - 1).sum();
+      return run.members.known().seats().values().stream()
+          .mapToInt(seat -> seat.disk() - 1)
+          .sum();
     }
   }
 
@@ -176,15 +181,22 @@ class MemberChangesChaosTest {
 
     private Script anyCommand(String name) {
       String verb = any(List.of(
-          "replace", "replace", "replace", "remove", "lead", "kill", "pause", "start", "start", "restart"));
+          "replace", "replace", "replace", "remove", "lead", "kill", "pause", "start", "start",
+          "restart"));
       history.add(cluster.now().toMillis() + " ms: " + verb + " " + name);
       Script script = new Script();
       return switch (verb) {
         case "replace" -> replace(name);
-        case "remove" -> kind == Kind.REPLICATION ? replace(name) : script.then(() -> bar(name, false));
-        case "lead" -> script.then(() -> kind == Kind.REPLICATION ? promote() : admin().transfer(name));
+        case "remove" ->
+          kind == Kind.REPLICATION ? replace(name) : script.then(() -> bar(name, false));
+        case "lead" ->
+          script.then(() -> kind == Kind.REPLICATION ? promote() : admin().transfer(name));
         case "kill" -> script.thenRun(() -> members.kill(name));
-        case "pause" -> script.thenRun(() -> members.pause(name)).thenRun(() -> {}).thenRun(() -> members.start(name));
+        case "pause" ->
+          script
+              .thenRun(() -> members.pause(name))
+              .thenRun(() -> {})
+              .thenRun(() -> members.start(name));
         case "start" -> script.thenRun(this::startAll);
         default -> script.thenRun(() -> members.kill(name)).thenRun(() -> members.start(name));
       };
@@ -197,8 +209,11 @@ class MemberChangesChaosTest {
           .thenRun(() -> members.makeRoomFor(name))
           .thenRun(() -> members.start(name));
       return switch (kind) {
-        case REPLICATION -> script.then(() -> leader().isEmpty() ? promote() : Future.succeededFuture());
-        case RAFT -> script.then(() -> atLeader(leader -> new Script().then(() -> adminAt(leader).promote(name))));
+        case REPLICATION ->
+          script.then(() -> leader().isEmpty() ? promote() : Future.succeededFuture());
+        case RAFT ->
+          script.then(() ->
+              atLeader(leader -> new Script().then(() -> adminAt(leader).promote(name))));
         case LIST_ONLY -> script;
       };
     }
@@ -206,14 +221,19 @@ class MemberChangesChaosTest {
     private Future<?> bar(String name, boolean isReplaced) {
       Function<String, Future<?>> bar = asked -> asked.equals(name)
           ? Future.failedFuture("its own folder")
-          : members.propose(asked, known ->
-              isReplaced ? known.vacating(name, SimulatedMembers.addressOf(name)) : known.retiring(name));
+          : members.propose(
+              asked,
+              known -> isReplaced
+                  ? known.vacating(name, SimulatedMembers.addressOf(name))
+                  : known.retiring(name));
       if (kind != Kind.RAFT) {
         return bar.apply(any(members.awake()));
       }
       return atLeader(leader -> new Script()
           .then(() -> has(leader, name) ? adminAt(leader).remove(name) : Future.succeededFuture())
-          .then(() -> leads(leader) && !has(leader, name) ? bar.apply(leader) : Future.failedFuture("deposed"))
+          .then(() -> leads(leader) && !has(leader, name)
+              ? bar.apply(leader)
+              : Future.failedFuture("deposed"))
           .then(() -> isReplaced ? adminAt(leader).addLearner(name) : Future.succeededFuture()));
     }
 
@@ -240,7 +260,8 @@ class MemberChangesChaosTest {
 
     private boolean has(String leader, String name) {
       RaftServer.Status status = ((RaftServer) members.nodes.get(leader)).status();
-      return status.members().members().contains(name) || status.committed().members().contains(name);
+      return status.members().members().contains(name)
+          || status.committed().members().contains(name);
     }
 
     private RaftAdmin admin() {

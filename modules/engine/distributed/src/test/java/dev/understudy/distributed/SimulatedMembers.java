@@ -47,7 +47,8 @@ final class SimulatedMembers {
   private long steps;
 
   /** Founds a cluster of the first names. The others can be added later. */
-  SimulatedMembers(Cluster cluster, RandomGenerator random, int size, int spares, Supplier<Node> node) {
+  SimulatedMembers(
+      Cluster cluster, RandomGenerator random, int size, int spares, Supplier<Node> node) {
     this.cluster = cluster;
     this.random = random;
     SortedMap<String, String> addresses = new TreeMap<>();
@@ -172,7 +173,9 @@ final class SimulatedMembers {
     if (nodes.get(name) instanceof RaftServer raft) {
       List<String> members = raft.status().committed().members();
       if (!members.isEmpty()) {
-        process.admission().onChange(known -> known.withMembers(raft.status().commitIndex(), members));
+        process
+            .admission()
+            .onChange(known -> known.withMembers(raft.status().commitIndex(), members));
       }
     }
     greet(name);
@@ -188,7 +191,8 @@ final class SimulatedMembers {
       Runnable report = process.agreement().advance(process.admission(), votersOf(name));
       FolderIdentity after = process.admission().folder();
       FolderIdentity before = folders.put(name, after);
-      if (!after.vote().equals(before.vote()) || !after.cluster().seats().equals(before.cluster().seats())) {
+      if (!after.vote().equals(before.vote())
+          || !after.cluster().seats().equals(before.cluster().seats())) {
         greet(name);
       }
       folders.forEach((peer, folder) -> {

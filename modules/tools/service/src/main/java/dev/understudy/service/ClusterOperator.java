@@ -90,7 +90,8 @@ public final class ClusterOperator {
     raftList("remove a member");
     steps.leader();
     addressOf(name);
-    steps.repeat("/remove", name, leader -> !leader.has(name) && seatOf(name, leader).isRetired());
+    steps.repeat(
+        "/remove", name, leader -> !leader.has(name) && seatOf(name, leader).isRetired());
     RunningMember.find(data, name).ifPresent(RunningMember::kill);
   }
 
@@ -194,11 +195,13 @@ public final class ClusterOperator {
   private void promoteLearner(String name) {
     makeRoomFor(name);
     start(name);
-    awaitCatchUp(name, leader -> leader.voters().contains(name)
-        || steps
-            .order(leader.name(), "/voter", name)
-            .filter(after -> after.voters().contains(name))
-            .isPresent());
+    awaitCatchUp(
+        name,
+        leader -> leader.voters().contains(name)
+            || steps
+                .order(leader.name(), "/voter", name)
+                .filter(after -> after.voters().contains(name))
+                .isPresent());
   }
 
   private void replaceReplica(ClusterFile list, String name, String address) {
@@ -216,18 +219,21 @@ public final class ClusterOperator {
     makeRoomFor(name);
     steps.await(
         name + " still runs on its old folder",
-        () -> Optional.of(name).filter(old -> steps
-            .view(old)
-            .filter(view -> view.counts() && seatOf(name, view).disk() < disk)
-            .isEmpty()));
+        () -> Optional.of(name)
+            .filter(old -> steps
+                .view(old)
+                .filter(view -> view.counts() && seatOf(name, view).disk() < disk)
+                .isEmpty()));
     if (steps.findLeader().isEmpty()) {
       progress.accept(promote() + " leads");
     }
     start(name);
-    awaitCatchUp(name, leader -> steps
-        .view(name)
-        .filter(view -> view.counts() && seatOf(name, view).disk() >= disk)
-        .isPresent());
+    awaitCatchUp(
+        name,
+        leader -> steps
+            .view(name)
+            .filter(view -> view.counts() && seatOf(name, view).disk() >= disk)
+            .isPresent());
   }
 
   private static Predicate<View> hasNewSeat(String name, String address, View before) {
@@ -247,6 +253,11 @@ public final class ClusterOperator {
   private void awaitCatchUp(String name, Predicate<View> isDone) {
     boolean isLocal = ClusterFile.read(data).isLocal();
     steps.await(name + " has not caught up", TO_CATCH_UP, () -> {
+      Path log = data.resolve(name).resolve("log");
+      if (isLocal && Files.exists(log) && RunningMember.find(data, name).isEmpty()) {
+        throw new IllegalStateException(
+            name + " has ended before it caught up: look at " + log + ", and repeat the command");
+      }
       if (isLocal) {
         steps.await(name + " does not catch up", () -> steps.view(name).filter(View::isInTouch));
       }
@@ -301,7 +312,8 @@ public final class ClusterOperator {
     boolean isOwn = address.equals(list.members().get(name));
     if (next.isLocal()
         && !next.hasFreePort(name)
-        && !(isOwn && (RunningMember.find(data, name).isPresent() || steps.view(name).isPresent()))) {
+        && !(isOwn
+            && (RunningMember.find(data, name).isPresent() || steps.view(name).isPresent()))) {
       throw new IllegalArgumentException("another process listens at " + address
           + ", or this user may not: choose another port, with " + name + "=HOST:PORT");
     }

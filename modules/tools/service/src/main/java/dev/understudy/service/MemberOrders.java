@@ -173,13 +173,15 @@ final class MemberOrders {
       return Future.succeededFuture(
           new View(self, false, false, false, identity.members(), List.of(), identity));
     }
-    return replica.status().map(status -> new View(
-        self,
-        status.role().equals("leader"),
-        !status.role().equals("joining"),
-        status.epoch() > 0,
-        identity.members(),
-        List.of(),
-        identity));
+    return replica
+        .status()
+        .map(status -> new View(
+            self,
+            status.role().equals("leader"),
+            !status.role().equals("joining"),
+            status.epoch() > 0,
+            identity.members(),
+            List.of(),
+            identity));
   }
 }

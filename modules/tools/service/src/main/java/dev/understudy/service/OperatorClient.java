@@ -56,7 +56,8 @@ public final class OperatorClient {
       return exchange(data, member, "GET", "/status", "", Readiness.PATIENCE)
           .filter(answer -> answer.status() == 200)
           .stream()
-          .flatMap(answer -> answer.body().toJsonObject().getJsonArray("warnings", JsonArray.of()).stream())
+          .flatMap(answer ->
+              answer.body().toJsonObject().getJsonArray("warnings", JsonArray.of()).stream())
           .map(String::valueOf)
           .toList();
     } catch (IllegalArgumentException certificate) {

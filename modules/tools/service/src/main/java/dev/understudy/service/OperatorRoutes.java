@@ -63,7 +63,10 @@ final class OperatorRoutes {
     }
     try {
       operator.get().checkValidity();
-      return operator.get().getPublicKey().equals(request.connection().peerCertificates().get(0).getPublicKey());
+      return operator
+          .get()
+          .getPublicKey()
+          .equals(request.connection().peerCertificates().get(0).getPublicKey());
     } catch (SSLPeerUnverifiedException | CertificateException invalid) {
       return false;
     }

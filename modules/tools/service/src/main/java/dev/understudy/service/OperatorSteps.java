@@ -92,13 +92,16 @@ final class OperatorSteps {
   }
 
   /** Gives an order to whichever member is chosen, until the view of such a one shows its effect. */
-  View repeat(String path, String argument, Supplier<Optional<View>> choice, Predicate<View> isDone) {
+  View repeat(
+      String path, String argument, Supplier<Optional<View>> choice, Predicate<View> isDone) {
     long end = System.nanoTime() + TO_OBEY.toNanos();
     return await(
         "the step '" + path.substring(1) + " " + argument + "' is not done",
-        () -> choice.get().flatMap(chosen -> isDone.test(chosen)
-            ? Optional.of(chosen)
-            : ask(chosen.name(), path, argument, timeUntil(end)).filter(isDone)));
+        () -> choice
+            .get()
+            .flatMap(chosen -> isDone.test(chosen)
+                ? Optional.of(chosen)
+                : ask(chosen.name(), path, argument, timeUntil(end)).filter(isDone)));
   }
 
   /** The same with whichever member leads. */
@@ -148,9 +151,11 @@ final class OperatorSteps {
           + " members reach each other (./lab cluster heal" + option + ").");
     }
     if (!isMajority(whoseView(Optional::isPresent).size())) {
-      advice.add("If the folders of a majority are lost, get the data from another one: ./lab backup"
-          + " create" + option + " --to BACKUP --accept-loss.");
-    } else if (!isRaft() && whoseView(view -> view.filter(View::leads).isPresent()).isEmpty()) {
+      advice.add(
+          "If the folders of a majority are lost, get the data from another one: ./lab backup"
+              + " create" + option + " --to BACKUP --accept-loss.");
+    } else if (!isRaft()
+        && whoseView(view -> view.filter(View::leads).isPresent()).isEmpty()) {
       advice.add("Replication elects no leader: run ./lab cluster promote" + option + ".");
     }
     return advice.add("Then repeat the command").toString();

@@ -232,7 +232,8 @@ public final class ClusterCommand {
             .filter(words -> process.isEmpty() && words.matches(".*( ends: |OutOfMemory).*"))
             .ifPresent(words -> console.tell("the log of " + name + " says: " + words));
         if (condition.isPresent()) {
-          OperatorClient.warnings(data, name).forEach(text -> console.tell(name + " warns: " + text));
+          OperatorClient.warnings(data, name)
+              .forEach(text -> console.tell(name + " warns: " + text));
         }
         long pid = process.map(RunningMember::pid).orElse(0L);
         long term = condition.map(Condition::term).orElse(0L);
