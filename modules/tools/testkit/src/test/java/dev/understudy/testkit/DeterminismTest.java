@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.understudy.raft.StateMachine;
 import java.time.Clock;
 import java.time.DayOfWeek;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -95,7 +96,7 @@ class DeterminismTest {
     Supplier<Votes> dated = () -> new Dated(new WallCalendar(ZoneOffset.UTC));
     assertThatThrownBy(() -> chaos(dated).run(1))
         .hasMessageContainingAll("SM7", "WallCalendar.year calls LocalDate.now in line", "command");
-    catches("System.currentTimeMillis", () -> new Votes() {
+    catches("currentTimeMillis", () -> new Votes() {
       private final LongSupplier millis = System::currentTimeMillis;
 
       @Override
@@ -210,7 +211,7 @@ class DeterminismTest {
     }
 
     private long measure() {
-      return System.nanoTime();
+      return Instant.now().toEpochMilli();
     }
   }
 

@@ -264,9 +264,8 @@ class RunbookRealTimeTest extends InEmptyProject {
   }
 
   /** What the member says when it refuses to run. */
-  private String refusal() throws IOException, InterruptedException {
-    assertThat(node(List.of()).waitFor()).isNotZero();
-    return complaints();
+  private String refusal() {
+    return run(page.words("node NAME --data DIR"), Exit.WRONG_INPUT).err();
   }
 
   private void writeUntilSnapshots(String... members) throws IOException {
