@@ -23,7 +23,8 @@ import java.util.random.RandomGenerator;
  *
  * <p>The class must also not read a clock, random numbers or its environment, nor depend on the order
  * of a hash collection. That is checked on copies of the application's classes, as far as the commands
- * reach. A library is not looked into, nor is a lambda that the constructor is given.
+ * reach. Not seen are libraries, a lambda that the constructor is given, and a walk by a method
+ * reference such as {@code Set::stream}.
  *
  * <pre>{@code
  * MachineChaos.of(Stock::new, random -> new Order("bear", random.nextInt(-3, 4)))

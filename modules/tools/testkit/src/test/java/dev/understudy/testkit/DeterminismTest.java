@@ -81,7 +81,7 @@ class DeterminismTest {
   }
 
   private static MachineChaos<Toy, String, Map<Toy, Integer>> chaos(Supplier<Votes> machines) {
-    return MachineChaos.of(machines, random -> Toy.values()[random.nextInt(3)]);
+    return MachineChaos.of(machines, random -> List.of(Toy.values()).get(random.nextInt(3)));
   }
 
   private static void catches(String words, Supplier<Votes> machines) {

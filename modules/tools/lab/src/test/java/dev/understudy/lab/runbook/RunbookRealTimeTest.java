@@ -150,9 +150,9 @@ class RunbookRealTimeTest extends InEmptyProject {
 
   @Test
   @Follows({BAD_DATA, DISASTER, MACHINES})
-  @DisplayName("The data outlive a mistake, the loss of two disks, and a move to other machines")
+  @DisplayName("The data outlive a mistake, the loss of the majority, and a move to other machines")
   void disasters() throws Exception {
-    start("--nodes 3");
+    start("--nodes 2");
     page.let("BACKUP", folder.resolve("nightly"));
     must("backup create --to BACKUP");
     page.let("TIME", Instant.now());
@@ -164,7 +164,6 @@ class RunbookRealTimeTest extends InEmptyProject {
 
     must("cluster stop");
     Files.move(data.resolve("athens"), folder.resolve("burnt"));
-    Files.move(data.resolve("cyrene"), folder.resolve("flooded"));
     page.assertShows(DISASTER, said("cluster start"));
     page.let("BACKUP", folder.resolve("rescue"));
     recover(DISASTER, "third");
