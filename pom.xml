@@ -55,6 +55,7 @@
     <module>modules/engine/managers</module>
     <module>modules/tools/metrics</module>
     <module>modules/tools/store</module>
+    <module>modules/tools/embedded</module>
     <module>modules/tools/service</module>
     <module>modules/tools/drills</module>
     <module>modules/tools/zoo</module>
@@ -181,6 +182,11 @@
             <artifactId>*</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-core</artifactId>
+        <version>${micrometer.version}</version>
       </dependency>
       <dependency>
         <groupId>io.micrometer</groupId>
@@ -592,6 +598,8 @@
       <properties>
         <test.tags>thorough</test.tags>
         <test.tags.left.out/>
+        <!-- These run long enough for the optimizing compiler to pay off. -->
+        <test.jvm.flags>-XX:-OmitStackTraceInFastThrow -XX:+UseSerialGC -Xmx2g -Duser.extensions=u-nu-latn</test.jvm.flags>
       </properties>
     </profile>
     <profile>

@@ -28,15 +28,12 @@
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>
-      <artifactId>understudy-raft</artifactId>
+      <artifactId>understudy-embedded</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.understudy</groupId>
-      <artifactId>understudy-distributed</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.understudy</groupId>
-      <artifactId>understudy-coordination</artifactId>
+      <artifactId>understudy-checker</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.understudy</groupId>

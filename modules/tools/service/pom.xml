@@ -49,5 +49,10 @@
       <artifactId>understudy-store</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>dev.understudy</groupId>
+      <artifactId>understudy-embedded</artifactId>
+      <version>${project.version}</version>
+    </dependency>
   </dependencies>
 </project>

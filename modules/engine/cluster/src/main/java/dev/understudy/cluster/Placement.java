@@ -77,6 +77,11 @@ public interface Placement {
     return List.of();
   }
 
+  /** The number of messages that this process has dropped, outgoing and incoming. */
+  default long dropped() {
+    return 0;
+  }
+
   /** Sets the receiver for messages from other processes. */
   void onArrival(Consumer<Envelope> arrival);
 

@@ -397,8 +397,8 @@ final class BusPlacement implements Placement {
     arrival = newArrival;
   }
 
-  /** The number of messages that were dropped, outgoing and incoming. */
-  long dropped() {
+  @Override
+  public long dropped() {
     return dropped.get();
   }
 

@@ -55,6 +55,7 @@ class ArchitectureTest {
       "distributed",
       "postgres",
       "managers",
+      "embedded",
       "service",
       "drills",
       "store",

@@ -83,7 +83,7 @@ public final class MemberHttp {
         .mapToObj(i -> member.cluster().client(prefix + i))
         .toList();
     ClientPool pool = new ClientPool(member.vertx(), clients);
-    MemberMetrics metrics = new MemberMetrics(options.name());
+    MemberMetrics metrics = new MemberMetrics(options.name(), () -> node);
     Client prober = member.cluster().client(prefix + "ready");
     Token token = Token.random();
     int port = listen(wanted -> {

@@ -1,27 +1,34 @@
 package dev.understudy.service;
 
+import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.distributed.RunningMember;
+import dev.understudy.embedded.RaftMetrics;
 import dev.understudy.metrics.ReplicationMetrics;
+import dev.understudy.raft.RaftServer;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.AsyncResult;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 
 /** The metrics of one member, under the names that {@link ReplicationMetrics} has. */
 final class MemberMetrics {
   private final String name;
+  private final Supplier<Optional<Node>> node;
   private final LongAdder done = new LongAdder();
   private final LongAdder refused = new LongAdder();
   private final LongAdder unknown = new LongAdder();
 
-  MemberMetrics(String name) {
+  MemberMetrics(String name, Supplier<Optional<Node>> node) {
     this.name = name;
+    this.node = node;
   }
 
   /** Counts an operation that came over HTTP. */
@@ -37,14 +44,12 @@ final class MemberMetrics {
     if (answer.failed() || log.flatMap(LogStatus::replica).isPresent()) {
       new ReplicationMetrics(registry)
           .show(Map.of(name, log.flatMap(LogStatus::replica)), Map.of());
+    } else if (node.get().orElse(null) instanceof RaftServer raft) {
+      RaftMetrics.register(registry, Tags.empty(), raft, () -> true);
     } else {
       gauge(registry, "up", "1 if the replica answers", 1);
       gauge(registry, "leading", "1 if it leads its term", status.role().equals("leader") ? 1 : 0);
       gauge(registry, "epoch", "its term", status.term());
-      log.ifPresent(known -> {
-        gauge(registry, "log.last.index", "the last entry on its disk", known.lastIndex());
-        gauge(registry, "log.applied.index", "the last entry applied", known.appliedIndex());
-      });
     }
     Counter.builder("understudy.dropped.messages")
         .description("messages that it could not send, or refused")

@@ -1,0 +1,229 @@
+package dev.understudy.embedded;
+
+import dev.understudy.cluster.Client;
+import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.Placement;
+import dev.understudy.coordination.SingletonJob;
+import dev.understudy.distributed.JoinOptions;
+import dev.understudy.distributed.MemberList;
+import dev.understudy.raft.Configuration;
+import dev.understudy.raft.RaftAdmin;
+import dev.understudy.raft.RaftBackup;
+import dev.understudy.raft.RaftClient;
+import dev.understudy.raft.RaftServer;
+import dev.understudy.raft.RefusedException;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Deployable;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+
+/**
+ * A member of a Raft cluster on your own Vertx, with a client for many callers. Any thread may use it.
+ *
+ * <pre>{@code
+ * EmbeddedMember.inCluster("shop")
+ *     .members("athens=127.0.0.1:7001,byzantium=127.0.0.1:7002,cyrene=127.0.0.1:7003")
+ *     .name("athens")
+ *     .folder(Path.of("data/athens"))
+ *     .start(vertx, new Stock())
+ *     .compose(stock -> stock.submit(new Change("bear", 1)));
+ * }</pre>
+ *
+ * <p>Backups and changes of members need {@link MemberBuilder#operator}. A change completes with the
+ * members after it. If it fails or is interrupted, call it again.
+ *
+ * @param <C> the commands
+ * @param <R> their results
+ */
+public final class EmbeddedMember<C, R> implements MeterBinder {
+  private final Vertx vertx;
+  private final JoinOptions me;
+  private final Cluster cluster;
+  private final RaftServer server;
+  private final Future<RaftServer> started; // open while a joining member waits for its operator
+  private final RaftClient<C, R> commands;
+  private final Optional<String> secret;
+  private final LongAdder done = new LongAdder();
+  private final LongAdder refused = new LongAdder();
+  private final LongAdder unknown = new LongAdder();
+
+  EmbeddedMember(
+      Vertx vertx,
+      JoinOptions me,
+      Cluster cluster,
+      RaftServer server,
+      Future<RaftServer> started,
+      RaftClient<C, R> commands,
+      Optional<String> secret) {
+    this.vertx = vertx;
+    this.me = me;
+    this.cluster = cluster;
+    this.server = server;
+    this.started = started;
+    this.commands = commands;
+    this.secret = secret;
+  }
+
+  /** Begins the settings of a member. Its folder keeps this name of the cluster for good. */
+  public static MemberBuilder inCluster(String name) {
+    return new MemberBuilder(name);
+  }
+
+  /** Like {@link RaftClient#submit}. Commands that are in flight together take effect in any order. */
+  public Future<R> submit(C command) {
+    return commands.submit(command).andThen(this::count);
+  }
+
+  /**
+   * Competes for a {@link SingletonJob} of this name, until this member stops.
+   *
+   * @param lease how long the job rests when its holder ends; about ten election timeouts
+   * @param jobs makes the verticle for a fencing token
+   */
+  public Future<Void> singleton(
+      String name, Duration lease, LongFunction<? extends Deployable> jobs) {
+    return cluster
+        .deploy(new Client())
+        .compose(client -> vertx.deployVerticle(new SingletonJob(client, name, lease, jobs)))
+        .onSuccess(candidate -> stopped().onComplete(end -> vertx.undeploy(candidate)))
+        .mapEmpty();
+  }
+
+  /** Ends the member before its verticle does. The future completes when port and folder are free. */
+  public Future<Void> close() {
+    return cluster.shutdown();
+  }
+
+  // Watching
+
+  /** Its role, leader and members, and whether it is ready. A member that has stopped is not. */
+  public RaftServer.Status status() {
+    return server.status();
+  }
+
+  /** The lag of its followers, and its present troubles. */
+  public RaftServer.Health health() {
+    return server.health();
+  }
+
+  /** Tells a listener of each further change, like {@link RaftServer#onChange}. */
+  public EmbeddedMember<C, R> onChange(Consumer<RaftServer.Status> listener) {
+    server.onChange(listener);
+    return this;
+  }
+
+  /** Completes when this member ends, and fails with the cause if it has stopped by itself. */
+  public Future<Void> stopped() {
+    Future<Void> end = server.stopped();
+    return started.compose(running -> end);
+  }
+
+  /** Registers its meters, in place of those of an earlier start. */
+  @Override
+  public void bindTo(MeterRegistry registry) {
+    Tags tags = Tags.of("cluster", me.cluster().protocol(), "node", me.name());
+    registry.getMeters().stream()
+        .filter(meter -> meter.getId().getName().startsWith("understudy."))
+        .filter(meter -> tags.stream().allMatch(meter.getId().getTags()::contains))
+        .forEach(registry::remove);
+    Future<Void> end = stopped();
+    RaftMetrics metrics = RaftMetrics.register(registry, tags, server, () -> !end.isComplete());
+    server.onChange(status -> metrics.showFollowers());
+    metrics.showFollowers(); // one may have come before the listener
+    FunctionCounter.builder(
+            "understudy.dropped.messages", cluster.placement().orElseThrow(), Placement::dropped)
+        .description("messages that it could not send, or refused")
+        .tags(tags)
+        .register(registry);
+    Map.of("done", done, "refused", refused, "unknown", unknown)
+        .forEach((outcome, count) -> FunctionCounter.builder(
+                "understudy.client.operations", count, LongAdder::sum)
+            .description("commands that were submitted here")
+            .tags(tags.and("outcome", outcome))
+            .register(registry));
+  }
+
+  // Operating
+
+  /** Replaces this member's log by a snapshot now. The result is the last entry that it covers. */
+  public Future<Long> snapshot() {
+    return started.compose(RaftServer::snapshot);
+  }
+
+  /** Writes a backup with every write that was acknowledged before this call. */
+  public Future<RaftBackup> backup(Path file) {
+    return asOperator(RaftBackup::take).compose(backup -> vertx.executeBlocking(
+        () -> {
+          backup.writeTo(file);
+          return backup;
+        },
+        false));
+  }
+
+  /** Adds a voter, which starts {@link MemberBuilder#joining} before this call or during it. */
+  public Future<Configuration> add(String name, String address) {
+    return change(name, admin -> list().add(name, address).compose(listed -> admin.add(name)));
+  }
+
+  /** Like {@link #add}, for a member that has lost its folder. That folder is never used again. */
+  public Future<Configuration> replace(String name, String address) {
+    return change(name, admin -> dismiss(admin, name)
+        .compose(dismissed -> list().replace(name, address))
+        .compose(listed -> admin.add(name)));
+  }
+
+  /** Removes another member. It stops, and its folder is never used again. */
+  public Future<Configuration> remove(String name) {
+    return change(name, admin -> dismiss(admin, name).compose(rest -> list().remove(name).map(rest)));
+  }
+
+  /** Makes this voter the leader, for example before a planned stop of the present one. */
+  public Future<Configuration> transfer(String name) {
+    return asOperator((client, credential) -> new RaftAdmin(client, credential).transfer(name));
+  }
+
+  private Future<Configuration> change(String name, Function<RaftAdmin, Future<Configuration>> steps) {
+    return name.equals(me.name())
+        ? Future.failedFuture(
+            new IllegalArgumentException(name + " cannot change itself: ask another member"))
+        : asOperator((client, credential) -> steps.apply(new RaftAdmin(client, credential)));
+  }
+
+  /** Raft comes first, so that no voter's folder is ever put out of use. */
+  private static Future<Configuration> dismiss(RaftAdmin admin, String name) {
+    return admin
+        .members()
+        .compose(now -> now.members().contains(name) ? admin.remove(name) : Future.succeededFuture(now));
+  }
+
+  private <T> Future<T> asOperator(BiFunction<Client, String, Future<T>> call) {
+    if (secret.isEmpty()) {
+      return Future.failedFuture(new IllegalStateException(
+          me.name() + " has no operator's secret: give all members the same one with operator(...)"));
+    }
+    return cluster.deploy(new Client()).compose(client -> Future.succeededFuture()
+        .compose(mayThrow -> call.apply(client, secret.get()))
+        .eventually(() -> cluster.undeploy(client)));
+  }
+
+  private MemberList list() {
+    return MemberList.of(cluster);
+  }
+
+  private void count(AsyncResult<R> end) {
+    (end.succeeded() ? done : end.cause() instanceof RefusedException ? refused : unknown).increment();
+  }
+}
