@@ -13,6 +13,13 @@ class StockChaosTest {
   }
 
   @Test
+  void theSecondReleaseTakesOver() {
+    MachineChaos.of(Stock::new, random -> new Stock.Change("bear", random.nextInt(-3, 4)))
+        .upgradingTo(second.Stock::new, random -> new second.Stock.Change("bear", 1, random.nextInt(100)))
+        .run(10);
+  }
+
+  @Test
   void aMistakeIsFoundAndShrunk() {
     class Forgetful extends Stock {
       public void restore(Map<String, Integer> state) {}

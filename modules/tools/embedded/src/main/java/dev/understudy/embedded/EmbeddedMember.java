@@ -43,7 +43,8 @@ import java.util.function.LongFunction;
  * }</pre>
  *
  * <p>Backups and changes of members need {@link MemberBuilder#operator}. A change completes with the
- * members after it. If it fails or is interrupted, call it again.
+ * members after it. If it ends halfway, {@link #add} finishes an addition or a replacement whose
+ * new process has been let in, and {@link #remove} undoes it. Any other can be repeated.
  *
  * @param <C> the commands
  * @param <R> their results

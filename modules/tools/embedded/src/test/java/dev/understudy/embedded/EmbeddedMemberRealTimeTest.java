@@ -1,0 +1,208 @@
+package dev.understudy.embedded;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.understudy.cluster.Client;
+import dev.understudy.cluster.Cluster;
+import dev.understudy.distributed.ClusterFile;
+import dev.understudy.distributed.DistributedCluster;
+import dev.understudy.distributed.JoinOptions;
+import dev.understudy.raft.KeyValueMachine;
+import dev.understudy.raft.RaftBackup;
+import dev.understudy.raft.RaftClient;
+import dev.understudy.raft.RaftMessage;
+import dev.understudy.raft.RaftServer;
+import dev.understudy.raft.StateMachine;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(300)
+class EmbeddedMemberRealTimeTest {
+  static final class Sum implements StateMachine<Integer, Integer, Integer> {
+    private int sum;
+
+    @Override
+    public Integer apply(Integer added) {
+      sum = Math.addExact(sum, added);
+      return sum;
+    }
+
+    @Override
+    public Integer snapshot() {
+      return sum;
+    }
+
+    @Override
+    public void restore(Integer state) {
+      sum = state;
+    }
+  }
+
+  private static final Duration TIMEOUT = Duration.ofMillis(500);
+  private static final String LAG = "understudy.replica.follower.lag.entries";
+
+  private final Vertx vertx = Vertx.vertx();
+  private final MeterRegistry registry = new SimpleMeterRegistry();
+  private final Map<String, String> addresses =
+      ClusterFile.local("sum", TIMEOUT, List.of("athens", "byzantium", "cyrene"), 0).members();
+
+  @TempDir
+  Path data;
+
+  @AfterEach
+  void close() {
+    vertx.close().await();
+  }
+
+  @Test
+  @DisplayName("Each change of members is one call, and the lag of each follower is a gauge")
+  void changes() throws InterruptedException {
+    EmbeddedMember<Integer, Integer> athens = start(member("athens"));
+    athens.bindTo(registry);
+    until(() -> athens.status().isReady());
+    athens.submit(5).await();
+    MemberBuilder second = member("byzantium", "athens").joining();
+    EmbeddedMember<Integer, Integer> byzantium = start(second);
+    athens.add("byzantium", addresses.get("byzantium")).await();
+    Future<?> adding = athens.add("cyrene", addresses.get("cyrene"));
+    MemberBuilder third = member("cyrene", "athens", "byzantium").joining();
+    EmbeddedMember<Integer, Integer> cyrene = start(third);
+    adding.await();
+
+    byzantium.close().await();
+    EmbeddedMember<Integer, Integer> restarted = start(second); // its list lacks cyrene
+    until(() -> restarted.status().isReady());
+    cyrene.close().await();
+    until(() -> athens.transfer("athens").otherwiseEmpty().await() != null);
+    athens.submit(1).await();
+    until(() -> registry.find(LAG).tag("follower", "cyrene").gauges().stream()
+        .anyMatch(lag -> lag.value() > 0));
+
+    EmbeddedMember<Integer, Integer> empty = start(third.folder(data.resolve("new disk")));
+    assertThat(restarted.replace("cyrene", addresses.get("cyrene")).await().voters()).hasSize(3);
+    until(() -> empty.status().isReady());
+    assertThatThrownBy(() -> athens.remove("athens").await()).hasMessageContaining("ask another");
+    assertThat(empty.remove("athens").await().voters()).containsExactly("byzantium", "cyrene");
+    assertThatThrownBy(() -> athens.stopped().await()).hasMessageContaining("was removed");
+    assertThat(athens.status().isReady()).isFalse();
+    until(() -> gauge("up") == 0 && registry.find(LAG).gauges().isEmpty());
+    assertThat(empty.submit(1).await()).isEqualTo(7);
+  }
+
+  @Test
+  @DisplayName("A member continues a folder from before the builder, and ends with its verticle")
+  void lifeCycle() throws InterruptedException {
+    ClusterFile list = ClusterFile.local("sum", TIMEOUT, List.of("athens"), 0);
+    JoinOptions options =
+        JoinOptions.member("athens", list, data.resolve("athens"), RaftMessage.class);
+    Cluster old = DistributedCluster.join(vertx, options).await();
+    RaftServer server = old.deploy("athens", new RaftServer(new Sum())).await();
+    until(() -> server.status().isReady());
+    RaftClient.of(Sum.class, old.deploy(new Client()).await()).submit(5).await();
+    old.shutdown().await();
+
+    for (int expected = 6; expected <= 7; expected++) {
+      Promise<EmbeddedMember<Integer, Integer>> started = Promise.promise();
+      String verticle = vertx
+          .deployVerticle((Context context) -> member("athens").start(vertx, new Sum()).onComplete(started))
+          .await();
+      EmbeddedMember<Integer, Integer> athens = started.future().await();
+      athens.bindTo(registry);
+      until(() -> athens.status().isReady());
+      assertThat(athens.submit(1).await()).isEqualTo(expected);
+      assertThatThrownBy(() -> athens.submit(Integer.MAX_VALUE).await()).hasMessageContaining("overflow");
+      assertThat(List.of(gauge("up"), gauge("ready"), gauge("leading"))).containsOnly(1.0);
+      assertThat(List.of(operations("done"), operations("refused"))).containsOnly(1.0);
+      vertx.undeploy(verticle).await();
+      athens.stopped().await();
+      until(() -> gauge("up") + gauge("ready") + gauge("leading") == 0);
+    }
+  }
+
+  @Test
+  @DisplayName("A backup founds a new cluster, which a process that is only a client can use")
+  void backup() throws InterruptedException {
+    EmbeddedMember<Integer, Integer> athens = start(member("athens"));
+    until(() -> athens.status().isReady());
+    athens.submit(5).await();
+    assertThat(athens.snapshot().await()).isPositive();
+    athens.backup(data.resolve("backup")).await();
+    athens.submit(1).await();
+    assertThatThrownBy(member("athens")::salvage).isInstanceOf(IllegalArgumentException.class);
+
+    member("cyrene").restore(RaftBackup.read(data.resolve("backup")), "monday");
+    EmbeddedMember<Integer, Integer> cyrene = start(member("cyrene"));
+    until(() -> cyrene.status().isReady());
+    assertThat(cluster("cyrene").connect(vertx, Sum.class).await().submit(2).await()).isEqualTo(7);
+  }
+
+  @Test
+  @DisplayName("A wrong setting is named, and a start that fails leaves port and folder free")
+  void refusals() {
+    for (String list : List.of("", "athens", "athens=127.0.0.1:1,athens=127.0.0.1:2")) {
+      assertThatThrownBy(() -> cluster("athens").members(list)).hasMessageContaining("NAME=HOST:PORT");
+    }
+    assertThatThrownBy(() -> start(cluster("athens").name("athens"))).hasMessageContaining("'folder' is missing");
+    assertThatThrownBy(() -> start(member("athens").name("rome"))).hasMessageContaining("no 'rome'");
+
+    EmbeddedMember<Integer, Integer> athens =
+        start(cluster("athens").name("athens").folder(data.resolve("athens")));
+    assertThatThrownBy(() -> athens.backup(data.resolve("backup")).await()).hasMessageContaining("operator(");
+    athens.submit(1).await();
+    athens.snapshot().await();
+    athens.close().await();
+    assertThatThrownBy(() -> member("athens").start(vertx, new KeyValueMachine()).await()).isNotNull();
+    assertThat(start(member("athens")).submit(1).await()).isEqualTo(2);
+  }
+
+  private MemberBuilder cluster(String... names) {
+    return EmbeddedMember.inCluster("sum")
+        .timeout(TIMEOUT)
+        .deadline(Duration.ofMinutes(1))
+        .members(Stream.of(names)
+            .map(name -> name + "=" + addresses.get(name))
+            .collect(Collectors.joining(", ")));
+  }
+
+  private MemberBuilder member(String name, String... others) {
+    return cluster(Stream.concat(Stream.of(name), Stream.of(others)).toArray(String[]::new))
+        .name(name)
+        .folder(data.resolve(name))
+        .operator("open sesame");
+  }
+
+  private EmbeddedMember<Integer, Integer> start(MemberBuilder settings) {
+    return settings.start(vertx, new Sum()).await();
+  }
+
+  private double gauge(String name) {
+    return registry.get("understudy.replica." + name).gauge().value();
+  }
+
+  private double operations(String outcome) {
+    return registry.get("understudy.client.operations").tag("outcome", outcome).functionCounter().count();
+  }
+
+  private static void until(BooleanSupplier condition) throws InterruptedException {
+    while (!condition.getAsBoolean()) {
+      Thread.sleep(20);
+    }
+  }
+}
