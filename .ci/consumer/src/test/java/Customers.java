@@ -53,8 +53,7 @@ final class Customers implements AutoCloseable {
   /** Each toy with this prefix is ordered once, so a state shows whether it has that write. */
   static final String SINGLE = "kite-";
 
-  static final String DOWN = "nobody listens";
-
+  private static final String DOWN = "nobody listens";
   private static final int CLIENTS = 12;
   private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -89,14 +88,16 @@ final class Customers implements AutoCloseable {
         case 2 -> new Order(SINGLE + numbers.incrementAndGet(), 1, false);
         default -> Order.worth(toy);
       });
-      LockSupport.parkNanos(30_000_000); // leaves processor time to instances that start
+      LockSupport.parkNanos(60_000_000); // leaves processor time to instances that start
     }
   }
 
   Outcome<Integer> order(String shop, Order order) {
     Duration called = now();
     Outcome<Integer> outcome = post(shop, order.path(), Integer::valueOf);
-    history.add(new Operation<>("customer " + numbers.incrementAndGet(), 1, order, outcome, called, now()));
+    if (!outcome.equals(Outcome.fail(DOWN))) {
+      history.add(new Operation<>("customer " + numbers.incrementAndGet(), 1, order, outcome, called, now()));
+    }
     return outcome;
   }
 

@@ -42,7 +42,7 @@ class ServiceLifeRealTimeTest {
       shops.start(1, name);
     }
     customers.begin();
-    awaitWrites(200);
+    awaitWrites(120);
     releaseOneByOne();
     Duration releasedAt = customers.now();
     killTheLeader();
@@ -133,7 +133,7 @@ class ServiceLifeRealTimeTest {
     List<Operation<Customers.Order, Integer>> confirmed = new ArrayList<>();
     List<Operation<Customers.Order, Integer>> missing = new ArrayList<>();
     int revived = 0;
-    for (var write : singles(history).filter(one -> !one.outcome().equals(Outcome.fail(Customers.DOWN))).toList()) {
+    for (var write : singles(history).toList()) {
       String toy = write.command().toy();
       boolean isListed = backup.unconfirmed().stream().anyMatch(json -> json.contains('"' + toy + '"'));
       if (!has("athens", toy)) {

@@ -118,24 +118,13 @@ public final class MemberBuilder {
    * @param machine a new instance in its initial state
    */
   public <C, R> Future<EmbeddedMember<C, R>> start(Vertx vertx, StateMachine<C, R, ?> machine) {
-    return Future.succeededFuture().compose(mayThrow -> {
-      JoinOptions me = asMember();
-      RaftServer server = new RaftServer(machine, raftOptions());
-      Client client = newClient();
-      RaftClient<C, R> commands = RaftClient.of(classOf(machine), client);
-      return DistributedCluster.join(vertx, me).compose(joined -> joined
-          .deploy(client)
-          .compose(deployed -> {
-            Future<Void> seat =
-                isJoining ? MemberList.of(joined).awaitSeat() : Future.succeededFuture();
-            boolean waitsForOperator = !seat.isComplete();
-            Future<RaftServer> started = seat.compose(seated -> joined.deploy(name, server));
-            EmbeddedMember<C, R> member =
-                new EmbeddedMember<>(vertx, me, joined, server, started, commands, secret);
-            return waitsForOperator ? Future.succeededFuture(member) : started.map(member);
-          })
-          .recover(cause -> leave(joined, cause)));
-    });
+    return vertx // the first server loads many classes
+        .executeBlocking(() -> new RaftServer(machine, raftOptions()), false)
+        .compose(server -> DistributedCluster.join(vertx, asMember())
+            .compose(joined -> joined
+                .deploy(newClient())
+                .compose(client -> run(vertx, joined, server, RaftClient.of(classOf(machine), client)))
+                .recover(cause -> leave(joined, cause))));
   }
 
   /** Joins as a client that is no member and has no folder. It ends with the calling verticle. */
@@ -166,6 +155,16 @@ public final class MemberBuilder {
    */
   public void restore(RaftBackup backup, String label) {
     DistributedCluster.restore(asMember(), backup.journalFor(members.keySet()), label);
+  }
+
+  private <C, R> Future<EmbeddedMember<C, R>> run(
+      Vertx vertx, Cluster joined, RaftServer server, RaftClient<C, R> commands) {
+    Future<Void> seat = isJoining ? MemberList.of(joined).awaitSeat() : Future.succeededFuture();
+    boolean waitsForOperator = !seat.isComplete();
+    Future<RaftServer> started = seat.compose(seated -> joined.deploy(name, server));
+    EmbeddedMember<C, R> member =
+        new EmbeddedMember<>(vertx, asMember(), joined, server, started, commands, secret);
+    return waitsForOperator ? Future.succeededFuture(member) : started.map(member);
   }
 
   private ClusterFile list() {
