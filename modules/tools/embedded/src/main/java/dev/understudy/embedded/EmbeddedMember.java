@@ -166,12 +166,13 @@ public final class EmbeddedMember<C, R> implements MeterBinder {
 
   /** Writes a backup with every write that was acknowledged before this call. */
   public Future<RaftBackup> backup(Path file) {
-    return asOperator(RaftBackup::take).compose(backup -> vertx.executeBlocking(
-        () -> {
-          backup.writeTo(file);
-          return backup;
-        },
-        false));
+    return asOperator(RaftBackup::take)
+        .compose(backup -> vertx.executeBlocking(
+            () -> {
+              backup.writeTo(file);
+              return backup;
+            },
+            false));
   }
 
   /** Adds a voter, which starts {@link MemberBuilder#joining} before this call or during it. */
@@ -181,14 +182,17 @@ public final class EmbeddedMember<C, R> implements MeterBinder {
 
   /** Like {@link #add}, for a member that has lost its folder. That folder is never used again. */
   public Future<Configuration> replace(String name, String address) {
-    return change(name, admin -> dismiss(admin, name)
-        .compose(dismissed -> list().replace(name, address))
-        .compose(listed -> admin.add(name)));
+    return change(
+        name,
+        admin -> dismiss(admin, name)
+            .compose(dismissed -> list().replace(name, address))
+            .compose(listed -> admin.add(name)));
   }
 
   /** Removes another member. It stops, and its folder is never used again. */
   public Future<Configuration> remove(String name) {
-    return change(name, admin -> dismiss(admin, name).compose(rest -> list().remove(name).map(rest)));
+    return change(
+        name, admin -> dismiss(admin, name).compose(rest -> list().remove(name).map(rest)));
   }
 
   /** Makes this voter the leader, for example before a planned stop of the present one. */
@@ -196,7 +200,8 @@ public final class EmbeddedMember<C, R> implements MeterBinder {
     return asOperator((client, credential) -> new RaftAdmin(client, credential).transfer(name));
   }
 
-  private Future<Configuration> change(String name, Function<RaftAdmin, Future<Configuration>> steps) {
+  private Future<Configuration> change(
+      String name, Function<RaftAdmin, Future<Configuration>> steps) {
     return name.equals(me.name())
         ? Future.failedFuture(
             new IllegalArgumentException(name + " cannot change itself: ask another member"))
@@ -207,17 +212,20 @@ public final class EmbeddedMember<C, R> implements MeterBinder {
   private static Future<Configuration> dismiss(RaftAdmin admin, String name) {
     return admin
         .members()
-        .compose(now -> now.members().contains(name) ? admin.remove(name) : Future.succeededFuture(now));
+        .compose(
+            now -> now.members().contains(name) ? admin.remove(name) : Future.succeededFuture(now));
   }
 
   private <T> Future<T> asOperator(BiFunction<Client, String, Future<T>> call) {
     if (secret.isEmpty()) {
-      return Future.failedFuture(new IllegalStateException(
-          me.name() + " has no operator's secret: give all members the same one with operator(...)"));
+      return Future.failedFuture(new IllegalStateException(me.name()
+          + " has no operator's secret: give all members the same one with operator(...)"));
     }
-    return cluster.deploy(new Client()).compose(client -> Future.succeededFuture()
-        .compose(mayThrow -> call.apply(client, secret.get()))
-        .eventually(() -> cluster.undeploy(client)));
+    return cluster
+        .deploy(new Client())
+        .compose(client -> Future.succeededFuture()
+            .compose(mayThrow -> call.apply(client, secret.get()))
+            .eventually(() -> cluster.undeploy(client)));
   }
 
   private MemberList list() {
@@ -225,6 +233,7 @@ public final class EmbeddedMember<C, R> implements MeterBinder {
   }
 
   private void count(AsyncResult<R> end) {
-    (end.succeeded() ? done : end.cause() instanceof RefusedException ? refused : unknown).increment();
+    (end.succeeded() ? done : end.cause() instanceof RefusedException ? refused : unknown)
+        .increment();
   }
 }

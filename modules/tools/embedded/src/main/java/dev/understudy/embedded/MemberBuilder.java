@@ -77,6 +77,9 @@ public final class MemberBuilder {
 
   /** The time limit for a command, from its call; 10 s by default. */
   public MemberBuilder deadline(Duration limit) {
+    if (limit.toMillis() < 1) {
+      throw new IllegalArgumentException("the deadline must be at least 1 ms, not " + limit);
+    }
     return with(copy -> copy.deadline = limit);
   }
 
@@ -118,13 +121,15 @@ public final class MemberBuilder {
    * @param machine a new instance in its initial state
    */
   public <C, R> Future<EmbeddedMember<C, R>> start(Vertx vertx, StateMachine<C, R, ?> machine) {
+    @SuppressWarnings("unchecked") // an instance has the type arguments of its class
+    Class<? extends StateMachine<C, R, ?>> type =
+        (Class<? extends StateMachine<C, R, ?>>) machine.getClass();
     return vertx // the first server loads many classes
         .executeBlocking(() -> new RaftServer(machine, raftOptions()), false)
-        .compose(server -> DistributedCluster.join(vertx, asMember())
-            .compose(joined -> joined
-                .deploy(newClient())
-                .compose(client -> run(vertx, joined, server, RaftClient.of(classOf(machine), client)))
-                .recover(cause -> leave(joined, cause))));
+        .compose(server -> DistributedCluster.join(vertx, asMember()).compose(joined -> joined
+            .deploy(newClient())
+            .compose(client -> run(vertx, joined, server, RaftClient.<C, R>of(type, client)))
+            .recover(cause -> leave(joined, cause))));
   }
 
   /** Joins as a client that is no member and has no folder. It ends with the calling verticle. */
@@ -190,11 +195,6 @@ public final class MemberBuilder {
 
   private Client newClient() {
     return Client.concurrent(deadline, RaftClient.MOST_WAITING);
-  }
-
-  @SuppressWarnings("unchecked") // an instance has the type arguments of its class
-  private static <C, R> Class<? extends StateMachine<C, R, ?>> classOf(StateMachine<C, R, ?> one) {
-    return (Class<? extends StateMachine<C, R, ?>>) one.getClass();
   }
 
   private static <T> Future<T> leave(Cluster joined, Throwable cause) {

@@ -30,7 +30,8 @@ public final class RaftMetrics {
   }
 
   /** Registers gauges with these tags. They read the server whenever they are read. */
-  public static RaftMetrics register(MeterRegistry registry, Tags tags, RaftServer server, BooleanSupplier isUp) {
+  public static RaftMetrics register(
+      MeterRegistry registry, Tags tags, RaftServer server, BooleanSupplier isUp) {
     RaftMetrics metrics = new RaftMetrics(registry, tags, server);
     metrics.showServer(isUp);
     metrics.showFollowers();

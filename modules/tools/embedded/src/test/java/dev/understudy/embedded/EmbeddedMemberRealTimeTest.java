@@ -60,8 +60,9 @@ class EmbeddedMemberRealTimeTest {
 
   private final Vertx vertx = Vertx.vertx();
   private final MeterRegistry registry = new SimpleMeterRegistry();
-  private final Map<String, String> addresses =
-      ClusterFile.local("sum", TIMEOUT, List.of("athens", "byzantium", "cyrene"), 0).members();
+  private final Map<String, String> addresses = ClusterFile.local(
+          "sum", TIMEOUT, List.of("athens", "byzantium", "cyrene"), 0)
+      .members();
 
   @TempDir
   Path data;
@@ -96,7 +97,8 @@ class EmbeddedMemberRealTimeTest {
         .anyMatch(lag -> lag.value() > 0));
 
     EmbeddedMember<Integer, Integer> empty = start(third.folder(data.resolve("new disk")));
-    assertThat(restarted.replace("cyrene", addresses.get("cyrene")).await().voters()).hasSize(3);
+    assertThat(restarted.replace("cyrene", addresses.get("cyrene")).await().voters())
+        .hasSize(3);
     until(() -> empty.status().isReady());
     assertThatThrownBy(() -> athens.remove("athens").await()).hasMessageContaining("ask another");
     assertThat(empty.remove("athens").await().voters()).containsExactly("byzantium", "cyrene");
@@ -121,13 +123,15 @@ class EmbeddedMemberRealTimeTest {
     for (int expected = 6; expected <= 7; expected++) {
       Promise<EmbeddedMember<Integer, Integer>> started = Promise.promise();
       String verticle = vertx
-          .deployVerticle((Context context) -> member("athens").start(vertx, new Sum()).onComplete(started))
+          .deployVerticle(
+              (Context context) -> member("athens").start(vertx, new Sum()).onComplete(started))
           .await();
       EmbeddedMember<Integer, Integer> athens = started.future().await();
       athens.bindTo(registry);
       until(() -> athens.status().isReady());
       assertThat(athens.submit(1).await()).isEqualTo(expected);
-      assertThatThrownBy(() -> athens.submit(Integer.MAX_VALUE).await()).hasMessageContaining("overflow");
+      assertThatThrownBy(() -> athens.submit(Integer.MAX_VALUE).await())
+          .hasMessageContaining("overflow");
       assertThat(List.of(gauge("up"), gauge("ready"), gauge("leading"))).containsOnly(1.0);
       assertThat(List.of(operations("done"), operations("refused"))).containsOnly(1.0);
       vertx.undeploy(verticle).await();
@@ -150,25 +154,32 @@ class EmbeddedMemberRealTimeTest {
     member("cyrene").restore(RaftBackup.read(data.resolve("backup")), "monday");
     EmbeddedMember<Integer, Integer> cyrene = start(member("cyrene"));
     until(() -> cyrene.status().isReady());
-    assertThat(cluster("cyrene").connect(vertx, Sum.class).await().submit(2).await()).isEqualTo(7);
+    assertThat(cluster("cyrene").connect(vertx, Sum.class).await().submit(2).await())
+        .isEqualTo(7);
   }
 
   @Test
   @DisplayName("A wrong setting is named, and a start that fails leaves port and folder free")
   void refusals() {
     for (String list : List.of("", "athens", "athens=127.0.0.1:1,athens=127.0.0.1:2")) {
-      assertThatThrownBy(() -> cluster("athens").members(list)).hasMessageContaining("NAME=HOST:PORT");
+      assertThatThrownBy(() -> cluster("athens").members(list))
+          .hasMessageContaining("NAME=HOST:PORT");
     }
-    assertThatThrownBy(() -> start(cluster("athens").name("athens"))).hasMessageContaining("'folder' is missing");
-    assertThatThrownBy(() -> start(member("athens").name("rome"))).hasMessageContaining("no 'rome'");
+    assertThatThrownBy(() -> start(cluster("athens").name("athens")))
+        .hasMessageContaining("'folder' is missing");
+    assertThatThrownBy(() -> start(member("athens").name("rome")))
+        .hasMessageContaining("no 'rome'");
 
     EmbeddedMember<Integer, Integer> athens =
         start(cluster("athens").name("athens").folder(data.resolve("athens")));
-    assertThatThrownBy(() -> athens.backup(data.resolve("backup")).await()).hasMessageContaining("operator(");
+    assertThatThrownBy(() -> athens.backup(data.resolve("backup")).await())
+        .hasMessageContaining("operator(");
     athens.submit(1).await();
     athens.snapshot().await();
     athens.close().await();
-    assertThatThrownBy(() -> member("athens").start(vertx, new KeyValueMachine()).await()).isNotNull();
+    assertThatThrownBy(
+            () -> member("athens").start(vertx, new KeyValueMachine()).await())
+        .isNotNull();
     assertThat(start(member("athens")).submit(1).await()).isEqualTo(2);
   }
 
@@ -197,7 +208,11 @@ class EmbeddedMemberRealTimeTest {
   }
 
   private double operations(String outcome) {
-    return registry.get("understudy.client.operations").tag("outcome", outcome).functionCounter().count();
+    return registry
+        .get("understudy.client.operations")
+        .tag("outcome", outcome)
+        .functionCounter()
+        .count();
   }
 
   private static void until(BooleanSupplier condition) throws InterruptedException {
