@@ -22,8 +22,10 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -57,6 +59,7 @@ public final class EmbeddedMember<C, R> implements MeterBinder {
   private final Future<RaftServer> started; // open while a joining member waits for its operator
   private final RaftClient<C, R> commands;
   private final Optional<String> secret;
+  private final List<String> candidates = new CopyOnWriteArrayList<>(); // deployments, for jobs
   private final LongAdder done = new LongAdder();
   private final LongAdder refused = new LongAdder();
   private final LongAdder unknown = new LongAdder();
@@ -89,7 +92,8 @@ public final class EmbeddedMember<C, R> implements MeterBinder {
   }
 
   /**
-   * Competes for a {@link SingletonJob} of this name, until this member stops.
+   * Competes for a {@link SingletonJob} of this name, until the calling verticle ends or this
+   * member is closed.
    *
    * @param lease how long the job rests when its holder ends; about ten election timeouts
    * @param jobs makes the verticle for a fencing token
@@ -99,13 +103,14 @@ public final class EmbeddedMember<C, R> implements MeterBinder {
     return cluster
         .deploy(new Client())
         .compose(client -> vertx.deployVerticle(new SingletonJob(client, name, lease, jobs)))
-        .onSuccess(candidate -> stopped().onComplete(end -> vertx.undeploy(candidate)))
+        .map(candidates::add)
         .mapEmpty();
   }
 
   /** Ends the member before its verticle does. The future completes when port and folder are free. */
   public Future<Void> close() {
-    return cluster.shutdown();
+    return Future.join(candidates.stream().map(vertx::undeploy).toList())
+        .transform(mayHaveEndedBefore -> cluster.shutdown());
   }
 
   // Watching

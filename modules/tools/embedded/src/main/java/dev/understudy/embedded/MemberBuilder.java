@@ -126,10 +126,11 @@ public final class MemberBuilder {
         (Class<? extends StateMachine<C, R, ?>>) machine.getClass();
     return vertx // the first server loads many classes
         .executeBlocking(() -> new RaftServer(machine, raftOptions()), false)
-        .compose(server -> DistributedCluster.join(vertx, asMember()).compose(joined -> joined
-            .deploy(newClient())
-            .compose(client -> run(vertx, joined, server, RaftClient.<C, R>of(type, client)))
-            .recover(cause -> leave(joined, cause))));
+        .compose(server -> DistributedCluster.join(vertx, asMember())
+            .compose(joined -> joined
+                .deploy(newClient())
+                .compose(client -> run(vertx, joined, server, RaftClient.<C, R>of(type, client)))
+                .recover(cause -> leave(joined, cause))));
   }
 
   /** Joins as a client that is no member and has no folder. It ends with the calling verticle. */

@@ -159,6 +159,24 @@ class EmbeddedMemberRealTimeTest {
   }
 
   @Test
+  @DisplayName(
+      "A job runs next to the application's machine, and is gone when its member is closed")
+  void job() {
+    EmbeddedMember<Integer, Integer> athens = start(member("athens"));
+    Promise<String> job = Promise.promise();
+    athens
+        .singleton(
+            "job",
+            Duration.ofSeconds(10),
+            token -> context -> Future.succeededFuture(job.tryComplete(context.deploymentID())))
+        .await();
+    job.future().await();
+    assertThat(athens.submit(1).await()).isEqualTo(1);
+    athens.close().await();
+    assertThat(vertx.deploymentIDs()).isEmpty();
+  }
+
+  @Test
   @DisplayName("A wrong setting is named, and a start that fails leaves port and folder free")
   void refusals() {
     for (String list : List.of("", "athens", "athens=127.0.0.1:1,athens=127.0.0.1:2")) {
