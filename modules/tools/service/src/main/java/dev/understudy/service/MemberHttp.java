@@ -81,7 +81,7 @@ public final class MemberHttp {
     Client client = member
         .cluster()
         .join(options.name() + "/http", Client.concurrent(Client.DEADLINE, MAX_WAITING));
-    MemberMetrics metrics = new MemberMetrics(options.name());
+    MemberMetrics metrics = new MemberMetrics(options.name(), () -> node);
     Client prober = member.cluster().client(options.name() + "/http-ready");
     Token token = Token.random();
     Optional<X509Certificate> certificate = options
