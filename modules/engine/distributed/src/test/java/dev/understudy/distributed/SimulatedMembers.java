@@ -29,7 +29,7 @@ final class SimulatedMembers {
 
   private static final int STEPS_PER_TICK = 10;
 
-  private record Process(Admission admission, Agreement agreement) {}
+  private record Running(Admission admission, Agreement agreement) {}
 
   private record InFlight(Greeting greeting, String to, long due) {}
 
@@ -40,7 +40,7 @@ final class SimulatedMembers {
   private final Cluster cluster;
   private final RandomGenerator random;
   private final ClusterFile founders;
-  private final SortedMap<String, Process> running = new TreeMap<>();
+  private final SortedMap<String, Running> running = new TreeMap<>();
   private final List<String> paused = new ArrayList<>();
   private final List<InFlight> network = new ArrayList<>();
   private final Set<String> ignored = new TreeSet<>(); // "b a": a knows that b's folder is out
@@ -122,7 +122,7 @@ final class SimulatedMembers {
         && !running.containsKey(name)
         && folder.cluster().seat(name).disk() == folder.disk()) {
       Admission admission = new Admission(name, folder, listOf(name), random);
-      running.put(name, new Process(admission, new Agreement(random)));
+      running.put(name, new Running(admission, new Agreement(random)));
       if (!cluster.isRunning(name)) {
         cluster.restart(name);
       }
@@ -167,7 +167,7 @@ final class SimulatedMembers {
   }
 
   private void tick(String name) {
-    Process process = running.get(name);
+    Running process = running.get(name);
     process.admission().onTick();
     process.agreement().onTick(folders.get(name).vote());
     if (nodes.get(name) instanceof RaftServer raft) {
@@ -182,7 +182,7 @@ final class SimulatedMembers {
   }
 
   private void handle(String name, Runnable event) {
-    Process process = running.get(name);
+    Running process = running.get(name);
     if (process == null) {
       return;
     }

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("SameNameButDifferent") // each release has its own record of the same name
 class ReleaseScenarioTest {
   /** Unlike the first release, it has no use for a field of the second. */
   private static final class Third implements StateMachine<Third.Order, Integer, Third.Shelf> {

@@ -13,6 +13,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** A cluster whose members can be restarted with another release of an application. */
+@SuppressWarnings("SameNameButDifferent") // each release has its own record of the same name
 final class Shelves implements AutoCloseable {
   /** The first release counts books. */
   static final class First implements StateMachine<First.Add, Integer, First.Shelf> {

@@ -24,7 +24,6 @@ import java.security.spec.ECGenParameterSpec;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -156,7 +155,7 @@ public final class Certificates {
   static boolean names(X509Certificate certificate, String host) {
     return hosts(certificate).stream()
         .anyMatch(named -> named.contains(":") && host.contains(":")
-            ? Arrays.equals(Signer.host(named), Signer.host(host)) // IPv6 has many spellings
+            ? Signer.host(named).equals(Signer.host(host)) // IPv6 has many spellings
             : named.equalsIgnoreCase(host) || named.equals(host.replaceFirst("^[^.]+", "*")));
   }
 

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("SameNameButDifferent") // each release has its own record of the same name
 class UpgradeTest {
   static class First implements StateMachine<First.Pay, Integer, First.Till> {
     record Pay(int cents) {}
