@@ -211,7 +211,8 @@ class MemberHttpRealTimeTest {
     awaitReady();
     assertThat(athens.status().sessions()).isBetween(1, 128);
     assertThat(ask("GET", "/status", "")).contains("\"votes\":true", "byzantium");
-    assertThat(ask("GET", "/metrics", "")).contains("understudy_replica_log_applied_index{");
+    assertThat(ask("GET", "/metrics", ""))
+        .contains("understudy_replica_log_applied_index{", "understudy_replica_warnings{");
   }
 
   @Test
