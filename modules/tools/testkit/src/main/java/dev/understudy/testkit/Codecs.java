@@ -20,6 +20,7 @@ record Codecs<C, R, S>(ValueCodec<C> commands, ValueCodec<R> results, ValueCodec
   static <T> boolean isSame(ValueCodec<T> codec, T one, T other) {
     String json = codec.encode(one);
     String otherJson = codec.encode(other);
-    return json.equals(otherJson) || codec.digest(codec.decode(json)) == codec.digest(codec.decode(otherJson));
+    return json.equals(otherJson)
+        || codec.digest(codec.decode(json)) == codec.digest(codec.decode(otherJson));
   }
 }

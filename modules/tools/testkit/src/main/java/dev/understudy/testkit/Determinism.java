@@ -54,19 +54,25 @@ final class Determinism<C, R, S> {
           && compare(seeds, new ProbedClasses(type, ASCENDING), ASCENDING).isEmpty()
           && !ascending.walks.isEmpty()) {
         throw new AssertionError(ORDER + difference.get() + " when a hash collection was walked in"
-            + " the opposite order. The last walks: " + ascending.walks.stream().limit(3).toList()
+            + " the opposite order. The last walks: "
+            + ascending.walks.stream().limit(3).toList()
             + ". Use a TreeMap, TreeSet, EnumMap or List there, or sort first");
       }
-    } catch (ReflectiveOperationException | RuntimeException | LinkageError | StackOverflowError failed) {
+    } catch (ReflectiveOperationException
+        | RuntimeException
+        | LinkageError
+        | StackOverflowError failed) {
       chaos.run(); // reports it if it is a bug of the class
       LOG.warning(type.getName() + " was not checked for clocks and hash order, because a copy of"
-          + " it failed with " + failed + ". Give it a constructor without parameters, or no lambdas");
+          + " it failed with " + failed
+          + ". Give it a constructor without parameters, or no lambdas");
       return;
     }
     chaos.run();
     if (difference.isPresent()) {
-      throw new AssertionError(ORDER + difference.get() + " in a second copy of the class. The hash"
-          + " code of an enum or a plain object differs in each JVM, and so does a HashMap of them");
+      throw new AssertionError(
+          ORDER + difference.get() + " in a second copy of the class. The hash"
+              + " code of an enum or a plain object differs in each JVM, and so does a HashMap of them");
     }
   }
 
@@ -82,10 +88,12 @@ final class Determinism<C, R, S> {
         String json = codecs.commands().encode(command);
         Optional<String> answer = one.apply(json);
         checkReads(classes);
-        Optional<String> difference = differenceOf(" got ", codecs.results(), answer, other.apply(json))
+        Optional<String> difference = differenceOf(
+                " got ", codecs.results(), answer, other.apply(json))
             .or(() -> differenceOf(" left ", codecs.states(), one.state(), other.state()));
         if (difference.isPresent()) {
-          return Optional.of(command + " (seed " + seed + ", command " + number + ")" + difference.get());
+          return Optional.of(
+              command + " (seed " + seed + ", command " + number + ")" + difference.get());
         }
         if (number % RESTORE_EVERY == 0) {
           one.restore();
@@ -134,7 +142,9 @@ final class Determinism<C, R, S> {
       Object command = json.commands().decode(text);
       machine.isReadOnly(command);
       Future<Object> answer = Reference.apply(machine, command);
-      return answer.failed() ? Optional.empty() : Optional.of(json.results().encode(answer.result()));
+      return answer.failed()
+          ? Optional.empty()
+          : Optional.of(json.results().encode(answer.result()));
     }
 
     Optional<String> state() {

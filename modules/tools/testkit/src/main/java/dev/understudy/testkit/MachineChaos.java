@@ -107,7 +107,8 @@ public final class MachineChaos<C, R, S> {
       throw new IllegalArgumentException("a test needs at least 1 seed, not " + seeds);
     }
     new Determinism<>(machines, commands, ignored)
-        .check(seeds, () -> play(new MachineSubject<>(machines, commands, invariants, null), seeds));
+        .check(
+            seeds, () -> play(new MachineSubject<>(machines, commands, invariants, null), seeds));
     if (previous != null) {
       previous.run(seeds);
       Upgrade<?, ?, ?> upgrade = previous.asUpgrade();

@@ -52,7 +52,8 @@ final class MachineSubject<C, R, S> implements Subject {
   private final Map<String, Predicate<S>> invariants;
   private final Class<? extends StateMachine<C, R, S>> type;
   private final ValueCodec<C> codec;
-  private final Upgrade<?, ?, ?> upgrade; // null if all members start with the same class as they end
+  private final Upgrade<?, ?, ?>
+      upgrade; // null if all members start with the same class as they end
 
   @SuppressWarnings("unchecked") // getClass() loses the type arguments
   MachineSubject(
@@ -144,7 +145,9 @@ final class MachineSubject<C, R, S> implements Subject {
 
     private RaftServer newServer(String name) {
       copies.put(name, machines.get());
-      servers.put(name, new RaftServer(old.contains(name) ? upgrade.machines.get() : copies.get(name), OPTIONS));
+      servers.put(
+          name,
+          new RaftServer(old.contains(name) ? upgrade.machines.get() : copies.get(name), OPTIONS));
       return servers.get(name);
     }
 

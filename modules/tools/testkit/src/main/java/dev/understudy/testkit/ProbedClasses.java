@@ -93,7 +93,9 @@ final class ProbedClasses extends ClassLoader {
    * comes from a field of that type, or is null or zero.
    */
   Object copyOf(Object original) throws ReflectiveOperationException {
-    if (original == null || original.getClass().isHidden() || original.getClass().isArray()) {
+    if (original == null
+        || original.getClass().isHidden()
+        || original.getClass().isArray()) {
       return original;
     }
     Class<?> type = loadClass(original.getClass().getName());
@@ -117,7 +119,9 @@ final class ProbedClasses extends ClassLoader {
           .findFirst()
           .orElse(null);
       arguments.add(
-          fields.remove(field) ? copyOf(field.get(original)) : Array.get(Array.newInstance(parameter, 1), 0));
+          fields.remove(field)
+              ? copyOf(field.get(original))
+              : Array.get(Array.newInstance(parameter, 1), 0));
     }
     reads.clear(); // an argument, such as the enclosing test, may read what it likes
     shortest.setAccessible(true);

@@ -60,7 +60,8 @@ final class Reference<C, R, S> {
         Codecs.isSame(states, after, restored.snapshot()),
         REPLACED,
         () -> "restoring " + after + " over " + before + " gave " + restored.snapshot());
-    if (actsAlike(twin, apply(twin, copy(commands, command)), expected)) { // or else apply is to blame
+    if (actsAlike(
+        twin, apply(twin, copy(commands, command)), expected)) { // or else apply is to blame
       checkSnapshot(before, command, expected);
     }
     unless(
@@ -75,7 +76,8 @@ final class Reference<C, R, S> {
     unless(
         expected.succeeded(),
         SAME_ANSWER,
-        () -> "the old class applied " + command + ", which got " + words(expected) + " from the new one");
+        () -> "the old class applied " + command + ", which got " + words(expected)
+            + " from the new one");
     checkInvariants(machine.snapshot());
   }
 
@@ -99,7 +101,8 @@ final class Reference<C, R, S> {
   }
 
   private boolean actsAlike(StateMachine<C, R, S> other, Future<R> answer, Future<R> expected) {
-    return isSame(results, expected, answer) && Codecs.isSame(states, machine.snapshot(), other.snapshot());
+    return isSame(results, expected, answer)
+        && Codecs.isSame(states, machine.snapshot(), other.snapshot());
   }
 
   void checkState(String member, S state) {

@@ -25,7 +25,8 @@ final class Upgrade<C, R, S> {
   private final Codecs<C, R, S> from;
 
   @SuppressWarnings("unchecked") // getClass() loses the type arguments
-  Upgrade(Supplier<? extends StateMachine<C, R, S>> machines, Function<RandomGenerator, C> commands) {
+  Upgrade(
+      Supplier<? extends StateMachine<C, R, S>> machines, Function<RandomGenerator, C> commands) {
     this.machines = machines;
     this.commands = commands;
     type = (Class<? extends StateMachine<C, R, S>>) machines.get().getClass();
@@ -39,25 +40,33 @@ final class Upgrade<C, R, S> {
     RandomStream random = new RandomStream(seed, "commands");
     String moment = "at the start";
     for (int number = 1; number <= COMMANDS; number++) {
-      T late = read("the new class cannot read the old state", from.states(), old.snapshot(), to.states());
+      T late = read(
+          "the new class cannot read the old state", from.states(), old.snapshot(), to.states());
       if (!Codecs.isSame(to.states(), late, next.snapshot())) {
         throw new AssertionError(SAME + moment + ", a member that is upgraded then has " + late
-            + ", and one that was upgraded before has " + next.snapshot() + ". Let only new commands"
+            + ", and one that was upgraded before has " + next.snapshot()
+            + ". Let only new commands"
             + " change a new field, or compute it from the old state with TypeRules.upgrade");
       }
       next.restore(late);
       C command = commands.apply(random);
-      D stored = read("the new class cannot read the old command", from.commands(), command, to.commands());
+      D stored = read(
+          "the new class cannot read the old command", from.commands(), command, to.commands());
       Future<R> expected = Reference.apply(old, Codecs.copy(from.commands(), command));
       Future<Q> given = Reference.apply(next, stored);
       Future<R> answer = given.failed()
           ? Future.failedFuture(given.cause())
-          : Future.succeededFuture(
-              read("an old client cannot read the new result", to.results(), given.result(), from.results()));
+          : Future.succeededFuture(read(
+              "an old client cannot read the new result",
+              to.results(),
+              given.result(),
+              from.results()));
       if (!Reference.isSame(from.results(), expected, answer)) {
-        throw new AssertionError(SAME + command + " got " + Reference.words(expected) + " from the old"
-            + " class, and " + Reference.words(answer) + " from the new one. Keep what an old command"
-            + " does, and add a new command");
+        throw new AssertionError(
+            SAME + command + " got " + Reference.words(expected) + " from the old"
+                + " class, and " + Reference.words(answer)
+                + " from the new one. Keep what an old command"
+                + " does, and add a new command");
       }
       moment = "after " + command;
     }
@@ -73,12 +82,14 @@ final class Upgrade<C, R, S> {
     return RaftClient.of(type, client).submit(from.commands().decode(json));
   }
 
-  private static <A, B> B read(String failure, ValueCodec<A> writer, A value, ValueCodec<B> reader) {
+  private static <A, B> B read(
+      String failure, ValueCodec<A> writer, A value, ValueCodec<B> reader) {
     String json = writer.encode(value);
     try {
       return reader.decode(json);
     } catch (IllegalArgumentException unreadable) {
-      throw new AssertionError(SAME + failure + " " + json + ": " + unreadable.getMessage(), unreadable);
+      throw new AssertionError(
+          SAME + failure + " " + json + ": " + unreadable.getMessage(), unreadable);
     }
   }
 }

@@ -139,7 +139,8 @@ class DeterminismTest {
     catches(place, () -> new Votes() {
       @Override
       Object answer() {
-        return Collections.max(votes.entrySet(), Map.Entry.comparingByValue()); // only a tie differs
+        return Collections.max(
+            votes.entrySet(), Map.Entry.comparingByValue()); // only a tie differs
       }
     });
     catches(place, () -> new Votes() {

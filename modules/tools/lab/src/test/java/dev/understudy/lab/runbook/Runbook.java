@@ -85,7 +85,9 @@ final class Runbook implements AfterEachCallback {
   }
 
   List<String> words(String text) {
-    return Arrays.stream(text.split(" ", -1)).map(word -> values.getOrDefault(word, word)).toList();
+    return Arrays.stream(text.split(" ", -1))
+        .map(word -> values.getOrDefault(word, word))
+        .toList();
   }
 
   private List<String> lines(String title, String kind) {
@@ -98,7 +100,9 @@ final class Runbook implements AfterEachCallback {
     Follows follows = test.getRequiredTestMethod().getAnnotation(Follows.class);
     if (follows != null && test.getExecutionException().isEmpty()) {
       for (String title : follows.value()) {
-        assertThat(unused.get(title)).as("what the test left out of '%s'", title).isEmpty();
+        assertThat(unused.get(title))
+            .as("what the test left out of '%s'", title)
+            .isEmpty();
       }
     }
   }

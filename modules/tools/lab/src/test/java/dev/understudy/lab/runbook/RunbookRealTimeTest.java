@@ -60,7 +60,8 @@ class RunbookRealTimeTest extends InEmptyProject {
   private static final String MACHINES = "A restore onto several machines";
   private static final String EXPIRED = "Certificates expire";
   private static final String UNNAMED = "A certificate lacks an address";
-  private static final int ATTEMPTS = 6; // a command gives up after 10 s, which a busy machine may need
+  private static final int ATTEMPTS =
+      6; // a command gives up after 10 s, which a busy machine may need
 
   @RegisterExtension
   final Runbook page = new Runbook();
@@ -143,7 +144,8 @@ class RunbookRealTimeTest extends InEmptyProject {
           throw new CancellationException();
         },
         progress -> {});
-    await(() -> catchThrowable(() -> interrupted.replace("athens")) instanceof CancellationException);
+    await(
+        () -> catchThrowable(() -> interrupted.replace("athens")) instanceof CancellationException);
     page.assertShows(INTERRUPTED, said("cluster status"));
     repair(INTERRUPTED);
   }
@@ -170,8 +172,11 @@ class RunbookRealTimeTest extends InEmptyProject {
     assertServed();
     must("cluster stop");
 
-    Map<String, String> members = ClusterFile.local("raft", Duration.ofSeconds(2), List.of("rome", "sparta"), 0).members();
-    page.let("LIST", members.entrySet().stream().map(Object::toString).collect(Collectors.joining(",")));
+    Map<String, String> members = ClusterFile.local(
+            "raft", Duration.ofSeconds(2), List.of("rome", "sparta"), 0)
+        .members();
+    page.let(
+        "LIST", members.entrySet().stream().map(Object::toString).collect(Collectors.joining(",")));
     for (String name : members.keySet()) {
       page.let("NAME", name);
       recover(MACHINES, "machine-of-" + name);
@@ -183,7 +188,8 @@ class RunbookRealTimeTest extends InEmptyProject {
   @Follows(NO_LEADER)
   @DisplayName("Replication elects nobody: when its leader is killed, promote makes another one")
   void replication() throws Exception {
-    assertThat(start("--protocol replication").err()).contains("--timeout applies only to the connections");
+    assertThat(start("--protocol replication").err())
+        .contains("--timeout applies only to the connections");
     kill("athens");
     await(() -> page.shows(NO_LEADER, said("cluster status")));
     repair(NO_LEADER);
@@ -237,7 +243,10 @@ class RunbookRealTimeTest extends InEmptyProject {
   }
 
   private void assertServed() throws Exception {
-    await(() -> call("cluster status").out().lines().allMatch(line -> line.matches("\\w+ +(leader|follower) .*")));
+    await(() -> call("cluster status")
+        .out()
+        .lines()
+        .allMatch(line -> line.matches("\\w+ +(leader|follower) .*")));
     must("client put toy owl");
     assertThat(must("client get bear").out()).isEqualTo("brown\n");
   }
@@ -304,14 +313,16 @@ class RunbookRealTimeTest extends InEmptyProject {
 
   /** No command makes certificates that end so soon. */
   private void endCertificates(Duration fromNow) throws ReflectiveOperationException {
-    Method renew = Certificates.class.getDeclaredMethod("renew", Path.class, Collection.class, Instant.class);
+    Method renew =
+        Certificates.class.getDeclaredMethod("renew", Path.class, Collection.class, Instant.class);
     renew.setAccessible(true);
     renew.invoke(null, data, List.of(), Instant.now().plus(fromNow));
   }
 
   /** Asks the member on the loopback interface under another name. */
   private String curl(String host) throws IOException {
-    String place = host + ":" + URI.create(Curl.url(data, "athens").orElseThrow()).getPort();
+    String place =
+        host + ":" + URI.create(Curl.url(data, "athens").orElseThrow()).getPort();
     String line = "curl -q -sS --noproxy * --cacert ca.crt --cert tls.crt --key tls.key --resolve "
         + place + ":127.0.0.1 https://" + place + "/kv/bear";
     Process curl = new ProcessBuilder(line.split(" ", -1))
@@ -368,7 +379,8 @@ class RunbookRealTimeTest extends InEmptyProject {
     Instant end = Instant.now().plus(Duration.ofMinutes(3));
     while (!condition.call()) {
       if (Instant.now().isAfter(end)) {
-        throw new AssertionError("waited in vain: " + said("cluster status") + (nodes.isEmpty() ? "" : complaints()));
+        throw new AssertionError(
+            "waited in vain: " + said("cluster status") + (nodes.isEmpty() ? "" : complaints()));
       }
       Thread.sleep(400);
     }

@@ -202,7 +202,8 @@ class RunbookScenarioTest {
   }
 
   private int sell(int items) {
-    return cluster.await(RaftClient.of(Till.class, cluster.client("alice")).submit(new Till.Sale(items)));
+    return cluster.await(
+        RaftClient.of(Till.class, cluster.client("alice")).submit(new Till.Sale(items)));
   }
 
   private RaftAdmin admin() {
@@ -210,7 +211,11 @@ class RunbookScenarioTest {
   }
 
   private String warnings() {
-    return String.join("\n", servers.values().stream().flatMap(server -> server.health().warnings().stream()).toList());
+    return String.join(
+        "\n",
+        servers.values().stream()
+            .flatMap(server -> server.health().warnings().stream())
+            .toList());
   }
 
   private void until(BooleanSupplier condition) {
