@@ -47,7 +47,7 @@ class RunbookScenarioTest {
     }
 
     @Override
-    public Integer apply(Sale sale) {
+    public Integer apply(Till.Sale sale) {
       sum += sale.items() * price;
       return sum;
     }
@@ -73,7 +73,7 @@ class RunbookScenarioTest {
     private int sum;
 
     @Override
-    public Integer apply(Sale sale) {
+    public Integer apply(TipJar.Sale sale) {
       sum += sale.items() + sale.tip();
       return sum;
     }
