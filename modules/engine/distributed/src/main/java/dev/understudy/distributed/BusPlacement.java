@@ -223,6 +223,8 @@ final class BusPlacement implements Placement {
     if (!isMember || !members().contains(process)) {
       headers.put(CARD, isMember ? directory.card() : bus.address().toString());
       headers.put(CLUSTER, clusterId());
+    } else if (!Envelope.nodeOf(envelope.from()).equals(options.name())) {
+      headers.put(CLUSTER, clusterId()); // a client inside a member, whose messages pass no gate
     }
     gate.flatMap(it -> it.stamp(envelope)).ifPresent(stamp -> headers.put(STAMP, stamp.header()));
     bundles.add(process, bytes, headers, cause -> {

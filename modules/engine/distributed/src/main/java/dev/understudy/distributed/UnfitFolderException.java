@@ -14,7 +14,8 @@ final class UnfitFolderException extends IllegalArgumentException {
   private final String command;
 
   UnfitFolderException(Path folder, String member, Admission.Unfit cause) {
-    super(problem(folder, member, cause) + REBUILD + "start it on an empty folder, with the list"
+    super(problem(folder, member, cause) + REBUILD + "start it on an empty folder with"
+        + " joining(), and call replace at a running EmbeddedMember; or start it with the list"
         + " that MemberList.replace returns at a running member. That is safe only for a node that"
         + " catches up on a new disk before it counts, such as RaftServer and Replica");
     problem = problem(folder, member, cause);

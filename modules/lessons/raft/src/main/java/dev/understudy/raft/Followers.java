@@ -40,6 +40,7 @@ final class Followers {
   }
 
   void followConfiguration() {
+    raft.releases.followConfiguration();
     byName.keySet().retainAll(raft.others);
     raft.nextIndex.keySet().retainAll(raft.others);
     raft.matchIndex.keySet().retainAll(raft.others);

@@ -8,8 +8,10 @@ import dev.understudy.raft.ServerMessage.ReleaseReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -49,6 +51,7 @@ final class Releases {
   // Volatile.
   private Table committed = new Table(new TreeMap<>()); // read again from snapshot and log
   private Table latest = committed; // on leaders: the last one in the log
+  private final Set<String> heard = new TreeSet<>(); // on leaders: who has told them in this term
   private long toldTerm; // its leader has confirmed what this member reads
 
   Releases(RaftServer raft) {
@@ -194,6 +197,7 @@ final class Releases {
 
   void becomeLeader() {
     latest = committed;
+    heard.clear();
     for (long index = raft.commitIndex + 1; index <= raft.log.lastIndex(); index++) {
       Request request = raft.log.get(index).request();
       if (request != null && request.wish().equals(WISH)) {
@@ -207,9 +211,27 @@ final class Releases {
 
   void onRelease(String follower, Release release) {
     if (own != null && raft.isReplyToLeader(follower, release.term())) {
+      heard.add(follower);
       learn(follower, HISTORIES.decode(release.forms()));
       raft.host.send(follower, new ReleaseReply(release.term(), release.forms().hashCode()));
     }
+  }
+
+  /** A member that comes back under the same name may run another release. */
+  void followConfiguration() {
+    heard.retainAll(raft.others);
+  }
+
+  /** True if this follower has said what it reads, and the next snapshot would say so too. */
+  boolean isCommitted(String follower) {
+    return own == null || (heard.contains(follower) && latest.equals(committed));
+  }
+
+  /** True if a voter runs the same release, so that all committed data is readable for it. */
+  boolean isLikeVoter(String follower) {
+    return own == null
+        || raft.voters.stream()
+            .anyMatch(voter -> saidBy(voter, latest).last().equals(saidBy(follower, latest).last()));
   }
 
   private void learn(String member, History history) {

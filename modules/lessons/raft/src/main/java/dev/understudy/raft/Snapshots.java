@@ -146,12 +146,20 @@ final class Snapshots {
     demands.clear();
   }
 
-  /** A voter gets the snapshot that is kept. A new member should get one that names it. */
+  /**
+   * A voter gets the snapshot that is kept. A new member should get one that names it. If no voter runs
+   * its release, it must: only by the {@link Releases} in that one can it tell what it cannot read.
+   */
   Optional<List<Piece>> forFollower(String follower) {
     Optional<List<Piece>> old = Optional.ofNullable(kept).filter(pieces -> last.index() > 0);
-    return old.isPresent() && !raft.admission.isLearner(follower)
-        ? old
-        : attempt(List.of(follower)).or(() -> old);
+    if (!raft.admission.isLearner(follower)) {
+      return old.or(() -> attempt(List.of(follower)));
+    } else if (!raft.releases.isCommitted(follower)) {
+      return Optional.empty();
+    }
+    return raft.releases.isLikeVoter(follower)
+        ? attempt(List.of(follower)).or(() -> old)
+        : attempt(List.of());
   }
 
   /** Keeps some entries that the snapshot covers, for followers that are only a little behind. */

@@ -15,6 +15,8 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @SuppressWarnings("SameNameButDifferent") // each release has its own record of the same name
 class ReleaseScenarioTest {
@@ -173,6 +175,36 @@ class ReleaseScenarioTest {
     shop.restart("delphi", Second::new);
     assertThat(shop.ended(added).result().voters()).contains("delphi");
     assertThat(shop.order(new Lend()).result()).isEqualTo(3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 12})
+  @DisplayName("A new member of a release that the cluster never ran does not drop a field")
+  void unknownOldLearner(int commands) {
+    try (Shelves young = new Shelves(1, 5, Second::new)) {
+      for (int i = 0; i < commands; i++) {
+        young.order(new Second.Add(1, "ada"));
+      }
+      young.cluster.crash("delphi");
+      young.cluster.loseDisk("delphi"); // or it would count as a release that removes the field
+      young.restart("delphi", Shelves.First::new);
+      Future<Configuration> added = young.admin().add("delphi");
+      young.pass(2000);
+      assertThat(added.isComplete()).isFalse();
+      assertThat(young.warnings("delphi")).contains("waits for its upgrade", "donor");
+      young.restart("delphi", Second::new);
+      assertThat(young.ended(added).result().voters()).contains("delphi");
+      assertThat(young.states()).containsExactly(young.state("delphi"));
+    }
+  }
+
+  @Test
+  @DisplayName("A release can also be rolled out by adding its members")
+  void newLearner() {
+    shop.add(12);
+    shop.restart("delphi", Second::new);
+    assertThat(shop.ended(shop.admin().add("delphi")).result().voters()).contains("delphi");
+    assertThat(shop.state("delphi")).contains("\"books\":12");
   }
 
   @Test

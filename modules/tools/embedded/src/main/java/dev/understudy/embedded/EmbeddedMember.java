@@ -4,6 +4,7 @@ import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Placement;
 import dev.understudy.coordination.SingletonJob;
+import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.JoinOptions;
 import dev.understudy.distributed.MemberList;
 import dev.understudy.raft.Configuration;
@@ -187,6 +188,11 @@ public final class EmbeddedMember<C, R> implements MeterBinder {
 
   /** Like {@link #add}, for a member that has lost its folder. That folder is never used again. */
   public Future<Configuration> replace(String name, String address) {
+    ClusterFile known = list().current();
+    if (!known.identity().seats().containsKey(name)) {
+      return Future.failedFuture(new IllegalArgumentException("there is no member '" + name
+          + "', only " + known.members().keySet() + ": add a new one instead"));
+    }
     return change(
         name,
         admin -> dismiss(admin, name)

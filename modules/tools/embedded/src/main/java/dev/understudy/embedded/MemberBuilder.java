@@ -9,7 +9,6 @@ import dev.understudy.distributed.MemberList;
 import dev.understudy.distributed.Tls;
 import dev.understudy.raft.RaftBackup;
 import dev.understudy.raft.RaftClient;
-import dev.understudy.raft.RaftMessage;
 import dev.understudy.raft.RaftOptions;
 import dev.understudy.raft.RaftServer;
 import dev.understudy.raft.StateMachine;
@@ -19,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -178,10 +178,15 @@ public final class MemberBuilder {
   }
 
   private JoinOptions asMember() {
-    return JoinOptions.member(
-            required(name, "name"), list(), required(folder, "folder"), RaftMessage.class)
-        .with(tls)
-        .boundTo(bind);
+    return new JoinOptions(
+        required(name, "name"),
+        list(),
+        Optional.of(required(folder, "folder")),
+        bind,
+        tls,
+        RaftServer.MESSAGES,
+        List.of(),
+        Optional.empty());
   }
 
   private RaftOptions raftOptions() {

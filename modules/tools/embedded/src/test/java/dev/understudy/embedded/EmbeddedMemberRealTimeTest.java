@@ -9,6 +9,7 @@ import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.DistributedCluster;
 import dev.understudy.distributed.JoinOptions;
 import dev.understudy.raft.KeyValueMachine;
+import dev.understudy.raft.OutcomeUnknownException;
 import dev.understudy.raft.RaftBackup;
 import dev.understudy.raft.RaftClient;
 import dev.understudy.raft.RaftMessage;
@@ -100,6 +101,8 @@ class EmbeddedMemberRealTimeTest {
     assertThat(restarted.replace("cyrene", addresses.get("cyrene")).await().voters())
         .hasSize(3);
     until(() -> empty.status().isReady());
+    assertThatThrownBy(() -> athens.replace("sirene", "127.0.0.1:1").await())
+        .hasMessageContaining("no member 'sirene'");
     assertThatThrownBy(() -> athens.remove("athens").await()).hasMessageContaining("ask another");
     assertThat(empty.remove("athens").await().voters()).containsExactly("byzantium", "cyrene");
     assertThatThrownBy(() -> athens.stopped().await()).hasMessageContaining("was removed");
@@ -156,6 +159,21 @@ class EmbeddedMemberRealTimeTest {
     until(() -> cyrene.status().isReady());
     assertThat(cluster("cyrene").connect(vertx, Sum.class).await().submit(2).await())
         .isEqualTo(7);
+  }
+
+  @Test
+  @DisplayName("The commands of a restored member never reach old members at the same addresses")
+  void oldMembersReturn() throws InterruptedException {
+    EmbeddedMember<Integer, Integer> byzantium = start(member("byzantium", "athens", "cyrene"));
+    EmbeddedMember<Integer, Integer> cyrene = start(member("cyrene", "athens", "byzantium"));
+    until(() -> byzantium.status().isReady() && cyrene.status().isReady());
+    byzantium.submit(5).await();
+    MemberBuilder restored = member("athens", "byzantium", "cyrene").deadline(TIMEOUT.multipliedBy(4));
+    restored.restore(byzantium.backup(data.resolve("backup")).await(), "monday");
+    EmbeddedMember<Integer, Integer> athens = start(restored);
+    assertThatThrownBy(() -> athens.submit(100).await())
+        .isInstanceOf(OutcomeUnknownException.class);
+    assertThat(byzantium.submit(1).await()).isEqualTo(6);
   }
 
   @Test

@@ -61,7 +61,8 @@ final class Upgrade<C, R, S> {
               to.results(),
               given.result(),
               from.results()));
-      if (!Reference.isSame(from.results(), expected, answer)) {
+      if (!Reference.isSame(from.results(), expected, answer)
+          && !(expected.succeeded() && isRest(expected.result(), given, to.results()))) {
         throw new AssertionError(
             SAME + command + " got " + Reference.words(expected) + " from the old"
                 + " class, and " + Reference.words(answer)
@@ -70,6 +71,12 @@ final class Upgrade<C, R, S> {
       }
       moment = "after " + command;
     }
+  }
+
+  /** True if the new result is the old one without the fields that the new release has removed. */
+  private <Q> boolean isRest(R old, Future<Q> given, ValueCodec<Q> results) {
+    Q rest = read("a new client cannot read the old result", from.results(), old, results);
+    return Reference.isSame(results, Future.succeededFuture(rest), given);
   }
 
   /** An old command as JSON. */

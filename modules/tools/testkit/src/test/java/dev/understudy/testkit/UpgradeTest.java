@@ -1,5 +1,6 @@
 package dev.understudy.testkit;
 
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.raft.StateMachine;
@@ -92,6 +93,43 @@ class UpgradeTest {
     public void restore(Integer state) {
       last = state;
     }
+  }
+
+  record Receipt(int sum, String note) {}
+
+  record ShortReceipt(int sum) {}
+
+  abstract static class Printer<R> implements StateMachine<Integer, R, Integer> {
+    @Override
+    public Integer snapshot() {
+      return 0;
+    }
+
+    @Override
+    public void restore(Integer state) {}
+  }
+
+  static final class Wordy extends Printer<Receipt> {
+    @Override
+    public Receipt apply(Integer cents) {
+      return new Receipt(cents, "thank you");
+    }
+  }
+
+  static final class Curt extends Printer<ShortReceipt> {
+    @Override
+    public ShortReceipt apply(Integer cents) {
+      return new ShortReceipt(cents);
+    }
+  }
+
+  @Test
+  @DisplayName("A release that removes a field of a result passes")
+  void shorterResult() {
+    assertThatCode(() -> MachineChaos.of(Wordy::new, random -> random.nextInt(9))
+            .upgradingTo(Curt::new, random -> random.nextInt(9))
+            .run(1))
+        .doesNotThrowAnyException();
   }
 
   private static MachineChaos<First.Pay, Integer, First.Till> first() {
