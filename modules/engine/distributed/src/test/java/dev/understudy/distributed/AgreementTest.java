@@ -6,6 +6,7 @@ import dev.understudy.distributed.IdentityMessage.Greeting;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
@@ -54,8 +55,8 @@ class AgreementTest {
     }
   }
 
-  private static TreeMap<String, String> addresses(String... names) {
-    TreeMap<String, String> addresses = new TreeMap<>();
+  private static SortedMap<String, String> addresses(String... names) {
+    SortedMap<String, String> addresses = new TreeMap<>();
     List.of(names).forEach(name -> addresses.put(name, SimulatedMembers.addressOf(name)));
     return addresses;
   }
