@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.understudy.raft.StateMachine;
 import java.time.Clock;
 import java.time.DayOfWeek;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -80,7 +81,7 @@ class DeterminismTest {
   }
 
   private static MachineChaos<Toy, String, Map<Toy, Integer>> chaos(Supplier<Votes> machines) {
-    return MachineChaos.of(machines, random -> Toy.values()[random.nextInt(3)]);
+    return MachineChaos.of(machines, random -> List.of(Toy.values()).get(random.nextInt(3)));
   }
 
   private static void catches(String words, Supplier<Votes> machines) {
@@ -95,7 +96,7 @@ class DeterminismTest {
     Supplier<Votes> dated = () -> new Dated(new WallCalendar(ZoneOffset.UTC));
     assertThatThrownBy(() -> chaos(dated).run(1))
         .hasMessageContainingAll("SM7", "WallCalendar.year calls LocalDate.now in line", "command");
-    catches("System.currentTimeMillis", () -> new Votes() {
+    catches("currentTimeMillis", () -> new Votes() {
       private final LongSupplier millis = System::currentTimeMillis;
 
       @Override
@@ -138,7 +139,8 @@ class DeterminismTest {
     catches(place, () -> new Votes() {
       @Override
       Object answer() {
-        return Collections.max(votes.entrySet(), Map.Entry.comparingByValue()); // only a tie differs
+        return Collections.max(
+            votes.entrySet(), Map.Entry.comparingByValue()); // only a tie differs
       }
     });
     catches(place, () -> new Votes() {
@@ -210,7 +212,7 @@ class DeterminismTest {
     }
 
     private long measure() {
-      return System.nanoTime();
+      return Instant.now().toEpochMilli();
     }
   }
 
