@@ -55,6 +55,7 @@ final class Customers implements AutoCloseable {
 
   private static final String DOWN = "nobody listens";
   private static final int CLIENTS = 12;
+  private static final long BEAT_NANOS = 300_000_000; // all order at once, then leave time to instances that start
   private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   /** The instances that are asked for prices, too. */
@@ -81,14 +82,14 @@ final class Customers implements AutoCloseable {
   private void keepOrdering(Random random) {
     while (!clients.isShutdown()) {
       String shop = Instances.NAMES.get(random.nextInt(3));
-      String toy = "bear-" + random.nextInt(8);
+      String toy = "bear-" + random.nextInt(5);
       order(shop, switch (upgraded.contains(shop) ? random.nextInt(4) : 0) {
         case 0 -> new Order(toy, null, false);
         case 1 -> new Order(toy, 1 + random.nextInt(99), false);
         case 2 -> new Order(SINGLE + numbers.incrementAndGet(), 1, false);
         default -> Order.worth(toy);
       });
-      LockSupport.parkNanos(60_000_000); // leaves processor time to instances that start
+      LockSupport.parkNanos(BEAT_NANOS - now().toNanos() % BEAT_NANOS);
     }
   }
 

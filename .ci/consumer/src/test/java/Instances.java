@@ -41,7 +41,7 @@ final class Instances implements AutoCloseable {
   /** Snapshots are frequent, so that the second release finds one, and commands after it. */
   private static MemberBuilder settings(String members, String name, Path folder) {
     return EmbeddedMember.inCluster("shop").members(members).name(name).folder(folder)
-        .options(raft -> raft.withSnapshotEvery(100));
+        .options(raft -> raft.withSnapshotEvery(40));
   }
 
   MemberBuilder settings(String name) {

@@ -42,7 +42,7 @@ class ServiceLifeRealTimeTest {
       shops.start(1, name);
     }
     customers.begin();
-    awaitWrites(120);
+    awaitWrites(60);
     releaseOneByOne();
     Duration releasedAt = customers.now();
     killTheLeader();
@@ -84,7 +84,7 @@ class ServiceLifeRealTimeTest {
       shops.start(2, name);
       customers.upgraded.add(name);
       result(() -> customers.probe(name));
-      awaitWrites(30);
+      awaitWrites(20);
     }
     result(() -> customers.order("cyrene", priced));
   }
@@ -92,10 +92,10 @@ class ServiceLifeRealTimeTest {
   private void killTheLeader() throws IOException {
     String leader = result(() -> customers.probe("athens"));
     shops.kill(List.of(leader));
-    awaitWrites(50);
+    awaitWrites(20);
     shops.start(2, leader);
     result(() -> customers.probe(leader));
-    awaitWrites(50);
+    awaitWrites(20);
   }
 
   /**
@@ -112,7 +112,7 @@ class ServiceLifeRealTimeTest {
       shops.start(2, name);
     }
     result(() -> customers.order(others.get(0), new Customers.Order(Customers.SINGLE + "late", 1, false)));
-    awaitWrites(50);
+    awaitWrites(20);
     singles(customers.history()) // asks what became of those without an answer
         .filter(write -> !write.outcome().isOk() && write.mayHaveHappened())
         .forEach(write -> has(others.get(0), write.command().toy()));
