@@ -164,16 +164,22 @@ class EmbeddedMemberRealTimeTest {
   @Test
   @DisplayName("The commands of a restored member never reach old members at the same addresses")
   void oldMembersReturn() throws InterruptedException {
-    EmbeddedMember<Integer, Integer> byzantium = start(member("byzantium", "athens", "cyrene"));
-    EmbeddedMember<Integer, Integer> cyrene = start(member("cyrene", "athens", "byzantium"));
+    MemberBuilder second = member("byzantium", "athens", "cyrene");
+    MemberBuilder third = member("cyrene", "athens", "byzantium");
+    EmbeddedMember<Integer, Integer> byzantium = start(second);
+    EmbeddedMember<Integer, Integer> cyrene = start(third);
     until(() -> byzantium.status().isReady() && cyrene.status().isReady());
     byzantium.submit(5).await();
-    MemberBuilder restored = member("athens", "byzantium", "cyrene").deadline(TIMEOUT.multipliedBy(4));
-    restored.restore(byzantium.backup(data.resolve("backup")).await(), "monday");
+    Future.all(byzantium.close(), cyrene.close()).await();
+    MemberBuilder restored = member("athens", "byzantium", "cyrene").deadline(Duration.ofSeconds(2));
+    restored.restore(second.salvage(), "monday");
     EmbeddedMember<Integer, Integer> athens = start(restored);
+
+    List<EmbeddedMember<Integer, Integer>> old = List.of(start(second), start(third));
+    until(() -> old.stream().allMatch(one -> one.status().isReady()));
     assertThatThrownBy(() -> athens.submit(100).await())
         .isInstanceOf(OutcomeUnknownException.class);
-    assertThat(byzantium.submit(1).await()).isEqualTo(6);
+    assertThat(old.get(0).submit(1).await()).isEqualTo(6);
   }
 
   @Test

@@ -286,11 +286,11 @@ public final class ClusterBackup {
     String start = names.isEmpty()
         ? "./lab cluster start --data " + data
         : "./lab node " + (names.size() == 1 ? names.get(0) : "NAME") + " --data " + data;
-    return "It is a new cluster: "
+    return "It is a new cluster of " + String.join(", ", list.members().keySet()) + ": "
         + (List.of("raft", "replication").contains(list.protocol())
             ? start
             : "start the application on the folders in " + data + ", as the cluster '"
-                + list.protocol() + "' of " + list.members().keySet())
+                + list.protocol() + "'")
         + (names.isEmpty()
             ? ""
             : "\nIts id must be " + list.identity().id() + " on every machine.");

@@ -89,8 +89,7 @@ final class KeyValueRoutes {
       if (change.holds(found)) {
         tag(exchange, value);
         exchange.send(200, JsonObject.of("previous", found));
-      } else {
-        tag(exchange, found);
+      } else { // without a tag, or a client that saves tags would release another one's lock
         exchange.send(412, JsonObject.of("refused", "the condition does not hold", "found", found));
       }
     });

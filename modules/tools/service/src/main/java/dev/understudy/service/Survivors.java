@@ -121,7 +121,9 @@ final class Survivors {
     StoredJournal journal = DistributedCluster.journalIn(folder);
     boolean isReplica = list.protocol().equals(ProcessProtocol.REPLICATION.word());
     Copy copy = isReplica ? ofReplica(folder, journal) : ofRaft(folder, journal);
-    journal.flaws().forEach(flaw -> troubles.add("Damage in " + folder + ": " + flaw + "."));
+    if (!folder.getFileName().toString().matches(".*\\.old-\\d+")) { // known to be out of use
+      journal.flaws().forEach(flaw -> troubles.add("Damage in " + folder + ": " + flaw + "."));
+    }
     if (journal.isWhole() && journal.state(Disks.class).map(Disks::joined).orElse(true)) {
       member.ifPresent(it -> whole.merge(it.name(), copy, BinaryOperator.maxBy(UP_TO_DATE)));
     }

@@ -162,6 +162,10 @@ class MemberHttpRealTimeTest {
       assertThat(answers.stream().map(answer -> answer.join().statusCode()))
           .containsOnly(200, 412)
           .containsOnlyOnce(200);
+      assertThat(answers)
+          .as("a loser that got the winner's tag could release its lock")
+          .allMatch(answer -> answer.join().headers().firstValue("ETag").isPresent()
+              == (answer.join().statusCode() == 200));
     }
   }
 
