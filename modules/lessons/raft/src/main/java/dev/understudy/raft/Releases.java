@@ -231,7 +231,8 @@ final class Releases {
   boolean isLikeVoter(String follower) {
     return own == null
         || raft.voters.stream()
-            .anyMatch(voter -> saidBy(voter, latest).last().equals(saidBy(follower, latest).last()));
+            .anyMatch(voter ->
+                saidBy(voter, latest).last().equals(saidBy(follower, latest).last()));
   }
 
   private void learn(String member, History history) {

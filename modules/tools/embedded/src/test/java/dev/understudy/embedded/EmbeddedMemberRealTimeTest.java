@@ -171,7 +171,8 @@ class EmbeddedMemberRealTimeTest {
     until(() -> byzantium.status().isReady() && cyrene.status().isReady());
     byzantium.submit(5).await();
     Future.all(byzantium.close(), cyrene.close()).await();
-    MemberBuilder restored = member("athens", "byzantium", "cyrene").deadline(Duration.ofSeconds(2));
+    MemberBuilder restored =
+        member("athens", "byzantium", "cyrene").deadline(Duration.ofSeconds(2));
     restored.restore(second.salvage(), "monday");
     EmbeddedMember<Integer, Integer> athens = start(restored);
 

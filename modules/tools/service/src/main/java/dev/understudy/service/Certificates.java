@@ -154,7 +154,7 @@ public final class Certificates {
   /** True if an HTTP client accepts the certificate at this host. */
   static boolean names(X509Certificate certificate, String host) {
     return hosts(certificate).stream()
-        .anyMatch(named -> named.contains(":") && host.contains(":")
+        .anyMatch(named -> (named.contains(":") && host.contains(":"))
             ? Signer.host(named).equals(Signer.host(host)) // IPv6 has many spellings
             : named.equalsIgnoreCase(host) || named.equals(host.replaceFirst("^[^.]+", "*")));
   }
