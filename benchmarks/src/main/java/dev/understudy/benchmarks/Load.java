@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -31,7 +32,7 @@ final class Load {
 
   // Touched on the leader's loop only, until it has ended.
   private final Histogram latencyNanos = new Histogram(TimeUnit.MINUTES.toNanos(1), 3);
-  private long acknowledged;
+  private final AtomicLong acknowledged = new AtomicLong(); // waiting threads watch it
   private int underWay;
 
   private long cpuNanosBefore;
@@ -67,10 +68,14 @@ final class Load {
     });
   }
 
-  /** Waits until another batch is acknowledged. */
+  /** Waits until another batch is acknowledged. A busy machine may take any time, unless it stalls. */
   void awaitBatch() throws InterruptedException, TimeoutException {
-    if (!batches.tryAcquire(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-      throw new TimeoutException("no batch of writes within " + PATIENCE_SECONDS + " s");
+    long before = acknowledged.get();
+    while (!batches.tryAcquire(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+      if (acknowledged.get() == before) {
+        throw new TimeoutException("no write was acknowledged within " + PATIENCE_SECONDS + " s");
+      }
+      before = acknowledged.get();
     }
     if (ended.isCompletedExceptionally()) {
       ended.join();
@@ -81,7 +86,7 @@ final class Load {
   void stop() {
     stopping = true;
     ended.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
-    cpuMicrosPerWrite = (cpuNanos() - cpuNanosBefore) / 1e3 / acknowledged;
+    cpuMicrosPerWrite = (cpuNanos() - cpuNanosBefore) / 1e3 / acknowledged.get();
   }
 
   /** A percentile of the latency. Call this after the end. */
@@ -108,8 +113,7 @@ final class Load {
   private void acknowledged(long beganNanos) {
     long now = System.nanoTime();
     latencyNanos.recordValue(now - beganNanos);
-    acknowledged++;
-    if (acknowledged % batch == 0) {
+    if (acknowledged.incrementAndGet() % batch == 0) {
       batches.release();
     }
     if (!stopping) {
