@@ -598,8 +598,6 @@
       <properties>
         <test.tags>thorough</test.tags>
         <test.tags.left.out/>
-        <!-- These run long enough for the optimizing compiler to pay off. -->
-        <test.jvm.flags>-XX:-OmitStackTraceInFastThrow -XX:+UseSerialGC -Xmx2g -Duser.extensions=u-nu-latn</test.jvm.flags>
       </properties>
     </profile>
     <profile>
