@@ -36,6 +36,7 @@ import java.util.stream.Stream;
  * seen since the previous one, on separate keys. At the end it reads every key again.
  */
 final class DrilledCluster implements Subject {
+  private static final int MAX_ORDERS = 6;
   private static final int KEYS = 2; // fewer than writers, so that these conflict
 
   private final ProcessProtocol protocol;
@@ -160,14 +161,28 @@ final class DrilledCluster implements Subject {
         () -> Optional.of(member).filter(name -> OperatorClient.isReady(data, name)));
   }
 
+  /** An order gives up when a step stalls for ten seconds, as it may on a loaded machine. */
+  private static void order(Runnable order) {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        order.run();
+        return;
+      } catch (IllegalStateException stalled) {
+        if (attempt == MAX_ORDERS || Thread.currentThread().isInterrupted()) {
+          throw stalled;
+        }
+      }
+    }
+  }
+
   /** Kills the leader, deletes its folder, and repairs the cluster as an operator would. */
   void wipeAndReplaceLeader() {
     String victim = leader();
     killing(victim).run();
     TemporaryFiles.delete(folder(victim));
-    operator.replace(victim);
+    order(() -> operator.replace(victim));
     if (protocol == ProcessProtocol.RAFT) {
-      operator.transfer(victim); // so that the next reads come from the new folder
+      order(() -> operator.transfer(victim)); // so that the next reads come from the new folder
     }
   }
 
