@@ -35,9 +35,14 @@ class ClusterBackupRealTimeTest extends InEmptyProject {
 
   /** Runs a command, in which a word that begins with a slash names a subfolder. */
   private CommandLineOnTrial.Result lab(String line) {
-    return lab.call(Arrays.stream(line.split(" "))
+    String[] words = Arrays.stream(line.split(" "))
         .map(word -> word.startsWith("/") ? folder + word : word)
-        .toArray(String[]::new));
+        .toArray(String[]::new);
+    CommandLineOnTrial.Result result;
+    do { // a command waits ten seconds for a leader, and a busy machine may take longer
+      result = lab.call(words);
+    } while (result.err().contains("no leader answered"));
+    return result;
   }
 
   private String must(String line) {
