@@ -191,7 +191,7 @@ final class DrilledCluster implements Subject {
     for (String member : names) {
       boolean leads = leader().equals(member);
       if (leads && protocol == ProcessProtocol.RAFT) {
-        operator.transfer(follower());
+        order(() -> operator.transfer(follower()));
       }
       killing(member).run();
       if (leads) {
