@@ -28,7 +28,7 @@ final class Releases {
   /** The beginning of the piece of a snapshot with a {@link Table}. */
   static final String PIECE = "releases ";
 
-  /** What one release reads, as {@link ValueCodec#form} describes it. */
+  /** The {@link ValueCodec#form forms} of the commands and the state of one release. */
   record Forms(String commands, String state) {}
 
   /** The releases that a member has run, the present one last. A rollback removes those after it. */
