@@ -124,6 +124,15 @@ final class LivingDisk implements Disk {
     }
 
     @Override
+    public void reserve(int bytes) {
+      synchronized (LivingDisk.this) {
+        if (!isDead) {
+          file.reserve(bytes);
+        }
+      }
+    }
+
+    @Override
     public Future<Void> sync() {
       synchronized (LivingDisk.this) {
         return isDead ? never() : unlessDead(file.sync());

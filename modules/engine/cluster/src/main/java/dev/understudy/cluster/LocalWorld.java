@@ -84,7 +84,7 @@ final class LocalWorld implements ClusterWorld {
   private final Placement placement; // null if all nodes are here, on the one Vertx
   private final Map<Vertx, EventBus> buses = new ConcurrentHashMap<>(); // with our codec
   private final Map<String, LocalDisk> disks = new ConcurrentHashMap<>();
-  private final RecordCodec codec = new RecordCodec();
+  private final RecordCodec codec = new RecordCodec().binary();
   private final RecentEntries recentEntries = new RecentEntries();
   private final CompletableFuture<Void> failure = new CompletableFuture<>();
   private volatile DropListener dropListener = (envelope, reason) -> {};

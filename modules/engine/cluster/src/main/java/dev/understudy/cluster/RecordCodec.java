@@ -29,6 +29,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import io.vertx.core.buffer.Buffer;
+import java.io.ByteArrayOutputStream;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.time.Duration;
@@ -37,6 +38,7 @@ import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -45,6 +47,8 @@ import java.util.function.Function;
  * {"Put":{"key":"paw","value":"left"}}}, so no class name is ever read. A duration is a text such
  * as {@code "PT0.25S"}. It refuses unknown and missing fields, which the message names, and values
  * of a wrong type.
+ *
+ * <p>Real disks and sockets get the same values in a {@link #binary} form, which is quicker.
  */
 public final class RecordCodec {
   /** The longest JSON text that is written or read, in bytes. */
@@ -52,19 +56,40 @@ public final class RecordCodec {
 
   static final int DEEPEST = 200; // reading 1000 levels overflows the stack
 
-  /**
-   * Everything that can be written can be read, even if a single name or number has the full
-   * length.
-   */
-  private final JsonMapper mapper = mapper(StreamReadConstraints.builder()
-          .maxNestingDepth(DEEPEST)
-          .maxDocumentLength(MOST_BYTES)
-          .maxStringLength(MOST_BYTES)
-          .maxNameLength(MOST_BYTES)
-          .maxNumberLength(MOST_BYTES))
-      .build();
+  private final JsonMapper mapper;
+  private final ObjectWriter writer;
+  private final boolean isBinary;
 
-  private final ObjectWriter writer = mapper.writer();
+  /**
+   * Creates a codec for JSON. Everything that can be written can be read, even if a single name or
+   * number has the full length.
+   */
+  public RecordCodec() {
+    this(
+        mapper(StreamReadConstraints.builder()
+                .maxNestingDepth(DEEPEST)
+                .maxDocumentLength(MOST_BYTES)
+                .maxStringLength(MOST_BYTES)
+                .maxNameLength(MOST_BYTES)
+                .maxNumberLength(MOST_BYTES))
+            .build(),
+        false);
+  }
+
+  private RecordCodec(JsonMapper mapper, boolean isBinary) {
+    this.mapper = mapper;
+    this.writer = mapper.writer();
+    this.isBinary = isBinary;
+  }
+
+  /**
+   * A codec that writes records as CBOR (RFC 8949), with the names and the nesting of their JSON. It
+   * reads both forms by the same rules. A record with a map, a set, a time, a fraction or an annotation
+   * stays JSON.
+   */
+  public RecordCodec binary() {
+    return new RecordCodec(mapper, true);
+  }
 
   /** The format, with these limits on what is read. */
   static JsonMapper.Builder mapper(StreamReadConstraints.Builder limits) {
@@ -105,6 +130,9 @@ public final class RecordCodec {
    * them does not have to wait for it.
    */
   public void prepare(Class<?> type) {
+    if (isBinary) {
+      BinaryForm.prepare(type);
+    }
     if (type.isSealed()) {
       for (Class<?> permitted : type.getPermittedSubclasses()) {
         prepare(permitted);
@@ -123,14 +151,19 @@ public final class RecordCodec {
   }
 
   byte[] bytes(Object value) {
-    return encode(value, writer);
+    return asBinary(value, value == null ? Object.class : value.getClass()).orElseGet(() -> encode(value, writer));
   }
 
   /**
    * Writes a value for a field of this type; if that is a sealed interface, with the record's name.
    */
   public Buffer encode(Object value, Class<?> declared) {
-    return Buffer.buffer(encode(value, mapper.writerFor(declared)));
+    return Buffer.buffer(
+        asBinary(value, declared).orElseGet(() -> encode(value, mapper.writerFor(declared))));
+  }
+
+  private Optional<byte[]> asBinary(Object value, Class<?> declared) {
+    return isBinary ? BinaryForm.encode(value, declared) : Optional.empty();
   }
 
   private static byte[] encode(Object value, ObjectWriter writer) {
@@ -165,8 +198,15 @@ public final class RecordCodec {
       throw new IllegalArgumentException(
           "not read as " + type.getSimpleName() + ": longer than " + MOST_BYTES + " bytes");
     }
+    byte[] bytes = json.getBytes();
+    return isBinary && Cbor.isMap(bytes)
+        ? BinaryForm.decode(bytes, type).orElseGet(() -> fromJson(bytes, type))
+        : fromJson(bytes, type);
+  }
+
+  private <R> R fromJson(byte[] bytes, Class<R> type) {
     try {
-      R value = mapper.readValue(json.getBytes(), type);
+      R value = mapper.readValue(asJson(bytes), type);
       if (value == null) {
         throw new IllegalArgumentException(
             "expected a " + type.getSimpleName() + " but the text is null");
@@ -181,6 +221,22 @@ public final class RecordCodec {
     } catch (IOException impossible) {
       throw new IllegalStateException("reading from memory failed", impossible);
     }
+  }
+
+  /** The JSON of a record in either form. */
+  byte[] asJson(byte[] bytes) throws IOException {
+    if (!isBinary || !Cbor.isMap(bytes)) {
+      return bytes;
+    }
+    ByteArrayOutputStream json = new ByteArrayOutputStream();
+    try (JsonGenerator to = mapper.createGenerator(json)) {
+      Cbor.Reader from = new Cbor.Reader(bytes);
+      from.copyTo(to);
+      from.require(from.isAtEnd());
+    } catch (IllegalArgumentException wrong) {
+      throw new CharConversionException(wrong.getMessage());
+    }
+    return json.toByteArray();
   }
 
   /** Jackson's message without its hint at a setting that users cannot change. */

@@ -57,7 +57,7 @@ public final class StoredJournal {
   }
 
   private static WalContent newContent() {
-    return new WalContent(new RecordCodec(), WalRules.KEPT);
+    return new WalContent(new RecordCodec().binary(), WalRules.KEPT);
   }
 
   /** Writes it to an empty disk, and succeeds when it is durable. */

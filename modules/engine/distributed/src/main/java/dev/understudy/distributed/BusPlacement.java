@@ -48,6 +48,7 @@ final class BusPlacement implements Placement {
   private static final String CLUSTER = "cluster"; // a header between clients and members: the id
   private static final String CARD = "card"; // a header, see Directory
   private static final String STAMP = "stamp"; // a header, see Gate
+  private static final String BINARY = "binary"; // a header of JSON, whose sender reads both forms
   private static final long KNOCK_MILLIS = 200;
 
   /** Asks a member's process whether it is there. It answers with the same. */
@@ -203,7 +204,7 @@ final class BusPlacement implements Placement {
   @Override
   public void send(Envelope envelope) {
     try {
-      Buffer bytes = codec.encode(envelope);
+      Buffer bytes = codec.encode(envelope, directory.readsBinary(processOf(envelope.to())));
       if (isTooLong(envelope, bytes)) {
         refuse(envelope, (Request) envelope.message());
       } else {
@@ -225,6 +226,9 @@ final class BusPlacement implements Placement {
       headers.put(CLUSTER, clusterId());
     } else if (!Envelope.nodeOf(envelope.from()).equals(options.name())) {
       headers.put(CLUSTER, clusterId()); // a client inside a member, whose messages pass no gate
+    }
+    if (!EnvelopeJson.isBinary(bytes)) {
+      headers.put(BINARY, "");
     }
     gate.flatMap(it -> it.stamp(envelope)).ifPresent(stamp -> headers.put(STAMP, stamp.header()));
     bundles.add(process, bytes, headers, cause -> {
@@ -251,10 +255,13 @@ final class BusPlacement implements Placement {
 
   /**
    * A request that is too long to replicate would block the log: followers could never get past it.
+   * The limit is for its JSON, which a long batch becomes.
    */
-  private static boolean isTooLong(Envelope envelope, Buffer bytes) {
+  private boolean isTooLong(Envelope envelope, Buffer bytes) {
     return envelope.message() instanceof Request
-        && bytes.length() > MOST_REQUEST_BYTES + ROOM_BYTES;
+        && bytes.length() > MOST_REQUEST_BYTES / 8
+        && (bytes.length() > MOST_REQUEST_BYTES + ROOM_BYTES
+            || (EnvelopeJson.isBinary(bytes) && isTooLong(envelope, codec.encode(envelope))));
   }
 
   /** Rejects the request for good, because a retry would fail, too. */
@@ -278,7 +285,9 @@ final class BusPlacement implements Placement {
         onForeign(envelope, headers.get(CARD));
         return;
       }
-      onHeard(processOf(envelope.from()), headers.get(CARD));
+      String sender = processOf(envelope.from());
+      directory.learnForm(sender, EnvelopeJson.isBinary(bytes) || headers.contains(BINARY));
+      onHeard(sender, headers.get(CARD));
       if (!(envelope.message() instanceof Knock)) {
         deliver(envelope, headers.get(STAMP), bytes.length());
       } else if (envelope.answers() == 0) {

@@ -4,8 +4,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
@@ -18,6 +20,7 @@ final class Directory {
   static final int MOST_GUESTS = 4096;
 
   private final Map<String, Address> guests = new LinkedHashMap<>(); // the longest silent first
+  private final Set<String> binary = ConcurrentHashMap.newKeySet();
   private ClusterFile list;
   private SortedMap<String, String> members;
   private volatile List<String> names;
@@ -45,6 +48,22 @@ final class Directory {
     return Optional.ofNullable(members.getOrDefault(process, list.clients().get(process)))
         .map(Address::of)
         .or(() -> Optional.ofNullable(guests.get(process)));
+  }
+
+  /** True if the last message of this process said so. One of release 0.3 reads only JSON. */
+  boolean readsBinary(String process) {
+    return binary.contains(process);
+  }
+
+  void learnForm(String process, boolean readsBinary) {
+    if (!readsBinary) {
+      binary.remove(process);
+    } else if (!binary.contains(process)) {
+      if (binary.size() > MOST_GUESTS) {
+        binary.clear(); // each is known again with its next message
+      }
+      binary.add(process);
+    }
   }
 
   /** What a member tells clients. */

@@ -13,22 +13,25 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Encodes envelopes as bytes: names and numbers first, then the message as JSON. A message belongs
+ * Encodes envelopes as bytes: names and numbers first, then the message as JSON, or in its
+ * {@link RecordCodec#binary} form for a process that reads that. A message belongs
  * to a family: its outermost sealed interface, or else its own record. The receiver looks the name
  * of the family up among those that it expects, so no class is ever loaded by a name from the network.
  */
 final class EnvelopeJson {
   private static final byte VERSION = 1;
+  private static final byte BINARY = 3; // 2 begins a bundle
   private static final int NUMBERS = 2 * Long.BYTES;
   private static final int USUAL_HEAD = 192; // bytes before the JSON
 
   private final RecordCodec records = new RecordCodec();
+  private final RecordCodec binary = records.binary();
   private final Map<String, Class<?>> families = new ConcurrentHashMap<>(); // by name
   private final Map<Class<?>, Family> byRecord = new ConcurrentHashMap<>();
   private final Set<Class<?>> expected = ConcurrentHashMap.newKeySet();
-  private volatile Encoded lastEncoded = new Encoded("", Buffer.buffer());
+  private volatile Encoded lastEncoded = new Encoded("", false, Buffer.buffer());
 
-  private record Encoded(Object message, Buffer json) {}
+  private record Encoded(Object message, boolean isBinary, Buffer json) {}
 
   private record Family(String name, Class<?> type) {
     static Family of(Class<?> type) {
@@ -63,7 +66,7 @@ final class EnvelopeJson {
     if (!expected.contains(type) && (type.isSealed() || type.isRecord())) {
       MessageTypes.check(type);
       MessageTypes.leaves(type).map(Family::of).forEach(this::register);
-      records.prepare(type); // now, because the first use is slow and would delay an election
+      binary.prepare(type); // now, because the first use is slow and would delay an election
       expected.add(type);
     }
   }
@@ -82,14 +85,19 @@ final class EnvelopeJson {
    * @throws IllegalArgumentException if its message is too long or cannot travel as JSON
    */
   Buffer encode(Envelope envelope) {
+    return encode(envelope, false);
+  }
+
+  /** The same, and binary if the receiver reads that. */
+  Buffer encode(Envelope envelope, boolean isBinary) {
     expect(envelope.message().getClass());
     Family family = byRecord.computeIfAbsent(envelope.message().getClass(), Family::of);
     Encoded last = lastEncoded; // a leader sends the same entries to each follower
-    Buffer json = last.message().equals(envelope.message())
+    Buffer json = last.isBinary() == isBinary && last.message().equals(envelope.message())
         ? last.json()
-        : records.encode(envelope.message(), family.type());
-    lastEncoded = new Encoded(envelope.message(), json);
-    Buffer buffer = Buffer.buffer(USUAL_HEAD + json.length()).appendByte(VERSION);
+        : (isBinary ? binary : records).encode(envelope.message(), family.type());
+    lastEncoded = new Encoded(envelope.message(), isBinary, json);
+    Buffer buffer = Buffer.buffer(USUAL_HEAD + json.length()).appendByte(isBinary ? BINARY : VERSION);
     appendText(buffer, family.name());
     appendText(buffer, envelope.from());
     appendText(buffer, envelope.to());
@@ -103,9 +111,9 @@ final class EnvelopeJson {
    */
   Envelope decode(Buffer bytes) {
     try {
-      if (bytes.getByte(0) != VERSION) {
+      if (bytes.getByte(0) != VERSION && !isBinary(bytes)) {
         throw new IllegalArgumentException(
-            "an envelope of version " + bytes.getByte(0) + ", and this process reads " + VERSION);
+            "an envelope of version " + bytes.getByte(0) + ", and this process reads " + VERSION + " and " + BINARY);
       }
       Reader reader = new Reader(bytes);
       String name = reader.text();
@@ -119,10 +127,14 @@ final class EnvelopeJson {
       long id = bytes.getLong(reader.at);
       long answers = bytes.getLong(reader.at + Long.BYTES);
       Buffer json = bytes.slice(reader.at + NUMBERS, bytes.length());
-      return new Envelope(id, from, to, answers, records.decode(json, family));
+      return new Envelope(id, from, to, answers, binary.decode(json, family));
     } catch (IndexOutOfBoundsException tooShort) {
       throw new IllegalArgumentException("an envelope that is cut off", tooShort);
     }
+  }
+
+  static boolean isBinary(Buffer envelope) {
+    return envelope.getByte(0) == BINARY;
   }
 
   private static void appendText(Buffer buffer, String text) {

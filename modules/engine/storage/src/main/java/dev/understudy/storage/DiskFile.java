@@ -47,6 +47,13 @@ public interface DiskFile {
   void append(ByteBuffer bytes);
 
   /**
+   * Allows the disk to fill this many bytes after the end with zeros, which later appends overwrite.
+   * Their syncs are quicker, because the length in the file system stays. {@link #size} does not count
+   * the zeros, but after a crash they are part of the file. 0 removes them, as {@link #truncate} would.
+   */
+  default void reserve(int bytes) {}
+
+  /**
    * Writes the file to the disk.
    *
    * @return succeeds when everything that was appended or truncated before this call is durable. If

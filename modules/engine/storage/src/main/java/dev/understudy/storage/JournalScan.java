@@ -41,6 +41,7 @@ final class JournalScan {
   private long highestMark;
   private Damage damage;
   private boolean endsBehindBase;
+  private boolean endsInReserve;
   private String unneeded = "";
 
   JournalScan(
@@ -133,6 +134,11 @@ final class JournalScan {
     return endsBehindBase;
   }
 
+  /** True if the only damage is zeros at the very end, as {@link DiskFile#reserve} leaves them. */
+  boolean endsInReserve() {
+    return endsInReserve;
+  }
+
   /** What is wrong with records that the base covers, or "". */
   String unneeded() {
     return unneeded;
@@ -164,6 +170,7 @@ final class JournalScan {
           new Extent(segment.file().name(), segment.firstLsn(), lastLsn, offset, lastChecksum));
     }
     if (damage != null) {
+      endsInReserve = damage.segment() == index && offset < bytes.size() && bytes.isBlank(offset);
       highestMark = Math.max(highestMark, bytes.highestMark(offset));
     }
   }

@@ -17,6 +17,7 @@ import java.nio.file.StandardOpenOption;
 /** A file of a {@link RealDisk}. */
 final class RealFile implements DiskFile {
   private static final int READ_AT_ONCE = 256 << 10;
+  private static final int PAGE = 4 << 10; // larger writes make larger pages, which are slower to sync
 
   private final Vertx vertx;
   private final String name;
@@ -24,6 +25,7 @@ final class RealFile implements DiskFile {
   private final FileChannel channel;
   private final GroupCommit syncs;
   private long size; // volatile, because the file system knows it after a crash
+  private long reserved; // where the zeros after it end; volatile, because a crash ends the reserve
 
   RealFile(Vertx vertx, String name, Path path) throws IOException {
     this.vertx = vertx;
@@ -97,6 +99,23 @@ final class RealFile implements DiskFile {
     size = end;
   }
 
+  /** Renews the reserve when it is used up. On a full disk it is shorter. */
+  @Override
+  public void reserve(int bytes) {
+    if (bytes == 0 && reserved > size) {
+      truncate(size);
+    } else if (reserved <= size) {
+      ByteBuffer zeros = ByteBuffer.allocate(PAGE);
+      try {
+        for (reserved = size; reserved < size + bytes; ) {
+          reserved += channel.write(zeros.clear(), reserved);
+        }
+      } catch (IOException full) {
+        reserved = Math.max(reserved, size + 1); // a part may be written; the next append tells the cause
+      }
+    }
+  }
+
   @Override
   public Future<Void> sync() {
     return RealDisk.onCallersContext(vertx, syncs);
@@ -110,13 +129,15 @@ final class RealFile implements DiskFile {
     }
     RealDisk.unchecked(() -> channel.truncate(newSize));
     size = newSize;
+    reserved = 0;
   }
 
   @Override
   public void close() {
     RealDisk.unchecked(() -> {
-      channel.close();
-      return null;
+      try (channel) {
+        return reserved > size && channel.isOpen() ? channel.truncate(size) : null;
+      }
     });
   }
 

@@ -56,7 +56,7 @@ final class Recovery {
     scan.close();
     checkWhatIsPromised(scan, base, rules);
     JournalScan.Damage torn = scan.damage();
-    return torn == null
+    return torn == null || scan.endsInReserve()
         ? report(0, "", 0, "")
         : report(0, scan.segments().get(torn.segment()).file().name(), torn.offset(), torn.found());
   }

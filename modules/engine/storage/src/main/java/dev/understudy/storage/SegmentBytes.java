@@ -1,6 +1,7 @@
 package dev.understudy.storage;
 
 import java.nio.ByteBuffer;
+import java.util.stream.IntStream;
 
 /** The bytes of one segment in memory. The next segment reuses the array. */
 final class SegmentBytes {
@@ -33,6 +34,11 @@ final class SegmentBytes {
   /** The number of bytes after a header at this offset. */
   int behind(int offset) {
     return bytes.limit() - offset - RecordHeader.BYTES;
+  }
+
+  /** True if there are only zeros from this offset on. */
+  boolean isBlank(int from) {
+    return IntStream.range(from, size()).allMatch(offset -> bytes.get(offset) == 0);
   }
 
   /** True if the payload of the record at this offset matches its checksum. */

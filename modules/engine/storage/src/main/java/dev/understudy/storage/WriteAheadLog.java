@@ -79,6 +79,9 @@ public final class WriteAheadLog {
    */
   public record Opened(WriteAheadLog log, RecoveryReport report) {}
 
+  private static final int RESERVE = 256 << 10; // bytes of zeros; PostgreSQL fills a whole segment
+  private static final int SMALL = 16 << 10; // for larger writes the zeros cost more than they save
+
   private final Disk disk;
   private final Options options;
   private final JournalRules rules;
@@ -199,6 +202,9 @@ public final class WriteAheadLog {
         offset += length;
       }
       write(records, lsn, checksum);
+      if (records.limit() < SMALL) {
+        active.reserve(RESERVE);
+      }
     }
   }
 
@@ -299,6 +305,9 @@ public final class WriteAheadLog {
   private void beginSegmentIfFull() {
     if (active != null && !isFull && active.size() < options.segmentBytes()) {
       return;
+    }
+    if (active != null) {
+      active.reserve(0); // zeros between two records would be damage; the next flush syncs this first
     }
     DiskFile next = disk.open(SegmentNames.of(lastLsn + 1));
     if (active != null) {
