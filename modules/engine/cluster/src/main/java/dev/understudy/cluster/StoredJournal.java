@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 /** The journal of a node that does not run: what a backup reads, and what a restore writes. */
 public final class StoredJournal {
   private final List<Buffer> records;
+  private final WalContent all = newContent();
   private final Journal.Recovered content;
   private final long lsn;
   private final List<String> flaws;
@@ -24,7 +25,6 @@ public final class StoredJournal {
     this.lsn = lsn;
     this.flaws = List.copyOf(flaws);
     this.isWhole = isWhole;
-    WalContent all = newContent();
     records.forEach(all::take);
     content = all.found();
   }
@@ -91,6 +91,14 @@ public final class StoredJournal {
   /** The entries after {@link #start}. */
   public <E extends Record> List<E> log(Class<E> type) {
     return content.log(type);
+  }
+
+  /**
+   * Its content for people, one record in each line: the saved states, the snapshot with the index at
+   * which it ends, the entries with their indexes, and staged parts. This needs none of their classes.
+   */
+  public Stream<String> lines() {
+    return all.lines();
   }
 
   /** The number of its last record. */

@@ -3,16 +3,19 @@ package dev.understudy.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The content of a journal. Each record describes one change: a state saved, an entry appended, the
  * log truncated or replaced, a part staged. It holds the simple name of the type and the value as
- * JSON. Written and recovered records are processed in the same way, so a running node has exactly
+ * its {@link RecordCodec} writes it. Written and recovered records are processed in the same way, so a running node has exactly
  * the content that it would recover.
  */
 final class WalContent {
@@ -138,6 +141,24 @@ final class WalContent {
         snapshot,
         List.copyOf(entries),
         List.copyOf(staged));
+  }
+
+  /** The current content as text: for each record its kind, its type and its JSON. */
+  Stream<String> lines() {
+    Stream<String> log = IntStream.range(0, entries.size())
+        .mapToObj(i -> line("entry " + (start + 1 + i), entries.get(i)));
+    Stream<String> before = Stream.concat(
+        states.values().stream().map(state -> line("state", state)),
+        snapshot.stream().map(piece -> line("snapshot " + start, piece)));
+    return Stream.concat(Stream.concat(before, log), staged.stream().map(part -> line("staged", part)));
+  }
+
+  private String line(String kind, Buffer record) {
+    try {
+      return kind + " " + nameOf(record) + " " + new String(codec.asJson(valueOf(record).getBytes()), UTF_8);
+    } catch (IOException wrong) {
+      throw new IllegalArgumentException(kind + " of the journal is no record: " + wrong.getMessage(), wrong);
+    }
   }
 
   /** Releases the records of the snapshot, which are on the disk and no longer needed in memory. */

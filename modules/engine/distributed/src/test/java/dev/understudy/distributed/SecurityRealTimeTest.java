@@ -25,10 +25,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -69,6 +73,34 @@ class SecurityRealTimeTest {
     Client client = here.next();
     Asking.untilDone(here.cluster(), () -> client.put("paw", "left"));
     assertThat(Asking.untilDone(here.cluster(), () -> client.get("paw"))).isEqualTo("left");
+  }
+
+  @Test
+  @DisplayName("A process gets binary messages only while it says that it reads them")
+  void formOfAnswers() throws InterruptedException {
+    ClusterFile file = ClusterFile.read(cluster);
+    JoinOptions guest = JoinOptions.guest(file, BusPlacement.Knock.class);
+    Directory directory = new Directory(file);
+    EnvelopeJson codec = new EnvelopeJson(List.of());
+    BlockingQueue<Buffer> answers = new LinkedBlockingQueue<>();
+    Bus bus = Bus.open(guest, directory, new Troubles(directory, false));
+    try {
+      bus.receive(guest.name(), message -> answers.add((Buffer) message.body()));
+      Buffer knock = codec.encode(new Envelope(1, guest.name(), "athens", 0, new BusPlacement.Knock()));
+      List<Boolean> forms = new ArrayList<>(); // of the answers in order, without repetitions
+      while (forms.size() < 3) { // a knock may be lost
+        String header = forms.size() == 1 ? "binary" : "none, as in release 0.3";
+        var unused = bus.write("athens", knock, Map.of("card", bus.address().toString(), header, ""));
+        Buffer answer = answers.poll(1, TimeUnit.SECONDS);
+        if (answer != null
+            && (forms.isEmpty() || forms.get(forms.size() - 1) != EnvelopeJson.isBinary(answer))) {
+          forms.add(EnvelopeJson.isBinary(answer));
+        }
+        assertThat(forms).isIn(List.of(), List.of(false), List.of(false, true), List.of(false, true, false));
+      }
+    } finally {
+      bus.close();
+    }
   }
 
   /** The sockets of a process, of any protocol, as the lines that the kernel has about them. */

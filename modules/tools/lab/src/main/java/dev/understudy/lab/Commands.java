@@ -23,6 +23,7 @@ import dev.understudy.lab.notebooks.SiteCommand;
 import dev.understudy.lab.processes.ClassroomCommand;
 import dev.understudy.lab.processes.ClientCommand;
 import dev.understudy.lab.processes.ClusterCommand;
+import dev.understudy.lab.processes.JournalCommand;
 import dev.understudy.lab.processes.NodeCommand;
 import dev.understudy.lab.processes.OwnStoreTour;
 import dev.understudy.lab.runs.CheckHistoryCommand;
@@ -175,6 +176,8 @@ record Commands(
                 () -> new NodeCommand(console, interruption)),
             new Entry(
                 "client", "read and write in such a cluster", () -> new ClientCommand(console)),
+            new Entry(
+                "journal", "print a member's journal as text", () -> new JournalCommand(console)),
             new Entry(
                 "store",
                 "keep data in a store on this disk",
