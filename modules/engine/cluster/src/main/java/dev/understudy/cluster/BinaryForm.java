@@ -1,7 +1,5 @@
 package dev.understudy.cluster;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -28,6 +26,7 @@ abstract class BinaryForm {
   private static final int MOST_BYTES = RecordCodec.MOST_BYTES / 8; // so that its JSON fits, too
   private static final byte[] NULL = new Cbor.Writer().head(Cbor.SIMPLE, Cbor.NULL).bytes();
 
+  private static final ThreadLocal<Cbor.Writer> WRITER = ThreadLocal.withInitial(Cbor.Writer::new);
   private static final ClassValue<BinaryForm> OF_CLASS = new ClassValue<>() {
     @Override
     protected BinaryForm computeValue(Class<?> type) {
@@ -52,7 +51,7 @@ abstract class BinaryForm {
   static Optional<byte[]> encode(Object value, Class<?> declared) {
     try {
       require(value instanceof Record && declared.isInstance(value));
-      Cbor.Writer to = new Cbor.Writer();
+      Cbor.Writer to = WRITER.get().clear();
       OF_CLASS.get(declared).write(value, to, 0);
       require(to.size() <= MOST_BYTES);
       return Optional.of(to.bytes());
@@ -113,7 +112,9 @@ abstract class BinaryForm {
   }
 
   private static byte[] name(String name) {
-    return new Cbor.Writer().text(name.getBytes(UTF_8)).bytes();
+    Cbor.Writer to = new Cbor.Writer();
+    to.text(name);
+    return to.bytes();
   }
 
   private static void require(boolean isCovered) {
@@ -175,24 +176,12 @@ abstract class BinaryForm {
     @Override
     void write(Object value, Cbor.Writer to, int depth) {
       String text = (String) value;
-      require(text.length() <= MOST_BYTES);
-      byte[] utf8 = text.getBytes(UTF_8);
-      require(!hasSurrogate(text) || text.equals(new String(utf8, UTF_8))); // UTF-8 has no half pairs
-      to.text(utf8);
+      require(text.length() <= MOST_BYTES && to.text(text));
     }
 
     @Override
     Object read(Cbor.Reader from, int depth) {
       return from.text();
-    }
-
-    private static boolean hasSurrogate(String text) {
-      for (int i = 0; i < text.length(); i++) {
-        if (Character.isSurrogate(text.charAt(i))) {
-          return true;
-        }
-      }
-      return false;
     }
   }
 
@@ -237,7 +226,7 @@ abstract class BinaryForm {
 
     @Override
     void write(Object value, Cbor.Writer to, int depth) {
-      to.text(((Enum<?>) value).name().getBytes(UTF_8));
+      to.text(((Enum<?>) value).name());
     }
 
     @Override

@@ -36,7 +36,11 @@ final class Cbor {
 
   /** Collects values. */
   static final class Writer {
-    private byte[] bytes = new byte[256];
+    private static final int MAX_HEAD = 1 + Long.BYTES;
+    private static final int MAX_KEPT = 2 << 20; // bytes
+
+    private byte[] bytes = new byte[0];
+    private char[] chars = new char[0];
     private int size;
 
     Writer head(int kind, long number) {
@@ -53,8 +57,54 @@ final class Cbor {
       return value < 0 ? head(NEGATIVE, ~value) : head(POSITIVE, value);
     }
 
-    Writer text(byte[] utf8) {
-      return head(TEXT, utf8.length).raw(utf8);
+    /** Writes a text; false if it has half a surrogate pair, which UTF-8 cannot express. */
+    boolean text(String text) {
+      makeRoom(MAX_HEAD + 3 * text.length()); // bytes for each character
+      chars = chars.length < text.length() ? new char[text.length()] : chars;
+      text.getChars(0, text.length(), chars, 0);
+      int begin = size + MAX_HEAD;
+      int end = encode(text.length(), begin);
+      if (end >= 0) {
+        head(TEXT, end - begin);
+        System.arraycopy(bytes, begin, bytes, size, end - begin);
+        size += end - begin;
+      }
+      return end >= 0;
+    }
+
+    /** Unlike {@code String.getBytes} this allocates nothing, and replaces nothing with "?". */
+    private int encode(int count, int begin) {
+      char[] from = chars;
+      byte[] to = bytes;
+      int end = begin;
+      for (int i = 0; i < count; i++) {
+        int letter = from[i];
+        if (letter < 0x80) {
+          to[end++] = (byte) letter;
+          continue;
+        } else if (Character.isSurrogate(from[i])) {
+          letter = Character.codePointAt(from, i++, count);
+          if (letter <= Character.MAX_VALUE) {
+            return -1;
+          }
+        }
+        int more = letter < 0x800 ? 1 : letter < 0x10000 ? 2 : 3;
+        to[end++] = (byte) ((0xff80 >> more) | (letter >> (6 * more)));
+        while (more-- > 0) {
+          to[end++] = (byte) (0x80 | ((letter >> (6 * more)) & 0x3f));
+        }
+      }
+      return end;
+    }
+
+    /** Begins again, and lets go of the memory for a rare large value. */
+    Writer clear() {
+      size = 0;
+      if (bytes.length > MAX_KEPT) {
+        bytes = new byte[0];
+        chars = new char[0];
+      }
+      return this;
     }
 
     Writer raw(byte[] encoded) {
@@ -74,7 +124,7 @@ final class Cbor {
 
     private void makeRoom(int more) {
       if (bytes.length - size < more) {
-        bytes = Arrays.copyOf(bytes, Math.max(2 * bytes.length, size + more + 64));
+        bytes = Arrays.copyOf(bytes, Math.max(2 * bytes.length, size + more));
       }
     }
   }

@@ -566,10 +566,12 @@ final class LocalWorld implements ClusterWorld {
   private void arrived(Envelope envelope) {
     String to = envelope.to();
     Node node = running.get(nodeOf(to));
-    if (node != null && (to.equals(node.self()) || to.startsWith(node.sessionName()))) {
-      busOf(node.self()).send(address(node.self()), envelope, delivery);
-    } else {
+    if (node == null || !(to.equals(node.self()) || to.startsWith(node.sessionName()))) {
       dropListener.dropped(envelope, "crashed");
+    } else if (placement != null && node.life.hasStarted()) {
+      node.arrive(envelope);
+    } else {
+      busOf(node.self()).send(address(node.self()), envelope, delivery);
     }
   }
 

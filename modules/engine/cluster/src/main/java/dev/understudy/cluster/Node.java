@@ -467,6 +467,11 @@ public abstract non-sealed class Node extends DurableNode {
     turns.add(() -> handle(envelope));
   }
 
+  /** Takes a message among processes, where a second event bus would only add a hop. */
+  final void arrive(Envelope envelope) {
+    context.runOnContext(v -> turns.add(() -> handle(envelope)));
+  }
+
   /** Sends the message over the event bus. */
   final void transmit(Envelope envelope) {
     setting.world().transmit(vertx, envelope);

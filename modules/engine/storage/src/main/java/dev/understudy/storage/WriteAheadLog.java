@@ -357,7 +357,8 @@ public final class WriteAheadLog {
     }
     return synced.onSuccess(done -> {
       durable.add(covered, mark);
-      files.stream().filter(file -> !unsynced.contains(file)).forEach(DiskFile::close);
+      files.removeAll(unsynced);
+      files.forEach(DiskFile::close);
     });
   }
 
