@@ -259,9 +259,7 @@ final class BusPlacement implements Placement {
    */
   private boolean isTooLong(Envelope envelope, Buffer bytes) {
     return envelope.message() instanceof Request
-        && bytes.length() > MOST_REQUEST_BYTES / 8
-        && (bytes.length() > MOST_REQUEST_BYTES + ROOM_BYTES
-            || (EnvelopeJson.isBinary(bytes) && isTooLong(envelope, codec.encode(envelope))));
+        && codec.isLongerAsJson(envelope, bytes, MOST_REQUEST_BYTES + ROOM_BYTES);
   }
 
   /** Rejects the request for good, because a retry would fail, too. */

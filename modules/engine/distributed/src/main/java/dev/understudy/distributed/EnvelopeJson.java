@@ -22,6 +22,7 @@ final class EnvelopeJson {
   private static final byte VERSION = 1;
   private static final byte BINARY = 3; // 2 begins a bundle
   private static final int NUMBERS = 2 * Long.BYTES;
+  private static final int MOST_ESCAPED = 9; // bytes of JSON for one of the binary form
   private static final int USUAL_HEAD = 192; // bytes before the JSON
 
   private final RecordCodec records = new RecordCodec();
@@ -131,6 +132,19 @@ final class EnvelopeJson {
     } catch (IndexOutOfBoundsException tooShort) {
       throw new IllegalArgumentException("an envelope that is cut off", tooShort);
     }
+  }
+
+  /** True if the JSON of this encoded envelope exceeds a limit. It is only written if it might. */
+  boolean isLongerAsJson(Envelope envelope, Buffer bytes, int limit) {
+    if (!isBinary(bytes) || bytes.length() > limit || bytes.length() <= limit / MOST_ESCAPED) {
+      return bytes.length() > limit;
+    }
+    int most = USUAL_HEAD;
+    for (byte one : bytes.getBytes()) {
+      boolean mayBeEscaped = (one >= -16 && one < ' ') || one == '"' || one == '\\'; // from 0xf0: pairs
+      most += mayBeEscaped ? MOST_ESCAPED : 1;
+    }
+    return most > limit && encode(envelope).length() > limit;
   }
 
   static boolean isBinary(Buffer envelope) {
