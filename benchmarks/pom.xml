@@ -143,4 +143,47 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- benchmarks.jar names its libraries in target/lib, which is faster than packing them. -->
+      <id>jmh-jar</id>
+      <activation>
+        <property>
+          <name>!lab</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <version>3.1.0</version>
+            <executions>
+              <execution>
+                <phase>package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <manifestclasspath property="libraries" jarfile="target/benchmarks.jar">
+                      <classpath>
+                        <fileset dir="target/lib"/>
+                      </classpath>
+                    </manifestclasspath>
+                    <jar destfile="target/benchmarks.jar" basedir="target/classes">
+                      <manifest>
+                        <attribute name="Main-Class" value="org.openjdk.jmh.Main"/>
+                        <attribute name="Class-Path" value="${libraries}"/>
+                      </manifest>
+                    </jar>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -1,5 +1,6 @@
 package dev.understudy.benchmarks;
 
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import java.io.IOException;
@@ -9,7 +10,7 @@ import org.openjdk.jmh.runner.RunnerException;
 
 /**
  * Measures in a separate JVM: {@code BenchMain quick|full FOLDER HISTORIES PEERS PART…}. A part is
- * {@code modes}, {@code replication}, {@code failover}, {@code etcd}, {@code endurance},
+ * {@code modes}, {@code load}, {@code replication-disk}, {@code replication}, {@code failover}, {@code etcd}, {@code endurance},
  * {@code storage}, {@code simulator}, {@code crdt} or {@code
  * checker}, which judges the histories in the folder HISTORIES. Its report is written to {@code
  * FOLDER/PART.json} when it is complete. PEERS is the folder in which npm installs the libraries
@@ -27,7 +28,16 @@ public final class BenchMain {
     Path peers = Path.of(arguments[3]);
     Results results = new Results(folder);
     for (String part : List.of(arguments).subList(4, arguments.length)) {
-      results.add(part, measure(part, effort, histories, peers));
+      try {
+        results.add(part, measure(part, effort, histories, peers));
+      } catch (RunnerException failed) {
+        if (System.getProperty(ModesBenchmark.NODE) == null || failed.getCause() == null) {
+          throw failed;
+        }
+        // A learner needs the reason, and not JMH's stack.
+        Stream.of(failed.getCause().getSuppressed()).forEach(reason -> System.out.println(reason.getMessage()));
+        System.exit(1);
+      }
     }
     results.writeAnswer();
   }
@@ -37,6 +47,8 @@ public final class BenchMain {
     String data = System.getenv("UNDERSTUDY_DATA");
     return switch (part) {
       case "modes" -> ModesReport.measure(effort, System.out::println);
+      case "load" -> LoadReport.measure(effort, System.out::println);
+      case "replication-disk" -> new ReplicationRun(effort, System.out::println).runOnDisk();
       case "etcd" -> new EtcdRun(effort, System.out::println).run();
       case "replication" -> new ReplicationRun(effort, System.out::println).run();
       case "failover" -> new FailoverRun(effort, System.out::println).run();

@@ -1,51 +1,72 @@
 package dev.understudy.benchmarks;
 
+import dev.understudy.replication.Replica;
 import dev.understudy.replication.Mode;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
-/**
- * Measurements to compare with each other: all systems of one kind, with the same number of writes
- * under way.
- *
- * @param modes our modes. Each is compared with its floor, except SEMI_SYNC, which has none, and
- *     ASYNC, which waits for nothing. With disks there is only QUORUM
- */
-record Cell(Kind kind, int concurrency, List<Mode> modes) {
-  private static final List<Mode> ALL = List.of(Mode.values());
-
-  /** All modes, with short values in memory. */
-  static Cell usual(int members, int concurrency) {
-    return new Cell(new Kind(members, Kind.SHORT, false), concurrency, ALL);
+/** One row of {@link ReplicationBenchmark}: a system and the number of writes in flight. */
+record Cell(String system, Mode mode, Kind kind, int concurrency) {
+  /** The rows in memory. ASYNC and SEMI_SYNC have no floor. */
+  static List<Cell> inMemory(Effort effort) {
+    List<Cell> cells = new ArrayList<>();
+    Kind usual = new Kind(3, Kind.SHORT, false);
+    for (int concurrency : List.of(256, 1)) {
+      cells.addAll(quorums(usual, concurrency));
+      if (!effort.isQuick()) {
+        Stream.of(Mode.ASYNC, Mode.SEMI_SYNC, Mode.SYNC)
+            .forEach(mode -> cells.add(new Cell("replica", mode, usual, concurrency)));
+        cells.add(new Cell("floor", Mode.SYNC, usual, concurrency));
+      }
+    }
+    cells.add(new Cell("client", Mode.QUORUM, usual, 1));
+    if (!effort.isQuick()) {
+      cells.addAll(quorums(new Kind(5, Kind.SHORT, false), 256));
+      cells.addAll(quorums(new Kind(3, 1024, false), 256));
+    }
+    return cells;
   }
 
-  /** Three members that wait for a quorum, with another length of values or with disks. */
-  static Cell of(int concurrency, int bytes, boolean onDisk) {
-    return new Cell(new Kind(3, bytes, onDisk), concurrency, List.of(Mode.QUORUM));
+  /** The rows on disk, with each of these numbers of writes in flight. */
+  static List<Cell> onDisk(Integer... concurrencies) {
+    return Stream.of(concurrencies)
+        .flatMap(concurrency -> quorums(new Kind(3, 1024, true), concurrency).stream())
+        .toList();
   }
 
-  /** A copy with this mode only. */
-  Cell only(Mode mode) {
-    return new Cell(kind, concurrency, List.of(mode));
+  private static List<Cell> quorums(Kind kind, int concurrency) {
+    return Stream.of("floor", "replica", "raft", kind.onDisk() ? "parallel" : "microRaft")
+        .map(system -> new Cell(system, Mode.QUORUM, kind, concurrency))
+        .toList();
   }
 
-  String[] modesOfFloor() {
-    return modes.stream()
-        .filter(mode -> mode != Mode.SEMI_SYNC && mode != Mode.ASYNC)
-        .map(Mode::name)
-        .toArray(String[]::new);
+  /** The rows of a group, which take turns in one JVM. */
+  static List<Cell> of(String group) {
+    return switch (group) {
+      case "memory" -> inMemory(Effort.FULL);
+      case "memory-quick" -> inMemory(Effort.QUICK);
+      case "disk" -> onDisk(256, 1);
+      case "disk-256" -> onDisk(256);
+      default -> throw new IllegalArgumentException("no group of rows is called " + group);
+    };
   }
 
-  String[] modesOfOurs() {
-    return modes.stream().map(Mode::name).toArray(String[]::new);
-  }
-
-  boolean hasClient() {
-    return concurrency == 1 && kind.equals(new Kind(kind.members(), Kind.SHORT, false));
-  }
-
-  @Override
-  public String toString() {
-    return kind.members() + " members, " + concurrency + " under way, " + Kind.words(kind.bytes())
-        + (kind.onDisk() ? ", on disk" : "");
+  /** Starts the system. */
+  Replicated open() {
+    if (system.equals("microRaft") && kind.onDisk()) {
+      throw new IllegalArgumentException("MicroRaft runs only in memory here: measure inMemory");
+    }
+    return switch (system) {
+      case "replica" -> Replicas.asked(mode, kind);
+      case "parallel" -> new Replicas(() -> new Replica(mode).withParallelSync(), kind, false);
+      case "client" -> new Replicas(() -> new Replica(mode), kind, true);
+      case "raft" -> Replicas.raft(kind);
+      case "floor" -> new Floor(kind, mode.copies(kind.members(), 1) - 1);
+      case "microRaft" -> new MicroRaft(kind.members(), kind.bytes());
+      default ->
+        throw new IllegalArgumentException("expected the system replica, parallel, client, raft,"
+            + " floor or microRaft, but got " + system);
+    };
   }
 }

@@ -42,7 +42,7 @@ public record CheckerReport(
   /** All rows as a table. */
   public Table table() {
     return Display.table(
-        List.of("history", "model", "operations", "verdict", "best ms", "median ms"),
+        List.of("history", "model", "operations", "verdict", "best ms", "median ms (interval)"),
         rows.stream()
             .map(row -> Display.row(
                 row.file(),
@@ -50,7 +50,7 @@ public record CheckerReport(
                 String.valueOf(row.operations()),
                 row.verdict(),
                 number(row.millis().least()),
-                number(row.millis().median())))
+                row.millis().text()))
             .toList());
   }
 

@@ -52,7 +52,8 @@ final class CheckerRun {
     progress.accept("checker");
     List<Sample> samples = new ArrayList<>();
     folders.forEach(folder -> samples.addAll(read(folder)));
-    long warmNanos = effort.iterations() * 1_000_000_000L;
+    int warmSeconds = effort.isQuick() ? 1 : 3;
+    long warmNanos = warmSeconds * 1_000_000_000L;
     long begun = System.nanoTime();
     while (System.nanoTime() - begun < warmNanos) {
       samples.forEach(sample -> judge(sample.file()));
@@ -62,7 +63,7 @@ final class CheckerRun {
         CheckerReport.SCHEMA,
         effort.isQuick(),
         Machine.here(),
-        effort.iterations() + " s of verdicts on all of them; then " + TIMES + " of each",
+        warmSeconds + " s of verdicts on all of them; then " + TIMES + " of each",
         rows);
   }
 

@@ -2,7 +2,7 @@ package dev.understudy.benchmarks;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.ToDoubleFunction;
+import java.util.function.Function;
 
 /**
  * The figure of one of our rows, divided by that of another row of the same kind.
@@ -15,7 +15,7 @@ import java.util.function.ToDoubleFunction;
 record Comparison(
     String what,
     int concurrency,
-    ToDoubleFunction<WriteCost> figure,
+    Function<WriteCost, Figure> figure,
     String system,
     String mode,
     String otherSystem,
@@ -40,6 +40,9 @@ record Comparison(
       rate("async / floor", "ASYNC", "floor", 0.5),
       rate("quorum / MicroRaft", "QUORUM", "microRaft", 1.0),
       rate("raft / MicroRaft", "QUORUM", "microRaft", 1.5).by("raft"),
+      tail("quorum / floor"),
+      tail("quorum with parallel sync / floor").by("parallel"),
+      tail("raft / floor").by("raft"),
       cpu("quorum / floor", "QUORUM"),
       cpu("sync / floor to all", "SYNC"),
       cpu("async / floor", "ASYNC"));
@@ -49,7 +52,7 @@ record Comparison(
     return new Comparison(
         "p50 at 1, " + what,
         1,
-        row -> row.p50Micros().median(),
+        WriteCost::p50Micros,
         "replica",
         mode,
         otherSystem,
@@ -62,7 +65,7 @@ record Comparison(
     return new Comparison(
         "writes/s at 256, " + what,
         256,
-        row -> row.writesPerSecond().median(),
+        WriteCost::writesPerSecond,
         "replica",
         mode,
         otherSystem,
@@ -71,11 +74,16 @@ record Comparison(
         false);
   }
 
+  private static Comparison tail(String what) {
+    return new Comparison(
+        "p99 at 256, " + what, 256, WriteCost::p99Micros, "replica", "QUORUM", "floor", "QUORUM", 1.3, true);
+  }
+
   private static Comparison cpu(String what, String mode) {
     return new Comparison(
         "CPU at 256, " + what,
         256,
-        row -> row.cpuMicros().median(),
+        WriteCost::cpuMicros,
         "replica",
         mode,
         "floor",
@@ -91,16 +99,16 @@ record Comparison(
 
   /**
    * The ratio, if both were measured. With disks ASYNC also waits for one, so it is not faster
-   * there.
+   * there. The 99th percentile has an aim only with disks.
    */
   Optional<Ratio> of(List<WriteCost> rows, Kind kind) {
-    Optional<Double> ours = find(rows, system, mode);
-    Optional<Double> other = find(rows, otherSystem, otherMode);
-    boolean isMeant = !kind.onDisk() || !otherSystem.equals("replica");
+    Optional<Figure> ours = find(rows, system, mode);
+    Optional<Figure> other = find(rows, otherSystem, otherMode);
+    boolean isMeant = kind.onDisk() ? !otherSystem.equals("replica") : !what.startsWith("p99");
     if (ours.isEmpty() || other.isEmpty() || !isMeant) {
       return Optional.empty();
     }
-    double value = ours.get() / other.get();
+    Figure value = ours.get().over(other.get());
     String words = what + kind.suffix();
     return Optional.of(
         isAtMost
@@ -108,10 +116,10 @@ record Comparison(
             : Ratio.atLeast(words, kind.members(), value, aim));
   }
 
-  private Optional<Double> find(List<WriteCost> rows, String system, String ofMode) {
+  private Optional<Figure> find(List<WriteCost> rows, String system, String ofMode) {
     return rows.stream()
         .filter(row -> row.is(system, ofMode, concurrency))
-        .map(figure::applyAsDouble)
+        .map(figure)
         .findFirst();
   }
 }

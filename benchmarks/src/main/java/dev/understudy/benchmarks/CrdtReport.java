@@ -3,7 +3,6 @@ package dev.understudy.benchmarks;
 import dev.understudy.display.Display;
 import dev.understudy.display.Table;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * The cost of replicated data types, compared with other libraries in the same run.
@@ -48,24 +47,18 @@ public record CrdtReport(
   /** All rows as a table. */
   public Table table() {
     return Display.table(
-        List.of("crdt", "system", "unit", "median", "least", "greatest"),
+        List.of("crdt", "system", "unit", "median (interval)"),
         rows.stream()
             .map(row -> Display.row(
                 row.what(),
                 row.system(),
                 row.unit(),
-                number(row.figure().median()),
-                number(row.figure().least()),
-                number(row.figure().greatest())))
+                row.figure().text()))
             .toList());
   }
 
   /** All ratios with their aims. */
   public Table ratioTable() {
     return Ratio.table(ratios);
-  }
-
-  private static String number(double value) {
-    return String.format(Locale.ROOT, "%,.0f", value);
   }
 }

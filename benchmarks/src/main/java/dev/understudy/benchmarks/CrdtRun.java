@@ -88,7 +88,7 @@ final class CrdtRun {
     String what = "merge of " + merge.type();
     Figure our = add(what, "understudy", "per CPU second", ours);
     Figure their = add(what, "Pekko 1.7", "per CPU second", theirs);
-    ratios.add(Ratio.atLeast(what + ": ours / Pekko", 1, our.median() / their.median(), 2));
+    ratios.add(Ratio.atLeast(what + ": ours / Pekko", 1, our.over(their), 2));
   }
 
   private double mergesPerSecond(Supplier<Object> merge) {
@@ -138,7 +138,6 @@ final class CrdtRun {
     compare("text saved with its history", "bytes", TextCost::savedBytes, 1, ours, theirs);
   }
 
-  /** Compares the best rounds, because the JVM is still cold in the first ones. */
   private void compare(
       String what,
       String unit,
@@ -152,7 +151,7 @@ final class CrdtRun {
       Figure their = add(
           what, "diamond-types", unit, theirs.stream().map(cost::applyAsDouble).toList());
       ratios.add(
-          Ratio.atMost(what + ": ours / diamond-types", 1, our.least() / their.least(), aim));
+          Ratio.atMost(what + ": ours / diamond-types", 1, our.over(their), aim));
     }
   }
 }

@@ -1,8 +1,6 @@
 package dev.understudy.benchmarks;
 
-import dev.understudy.replication.Mode;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.stream.Stream;
 import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
@@ -10,67 +8,38 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 
 /** How long the measurement takes. */
 enum Effort {
-  /** Short warm-ups and few cells. The figures are rough. */
-  QUICK(1, 1),
+  /** One fork, short warm-ups and few cells. The figures are rough. */
+  QUICK,
 
   /** For figures that are kept. */
-  FULL(1, 3);
-
-  static final int QUICK_WARM_UP = 2; // iterations
-
-  private final int rounds;
-  private final int iterations;
-
-  Effort(int rounds, int iterations) {
-    this.rounds = rounds;
-    this.iterations = iterations;
-  }
+  FULL;
 
   boolean isQuick() {
     return this == QUICK;
   }
 
-  int rounds() {
-    return rounds;
-  }
-
-  /** The number of measured iterations of one second in each JVM. */
-  int iterations() {
-    return iterations;
-  }
-
-  /** The cells of the replication benchmark. */
-  List<Cell> cells() {
-    List<Cell> cells = new ArrayList<>();
-    if (isQuick()) {
-      cells.add(Cell.of(1, Kind.SHORT, false));
-      cells.add(Cell.of(256, Kind.SHORT, false));
-      cells.add(Cell.of(256, 1024, true));
-      return cells;
-    }
-    cells.add(Cell.usual(3, 1));
-    cells.add(Cell.usual(3, 256));
-    cells.add(Cell.usual(5, 256).only(Mode.QUORUM));
-    cells.add(Cell.of(256, 1024, false));
-    cells.add(Cell.of(1, 1024, true));
-    cells.add(Cell.of(256, 1024, true));
-    return cells;
+  /** The number of JVMs in which each figure is measured. */
+  int forks() {
+    return isQuick() ? 1 : 5;
   }
 
   /**
    * Options for the matching benchmarks of this package, each in a separate JVM with the same
-   * temporary folder.
+   * temporary folder and learner's node.
    */
   ChainedOptionsBuilder options(String benchmarks) {
     ChainedOptionsBuilder options = new OptionsBuilder()
         .include("dev\\.understudy\\.benchmarks\\." + benchmarks)
         .forks(1)
-        .measurementIterations(iterations)
-        .measurementTime(TimeValue.seconds(1))
+        .measurementIterations(3)
+        .measurementTime(TimeValue.milliseconds(isQuick() ? 330 : 500))
         .warmupTime(TimeValue.seconds(1))
-        .jvmArgsAppend("-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"))
+        .jvmArgsAppend(Stream.of("java.io.tmpdir", ModesBenchmark.NODE)
+            .filter(name -> System.getProperty(name) != null)
+            .map(name -> "-D" + name + "=" + System.getProperty(name))
+            .toArray(String[]::new))
         .shouldFailOnError(true)
         .verbosity(VerboseMode.SILENT);
-    return isQuick() ? options.warmupIterations(QUICK_WARM_UP) : options;
+    return isQuick() ? options.warmupIterations(2) : options;
   }
 }

@@ -54,9 +54,9 @@ public record FailoverReport(
             members,
             crashes,
             Math.round(millis.least()),
-            Math.round(millis.median()),
-            Math.round(percentiles.p95()),
-            Math.round(percentiles.p99()),
+            millis.text(),
+            Figure.percentile(95, millis.values()).text(),
+            Figure.percentile(99, millis.values()).text(),
             Math.round(millis.greatest()),
             acknowledged,
             lost)));

@@ -24,7 +24,6 @@ final class FailoverRun {
   private static final Duration HEARTBEAT = Duration.ofMillis(20);
   private static final Duration LIMIT = Duration.ofSeconds(10);
   private static final int WRITES = 50; // between two crashes
-  private static final int CRASHES = 34; // in each iteration of each round
 
   private final Effort effort;
   private final int crashes;
@@ -32,7 +31,7 @@ final class FailoverRun {
   private int written;
 
   FailoverRun(Effort effort, Consumer<String> progress) {
-    this(effort, CRASHES * effort.rounds() * effort.iterations(), progress);
+    this(effort, effort.isQuick() ? 34 : 102, progress);
   }
 
   FailoverRun(Effort effort, int crashes, Consumer<String> progress) {
@@ -78,7 +77,7 @@ final class FailoverRun {
         Percentiles.of(millis),
         written,
         lost,
-        List.of(Ratio.atMost("lost writes", NODES.length, lost, 0)));
+        List.of(Ratio.atMost("lost writes", NODES.length, Figure.of(List.of((double) lost)), 0)));
   }
 
   private void write(Cluster cluster, Client client) {

@@ -1,7 +1,6 @@
 package dev.understudy.benchmarks;
 
 import java.lang.management.ManagementFactory;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +15,7 @@ import org.HdrHistogram.Histogram;
  */
 final class Load {
   /** The number of writes per batch in memory; threads wait for whole batches. */
-  static final int BATCH = 5_000;
+  static final int BATCH = 2_500;
 
   /** The same with disks. */
   static final int BATCH_ON_DISK = 100;
@@ -47,18 +46,6 @@ final class Load {
 
   /** Starts the load, and returns when the first batch is acknowledged. */
   void start() throws InterruptedException, TimeoutException {
-    begin();
-    awaitBatch();
-  }
-
-  /** Starts the load, and stops it after this time or the first batch, whichever comes first. */
-  void runFor(Duration time) throws InterruptedException {
-    begin();
-    var unused = batches.tryAcquire(time.toMillis(), TimeUnit.MILLISECONDS);
-    stop();
-  }
-
-  private void begin() {
     cpuNanosBefore = cpuNanos();
     system.onLeader(() -> {
       underWay = concurrency;
@@ -66,6 +53,7 @@ final class Load {
         write(System.nanoTime());
       }
     });
+    awaitBatch();
   }
 
   /** Waits until another batch is acknowledged. A busy machine may take any time, unless it stalls. */

@@ -1,14 +1,23 @@
 package dev.understudy.benchmarks;
 
-import dev.understudy.benchmarks.ReplicationBenchmark.Measured;
+import dev.understudy.cluster.Node;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Replica;
 import dev.understudy.replication.lesson.LogReplica;
+import dev.understudy.service.OwnNode;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
+import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Measurement;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
@@ -19,29 +28,27 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Measures how long a write waits in each mode, with three replicas and one write in flight. Only the
- * quick compiler runs: at a thousand writes per second the optimizing one would be busy for minutes, and
- * would decide the 99th percentile.
+ * Measures how long a write waits in each mode. One operation is one acknowledged write to three
+ * replicas: JMH's thread hands it to the leader's event loop, and sleeps until the answer.
+ *
+ * <p>Each iteration has new replicas. Their threads then get new places on the processors, so a fork
+ * does not keep one lucky placement, and no idle cluster disturbs the one that is measured.
  */
-@BenchmarkMode(org.openjdk.jmh.annotations.Mode.SingleShotTime)
-@OutputTimeUnit(TimeUnit.MILLISECONDS)
+@BenchmarkMode(org.openjdk.jmh.annotations.Mode.SampleTime)
+@OutputTimeUnit(TimeUnit.MICROSECONDS)
 @Fork(
-    value = 1,
-    jvmArgs = {
-      "-XX:+UseParallelGC",
-      "-Xms512m",
-      "-Xmx512m",
-      "-XX:+AlwaysPreTouch",
-      "-XX:TieredStopAtLevel=1",
-      "-XX:-UsePerfData"
-    })
-@Warmup(iterations = 1)
-@Measurement(iterations = 1)
-@State(Scope.Benchmark)
+    value = 3,
+    jvmArgs = {"-XX:+UseParallelGC", "-Xms1g", "-Xmx2g", "-XX:+AlwaysPreTouch"})
+@Warmup(iterations = 10, time = 1)
+@Measurement(iterations = 10, time = 500, timeUnit = TimeUnit.MILLISECONDS)
 public class ModesBenchmark {
   static final int BYTES = 1024;
-  private static final int MAX_WRITES = 20_000; // of an iteration: LogReplica keeps its whole log
   static final Duration ROUND_TRIP = Duration.ofMillis(10);
+
+  /** The system property with the folder in which a learner's node was saved. */
+  static final String NODE = "understudy.node";
+
+  private static final int FIRST_WRITES = 5; // not measured, because they start threads
 
   /** Where the copies are. */
   public enum Setting {
@@ -51,47 +58,146 @@ public class ModesBenchmark {
     DISTANT
   }
 
-  /** Where the copies are. */
-  @Param
-  public Setting setting;
+  /** What an iteration measures. A learner's store has no mode. */
+  record Subject(Setting setting, String implementation, Mode mode) {
+    static final Subject HOP = new Subject(null, "hop", null);
 
-  /** The class of the replicas: that of the lesson, or the full one. */
-  @Param({"LogReplica", "Replica"})
-  public String implementation;
-
-  /** What a write waits for. */
-  @Param({"ASYNC", "SEMI_SYNC", "QUORUM", "SYNC"})
-  public Mode mode;
-
-  /** The length of an iteration. */
-  @Param("4000")
-  public int millis;
-
-  private Replicas replicas;
-
-  /** Starts the replicas. */
-  @Setup
-  public void start() {
-    replicas = new Replicas(
-        () -> implementation.equals("Replica") ? new Replica(mode) : new LogReplica(mode),
-        new Kind(3, BYTES, setting != Setting.MEMORY),
-        false);
-    if (setting == Setting.DISTANT) {
-      replicas.moveLastAway(ROUND_TRIP);
+    /** The rows of the report. Those that are compared are neighbours. */
+    static List<Subject> all() {
+      List<Subject> all = new ArrayList<>(List.of(HOP));
+      for (Setting setting : Setting.values()) {
+        for (String implementation : List.of("LogReplica", "Replica")) {
+          for (Mode mode : Mode.values()) {
+            all.add(new Subject(setting, implementation, mode));
+          }
+        }
+        if (System.getProperty(NODE) != null) {
+          all.add(new Subject(setting, own().protocol().replace("node ", ""), null));
+        }
+      }
+      return all;
     }
   }
 
-  /** Writes one value after the other for the length of an iteration, or up to the limit. */
-  @Benchmark
-  public void write(Measured measured) throws InterruptedException {
-    Load load = new Load(replicas, 1, MAX_WRITES);
-    load.runFor(Duration.ofMillis(millis));
-    measured.readFrom(load);
+  /** The replicas of one thread. */
+  @State(Scope.Thread)
+  public static class Writer {
+    /** Where the copies are. */
+    @Param
+    public Setting setting;
+
+    /** Also {@code LogReplica}, the class of the lesson. With {@code all}, all rows take turns. */
+    @Param("Replica")
+    public String implementation;
+
+    /** What a write waits for. */
+    @Param
+    public Mode mode;
+
+    private final Map<Setting, Replicas> stores = new EnumMap<>(Setting.class);
+    private List<Subject> subjects;
+    private int iteration;
+    private Runnable write;
+    private Runnable stop;
+
+    /** Starts a learner's stores, which live through the fork because elections take long. */
+    @Setup
+    public void choose() {
+      subjects = implementation.equals("all")
+          ? Subject.all()
+          : List.of(new Subject(setting, implementation, mode));
+      for (Subject subject : subjects) {
+        if (subject.mode() == null && subject.setting() != null) {
+          OwnNode node = own();
+          stores.put(subject.setting(), start(() -> node.create(Duration.ofSeconds(1)), subject.setting()));
+        }
+      }
+    }
+
+    /** Starts the replicas whose turn it is. */
+    @Setup(Level.Iteration)
+    public void begin() {
+      Subject subject = Forks.turn(subjects, iteration++);
+      if (subject.equals(Subject.HOP)) {
+        Hop hop = new Hop();
+        write = hop::call;
+        stop = hop::stop;
+      } else if (subject.mode() == null) {
+        write = stores.get(subject.setting())::put;
+        stop = () -> {};
+      } else {
+        Replicas replicas = start(() -> replica(subject), subject.setting());
+        write = replicas::put;
+        stop = replicas::close;
+      }
+    }
+
+    /** Stops them. */
+    @TearDown(Level.Iteration)
+    public void end() {
+      stop.run();
+    }
+
+    /** Stops a learner's stores. */
+    @TearDown
+    public void stopStores() {
+      stores.values().forEach(Replicas::close);
+    }
   }
 
-  /** Stops the replicas. */
-  @TearDown
-  public void stop() {
-    replicas.close();
+  /** An event loop that only answers. */
+  @State(Scope.Thread)
+  public static class Hop {
+    private final Floor floor = new Floor(new Kind(1, BYTES, false), 0);
+
+    void call() {
+      CompletableFuture<Boolean> answer = new CompletableFuture<>();
+      floor.onLeader(() -> answer.complete(true));
+      Replicas.await(answer);
+    }
+
+    /** Stops the event loop. */
+    @TearDown
+    public void stop() {
+      floor.close();
+    }
+  }
+
+  /** One acknowledged write. */
+  @Benchmark
+  public void write(Writer writer) {
+    writer.write.run();
+  }
+
+  /** The floor: the hop to an event loop and back, which every write includes. */
+  @Benchmark
+  public void hop(Hop hop) {
+    hop.call();
+  }
+
+  private static Replicas start(Supplier<Node> factory, Setting setting) {
+    Replicas replicas = new Replicas(factory, new Kind(3, BYTES, setting != Setting.MEMORY), false);
+    replicas.put(); // finds the leader
+    if (setting == Setting.DISTANT) {
+      replicas.moveFollowerAway(ROUND_TRIP);
+    }
+    for (int i = 0; i < FIRST_WRITES; i++) {
+      replicas.put();
+    }
+    return replicas;
+  }
+
+  private static Node replica(Subject subject) {
+    return switch (subject.implementation()) {
+      case "Replica" -> new Replica(subject.mode());
+      case "LogReplica" -> new LogReplica(subject.mode());
+      default ->
+        throw new IllegalArgumentException(
+            "expected the implementation Replica or LogReplica, but got " + subject.implementation());
+    };
+  }
+
+  private static OwnNode own() {
+    return OwnNode.in(Path.of(System.getProperty(NODE)));
   }
 }

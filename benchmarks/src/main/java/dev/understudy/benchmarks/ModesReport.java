@@ -1,71 +1,170 @@
 package dev.understudy.benchmarks;
 
 import dev.understudy.benchmarks.ModesBenchmark.Setting;
+import dev.understudy.benchmarks.ModesBenchmark.Subject;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.display.Display;
 import dev.understudy.display.Table;
 import dev.understudy.replication.Mode;
+import java.io.File;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.openjdk.jmh.results.RunResult;
-import org.openjdk.jmh.runner.Runner;
+import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
+import org.openjdk.jmh.util.MultisetStatistics;
 
-/** The results of {@link ModesBenchmark}, by setting, class and mode. */
+/**
+ * The results of {@link ModesBenchmark}, by setting, class and mode.
+ *
+ * @param hop the floor, which has no setting and no mode
+ * @param checks whether the figures repeat, in words
+ */
 record ModesReport(
     String schema,
     boolean quick,
     Machine machine,
     int bytes,
     long roundTripMillis,
-    List<Row> rows) {
-  /** The latency of a write. */
+    Row hop,
+    List<Row> rows,
+    List<String> checks) {
+  private static final double TOLERANCE = 1.15;
+
+  /**
+   * The latency of a write, over the samples of all forks.
+   *
+   * @param mode null for a learner's store
+   * @param overQuorum p50 divided by that of a quorum of the same class; for a store, of Replica
+   */
   record Row(
-      Setting setting, String implementation, Mode mode, double p50Micros, double p99Micros) {}
+      Setting setting,
+      String implementation,
+      Mode mode,
+      double p50Micros,
+      double p99Micros,
+      Figure p50,
+      Figure p99,
+      Figure overQuorum) {}
 
   static ModesReport measure(Effort effort, Consumer<String> progress) throws RunnerException {
-    List<Row> rows = new ArrayList<>();
-    for (Setting setting : Setting.values()) {
-      progress.accept("modes: " + words(setting));
+    List<Subject> subjects = Subject.all();
+    Forks<Subject> forks = new Forks<>();
+    int count = effort.isQuick() ? 3 : effort.forks();
+    for (int fork = 1; fork <= count; fork++) {
+      progress.accept("modes: fork " + fork + " of " + count);
       ChainedOptionsBuilder options = effort
-          .options("ModesBenchmark")
-          .measurementIterations(1)
-          .param("setting", setting.name());
-      if (effort.isQuick()) {
-        options.param("millis", "500");
-      }
-      for (RunResult result : new Runner(options.build()).run()) {
-        rows.add(new Row(
-            setting,
-            result.getParams().getParam("implementation"),
-            Mode.valueOf(result.getParams().getParam("mode")),
-            result.getSecondaryResults().get("p50Micros").getScore(),
-            result.getSecondaryResults().get("p99Micros").getScore()));
-      }
+          .options("ModesBenchmark.write")
+          .param("implementation", "all")
+          .param("setting", "MEMORY")
+          .param("mode", "QUORUM");
+      forks.runInTurns(options, subjects, effort.isQuick() ? 2 : 4, effort.isQuick() ? 2 : 8, 100);
     }
+    List<Row> rows = subjects.stream().skip(1).map(subject -> row(forks, subject)).toList();
+    List<String> checks = new ArrayList<>(List.of(checkSameWork(rows)));
+    String earlier = System.getProperty("understudy.earlier");
+    checks.add(checkRepetition(rows, new File(earlier == null ? "" : earlier, "modes.json")));
     return new ModesReport(
         "understudy-bench-modes-1",
         effort.isQuick(),
         Machine.here(),
         ModesBenchmark.BYTES,
         ModesBenchmark.ROUND_TRIP.toMillis(),
-        rows);
+        row(forks, Subject.HOP),
+        rows,
+        checks);
+  }
+
+  private static Row row(Forks<Subject> forks, Subject subject) {
+    Figure p50 = percentile(forks, subject, 50);
+    Figure p99 = percentile(forks, subject, 99);
+    Subject quorum = new Subject(
+        subject.setting(), subject.mode() == null ? "Replica" : subject.implementation(), Mode.QUORUM);
+    Figure ratio = subject.equals(Subject.HOP) ? null : p50.over(percentile(forks, quorum, 50));
+    return new Row(
+        subject.setting(), subject.implementation(), subject.mode(), p50.median(), p99.median(), p50, p99, ratio);
+  }
+
+  private static Figure percentile(Forks<Subject> forks, Subject subject, int percent) {
+    return forks
+        .figure(subject, fork -> percentile(fork, percent))
+        .around(percentile(forks.all(subject), percent));
+  }
+
+  private static double percentile(List<IterationResult> iterations, int percent) {
+    MultisetStatistics all = new MultisetStatistics();
+    iterations.forEach(one -> one.getPrimaryResult()
+        .getStatistics()
+        .getRawData()
+        .forEachRemaining(samples -> all.addValue(samples.getKey(), samples.getValue())));
+    return all.getPercentile(percent);
+  }
+
+  /** With three replicas, SEMI_SYNC and QUORUM wait for the same acknowledgement. */
+  static String checkSameWork(List<Row> rows) {
+    Map<String, Double> quotients = new TreeMap<>();
+    rows.stream()
+        .filter(row -> row.mode() == Mode.SEMI_SYNC)
+        .forEach(row -> quotients.put(row.implementation() + " " + words(row.setting()), row.overQuorum().median()));
+    return check("semi-synchronous and quorum, which do the same work", quotients);
+  }
+
+  /** Compares each ratio with the same one in the report of an earlier run. */
+  static String checkRepetition(List<Row> rows, File earlier) {
+    Map<String, Double> quotients = new TreeMap<>();
+    try {
+      for (JsonNode before : new ObjectMapper().readTree(earlier).path("rows")) {
+        for (Row row : rows) {
+          if (before.has("overQuorum")
+              && before.path("setting").asText().equals(row.setting().name())
+              && before.path("implementation").asText().equals(row.implementation())
+              && before.path("mode").asText().equals(String.valueOf(row.mode()))) {
+            quotients.put(
+                row.implementation() + ", " + words(row.mode()) + ", " + words(row.setting()),
+                row.overQuorum().median() / before.at("/overQuorum/median").asDouble());
+          }
+        }
+      }
+    } catch (IOException none) {
+      quotients.clear();
+    }
+    return quotients.isEmpty()
+        ? "To see whether the ratios repeat, run twice with the same --out FOLDER."
+        : check("the ratios of this run and of the earlier one in its folder", quotients);
+  }
+
+  private static String check(String what, Map<String, Double> quotients) {
+    quotients.replaceAll((name, quotient) -> Math.max(quotient, 1 / quotient));
+    Map.Entry<String, Double> worst =
+        quotients.entrySet().stream().max(Map.Entry.comparingByValue()).orElseThrow();
+    return String.format(
+        Locale.ROOT,
+        "Within 15 %%: %s? %s: they differ by up to %.0f %% (%s).",
+        what,
+        worst.getValue() <= TOLERANCE ? "Yes" : "No",
+        100 * (worst.getValue() - 1),
+        worst.getKey());
   }
 
   Table table() {
-    return Display.table(
-        List.of("copies", "class", "mode", "p50", "p99"),
-        rows.stream()
-            .map(row -> Display.row(
-                words(row.setting()),
-                row.implementation(),
-                words(row.mode()),
-                time(row.p50Micros()),
-                time(row.p99Micros())))
-            .toList());
+    List<List<Object>> lines = new ArrayList<>();
+    lines.add(Display.row("none", "", "the bare hop", hop.p50().text(), hop.p99().text(), ""));
+    rows.forEach(row -> lines.add(Display.row(
+        words(row.setting()),
+        row.implementation(),
+        words(row.mode()),
+        row.p50().text(),
+        row.p99().text(),
+        row.overQuorum().text())));
+    return Display.table(List.of("copies", "class", "mode", "p50 µs", "p99 µs", "p50 / quorum"), lines);
   }
 
   static String words(Setting setting) {
@@ -78,6 +177,9 @@ record ModesReport(
   }
 
   static String words(Mode mode) {
+    if (mode == null) {
+      return "your store";
+    }
     return switch (mode) {
       case ASYNC -> "asynchronous";
       case SEMI_SYNC -> "semi-synchronous";

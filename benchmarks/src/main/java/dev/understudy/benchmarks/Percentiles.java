@@ -13,12 +13,11 @@ import java.util.List;
  */
 public record Percentiles(int count, double p50, double p95, double p99, double max) {
   static Percentiles of(List<Double> values) {
-    List<Double> sorted = values.stream().sorted().toList();
     return new Percentiles(
-        sorted.size(), at(50, sorted), at(95, sorted), at(99, sorted), at(100, sorted));
+        values.size(), at(50, values), at(95, values), at(99, values), at(100, values));
   }
 
-  private static double at(int percent, List<Double> sorted) {
-    return sorted.get((int) Math.ceil(sorted.size() * percent / 100.0) - 1);
+  static double at(int percent, List<Double> values) {
+    return values.stream().sorted().toList().get((int) Math.ceil(values.size() * percent / 100.0) - 1);
   }
 }

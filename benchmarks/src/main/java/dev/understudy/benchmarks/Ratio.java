@@ -4,7 +4,6 @@ import dev.understudy.display.Display;
 import dev.understudy.display.Table;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * One median of a run divided by another.
@@ -12,10 +11,14 @@ import java.util.Locale;
  * @param what both figures, in words
  * @param members the number of copies
  * @param value the ratio
+ * @param low the lower end of its interval
+ * @param high the upper end
  * @param aim the aim, in words
- * @param reached whether the aim is reached
+ * @param reached whether the whole interval reaches the aim
+ * @param verdict {@code reached}, {@code missed}, or {@code unclear} if the interval includes the aim
  */
-public record Ratio(String what, int members, double value, String aim, boolean reached) {
+public record Ratio(
+    String what, int members, double value, double low, double high, String aim, boolean reached, String verdict) {
   /** The ratios that can be computed from these rows. */
   static List<Ratio> of(List<WriteCost> rows) {
     List<Ratio> ratios = new ArrayList<>();
@@ -28,25 +31,28 @@ public record Ratio(String what, int members, double value, String aim, boolean 
   }
 
   /** A ratio that should not be below the aim. */
-  static Ratio atLeast(String what, int members, double value, double aim) {
-    return new Ratio(what, members, value, "at least " + aim, value >= aim);
+  static Ratio atLeast(String what, int members, Figure ratio, double aim) {
+    return judged(what, members, ratio, "at least " + aim, ratio.low() >= aim, ratio.high() < aim);
   }
 
   /** A ratio that should not be above the aim. */
-  static Ratio atMost(String what, int members, double value, double aim) {
-    return new Ratio(what, members, value, "at most " + aim, value <= aim);
+  static Ratio atMost(String what, int members, Figure ratio, double aim) {
+    return judged(what, members, ratio, "at most " + aim, ratio.high() <= aim, ratio.low() > aim);
   }
 
-  /** These ratios with their aims, without the column for members. */
+  private static Ratio judged(
+      String what, int members, Figure ratio, String aim, boolean reached, boolean missed) {
+    String verdict = reached ? "reached" : missed ? "missed" : "unclear";
+    return new Ratio(what, members, ratio.median(), ratio.low(), ratio.high(), aim, reached, verdict);
+  }
+
+  /** These ratios with their intervals and aims. */
   static Table table(List<Ratio> ratios) {
     return Display.table(
-        List.of("ratio", "value", "aim", ""),
+        List.of("members", "ratio", "value", "aim", ""),
         ratios.stream()
-            .map(ratio -> Display.row(
-                ratio.what(),
-                String.format(Locale.ROOT, "%.2f", ratio.value()),
-                ratio.aim(),
-                ratio.reached() ? "reached" : "missed"))
+            .map(one -> Display.row(
+                one.members(), one.what(), Figure.text(one.value(), one.low(), one.high()), one.aim(), one.verdict()))
             .toList());
   }
 }

@@ -1,5 +1,16 @@
 package dev.understudy.benchmarks;
 
+import dev.understudy.raft.KeyValueMachine;
+import dev.understudy.raft.RaftOptions;
+import dev.understudy.raft.RaftServer;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
@@ -9,13 +20,11 @@ import dev.understudy.cluster.trace.Recorder;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Replica;
 import dev.understudy.replication.Status;
-import dev.understudy.storage.Command;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -25,13 +34,20 @@ import java.util.function.Supplier;
  */
 final class Replicas implements Replicated {
   private static final String[] NAMES = {"athens", "byzantium", "cyrene", "delphi", "ephesus"};
+  private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(2); // longer than any pause
+  private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(20);
+  private static final Outcome<String> SILENCE = Outcome.unknown("no answer");
 
   private final Scratch scratch = new Scratch();
   private final boolean onDisk;
   private final Cluster cluster;
   private final Writes writes;
   private final List<Node> replicas = new ArrayList<>();
-  private final Function<Command, Future<Outcome<String>>> asked;
+  private final Client client; // null if the leader's resident asks
+  private final Map<String, Outcome<String>> refusals = new TreeMap<>();
+  private int leader;
+  private long acknowledged; // by put
 
   Replicas(Supplier<Node> factory, Kind kind, boolean throughClient) {
     onDisk = kind.onDisk();
@@ -44,24 +60,73 @@ final class Replicas implements Replicated {
           return replicas.get(replicas.size() - 1);
         },
         List.of(NAMES).subList(0, kind.members()).toArray(String[]::new));
-    if (throughClient) {
-      Client client = cluster.client("alice");
-      asked = client::execute;
-    } else {
-      asked = replicas.get(0).resident()::execute; // the first member leads
-    }
+    client = throughClient ? cluster.client("alice") : null;
   }
 
   static Replicas asked(Mode mode, Kind kind) {
     return new Replicas(() -> new Replica(mode), kind, false);
   }
 
-  static Replicas withParallelSync(Mode mode, Kind kind) {
-    return new Replicas(() -> new Replica(mode).withParallelSync(), kind, false);
+  /** Our Raft with its default batches and snapshots, once it has elected a leader. */
+  static Replicas raft(Kind kind) {
+    RaftOptions options = RaftOptions.defaults().withElectionTimeout(ELECTION_TIMEOUT);
+    Replicas raft = new Replicas(() -> new RaftServer(new KeyValueMachine(), options), kind, false);
+    raft.put();
+    return raft;
   }
 
-  static Replicas askedByClient(Mode mode, Kind kind) {
-    return new Replicas(() -> new Replica(mode), kind, true);
+  /**
+   * Writes one value from this thread, and waits until it is acknowledged. If the member refuses it
+   * or is silent, the next one is asked, so afterwards requests go to the leader.
+   */
+  void put() {
+    put(Duration.ofSeconds(20));
+  }
+
+  void put(Duration timeout) {
+    long began = System.nanoTime();
+    do {
+      CompletableFuture<Outcome<String>> answer = ask().toCompletionStage().toCompletableFuture();
+      Outcome<String> outcome = await(answer).orElse(SILENCE);
+      if (outcome.isOk()) {
+        acknowledged++;
+        return;
+      }
+      refusals.put(NAMES[leader], outcome);
+      leader = (leader + 1) % replicas.size();
+      LockSupport.parkNanos(RETRY_PAUSE.toNanos());
+    } while (System.nanoTime() - began < timeout.toNanos());
+    throw new IllegalStateException(replicas.get(0).getClass().getSimpleName() + " " + diagnosis(timeout));
+  }
+
+  private String diagnosis(Duration timeout) {
+    for (String member : cluster.members()) {
+      if (cluster.failure(member).isPresent()) {
+        return "failed on " + member + ": " + cluster.failure(member).get();
+      }
+    }
+    String what = acknowledged > 0
+        ? "stalled after " + acknowledged + " acknowledged writes"
+        : refusals.containsValue(SILENCE) ? "acknowledged no write" : "elected no leader";
+    return what + ": expected Done for a Request from one member within " + timeout.toSeconds()
+        + " s, but got " + refusals;
+  }
+
+  /** Waits for the result; empty if it does not come in time. */
+  static <T> Optional<T> await(CompletableFuture<T> result) {
+    try {
+      return Optional.of(result.get(ANSWER_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS));
+    } catch (TimeoutException late) {
+      return Optional.empty();
+    } catch (InterruptedException | ExecutionException failed) {
+      throw new IllegalStateException(failed);
+    }
+  }
+
+  private Future<Outcome<String>> ask() {
+    return client == null
+        ? replicas.get(leader).resident().execute(writes.next())
+        : client.execute(writes.next());
   }
 
   /** Cuts off the last replica. */
@@ -69,9 +134,9 @@ final class Replicas implements Replicated {
     cluster.isolate(cluster.members().get(replicas.size() - 1));
   }
 
-  /** Delays all messages to and from the last replica. */
-  void moveLastAway(Duration roundTrip) {
-    String last = NAMES[replicas.size() - 1];
+  /** Delays all messages to and from one follower. */
+  void moveFollowerAway(Duration roundTrip) {
+    String last = NAMES[(leader + replicas.size() - 1) % replicas.size()];
     Duration way = roundTrip.dividedBy(2);
     cluster.begin(new Fault.Delay(new Fault.Traffic("", last, ""), way, way, 0));
     cluster.begin(new Fault.Delay(new Fault.Traffic(last, "", ""), way, way, 0));
@@ -89,7 +154,7 @@ final class Replicas implements Replicated {
 
   @Override
   public void write(Consumer<Throwable> over) {
-    asked.apply(writes.next()).onSuccess(outcome -> {
+    ask().onSuccess(outcome -> {
       if (outcome.isOk()) {
         over.accept(null);
       } else {

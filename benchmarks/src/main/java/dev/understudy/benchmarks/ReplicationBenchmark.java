@@ -1,5 +1,8 @@
 package dev.understudy.benchmarks;
 
+import java.util.Map;
+import java.util.LinkedHashMap;
+import org.openjdk.jmh.infra.BenchmarkParams;
 import dev.understudy.replication.Mode;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -27,23 +30,20 @@ import org.openjdk.jmh.annotations.Warmup;
  */
 @BenchmarkMode(org.openjdk.jmh.annotations.Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
-@OperationsPerInvocation(Load.BATCH)
 @Fork(
-    value = 1,
+    value = 3,
     jvmArgs = {
       "-XX:+UseParallelGC",
-      "-Xms1g",
-      "-Xmx1g",
+      "-Xms2g",
+      "-Xmx2g",
       "-XX:+AlwaysPreTouch",
       "-XX:-BackgroundCompilation",
       "-XX:-UsePerfData"
     })
-@Warmup(iterations = ReplicationBenchmark.WARM_UP, time = 1)
-@Measurement(iterations = 2, time = 1)
+@Warmup(iterations = 8, time = 1) // after three iterations it still doubled its speed
+@Measurement(iterations = 3, time = 1)
 @State(Scope.Benchmark)
 public class ReplicationBenchmark {
-  static final int WARM_UP = 8; // after three iterations it still doubled its speed
-
   /** The results of an iteration, in addition to its writes per second. */
   @AuxCounters(AuxCounters.Type.EVENTS)
   @State(Scope.Thread)
@@ -56,212 +56,82 @@ public class ReplicationBenchmark {
 
     /** The processor time of the whole JVM for one write. */
     public double cpuMicros;
-
-    void readFrom(Load load) {
-      p50Micros = load.micros(50);
-      p99Micros = load.micros(99);
-      cpuMicros = load.cpuMicrosPerWrite();
-    }
   }
 
-  /** A system under load, or several that take turns by iteration. */
-  @State(Scope.Benchmark)
-  public abstract static class Running {
-    /** The number of copies, including the leader's. */
-    @Param({"3", "5"})
-    public int members;
+  /** Also {@code client}, {@code microRaft}, and {@code parallel}, a replica with parallel sync. */
+  @Param({"floor", "replica", "raft"})
+  public String system;
 
-    /** The length of a value. */
-    @Param({"16", "1024"})
-    public int bytes;
+  /** What a write to a replica or to the floor waits for. */
+  @Param("QUORUM")
+  public Mode mode;
 
-    private List<Replicated> systems;
-    private int iteration;
-    private Load load;
-    private Measured measured;
+  /** The number of copies, including the leader's. */
+  @Param("3")
+  public int members;
 
-    abstract List<Replicated> open();
+  /** The length of a value. */
+  @Param("1024")
+  public int bytes;
 
-    abstract int concurrency();
+  /** The number of writes in flight. */
+  @Param({"1", "256"})
+  public int concurrency;
 
-    boolean isOnDisk() {
-      return false;
-    }
+  /** A {@linkplain Cell#of group of rows} that take turns by iteration, instead of all the above. */
+  @Param("none")
+  public String turns;
 
-    Kind kind() {
-      return new Kind(members, bytes, isOnDisk());
-    }
+  private final Map<Cell, Replicated> systems = new LinkedHashMap<>();
+  private List<Cell> cells;
+  private int iteration;
+  private Load load;
+  private Measured measured;
 
-    /** Starts the systems. */
-    @Setup
-    public void startSystems() {
-      systems = open();
-    }
-
-    /** Starts the load. */
-    @Setup(Level.Iteration)
-    public void start() throws InterruptedException, TimeoutException {
-      Replicated system = systems.get(iteration++ % systems.size());
-      load = new Load(system, concurrency(), isOnDisk() ? Load.BATCH_ON_DISK : Load.BATCH);
-      load.start();
-    }
-
-    /** Stops the load, and reads the results. */
-    @TearDown(Level.Iteration)
-    public void stop() {
-      load.stop();
-      measured.readFrom(load);
-    }
-
-    /** Stops the systems. */
-    @TearDown
-    public void stopSystems() {
-      systems.forEach(Replicated::close);
-    }
-
-    void awaitBatch(Measured into) throws InterruptedException, TimeoutException {
-      measured = into;
-      load.awaitBatch();
-    }
+  /** Chooses the rows. */
+  @Setup
+  public void choose(BenchmarkParams benchmark) {
+    Kind kind = new Kind(members, bytes, benchmark.getBenchmark().endsWith("onDisk"));
+    cells = turns.equals("none") ? List.of(new Cell(system, mode, kind, concurrency)) : Cell.of(turns);
   }
 
-  /** A system with several writes under way. */
-  @State(Scope.Benchmark)
-  public abstract static class Concurrent extends Running {
-    /** The number of writes under way. */
-    @Param({"1", "16", "256"})
-    public int concurrency;
-
-    @Override
-    int concurrency() {
-      return concurrency;
-    }
+  /** Starts the load, and in its first turn the system, which serves all numbers of writes. */
+  @Setup(Level.Iteration)
+  public void start() throws InterruptedException, TimeoutException {
+    Cell cell = Forks.turn(cells, iteration++);
+    Replicated running =
+        systems.computeIfAbsent(new Cell(cell.system(), cell.mode(), cell.kind(), 0), Cell::open);
+    load = new Load(running, cell.concurrency(), cell.kind().onDisk() ? Load.BATCH_ON_DISK : Load.BATCH);
+    load.start();
   }
 
-  /** Our replicas. */
-  public static class Ours extends Concurrent {
-    /** The replication mode. */
-    @Param({"ASYNC", "SEMI_SYNC", "QUORUM", "SYNC"})
-    public Mode mode;
-
-    @Override
-    List<Replicated> open() {
-      return List.of(Replicas.asked(mode, kind()));
-    }
-  }
-
-  /** The floor. */
-  public static class Hops extends Concurrent {
-    /** The mode whose number of acknowledgements it waits for. */
-    @Param({"QUORUM", "SYNC"})
-    public Mode mode;
-
-    @Override
-    List<Replicated> open() {
-      return List.of(new Floor(kind(), needed()));
-    }
-
-    private int needed() {
-      return switch (mode) {
-        case ASYNC -> 0;
-        case SEMI_SYNC -> 1;
-        case QUORUM -> members / 2;
-        case SYNC -> members - 1;
-      };
-    }
-  }
-
-  /** Our Raft, which always waits for a quorum. */
-  public static class OurRaft extends Concurrent {
-    @Override
-    List<Replicated> open() {
-      return List.of(new Raft(kind()));
-    }
-  }
-
-  /**
-   * The floor and our systems with real disks, all waiting for a quorum. They take turns, because the
-   * speed of a disk drifts by more than they differ.
-   */
-  public static class OnDisk extends Concurrent {
-    /** The names of the systems in the report, in the order of their turns. */
-    static final List<String> SYSTEMS = List.of("floor", "replica", "parallel", "raft");
-
-    @Override
-    List<Replicated> open() {
-      return List.of(
-          new Floor(kind(), members / 2),
-          Replicas.asked(Mode.QUORUM, kind()),
-          Replicas.withParallelSync(Mode.QUORUM, kind()),
-          new Raft(kind()));
-    }
-
-    @Override
-    boolean isOnDisk() {
-      return true;
-    }
-  }
-
-  /** MicroRaft, which always waits for a quorum. */
-  public static class Peer extends Concurrent {
-    @Override
-    List<Replicated> open() {
-      return List.of(new MicroRaft(members, bytes));
-    }
-  }
-
-  /** An ordinary client, which has one operation under way. */
-  public static class ThroughClient extends Running {
-    @Override
-    List<Replicated> open() {
-      return List.of(Replicas.askedByClient(Mode.QUORUM, kind()));
-    }
-
-    @Override
-    int concurrency() {
-      return 1;
-    }
-  }
-
-  /** A write that is requested on the leader's event loop. */
+  /** A write with journals in memory. */
   @Benchmark
-  public void replica(Ours running, Measured measured)
-      throws InterruptedException, TimeoutException {
-    running.awaitBatch(measured);
-  }
-
-  /** The same with Raft. */
-  @Benchmark
-  public void raft(OurRaft running, Measured measured)
-      throws InterruptedException, TimeoutException {
-    running.awaitBatch(measured);
-  }
-
-  /** A write without a protocol. */
-  @Benchmark
-  public void floor(Hops running, Measured measured) throws InterruptedException, TimeoutException {
-    running.awaitBatch(measured);
+  @OperationsPerInvocation(Load.BATCH)
+  public void inMemory(Measured into) throws InterruptedException, TimeoutException {
+    measured = into;
+    load.awaitBatch();
   }
 
   /** A write with copies that are synced to disk. */
   @Benchmark
   @OperationsPerInvocation(Load.BATCH_ON_DISK)
-  public void onDisk(OnDisk running, Measured measured)
-      throws InterruptedException, TimeoutException {
-    running.awaitBatch(measured);
+  public void onDisk(Measured into) throws InterruptedException, TimeoutException {
+    inMemory(into);
   }
 
-  /** A write with MicroRaft. */
-  @Benchmark
-  public void microRaft(Peer running, Measured measured)
-      throws InterruptedException, TimeoutException {
-    running.awaitBatch(measured);
+  /** Stops the load, and reads the results. */
+  @TearDown(Level.Iteration)
+  public void stop() {
+    load.stop();
+    measured.p50Micros = load.micros(50);
+    measured.p99Micros = load.micros(99);
+    measured.cpuMicros = load.cpuMicrosPerWrite();
   }
 
-  /** A write of an ordinary client on its own event loop. */
-  @Benchmark
-  public void client(ThroughClient running, Measured measured)
-      throws InterruptedException, TimeoutException {
-    running.awaitBatch(measured);
+  /** Stops the systems. */
+  @TearDown
+  public void stopSystems() {
+    systems.values().forEach(Replicated::close);
   }
 }

@@ -5,7 +5,6 @@ import dev.understudy.display.Display;
 import dev.understudy.display.Picture;
 import dev.understudy.display.Table;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -17,7 +16,7 @@ import java.util.function.Predicate;
  * @param quick whether it was a short run with rough figures
  * @param machine the machine
  * @param rounds the number of new JVMs in which each row was measured
- * @param iterations the number of measured seconds in each of them
+ * @param iterations the number of measured turns of a row in each of them
  * @param rows a row for each system, mode, kind and concurrency
  * @param ratios figures of this run divided by each other, which are more reliable than the figures
  * @param memory the memory used with and without a follower that is cut off; empty if it was not
@@ -66,25 +65,16 @@ public record ReplicationReport(
                 row.members(),
                 row.concurrency(),
                 row.name(),
-                Math.round(row.writesPerSecond().median()),
-                rounded(row.p50Micros()),
-                rounded(row.p99Micros()),
-                rounded(row.cpuMicros())))
+                row.writesPerSecond().text(),
+                row.p50Micros().text(),
+                row.p99Micros().text(),
+                row.cpuMicros().text()))
             .toList());
   }
 
   /** All ratios with their aims. */
   public Table ratioTable() {
-    return Display.table(
-        List.of("members", "ratio", "value", "aim", ""),
-        ratios.stream()
-            .map(ratio -> Display.row(
-                ratio.members(),
-                ratio.what(),
-                String.format(Locale.ROOT, "%.2f", ratio.value()),
-                ratio.aim(),
-                ratio.reached() ? "reached" : "missed"))
-            .toList());
+    return Ratio.table(ratios);
   }
 
   /** The memory used; empty if it was not measured. */
@@ -103,10 +93,10 @@ public record ReplicationReport(
                 .map(one -> Display.row(
                     one.name(),
                     one.writes(),
-                    Math.round(one.lag().median()),
-                    Math.round(one.entries().median()),
-                    Math.round(one.kibAtFirst().median()),
-                    Math.round(one.kibAtLast().median())))
+                    one.lag().text(),
+                    one.entries().text(),
+                    one.kibAtFirst().text(),
+                    one.kibAtLast().text()))
                 .toList()));
   }
 
@@ -127,7 +117,7 @@ public record ReplicationReport(
         "thousand writes/s with 256 under way",
         256,
         row -> isUsual(row.kind()),
-        row -> scaled(row.writesPerSecond(), 1e-3));
+        row -> thousands(row.writesPerSecond()));
   }
 
   /** The same with copies that are synced to disk; empty if it was not measured. */
@@ -139,7 +129,7 @@ public record ReplicationReport(
             "thousand writes/s with 256 under way",
             256,
             WriteCost::onDisk,
-            row -> scaled(row.writesPerSecond(), 1e-3)));
+            row -> thousands(row.writesPerSecond())));
   }
 
   private static boolean isUsual(Kind kind) {
@@ -163,8 +153,8 @@ public record ReplicationReport(
             .toArray(Bar[]::new));
   }
 
-  private static Figure scaled(Figure figure, double by) {
-    return new Figure(figure.median() * by, figure.least() * by, figure.greatest() * by);
+  private static Figure thousands(Figure figure) {
+    return Figure.of(figure.values().stream().map(value -> value / 1000).toList());
   }
 
   /** Rounds to the measured precision: two decimals below ten, one below a hundred. */

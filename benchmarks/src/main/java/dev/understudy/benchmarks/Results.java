@@ -29,10 +29,16 @@ final class Results {
       describe(replication.machine(), replication.table());
       replication.memoryTable().ifPresent(memory -> paragraphs.add(memory.text()));
       paragraphs.add(replication.ratioTable().text());
-      draw(replication);
+      if (part.equals("replication")) {
+        draw(replication);
+      }
     } else if (report instanceof ModesReport modes) {
       describe(modes.machine(), modes.table());
       Files.writeString(folder.resolve("modes.svg"), ModesChart.svg(modes));
+      paragraphs.add(String.join("\n", modes.checks()));
+    } else if (report instanceof LoadReport load) {
+      describe(load.machine(), load.table());
+      Files.writeString(folder.resolve("load.svg"), load.svg());
     } else if (report instanceof EtcdReport etcd) {
       describe(
           etcd.machine() + "; " + etcd.etcd(),
@@ -60,6 +66,7 @@ final class Results {
 
   void writeAnswer() throws IOException {
     Path answer = Files.createDirectories(folder.resolve("answer"));
+    paragraphs.add("In brackets: the interval from the forks or rounds. A ratio is unclear if that includes its aim.");
     Files.writeString(answer.resolve("text"), String.join("\n\n", paragraphs));
     Map<String, Object> all =
         new TreeMap<>(Map.of("schema", "understudy-bench-1", "reports", reports));

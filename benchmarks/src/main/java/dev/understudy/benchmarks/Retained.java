@@ -42,6 +42,6 @@ public record Retained(
   }
 
   private static Ratio ratio(String what, Figure one, Figure other) {
-    return Ratio.atMost("heap, " + what, 3, one.median() / other.median(), MOST);
+    return Ratio.atMost("heap, " + what, 3, one.over(other), MOST);
   }
 }

@@ -3,7 +3,6 @@ package dev.understudy.benchmarks;
 import dev.understudy.display.Display;
 import dev.understudy.display.Table;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * The results of {@link SimulatorBenchmark} and {@link RecordingBenchmark}.
@@ -41,23 +40,17 @@ public record SimulatorReport(
   /** All rows as a table. */
   public Table table() {
     return Display.table(
-        List.of("simulator, per second", "", "median", "least", "greatest"),
+        List.of("simulator, per second", "", "median (interval)"),
         rows.stream()
             .map(row -> Display.row(
                 row.what(),
                 row.parameters(),
-                number(row.perSecond().median()),
-                number(row.perSecond().least()),
-                number(row.perSecond().greatest())))
+                row.perSecond().text()))
             .toList());
   }
 
   /** All ratios with their aims. */
   public Table ratioTable() {
     return Ratio.table(ratios);
-  }
-
-  private static String number(double value) {
-    return String.format(Locale.ROOT, "%,.0f", value);
   }
 }

@@ -1,5 +1,6 @@
 package dev.understudy.benchmarks;
 
+import dev.understudy.benchmarks.SimulatorReport.Row;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -13,7 +14,7 @@ import org.openjdk.jmh.runner.options.Options;
 
 /** Runs {@link SimulatorBenchmark} and {@link RecordingBenchmark}. */
 final class SimulatorRun {
-  private static final int ITERATIONS_OF_RECORDING = 8;
+  private record Key(boolean isWorld, String parameters) {}
 
   private final Effort effort;
   private final Consumer<String> progress;
@@ -24,61 +25,39 @@ final class SimulatorRun {
   }
 
   SimulatorReport run() throws RunnerException {
-    progress.accept("simulator");
-    List<SimulatorReport.Row> rows = new ArrayList<>();
-    for (RunResult result : new Runner(effort.options("SimulatorBenchmark").build()).run()) {
-      List<IterationResult> iterations = result.getBenchmarkResults().stream()
-          .flatMap(fork -> fork.getIterationResults().stream())
-          .toList();
-      boolean isWorld = result.getParams().getBenchmark().endsWith("world");
-      rows.add(new SimulatorReport.Row(
-          isWorld ? "worlds of five nodes" : "virtual seconds of five nodes",
-          parameters(result),
-          Figure.of(
-              iterations.stream().map(one -> one.getPrimaryResult().getScore()).toList())));
-      if (!isWorld) {
-        rows.add(new SimulatorReport.Row(
-            "messages delivered",
-            parameters(result),
-            Figure.of(iterations.stream()
-                .map(one -> one.getSecondaryResults().get("messages").getScore())
-                .toList())));
+    Forks<Key> speeds = new Forks<>();
+    Forks<String> stories = new Forks<>();
+    Options recording = effort.options("RecordingBenchmark").measurementIterations(10).build();
+    for (int fork = 1; fork <= effort.forks(); fork++) {
+      progress.accept("simulator: fork " + fork + " of " + effort.forks());
+      for (RunResult result : new Runner(effort.options("SimulatorBenchmark").build()).run()) {
+        speeds.add(new Key(result.getParams().getBenchmark().endsWith("world"), parameters(result)), result);
+      }
+      for (RunResult result : new Runner(recording).run()) {
+        stories.add(result.getParams().getParam("story").toLowerCase(Locale.ROOT), result);
       }
     }
-    return new SimulatorReport(
-        SimulatorReport.SCHEMA, effort.isQuick(), Machine.here(), rows, recording());
-  }
-
-  private List<Ratio> recording() throws RunnerException {
-    progress.accept("simulator: what recording costs");
-    List<Ratio> ratios = new ArrayList<>();
-    Options options = effort
-        .options("RecordingBenchmark")
-        .measurementIterations(ITERATIONS_OF_RECORDING * effort.iterations())
-        .build();
-    for (RunResult result : new Runner(options).run()) {
-      String story = result.getParams().getParam("story").toLowerCase(Locale.ROOT);
-      double nothing = sum("nothing", result);
-      ratios.add(Ratio.atLeast(
-          story + ", speed with the hash / with nothing", 5, nothing / sum("hash", result), 0.9));
-      ratios.add(Ratio.atLeast(
-          story + ", speed with every event / with nothing",
-          5,
-          nothing / sum("events", result),
-          0.7));
+    List<Row> rows = new ArrayList<>();
+    for (Key key : speeds.rows()) {
+      String what = key.isWorld() ? "worlds of five nodes" : "virtual seconds of five nodes";
+      rows.add(new Row(what, key.parameters(), speeds.figure(key, Forks.SCORE)));
+      if (!key.isWorld()) {
+        rows.add(new Row("messages delivered", key.parameters(), speeds.figure(key, "messages")));
+      }
     }
-    return ratios;
+    List<Ratio> ratios = new ArrayList<>();
+    for (String story : stories.rows()) {
+      Figure hash = stories.figure(story, fork -> sum("nothing", fork) / sum("hash", fork));
+      Figure events = stories.figure(story, fork -> sum("nothing", fork) / sum("events", fork));
+      ratios.add(Ratio.atLeast(story + ", speed with the hash / with nothing", 5, hash, 0.9));
+      ratios.add(Ratio.atLeast(story + ", speed with every event / with nothing", 5, events, 0.7));
+    }
+    return new SimulatorReport(SimulatorReport.SCHEMA, effort.isQuick(), Machine.here(), rows, ratios);
   }
 
-  /**
-   * The sum over all iterations, because the processor clock is coarse and the machine has other
-   * load.
-   */
-  private static double sum(String counter, RunResult result) {
-    return result.getBenchmarkResults().stream()
-        .flatMap(fork -> fork.getIterationResults().stream())
-        .mapToDouble(one -> one.getSecondaryResults().get(counter).getScore())
-        .sum();
+  /** The sum over all iterations, because the processor clock is coarse. */
+  private static double sum(String counter, List<IterationResult> fork) {
+    return fork.stream().mapToDouble(one -> one.getSecondaryResults().get(counter).getScore()).sum();
   }
 
   private static String parameters(RunResult result) {

@@ -95,22 +95,24 @@ public class StorageBenchmark {
     private final Scratch scratch = new Scratch();
     private final Vertx vertx = Vertx.vertx();
     private Writers writers;
+    private Load load;
     private WriteAheadLog journal;
 
     /** Opens it; the writers begin. */
     @Setup(Level.Iteration)
-    public void open() throws IOException {
+    public void open() throws InterruptedException, TimeoutException {
       Context context = vertx.getOrCreateContext();
       RealDisk disk = new RealDisk(vertx, scratch.make());
       journal = Loops.await(context, () -> WriteAheadLog.open(disk)).log();
-      writers = new Writers(context, journal, Buffer.buffer(RECORD), RECORDS);
-      writers.start(WRITERS);
+      writers = new Writers(context, journal, Buffer.buffer(RECORD));
+      load = new Load(writers, WRITERS, RECORDS);
+      load.start();
     }
 
     /** Ends them. */
     @TearDown(Level.Iteration)
     public void close() throws IOException {
-      writers.stop();
+      load.stop();
       journal.close();
       scratch.remove();
     }
@@ -240,7 +242,7 @@ public class StorageBenchmark {
   public void journal(Journal running, Syncs counted)
       throws InterruptedException, TimeoutException {
     long before = running.writers.syncs();
-    running.writers.awaitBatch();
+    running.load.awaitBatch();
     counted.syncs += running.writers.syncs() - before;
   }
 

@@ -2,9 +2,7 @@ package dev.understudy.benchmarks;
 
 import dev.understudy.display.Display;
 import dev.understudy.display.Table;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * The results of {@link StorageBenchmark}, measured in one run.
@@ -41,48 +39,16 @@ public record StorageReport(
   /** All rows as a table. */
   public Table table() {
     return Display.table(
-        List.of("storage, per second", "median", "least", "greatest"),
+        List.of("storage, per second", "median (interval)"),
         rows.stream()
             .map(row -> Display.row(
                 row.what(),
-                number(row.perSecond().median()),
-                number(row.perSecond().least()),
-                number(row.perSecond().greatest())))
+                row.perSecond().text()))
             .toList());
   }
 
   /** All ratios with their aims. */
   public Table ratioTable() {
     return Ratio.table(ratios);
-  }
-
-  /** The ratios that can be computed from these rows. */
-  static List<Ratio> ratios(List<Row> rows) {
-    List<Ratio> ratios = new ArrayList<>();
-    add(ratios, rows, StorageRun.JOURNAL, StorageRun.BARE, 0.8);
-    add(ratios, rows, StorageRun.BACKUP, StorageRun.COPY, 0.7);
-    add(ratios, rows, StorageRun.RESTORE, StorageRun.COPY, 0.7);
-    return List.copyOf(ratios);
-  }
-
-  private static void add(
-      List<Ratio> ratios, List<Row> rows, String ours, String theirs, double aim) {
-    double value = median(rows, ours) / median(rows, theirs);
-    if (value > 0) {
-      ratios.add(Ratio.atLeast(ours + " / " + theirs, 1, value, aim));
-    }
-  }
-
-  /** The median of a figure; not a number if it was not measured. */
-  private static double median(List<Row> rows, String what) {
-    return rows.stream()
-        .filter(row -> row.what().equals(what))
-        .mapToDouble(row -> row.perSecond().median())
-        .findFirst()
-        .orElse(Double.NaN);
-  }
-
-  private static String number(double value) {
-    return String.format(Locale.ROOT, "%,.0f", value);
   }
 }

@@ -1,11 +1,10 @@
 package dev.understudy.benchmarks;
 
+import dev.understudy.benchmarks.StorageReport.Row;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
@@ -15,30 +14,18 @@ import org.openjdk.jmh.runner.RunnerException;
  * compared are measured close to each other.
  */
 final class StorageRun {
-  static final String JOURNAL = "records of 64 writers, synced together";
-  static final String BARE = "records in a bare file, 64 for each sync";
-  static final String BACKUP = "MiB backed up";
-  static final String RESTORE = "MiB restored";
-  static final String COPY = "MiB copied and checksummed";
-  private static final Map<String, String> WHAT = Map.of(
-      "journal",
-      JOURNAL,
-      "bare",
-      BARE,
-      "recovery",
-      "records of a journal recovered",
-      "store",
-      "commits of a store recovered",
-      "backup",
-      BACKUP,
-      "restore",
-      RESTORE,
-      "copy",
-      COPY);
+  private static final Map<String, String> WHAT = Map.ofEntries(
+      Map.entry("journal", "records of 64 writers, synced together"),
+      Map.entry("bare", "records in a bare file, 64 for each sync"),
+      Map.entry("recovery", "records of a journal recovered"),
+      Map.entry("store", "commits of a store recovered"),
+      Map.entry("backup", "MiB backed up"),
+      Map.entry("restore", "MiB restored"),
+      Map.entry("copy", "MiB copied and checksummed"));
 
   private final Effort effort;
   private final Consumer<String> progress;
-  private final Map<String, List<Double>> measured = new LinkedHashMap<>();
+  private final Forks<String> forks = new Forks<>();
 
   StorageRun(Effort effort, Consumer<String> progress) {
     this.effort = effort;
@@ -46,32 +33,27 @@ final class StorageRun {
   }
 
   StorageReport run() throws RunnerException {
-    for (int round = 1; round <= effort.rounds(); round++) {
-      progress.accept("storage: round " + round + " of " + effort.rounds());
+    for (int fork = 1; fork <= effort.forks(); fork++) {
+      progress.accept("storage: fork " + fork + " of " + effort.forks());
       for (RunResult result :
           new Runner(effort.options("(Storage|Backup)Benchmark").build()).run()) {
-        String benchmark = result.getParams().getBenchmark();
-        String name = benchmark.substring(benchmark.lastIndexOf('.') + 1);
-        measure(WHAT.get(name), result, false);
-        if (result.getSecondaryResults().containsKey("syncs")) {
-          measure("syncs for the " + WHAT.get(name), result, true);
-        }
+        forks.add(result.getPrimaryResult().getLabel(), result);
       }
     }
-    List<StorageReport.Row> rows = measured.entrySet().stream()
-        .map(row -> new StorageReport.Row(row.getKey(), Figure.of(row.getValue())))
-        .toList();
-    return new StorageReport(
-        StorageReport.SCHEMA, effort.isQuick(), Machine.here(), rows, StorageReport.ratios(rows));
+    List<Row> rows = new ArrayList<>();
+    for (String name : forks.rows()) {
+      rows.add(new Row(WHAT.get(name), forks.figure(name, Forks.SCORE)));
+      if (forks.all(name).get(0).getSecondaryResults().containsKey("syncs")) {
+        rows.add(new Row("syncs for the " + WHAT.get(name), forks.figure(name, "syncs")));
+      }
+    }
+    List<Ratio> ratios = List.of(
+        ratio("journal", "bare", 0.8), ratio("backup", "copy", 0.7), ratio("restore", "copy", 0.7));
+    return new StorageReport(StorageReport.SCHEMA, effort.isQuick(), Machine.here(), rows, ratios);
   }
 
-  private void measure(String what, RunResult result, boolean syncs) {
-    List<Double> values = measured.computeIfAbsent(what, first -> new ArrayList<>());
-    result.getBenchmarkResults().forEach(fork -> {
-      for (IterationResult one : fork.getIterationResults()) {
-        values.add(
-            (syncs ? one.getSecondaryResults().get("syncs") : one.getPrimaryResult()).getScore());
-      }
-    });
+  private Ratio ratio(String ours, String theirs, double aim) {
+    Figure ratio = forks.figure(ours, Forks.SCORE).over(forks.figure(theirs, Forks.SCORE));
+    return Ratio.atLeast(WHAT.get(ours) + " / " + WHAT.get(theirs), 1, ratio, aim);
   }
 }

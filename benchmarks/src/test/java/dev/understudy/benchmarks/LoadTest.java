@@ -3,6 +3,8 @@ package dev.understudy.benchmarks;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import java.util.concurrent.atomic.AtomicLong;
+import org.HdrHistogram.Histogram;
 
 import dev.understudy.replication.Mode;
 import java.util.List;
@@ -70,6 +72,24 @@ class LoadTest {
           .hasRootCauseMessage("full")
           .hasMessageContaining("a write failed");
     }
+  }
+
+  @Test
+  @DisplayName("An open loop counts a stall for every write that was due during it")
+  void stall() throws InterruptedException {
+    AtomicLong now = new AtomicLong();
+    Consumer<Consumer<Throwable>> system = over -> {
+      now.addAndGet(now.get() == 500_000_000 ? 100_000_000 : 100_000);
+      over.accept(null);
+    };
+    OpenLoop loop = new OpenLoop(system, 1000, now::get, now::addAndGet);
+    for (int i = 0; i < 1000; i++) {
+      loop.send();
+    }
+    Histogram nanos = loop.finish();
+    assertThat(nanos.getValueAtPercentile(50) / 1000).isEqualTo(100);
+    assertThat(nanos.getValueAtPercentile(99) / 1_000_000).isEqualTo(91); // one write was slow
+    assertThat(now).hasValue(999_100_000); // it has caught up
   }
 
   private static final Kind ON_DISK = new Kind(3, 1000, true);

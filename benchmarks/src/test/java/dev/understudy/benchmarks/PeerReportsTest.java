@@ -30,8 +30,8 @@ class PeerReportsTest {
         Effort.QUICK,
         "etcd",
         List.of(
-            new Throughput(Side.OURS, 16, new Figure(3000, 1, 9000), 1, 8),
-            new Throughput(Side.ETCD, 16, new Figure(2000, 1, 9000), 1, 16)),
+            new Throughput(Side.OURS, 16, Figure.of(List.of(3000.0)), 1, 8),
+            new Throughput(Side.ETCD, 16, Figure.of(List.of(2000.0)), 1, 16)),
         List.of(new Failover(Side.OURS, upTo(100)), new Failover(Side.ETCD, upTo(200))));
     assertThat(report.ratios())
         .extracting(ratio -> ratio.value() + " " + ratio.reached())

@@ -2,6 +2,7 @@ package dev.understudy.benchmarks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import java.util.stream.IntStream;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -120,6 +121,7 @@ class ReplicationReportTest {
             "CPU at 256, quorum / floor, 1 KiB 2.0",
             "p50 at 1, async / floor, 1 KiB, on disk 1.1",
             "writes/s at 256, quorum / floor, 1 KiB, on disk 0.6666666666666667",
+            "p99 at 256, quorum / floor, 1 KiB, on disk 1.5",
             "CPU at 256, quorum / floor, 1 KiB, on disk 1.5");
     assertThat(kinds.throughputOnDisk().orElseThrow().svg())
         .contains("1 KiB × quorum", "1 KiB × floor, quorum")
@@ -131,27 +133,31 @@ class ReplicationReportTest {
   @Test
   @DisplayName("A full run has every mode in memory, next to the floors that they have")
   void cells() {
-    List<String> full = Effort.FULL.cells().stream().map(Cell::toString).toList();
-    assertThat(full).doesNotHaveDuplicates().contains("3 members, 256 under way, 1 KiB, on disk");
-    assertThat(Cell.usual(3, 1).modesOfOurs())
-        .containsExactly("ASYNC", "SEMI_SYNC", "QUORUM", "SYNC");
-    assertThat(Cell.usual(3, 1).modesOfFloor()).containsExactly("QUORUM", "SYNC");
+    assertThat(Cell.of("memory"))
+        .doesNotHaveDuplicates()
+        .filteredOn(cell -> cell.concurrency() == 1 && cell.system().matches("replica|floor"))
+        .extracting(cell -> cell.system() + " " + cell.mode())
+        .containsExactlyInAnyOrder(
+            "replica ASYNC", "replica SEMI_SYNC", "replica QUORUM", "replica SYNC", "floor QUORUM", "floor SYNC");
   }
 
   @Test
-  @DisplayName("Every effort measures the cells that the charts show")
-  void cellsOfCharts() {
-    for (Effort effort : Effort.values()) {
-      assertThat(effort.cells().stream().map(Cell::toString))
-          .contains("3 members, 1 under way, 16 B", "3 members, 256 under way, 16 B");
-    }
+  @DisplayName("An interval is the range of few values, and leaves out the extremes of many")
+  void intervals() {
+    assertThat(Figure.of(List.of(4.0, 1.0, 3.0, 2.0)).text()).isEqualTo("2.00 (1.00–4.00)");
+    assertThat(Figure.of(IntStream.rangeClosed(1, 20).mapToObj(n -> n * 100.0).toList()).text())
+        .isEqualTo("1,000 (600–1,500)"); // ranks 6 and 15, as in the tables of the sign test
   }
 
   @Test
-  @DisplayName("The median of an even number of values is the lower middle one, as in the drills")
-  void median() {
-    assertThat(Figure.of(List.of(4.0, 1.0, 3.0))).isEqualTo(new Figure(3, 1, 4));
-    assertThat(Figure.of(List.of(4.0, 1.0, 3.0, 2.0))).isEqualTo(new Figure(2, 1, 4));
+  @DisplayName("Forks are divided in pairs, and an interval that includes the aim decides nothing")
+  void verdicts() {
+    Figure ratio = Figure.of(List.of(11.0, 120.0, 1400.0)).over(Figure.of(List.of(10.0, 100.0, 1000.0)));
+    assertThat(ratio.text()).isEqualTo("1.20 (1.10–1.40)");
+    assertThat(List.of(1.0, 1.3, 1.5))
+        .extracting(aim -> Ratio.atMost("", 3, ratio, aim).verdict() + " " + Ratio.atLeast("", 3, ratio, aim).verdict())
+        .containsExactly("missed reached", "unclear unclear", "reached missed");
+    assertThat(Ratio.atMost("", 3, ratio, 1.3).reached()).isFalse();
   }
 
   @Test

@@ -15,11 +15,6 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 
 class SmokeTest {
   private static Collection<RunResult> run(String benchmarks) throws RunnerException {
-    return run(benchmarks, 1);
-  }
-
-  private static Collection<RunResult> run(String benchmarks, int iterations)
-      throws RunnerException {
     return new Runner(new OptionsBuilder()
             .include("dev.understudy.benchmarks." + benchmarks)
             .param("members", "3")
@@ -28,10 +23,9 @@ class SmokeTest {
             .param("records", "1000")
             .param("writes", "5000")
             .param("mib", "1")
-            .param("millis", "50")
             .forks(0)
             .warmupIterations(0)
-            .measurementIterations(iterations)
+            .measurementIterations(1)
             .measurementTime(TimeValue.milliseconds(100))
             .shouldFailOnError(true)
             .verbosity(VerboseMode.SILENT)
@@ -59,10 +53,9 @@ class SmokeTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("Every benchmark of a replicated write runs, in every mode, and takes its latency")
+  @DisplayName("Every benchmark of a replicated write runs, and takes its latency")
   void replication() throws RunnerException {
-    int turns = ReplicationBenchmark.OnDisk.SYSTEMS.size();
-    assertThat(run("ReplicationBenchmark", turns)).hasSize(10).allSatisfy(result -> {
+    assertThat(run("ReplicationBenchmark|LoadBenchmark")).hasSize(10).allSatisfy(result -> {
       assertThat(result.getPrimaryResult().getScore()).isPositive();
       double p50 = result.getSecondaryResults().get("p50Micros").getScore();
       double p99 = result.getSecondaryResults().get("p99Micros").getScore();
@@ -75,10 +68,10 @@ class SmokeTest {
   @Tag("thorough")
   @DisplayName("Every mode is measured in every setting, and SYNC waits for the distant follower")
   void modes() throws RunnerException {
-    assertThat(run("ModesBenchmark")).hasSize(24).allSatisfy(result -> {
-      boolean waits = result.getParams().getParam("mode").equals("SYNC")
+    assertThat(run("ModesBenchmark")).hasSize(13).allSatisfy(result -> {
+      boolean waits = "SYNC".equals(result.getParams().getParam("mode"))
           && result.getParams().getParam("setting").equals("DISTANT");
-      assertThat(result.getSecondaryResults().get("p50Micros").getScore())
+      assertThat(result.getPrimaryResult().getScore())
           .isGreaterThan(waits ? ModesBenchmark.ROUND_TRIP.toNanos() / 1e3 : 0);
     });
   }

@@ -11,6 +11,7 @@ import dev.understudy.lab.cli.Project;
 import dev.understudy.lab.cli.WrongInput;
 import dev.understudy.launch.Program;
 import dev.understudy.launch.TemporaryFiles;
+import dev.understudy.service.OwnNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,9 @@ import picocli.CommandLine.Parameters;
           + " The minutes are those of a machine with two cores.",
       "",
       "  modes        p50 and p99 of a write in each replication mode (4 min)",
-      "  replication  writes, against bare loops, bare files and MicroRaft (14 min)",
+      "  load         the same against the rate of writes, up to the knee (3 min)",
+      "  replication  writes, against bare loops, bare files and MicroRaft (12 min)",
+      "  replication-disk   only its rows on disk with 256 writes in flight (3 min)",
       "  failover     the wait of a client when the leader crashes",
       "  storage      durable records and backups, against plain files",
       "  simulator    the speed of virtual time",
@@ -45,7 +48,7 @@ import picocli.CommandLine.Parameters;
           + " from there.",
       "",
       "A full run writes its figures and charts into benchmarks/results when it is complete; a quick"
-          + " one writes nothing unless --out names a folder."
+          + " one writes nothing unless --out names a folder. Each figure has an interval from its forks or rounds."
     },
     footer = {"", "Exit code: 0 measured, 1 a benchmark failed, 2 wrong usage, 130 interrupted."})
 final class BenchCommand implements Callable<Integer> {
@@ -56,6 +59,7 @@ final class BenchCommand implements Callable<Integer> {
 
   private static final List<String> PARTS = List.of(
       "modes",
+      "load",
       "replication",
       "failover",
       "storage",
@@ -63,15 +67,16 @@ final class BenchCommand implements Callable<Integer> {
       "crdt",
       "checker",
       "etcd",
-      "endurance");
+      "endurance",
+      "replication-disk");
 
   /** Here the benchmark's JVM is only a client, which shares the processors with the members. */
   private static final List<String> OF_PROCESSES = List.of("etcd", "endurance");
 
   @Parameters(
       paramLabel = "PART",
-      description = "what to measure; all but etcd and endurance unless given")
-  private List<String> parts = PARTS.subList(0, PARTS.indexOf("etcd"));
+      description = "what to measure; all but etcd, endurance and replication-disk unless given")
+  private List<String> parts = List.of();
 
   @Option(names = "--quick", description = "measure less: about six minutes in all, rough figures")
   private boolean quick;
@@ -81,6 +86,12 @@ final class BenchCommand implements Callable<Integer> {
 
   @Option(names = "--out", paramLabel = "FOLDER", description = "write figures and charts there")
   private Path out;
+
+  @Option(
+      names = "--node",
+      paramLabel = "FILE.java",
+      description = "with modes: measure your own store too, and write into .lab/bench")
+  private Path node;
 
   @Option(
       names = "--fetch",
@@ -100,6 +111,9 @@ final class BenchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException, IOException {
+    if (parts.isEmpty()) {
+      parts = node == null ? PARTS.subList(0, PARTS.indexOf("etcd")) : List.of("modes");
+    }
     for (String part : parts) {
       if (!PARTS.contains(part)) {
         throw new WrongInput("there is nothing to measure called '" + part + "'"
@@ -108,6 +122,9 @@ final class BenchCommand implements Callable<Integer> {
     }
     if (out != null && !Files.isDirectory(out)) {
       throw new WrongInput("--out " + out + ": give a folder that is there");
+    }
+    if (node != null) {
+      checkNode();
     }
     if (parts.contains("etcd") && EtcdComparison.version().isEmpty()) {
       throw new WrongInput("there is no etcd on the PATH to compare with: install Debian's"
@@ -127,6 +144,30 @@ final class BenchCommand implements Callable<Integer> {
     }
   }
 
+  private void checkNode() throws IOException {
+    if (!parts.stream().allMatch("modes"::equals)) {
+      throw new WrongInput("--node measures a store only next to the modes: run bench modes --node");
+    }
+    if (out == null) {
+      out = project.privateFolder("bench");
+    }
+    if (Files.exists(project.benchmarkResults()) && Files.isSameFile(out, project.benchmarkResults())) {
+      throw new WrongInput("--out " + out + " holds the published results: with --node give another folder");
+    }
+  }
+
+  /** Compiles the learner's store once for all forks, and returns the flag that names its folder. */
+  private String compileNode(Path folder) {
+    try {
+      OwnNode own = OwnNode.compile(node, console::tell);
+      own.create(Duration.ofSeconds(1)); // fails before anything is measured
+      own.saveIn(folder);
+      return "-Dunderstudy.node=" + folder;
+    } catch (IllegalArgumentException wrong) {
+      throw new WrongInput(wrong.getMessage());
+    }
+  }
+
   private int measure(Path scratch) throws InterruptedException, IOException {
     Path results = Files.createDirectory(scratch.resolve("results"));
     // Without the flags for a quick start, which would switch the better compiler off.
@@ -134,6 +175,8 @@ final class BenchCommand implements Callable<Integer> {
             Program.javaExecutable().toString(), "-XX:+UseSerialGC", "-XX:-UsePerfData")
         .with(OF_PROCESSES.containsAll(parts) ? Program.serverFlags() : List.of())
         .with("-Djava.io.tmpdir=" + scratch, "-Djmh.ignoreLock=true")
+        .with("-Dunderstudy.earlier=" + (out == null ? project.benchmarkResults() : out))
+        .with(node == null ? List.of() : List.of(compileNode(scratch.resolve("node"))))
         .with("-cp", System.getProperty("java.class.path"), BENCHMARKS + "BenchMain")
         .with(quick ? "quick" : "full", results.toString(), project.histories().toString(), peers())
         .with(parts.stream().distinct().toList());
