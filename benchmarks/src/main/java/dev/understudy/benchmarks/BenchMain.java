@@ -35,7 +35,7 @@ public final class BenchMain {
           throw failed;
         }
         // A learner needs the reason, and not JMH's stack.
-        Stream.of(failed.getCause().getSuppressed()).forEach(reason -> System.out.println(reason.getMessage()));
+        Stream.of(failed.getCause().getSuppressed()).forEach(reason -> System.out.println(reason.getMessage() == null ? reason : reason.getMessage()));
         System.exit(1);
       }
     }

@@ -30,15 +30,6 @@ public record CheckerReport(
    */
   public record Row(String file, String model, int operations, String verdict, Figure millis) {}
 
-  /** Refuses a report of another format. */
-  public CheckerReport {
-    if (!SCHEMA.equals(schema)) {
-      throw new IllegalArgumentException(
-          "expected the schema " + SCHEMA + " but got " + schema + ": measure anew");
-    }
-    rows = List.copyOf(rows);
-  }
-
   /** All rows as a table. */
   public Table table() {
     return Display.table(

@@ -33,17 +33,6 @@ public record CrdtReport(
    */
   public record Row(String what, String system, String unit, Figure figure) {}
 
-  /** Refuses a report of another format. */
-  public CrdtReport {
-    if (!SCHEMA.equals(schema)) {
-      throw new IllegalArgumentException(
-          "expected the schema " + SCHEMA + " but got " + schema + ": measure again");
-    }
-    missing = List.copyOf(missing);
-    rows = List.copyOf(rows);
-    ratios = List.copyOf(ratios);
-  }
-
   /** All rows as a table. */
   public Table table() {
     return Display.table(
@@ -55,10 +44,5 @@ public record CrdtReport(
                 row.unit(),
                 row.figure().text()))
             .toList());
-  }
-
-  /** All ratios with their aims. */
-  public Table ratioTable() {
-    return Ratio.table(ratios);
   }
 }

@@ -35,15 +35,6 @@ public record FailoverReport(
   /** The name and version of this format. */
   public static final String SCHEMA = "understudy-bench-failover-1";
 
-  /** Refuses a report of another format. */
-  public FailoverReport {
-    if (!SCHEMA.equals(schema)) {
-      throw new IllegalArgumentException(
-          "expected the schema " + SCHEMA + " but got " + schema + ": measure again");
-    }
-    ratios = List.copyOf(ratios);
-  }
-
   /** The measured times and the lost writes. */
   public Table table() {
     return Display.table(
@@ -60,10 +51,5 @@ public record FailoverReport(
             Math.round(millis.greatest()),
             acknowledged,
             lost)));
-  }
-
-  /** All ratios with their aims. */
-  public Table ratioTable() {
-    return Ratio.table(ratios);
   }
 }

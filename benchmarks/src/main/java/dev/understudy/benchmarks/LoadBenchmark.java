@@ -1,5 +1,6 @@
 package dev.understudy.benchmarks;
 
+import dev.understudy.benchmarks.ReplicationBenchmark.Measured;
 import java.util.Map;
 import java.util.EnumMap;
 import dev.understudy.replication.Mode;
@@ -8,7 +9,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
-import org.openjdk.jmh.annotations.AuxCounters;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Level;
@@ -24,7 +24,6 @@ import org.openjdk.jmh.annotations.Warmup;
 /**
  * Measures latency under load: three replicas on disk get writes from an {@link OpenLoop}. One
  * operation sends one write, so the score is below the rate only if the replicas do not keep up.
- * JMH adds up the latencies of its iterations in the summary; read those of single iterations.
  */
 @OutputTimeUnit(TimeUnit.SECONDS)
 @Fork(
@@ -44,17 +43,6 @@ public class LoadBenchmark {
     }
   }
 
-  /** The latency of an iteration's writes. */
-  @AuxCounters(AuxCounters.Type.EVENTS)
-  @State(Scope.Thread)
-  public static class Latency {
-    /** The median. */
-    public double p50Micros;
-
-    /** The 99th percentile. */
-    public double p99Micros;
-  }
-
   /** What a write waits for. */
   @Param
   public Mode mode;
@@ -66,7 +54,7 @@ public class LoadBenchmark {
   private final Map<Mode, Replicas> clusters = new EnumMap<>(Mode.class);
   private int iteration;
   private OpenLoop loop;
-  private Latency latency;
+  private Measured latency;
 
   /** Prepares the loop, and in the first turn of a mode starts its replicas. */
   @Setup(Level.Iteration)
@@ -80,7 +68,7 @@ public class LoadBenchmark {
 
   /** Sends one write when it is due. */
   @Benchmark
-  public void send(Latency into) throws InterruptedException {
+  public void send(Measured into) throws InterruptedException {
     latency = into;
     loop.send();
   }

@@ -2,7 +2,6 @@ package dev.understudy.benchmarks;
 
 import dev.understudy.benchmarks.ModesBenchmark.Setting;
 import dev.understudy.benchmarks.ModesBenchmark.Subject;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.display.Display;
 import dev.understudy.display.Table;
@@ -53,7 +52,11 @@ record ModesReport(
       double p99Micros,
       Figure p50,
       Figure p99,
-      Figure overQuorum) {}
+      Figure overQuorum) {
+    String name() {
+      return implementation + ", " + words(mode) + ", " + words(setting);
+    }
+  }
 
   static ModesReport measure(Effort effort, Consumer<String> progress) throws RunnerException {
     List<Subject> subjects = Subject.all();
@@ -69,9 +72,7 @@ record ModesReport(
       forks.runInTurns(options, subjects, effort.isQuick() ? 2 : 4, effort.isQuick() ? 2 : 8, 100);
     }
     List<Row> rows = subjects.stream().skip(1).map(subject -> row(forks, subject)).toList();
-    List<String> checks = new ArrayList<>(List.of(checkSameWork(rows)));
-    String earlier = System.getProperty("understudy.earlier");
-    checks.add(checkRepetition(rows, new File(earlier == null ? "" : earlier, "modes.json")));
+    File earlier = new File(System.getProperty("understudy.earlier", "."), "modes.json");
     return new ModesReport(
         "understudy-bench-modes-1",
         effort.isQuick(),
@@ -80,7 +81,7 @@ record ModesReport(
         ModesBenchmark.ROUND_TRIP.toMillis(),
         row(forks, Subject.HOP),
         rows,
-        checks);
+        List.of(checkSameWork(rows), checkRepetition(rows, earlier)));
   }
 
   private static Row row(Forks<Subject> forks, Subject subject) {
@@ -113,7 +114,7 @@ record ModesReport(
     Map<String, Double> quotients = new TreeMap<>();
     rows.stream()
         .filter(row -> row.mode() == Mode.SEMI_SYNC)
-        .forEach(row -> quotients.put(row.implementation() + " " + words(row.setting()), row.overQuorum().median()));
+        .forEach(row -> quotients.put(row.name(), row.overQuorum().median()));
     return check("semi-synchronous and quorum, which do the same work", quotients);
   }
 
@@ -121,17 +122,10 @@ record ModesReport(
   static String checkRepetition(List<Row> rows, File earlier) {
     Map<String, Double> quotients = new TreeMap<>();
     try {
-      for (JsonNode before : new ObjectMapper().readTree(earlier).path("rows")) {
-        for (Row row : rows) {
-          if (before.has("overQuorum")
-              && before.path("setting").asText().equals(row.setting().name())
-              && before.path("implementation").asText().equals(row.implementation())
-              && before.path("mode").asText().equals(String.valueOf(row.mode()))) {
-            quotients.put(
-                row.implementation() + ", " + words(row.mode()) + ", " + words(row.setting()),
-                row.overQuorum().median() / before.at("/overQuorum/median").asDouble());
-          }
-        }
+      for (Row before : new ObjectMapper().readValue(earlier, ModesReport.class).rows()) {
+        rows.stream()
+            .filter(row -> before.overQuorum() != null && row.name().equals(before.name()))
+            .forEach(row -> quotients.put(row.name(), row.overQuorum().median() / before.overQuorum().median()));
       }
     } catch (IOException none) {
       quotients.clear();

@@ -107,7 +107,7 @@ final class Replicas implements Replicated {
     }
     String what = acknowledged > 0
         ? "stalled after " + acknowledged + " acknowledged writes"
-        : refusals.containsValue(SILENCE) ? "acknowledged no write" : "elected no leader";
+        : refusals.containsValue(SILENCE) ? "acknowledged no write" : "elected no leader that takes writes";
     return what + ": expected Done for a Request from one member within " + timeout.toSeconds()
         + " s, but got " + refusals;
   }

@@ -44,7 +44,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 3, time = 1)
 @State(Scope.Benchmark)
 public class ReplicationBenchmark {
-  /** The results of an iteration, in addition to its writes per second. */
+  /** The results of an iteration, in addition to its writes per second. JMH's summary adds them up. */
   @AuxCounters(AuxCounters.Type.EVENTS)
   @State(Scope.Thread)
   public static class Measured {
@@ -54,7 +54,7 @@ public class ReplicationBenchmark {
     /** The 99th percentile of the latency. */
     public double p99Micros;
 
-    /** The processor time of the whole JVM for one write. */
+    /** The processor time of the whole JVM for one write; 0 in an open loop. */
     public double cpuMicros;
   }
 

@@ -34,17 +34,6 @@ public record ReplicationReport(
   /** The name and version of this format. */
   public static final String SCHEMA = "understudy-bench-replication-2";
 
-  /** Refuses a report of another format. */
-  public ReplicationReport {
-    if (!SCHEMA.equals(schema)) {
-      throw new IllegalArgumentException(
-          "expected the schema " + SCHEMA + " but got " + schema + ": measure anew");
-    }
-    rows = List.copyOf(rows);
-    ratios = List.copyOf(ratios);
-    memory = memory == null ? List.of() : List.copyOf(memory);
-  }
-
   /** All rows with their medians. */
   public Table table() {
     return Display.table(
@@ -70,11 +59,6 @@ public record ReplicationReport(
                 row.p99Micros().text(),
                 row.cpuMicros().text()))
             .toList());
-  }
-
-  /** All ratios with their aims. */
-  public Table ratioTable() {
-    return Ratio.table(ratios);
   }
 
   /** The memory used; empty if it was not measured. */

@@ -28,7 +28,7 @@ final class Results {
     if (report instanceof ReplicationReport replication) {
       describe(replication.machine(), replication.table());
       replication.memoryTable().ifPresent(memory -> paragraphs.add(memory.text()));
-      paragraphs.add(replication.ratioTable().text());
+      paragraphs.add(Ratio.table(replication.ratios()).text());
       if (part.equals("replication")) {
         draw(replication);
       }
@@ -46,21 +46,18 @@ final class Results {
           etcd.failoverTable(),
           Ratio.table(etcd.ratios()));
     } else if (report instanceof SimulatorReport simulator) {
-      describe(simulator.machine(), simulator.table());
-      if (!simulator.ratios().isEmpty()) {
-        paragraphs.add(simulator.ratioTable().text());
-      }
+      describe(simulator.machine(), simulator.table(), Ratio.table(simulator.ratios()));
     } else if (report instanceof CheckerReport checker) {
       describe(checker.machine() + "; before: " + checker.warmUp(), checker.table());
     } else if (report instanceof CrdtReport crdt) {
-      describe(crdt.machine(), crdt.table(), crdt.ratioTable());
+      describe(crdt.machine(), crdt.table(), Ratio.table(crdt.ratios()));
     } else if (report instanceof FailoverReport failover) {
-      describe(failover.machine(), failover.table(), failover.ratioTable());
+      describe(failover.machine(), failover.table(), Ratio.table(failover.ratios()));
     } else if (report instanceof EnduranceReport endurance) {
       describe(endurance.machine(), endurance.table());
     } else {
       StorageReport storage = (StorageReport) report;
-      describe(storage.machine(), storage.table(), storage.ratioTable());
+      describe(storage.machine(), storage.table(), Ratio.table(storage.ratios()));
     }
   }
 

@@ -11,7 +11,7 @@ import java.util.List;
  * @param quick whether it was a short run with rough figures
  * @param machine the machine
  * @param rows a row for each figure
- * @param ratios the speed with recording divided by the speed without; empty in older files
+ * @param ratios the speed with recording divided by the speed without
  */
 public record SimulatorReport(
     String schema, boolean quick, Machine machine, List<Row> rows, List<Ratio> ratios) {
@@ -27,16 +27,6 @@ public record SimulatorReport(
    */
   public record Row(String what, String parameters, Figure perSecond) {}
 
-  /** Refuses a report of another format. */
-  public SimulatorReport {
-    if (!SCHEMA.equals(schema)) {
-      throw new IllegalArgumentException(
-          "expected the schema " + SCHEMA + " but got " + schema + ": measure anew");
-    }
-    rows = List.copyOf(rows);
-    ratios = ratios == null ? List.of() : List.copyOf(ratios);
-  }
-
   /** All rows as a table. */
   public Table table() {
     return Display.table(
@@ -47,10 +37,5 @@ public record SimulatorReport(
                 row.parameters(),
                 row.perSecond().text()))
             .toList());
-  }
-
-  /** All ratios with their aims. */
-  public Table ratioTable() {
-    return Ratio.table(ratios);
   }
 }

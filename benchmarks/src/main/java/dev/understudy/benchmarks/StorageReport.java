@@ -26,16 +26,6 @@ public record StorageReport(
    */
   public record Row(String what, Figure perSecond) {}
 
-  /** Refuses a report of another format. */
-  public StorageReport {
-    if (!SCHEMA.equals(schema)) {
-      throw new IllegalArgumentException(
-          "expected the schema " + SCHEMA + " but got " + schema + ": measure anew");
-    }
-    rows = List.copyOf(rows);
-    ratios = List.copyOf(ratios);
-  }
-
   /** All rows as a table. */
   public Table table() {
     return Display.table(
@@ -45,10 +35,5 @@ public record StorageReport(
                 row.what(),
                 row.perSecond().text()))
             .toList());
-  }
-
-  /** All ratios with their aims. */
-  public Table ratioTable() {
-    return Ratio.table(ratios);
   }
 }

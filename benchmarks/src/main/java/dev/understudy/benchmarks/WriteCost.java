@@ -45,10 +45,6 @@ public record WriteCost(
     return new Kind(members, bytes, onDisk);
   }
 
-  boolean is(String someSystem, String someMode, int someConcurrency) {
-    return system.equals(someSystem) && mode.equals(someMode) && concurrency == someConcurrency;
-  }
-
   /** Its name in tables and charts. */
   String name() {
     String words = mode.toLowerCase(Locale.ROOT).replace('_', '-');

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.concurrent.atomic.AtomicLong;
 import org.HdrHistogram.Histogram;
+import java.time.Duration;
+import java.util.function.Supplier;
+import dev.understudy.cluster.Node;
+import dev.understudy.replication.lesson.LogReplica;
 
 import dev.understudy.replication.Mode;
 import java.util.List;
@@ -90,6 +94,20 @@ class LoadTest {
     assertThat(nanos.getValueAtPercentile(50) / 1000).isEqualTo(100);
     assertThat(nanos.getValueAtPercentile(99) / 1_000_000).isEqualTo(91); // one write was slow
     assertThat(now).hasValue(999_100_000); // it has caught up
+  }
+
+  @Test
+  @DisplayName("A store that acknowledges nothing is reported with what its members answered")
+  void noLeader() {
+    Supplier<Node> full = () -> new LogReplica(Mode.QUORUM) {
+      @Override
+      protected boolean takesWrites() {
+        return false;
+      }
+    };
+    try (Replicas replicas = new Replicas(full, new Kind(3, 16, false), false)) {
+      assertThatThrownBy(() -> replicas.put(Duration.ZERO)).hasMessageContaining("but got {athens=");
+    }
   }
 
   private static final Kind ON_DISK = new Kind(3, 1000, true);

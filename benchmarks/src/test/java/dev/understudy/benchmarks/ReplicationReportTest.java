@@ -1,7 +1,6 @@
 package dev.understudy.benchmarks;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.stream.IntStream;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -97,9 +96,6 @@ class ReplicationReportTest {
     assertThat(new ObjectMapper().readValue(BenchMain.json(measured), ReplicationReport.class))
         .isEqualTo(measured);
     assertThat(report.memoryTable()).isEmpty();
-    String before = BenchMain.json(report).replace(",\n  \"memory\" : [ ]", "");
-    assertThat(before).doesNotContain("memory");
-    assertThat(new ObjectMapper().readValue(before, ReplicationReport.class)).isEqualTo(report);
   }
 
   @Test
@@ -110,16 +106,15 @@ class ReplicationReportTest {
         row("floor", "QUORUM", 256, 1024, true, 20),
         row("floor", "QUORUM", 256, 1024, false, 5),
         row("replica", "QUORUM", 256, 1024, true, 30),
-        row("floor", "ASYNC", 1, 1024, true, 10),
-        row("replica", "ASYNC", 1, 1024, true, 11),
-        row("replica", "QUORUM", 1, 1024, true, 30),
+        row("floor", "QUORUM", 1, 1024, true, 10),
+        row("replica", "QUORUM", 1, 1024, true, 11),
         row("replica", "ASYNC", 1, 16 << 10, true, 7));
     assertThat(kinds.ratios())
         .extracting(ratio -> ratio.what() + " " + ratio.value())
         .containsExactly(
             "writes/s at 256, quorum / floor, 1 KiB 0.5",
             "CPU at 256, quorum / floor, 1 KiB 2.0",
-            "p50 at 1, async / floor, 1 KiB, on disk 1.1",
+            "p50 at 1, quorum / floor, 1 KiB, on disk 1.1",
             "writes/s at 256, quorum / floor, 1 KiB, on disk 0.6666666666666667",
             "p99 at 256, quorum / floor, 1 KiB, on disk 1.5",
             "CPU at 256, quorum / floor, 1 KiB, on disk 1.5");
@@ -164,18 +159,10 @@ class ReplicationReportTest {
   @DisplayName("Tables and charts show every row that belongs there")
   void shown() {
     assertThat(report.table().text().lines()).hasSize(2 + 7);
-    assertThat(report.ratioTable().text()).contains("1.20", "at most 1.25", "reached", "missed");
+    assertThat(Ratio.table(report.ratios()).text()).contains("1.20", "at most 1.25", "reached", "missed");
     assertThat(report.latency().svg()).contains("3 × async", "3 × floor, quorum", ">30<");
     assertThat(report.throughput().svg())
         .contains("3 × MicroRaft 0.9", ">1,280<")
         .doesNotContain("async");
-  }
-
-  @Test
-  @DisplayName("A report of another format is refused")
-  void otherSchema() {
-    String json = "{\"schema\":\"understudy-bench-replication-1\"}";
-    assertThatThrownBy(() -> new ObjectMapper().readValue(json, ReplicationReport.class))
-        .hasMessageContaining("expected the schema " + ReplicationReport.SCHEMA);
   }
 }
