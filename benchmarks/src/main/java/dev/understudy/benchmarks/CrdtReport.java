@@ -38,11 +38,8 @@ public record CrdtReport(
     return Display.table(
         List.of("crdt", "system", "unit", "median (interval)"),
         rows.stream()
-            .map(row -> Display.row(
-                row.what(),
-                row.system(),
-                row.unit(),
-                row.figure().text()))
+            .map(row ->
+                Display.row(row.what(), row.system(), row.unit(), row.figure().text()))
             .toList());
   }
 }

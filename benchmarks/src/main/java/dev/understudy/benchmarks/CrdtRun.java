@@ -150,8 +150,7 @@ final class CrdtRun {
     if (!theirs.isEmpty()) {
       Figure their = add(
           what, "diamond-types", unit, theirs.stream().map(cost::applyAsDouble).toList());
-      ratios.add(
-          Ratio.atMost(what + ": ours / diamond-types", 1, our.over(their), aim));
+      ratios.add(Ratio.atMost(what + ": ours / diamond-types", 1, our.over(their), aim));
     }
   }
 }

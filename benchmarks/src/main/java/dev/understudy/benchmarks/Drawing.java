@@ -17,27 +17,35 @@ final class Drawing {
   }
 
   void text(double x, double baseline, String anchor, String weight, String words) {
-    add("<text x='%.1f' y='%.1f' text-anchor='%s' font-weight='%s'>%s</text>", x, baseline, anchor, weight, words);
+    add(
+        "<text x='%.1f' y='%.1f' text-anchor='%s' font-weight='%s'>%s</text>",
+        x, baseline, anchor, weight, words);
   }
 
   void line(double x, double y, double toX, double toY, String colour, boolean isDashed) {
-    add("<path d='M%.1f %.1f L%.1f %.1f' stroke='%s' stroke-dasharray='%s'/>", x, y, toX, toY, colour, isDashed ? "4 3" : "none");
+    add(
+        "<path d='M%.1f %.1f L%.1f %.1f' stroke='%s' stroke-dasharray='%s'/>",
+        x, y, toX, toY, colour, isDashed ? "4 3" : "none");
   }
 
   /** A pale bar for an interval. */
   void interval(double x, double y, double toX, double toY, String colour) {
-    add("<path d='M%.1f %.1f L%.1f %.1f' stroke='%s' stroke-width='%d' opacity='.35'/>", x, y, toX, toY, colour, y == toY ? 12 : 3);
+    add(
+        "<path d='M%.1f %.1f L%.1f %.1f' stroke='%s' stroke-width='%d' opacity='.35'/>",
+        x, y, toX, toY, colour, y == toY ? 12 : 3);
   }
 
   void dot(double x, double y, String colour, boolean isFull) {
-    add("<circle cx='%.1f' cy='%.1f' r='3.5' fill='%s' stroke='%s'/>", x, y, isFull ? colour : "#fff", colour);
+    add(
+        "<circle cx='%.1f' cy='%.1f' r='3.5' fill='%s' stroke='%s'/>",
+        x, y, isFull ? colour : "#fff", colour);
   }
 
   String finish(int height) {
     return ("<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 %1$s %2$s' width='%1$s' height='%2$s'"
-                + " font-family='sans-serif' font-size='14' fill='#263238'>\n"
-                + "<rect width='%1$s' height='%2$s' fill='#fff'/>\n%3$s</svg>\n")
-            .formatted(WIDTH, height, svg);
+            + " font-family='sans-serif' font-size='14' fill='#263238'>\n"
+            + "<rect width='%1$s' height='%2$s' fill='#fff'/>\n%3$s</svg>\n")
+        .formatted(WIDTH, height, svg);
   }
 
   @SuppressWarnings("AnnotateFormatMethod")

@@ -28,12 +28,17 @@ enum Effort {
    * temporary folder and learner's node.
    */
   ChainedOptionsBuilder options(String benchmarks) {
+    return options(benchmarks, 1000, isQuick() ? 330 : 500);
+  }
+
+  /** The same with these lengths of iterations. */
+  ChainedOptionsBuilder options(String benchmarks, int warmUpMillis, int millis) {
     ChainedOptionsBuilder options = new OptionsBuilder()
         .include("dev\\.understudy\\.benchmarks\\." + benchmarks)
         .forks(1)
         .measurementIterations(3)
-        .measurementTime(TimeValue.milliseconds(isQuick() ? 330 : 500))
-        .warmupTime(TimeValue.seconds(1))
+        .measurementTime(TimeValue.milliseconds(millis))
+        .warmupTime(TimeValue.milliseconds(warmUpMillis))
         .jvmArgsAppend(Stream.of("java.io.tmpdir", ModesBenchmark.NODE)
             .filter(name -> System.getProperty(name) != null)
             .map(name -> "-D" + name + "=" + System.getProperty(name))

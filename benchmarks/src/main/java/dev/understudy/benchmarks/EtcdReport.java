@@ -36,13 +36,16 @@ record EtcdReport(
       String what = ", raft / etcd, " + Kind.words(ours.bytes());
       Figure rate = ours.writesPerSecond().over(theirs.writesPerSecond());
       ratios.add(Ratio.atLeast("writes/s" + what, MEMBERS, rate, 2));
-      ratios.add(Ratio.atMost("p99" + what, MEMBERS, Figure.of(List.of(ours.p99Millis() / theirs.p99Millis())), 1));
+      ratios.add(Ratio.atMost(
+          "p99" + what, MEMBERS, Figure.of(List.of(ours.p99Millis() / theirs.p99Millis())), 1));
     }
     Percentiles ours = failovers.get(0).millis();
     Percentiles theirs = failovers.get(1).millis();
     String what = " of the wait after a kill, raft / etcd";
-    ratios.add(Ratio.atMost("p50" + what, MEMBERS, Figure.of(List.of(ours.p50() / theirs.p50())), 0.8));
-    ratios.add(Ratio.atMost("p95" + what, MEMBERS, Figure.of(List.of(ours.p95() / theirs.p95())), 1));
+    ratios.add(
+        Ratio.atMost("p50" + what, MEMBERS, Figure.of(List.of(ours.p50() / theirs.p50())), 0.8));
+    ratios.add(
+        Ratio.atMost("p95" + what, MEMBERS, Figure.of(List.of(ours.p95() / theirs.p95())), 1));
     return new EtcdReport(
         "understudy-bench-etcd-1",
         effort.isQuick(),

@@ -47,7 +47,8 @@ public record Figure(
   static Figure percentile(int percent, List<Double> events) {
     int rounds = Math.min(5, events.size());
     return of(IntStream.range(0, rounds)
-            .mapToObj(i -> events.subList(i * events.size() / rounds, (i + 1) * events.size() / rounds))
+            .mapToObj(
+                i -> events.subList(i * events.size() / rounds, (i + 1) * events.size() / rounds))
             .map(round -> Percentiles.at(percent, round))
             .toList())
         .around(Percentiles.at(percent, events));
@@ -72,7 +73,9 @@ public record Figure(
   }
 
   static String text(double median, double low, double high) {
-    return low == high ? digits(median) : digits(median) + " (" + digits(low) + "–" + digits(high) + ")";
+    return low == high
+        ? digits(median)
+        : digits(median) + " (" + digits(low) + "–" + digits(high) + ")";
   }
 
   private static String digits(double value) {

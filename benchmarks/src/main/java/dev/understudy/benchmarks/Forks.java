@@ -10,7 +10,6 @@ import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
-import org.openjdk.jmh.runner.options.TimeValue;
 
 /** The iterations that JMH has measured, for each row of a report and each fork. */
 final class Forks<R> {
@@ -26,14 +25,10 @@ final class Forks<R> {
   }
 
   /** Runs one fork of a benchmark whose iterations belong to these rows, by {@link #turn}. */
-  void runInTurns(ChainedOptionsBuilder options, List<R> rows, int warmUpRounds, int rounds, int millis)
+  void runInTurns(ChainedOptionsBuilder options, List<R> rows, int warmUpRounds, int rounds)
       throws RunnerException {
     int iteration = warmUpRounds * rows.size();
-    options
-        .warmupIterations(iteration)
-        .warmupTime(TimeValue.milliseconds(millis))
-        .measurementIterations(rounds * rows.size())
-        .measurementTime(TimeValue.milliseconds(millis));
+    options.warmupIterations(iteration).measurementIterations(rounds * rows.size());
     Map<R, List<IterationResult>> fork = new LinkedHashMap<>();
     rows.forEach(row -> fork.put(row, new ArrayList<>()));
     for (IterationResult one : iterations(new Runner(options.build()).runSingle())) {

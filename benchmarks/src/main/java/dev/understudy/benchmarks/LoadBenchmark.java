@@ -1,10 +1,10 @@
 package dev.understudy.benchmarks;
 
 import dev.understudy.benchmarks.ReplicationBenchmark.Measured;
-import java.util.Map;
-import java.util.EnumMap;
 import dev.understudy.replication.Mode;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -38,7 +38,8 @@ public class LoadBenchmark {
     /** All modes at rising rates. */
     static List<Step> all() {
       return Stream.of(1, 2, 4, 8, 16, 24, 32, 48, 64, 96, 128, 192)
-          .flatMap(thousands -> Stream.of(Mode.values()).map(mode -> new Step(mode, thousands * 1000)))
+          .flatMap(
+              thousands -> Stream.of(Mode.values()).map(mode -> new Step(mode, thousands * 1000)))
           .toList();
     }
   }
@@ -62,7 +63,7 @@ public class LoadBenchmark {
     Step step = rate == 0 ? Forks.turn(Step.all(), iteration++) : new Step(mode, rate);
     Replicas replicas = clusters.computeIfAbsent(
         step.mode(), first -> Replicas.asked(first, new Kind(3, ModesBenchmark.BYTES, true)));
-    replicas.put();
+    clusters.values().forEach(Replicas::awaitFollowers); // or the last turn would disturb this one
     loop = new OpenLoop(replicas::write, step.rate(), System::nanoTime, LockSupport::parkNanos);
   }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.DoubleUnaryOperator;
 import org.openjdk.jmh.runner.RunnerException;
+import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
 
 /** The results of {@link LoadBenchmark}: each mode up to the first rate that it does not sustain. */
 record LoadReport(String schema, boolean quick, Machine machine, int bytes, List<Row> rows) {
@@ -16,30 +17,46 @@ record LoadReport(String schema, boolean quick, Machine machine, int bytes, List
 
   /** The latency at an offered rate. Beyond the knee it grows with the length of a turn. */
   record Row(
-      Mode mode, int rate, Figure writesPerSecond, Figure p50Micros, Figure p99Micros, boolean beyondKnee) {}
+      Mode mode,
+      int rate,
+      Figure writesPerSecond,
+      Figure p50Micros,
+      Figure p99Micros,
+      boolean beyondKnee) {}
 
   static LoadReport measure(Effort effort, Consumer<String> progress) throws RunnerException {
     Forks<Step> forks = new Forks<>();
+    int millis = effort.isQuick() ? 150 : 390;
     int count = effort.isQuick() ? 3 : effort.forks();
     for (int fork = 1; fork <= count; fork++) {
       progress.accept("load: fork " + fork + " of " + count);
-      forks.runInTurns(
-          effort.options("LoadBenchmark").param("mode", "QUORUM").param("rate", "0"),
-          Step.all(), 1, 1, effort.isQuick() ? 120 : 330);
+      ChainedOptionsBuilder options = effort.options("LoadBenchmark", millis * 2 / 3, millis);
+      forks.runInTurns(options.param("mode", "QUORUM").param("rate", "0"), Step.all(), 1, 1);
     }
     List<Row> rows = new ArrayList<>();
     for (Mode mode : Mode.values()) {
-      for (Step step : Step.all().stream().filter(one -> one.mode() == mode).toList()) {
-        Figure sent = forks.figure(step, Forks.SCORE);
-        boolean beyondKnee = sent.median() < 0.95 * step.rate();
+      List<Step> steps = Step.all().stream().filter(step -> step.mode() == mode).toList();
+      int sustained = steps.size(); // from above, so that one pause at a low rate is no knee
+      while (sustained > 0 && !isSustained(forks, steps.get(sustained - 1))) {
+        sustained--;
+      }
+      for (int i = 0; i <= sustained && i < steps.size(); i++) {
+        Step step = steps.get(i);
         rows.add(new Row(
-            mode, step.rate(), sent, forks.figure(step, "p50Micros"), forks.figure(step, "p99Micros"), beyondKnee));
-        if (beyondKnee) {
-          break;
-        }
+            mode,
+            step.rate(),
+            forks.figure(step, Forks.SCORE),
+            forks.figure(step, "p50Micros"),
+            forks.figure(step, "p99Micros"),
+            i == sustained));
       }
     }
-    return new LoadReport("understudy-bench-load-1", effort.isQuick(), Machine.here(), ModesBenchmark.BYTES, rows);
+    return new LoadReport(
+        "understudy-bench-load-1", effort.isQuick(), Machine.here(), ModesBenchmark.BYTES, rows);
+  }
+
+  private static boolean isSustained(Forks<Step> forks, Step step) {
+    return forks.figure(step, Forks.SCORE).median() >= 0.95 * step.rate();
   }
 
   Table table() {
@@ -62,8 +79,10 @@ record LoadReport(String schema, boolean quick, Machine machine, int bytes, List
         "How long a write waits under load",
         "Three replicas on disk, values of 1 KiB, timed from when they were due",
         "● p50, ○ p99, with intervals. A line ends at the first rate that is too high");
-    double low = Math.floor(Math.log10(rows.stream().mapToDouble(row -> row.p50Micros().low()).min().orElseThrow()));
-    double high = Math.ceil(Math.log10(rows.stream().mapToDouble(row -> row.p99Micros().high()).max().orElseThrow()));
+    double low = Math.floor(
+        Math.log10(rows.stream().mapToDouble(row -> row.p50Micros().low()).min().orElseThrow()));
+    double high = Math.ceil(Math.log10(
+        rows.stream().mapToDouble(row -> row.p99Micros().high()).max().orElseThrow()));
     int fastest = rows.stream().mapToInt(Row::rate).reduce(2000, Math::max);
     DoubleUnaryOperator x = rate -> 90 + 500 * Math.log(rate / 1000) / Math.log(fastest / 1000.0);
     DoubleUnaryOperator y = micros -> 430 - 320 * (Math.log10(micros) - low) / (high - low);
@@ -78,7 +97,8 @@ record LoadReport(String schema, boolean quick, Machine machine, int bytes, List
     drawing.text(340, 472, "middle", "normal", "thousand writes per second");
     for (int i = 0; i < rows.size(); i++) {
       Row row = rows.get(i);
-      Row next = i + 1 < rows.size() && rows.get(i + 1).mode() == row.mode() ? rows.get(i + 1) : row;
+      Row next =
+          i + 1 < rows.size() && rows.get(i + 1).mode() == row.mode() ? rows.get(i + 1) : row;
       int place = List.of(Mode.values()).indexOf(row.mode());
       String colour = COLOURS.get(place);
       double at = x.applyAsDouble(row.rate()) + 4 * place - 6; // so that intervals do not overlap
@@ -86,8 +106,15 @@ record LoadReport(String schema, boolean quick, Machine machine, int bytes, List
       for (boolean isTail : List.of(true, false)) {
         Figure figure = isTail ? row.p99Micros() : row.p50Micros();
         double level = y.applyAsDouble(figure.median());
-        drawing.interval(at, y.applyAsDouble(figure.low()), at, y.applyAsDouble(figure.high()), colour);
-        drawing.line(at, level, to, y.applyAsDouble((isTail ? next.p99Micros() : next.p50Micros()).median()), colour, isTail);
+        drawing.interval(
+            at, y.applyAsDouble(figure.low()), at, y.applyAsDouble(figure.high()), colour);
+        drawing.line(
+            at,
+            level,
+            to,
+            y.applyAsDouble((isTail ? next.p99Micros() : next.p50Micros()).median()),
+            colour,
+            isTail);
         drawing.dot(at, level, colour, !isTail);
       }
       if (row.rate() == 1000) {

@@ -48,7 +48,7 @@ public class ModesBenchmark {
   /** The system property with the folder in which a learner's node was saved. */
   static final String NODE = "understudy.node";
 
-  private static final int FIRST_WRITES = 5; // not measured, because they start threads
+  private static final int FIRST_WRITES = 3; // not measured, because they start threads
 
   /** Where the copies are. */
   public enum Setting {
@@ -62,10 +62,11 @@ public class ModesBenchmark {
   record Subject(Setting setting, String implementation, Mode mode) {
     static final Subject HOP = new Subject(null, "hop", null);
 
-    /** The rows of the report. Those that are compared are neighbours. */
-    static List<Subject> all() {
+    /** A round of turns. Rows in memory have two, because placement changes them most. */
+    static List<Subject> round() {
       List<Subject> all = new ArrayList<>(List.of(HOP));
-      for (Setting setting : Setting.values()) {
+      for (Setting setting :
+          List.of(Setting.MEMORY, Setting.DISK, Setting.MEMORY, Setting.DISTANT)) {
         for (String implementation : List.of("LogReplica", "Replica")) {
           for (Mode mode : Mode.values()) {
             all.add(new Subject(setting, implementation, mode));
@@ -104,12 +105,13 @@ public class ModesBenchmark {
     @Setup
     public void choose() {
       subjects = implementation.equals("all")
-          ? Subject.all()
+          ? Subject.round()
           : List.of(new Subject(setting, implementation, mode));
       for (Subject subject : subjects) {
         if (subject.mode() == null && subject.setting() != null) {
           OwnNode node = own();
-          stores.put(subject.setting(), start(() -> node.create(Duration.ofSeconds(1)), subject.setting()));
+          stores.computeIfAbsent(
+              subject.setting(), where -> start(() -> node.create(Duration.ofSeconds(1)), where));
         }
       }
     }
@@ -193,7 +195,8 @@ public class ModesBenchmark {
       case "LogReplica" -> new LogReplica(subject.mode());
       default ->
         throw new IllegalArgumentException(
-            "expected the implementation Replica or LogReplica, but got " + subject.implementation());
+            "expected the implementation Replica or LogReplica, but got "
+                + subject.implementation());
     };
   }
 

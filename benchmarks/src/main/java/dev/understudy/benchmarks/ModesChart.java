@@ -20,7 +20,9 @@ final class ModesChart {
 
   private ModesChart(ModesReport report) {
     List<Row> rows = report.rows();
-    double least = rows.stream().mapToDouble(row -> row.p50().low()).reduce(report.hop().p50().low(), Math::min);
+    double least = rows.stream()
+        .mapToDouble(row -> row.p50().low())
+        .reduce(report.hop().p50().low(), Math::min);
     double greatest = rows.stream().mapToDouble(row -> row.p99().high()).reduce(least, Math::max);
     lowest = (int) Math.floor(Math.log10(least));
     highest = (int) Math.floor(Math.log10(greatest)) + 1;
@@ -40,7 +42,8 @@ final class ModesChart {
       drawing.text(12, y, "start", "bold", ModesReport.words(setting));
       report.rows().stream()
           .filter(row -> row.setting() == setting)
-          .forEach(row -> row(row, ModesReport.words(row.mode()), row.mode() == null ? "#d55e00" : "#0072b2"));
+          .forEach(row ->
+              row(row, ModesReport.words(row.mode()), row.mode() == null ? "#d55e00" : "#0072b2"));
     }
     for (int power = highest - 1; power >= lowest; power -= 2) {
       double micros = Math.pow(10, power);
@@ -61,7 +64,8 @@ final class ModesChart {
     }
     drawing.dot(x(row.p99Micros()), y - 4, colour, false);
     drawing.dot(x(row.p50Micros()), y - 4, colour, true);
-    drawing.text(12, y, "start", "normal", row.implementation().replaceFirst("(.{16}).{2,}", "$1…"));
+    drawing.text(
+        12, y, "start", "normal", row.implementation().replaceFirst("(.{16}).{2,}", "$1…"));
     drawing.text(LEFT - 10, y, "end", "normal", words);
     drawing.text(RIGHT + 60, y, "end", "normal", ModesReport.time(row.p50Micros()));
     drawing.text(Drawing.WIDTH - 12, y, "end", "normal", ModesReport.time(row.p99Micros()));

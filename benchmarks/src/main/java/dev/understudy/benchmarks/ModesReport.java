@@ -1,8 +1,8 @@
 package dev.understudy.benchmarks;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.benchmarks.ModesBenchmark.Setting;
 import dev.understudy.benchmarks.ModesBenchmark.Subject;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.display.Display;
 import dev.understudy.display.Table;
 import dev.understudy.replication.Mode;
@@ -59,19 +59,19 @@ record ModesReport(
   }
 
   static ModesReport measure(Effort effort, Consumer<String> progress) throws RunnerException {
-    List<Subject> subjects = Subject.all();
     Forks<Subject> forks = new Forks<>();
     int count = effort.isQuick() ? 3 : effort.forks();
     for (int fork = 1; fork <= count; fork++) {
       progress.accept("modes: fork " + fork + " of " + count);
       ChainedOptionsBuilder options = effort
-          .options("ModesBenchmark.write")
+          .options("ModesBenchmark.write", effort.isQuick() ? 120 : 350, 60)
           .param("implementation", "all")
           .param("setting", "MEMORY")
           .param("mode", "QUORUM");
-      forks.runInTurns(options, subjects, effort.isQuick() ? 2 : 4, effort.isQuick() ? 2 : 8, 100);
+      forks.runInTurns(options, Subject.round(), 1, effort.isQuick() ? 2 : 6);
     }
-    List<Row> rows = subjects.stream().skip(1).map(subject -> row(forks, subject)).toList();
+    List<Row> rows =
+        forks.rows().stream().skip(1).map(subject -> row(forks, subject)).toList();
     File earlier = new File(System.getProperty("understudy.earlier", "."), "modes.json");
     return new ModesReport(
         "understudy-bench-modes-1",
@@ -88,10 +88,19 @@ record ModesReport(
     Figure p50 = percentile(forks, subject, 50);
     Figure p99 = percentile(forks, subject, 99);
     Subject quorum = new Subject(
-        subject.setting(), subject.mode() == null ? "Replica" : subject.implementation(), Mode.QUORUM);
+        subject.setting(),
+        subject.mode() == null ? "Replica" : subject.implementation(),
+        Mode.QUORUM);
     Figure ratio = subject.equals(Subject.HOP) ? null : p50.over(percentile(forks, quorum, 50));
     return new Row(
-        subject.setting(), subject.implementation(), subject.mode(), p50.median(), p99.median(), p50, p99, ratio);
+        subject.setting(),
+        subject.implementation(),
+        subject.mode(),
+        p50.median(),
+        p99.median(),
+        p50,
+        p99,
+        ratio);
   }
 
   private static Figure percentile(Forks<Subject> forks, Subject subject, int percent) {
@@ -125,7 +134,8 @@ record ModesReport(
       for (Row before : new ObjectMapper().readValue(earlier, ModesReport.class).rows()) {
         rows.stream()
             .filter(row -> before.overQuorum() != null && row.name().equals(before.name()))
-            .forEach(row -> quotients.put(row.name(), row.overQuorum().median() / before.overQuorum().median()));
+            .forEach(row -> quotients.put(
+                row.name(), row.overQuorum().median() / before.overQuorum().median()));
       }
     } catch (IOException none) {
       quotients.clear();
@@ -150,7 +160,8 @@ record ModesReport(
 
   Table table() {
     List<List<Object>> lines = new ArrayList<>();
-    lines.add(Display.row("none", "", "the bare hop", hop.p50().text(), hop.p99().text(), ""));
+    lines.add(
+        Display.row("none", "", "the bare hop", hop.p50().text(), hop.p99().text(), ""));
     rows.forEach(row -> lines.add(Display.row(
         words(row.setting()),
         row.implementation(),
@@ -158,7 +169,8 @@ record ModesReport(
         row.p50().text(),
         row.p99().text(),
         row.overQuorum().text())));
-    return Display.table(List.of("copies", "class", "mode", "p50 µs", "p99 µs", "p50 / quorum"), lines);
+    return Display.table(
+        List.of("copies", "class", "mode", "p50 µs", "p99 µs", "p50 / quorum"), lines);
   }
 
   static String words(Setting setting) {

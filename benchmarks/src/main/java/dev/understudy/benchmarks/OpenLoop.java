@@ -26,7 +26,8 @@ final class OpenLoop {
   private long sent;
 
   /** {@code system} is like {@link Replicated#write}; {@code sleep} may return early. */
-  OpenLoop(Consumer<Consumer<Throwable>> system, int perSecond, LongSupplier nanos, LongConsumer sleep) {
+  OpenLoop(
+      Consumer<Consumer<Throwable>> system, int perSecond, LongSupplier nanos, LongConsumer sleep) {
     this.system = system;
     this.perSecond = perSecond;
     this.nanos = nanos;

@@ -18,6 +18,9 @@ public record Percentiles(int count, double p50, double p95, double p99, double 
   }
 
   static double at(int percent, List<Double> values) {
-    return values.stream().sorted().toList().get((int) Math.ceil(values.size() * percent / 100.0) - 1);
+    return values.stream()
+        .sorted()
+        .toList()
+        .get((int) Math.ceil(values.size() * percent / 100.0) - 1);
   }
 }

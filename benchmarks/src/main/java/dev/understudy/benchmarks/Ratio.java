@@ -18,7 +18,14 @@ import java.util.List;
  * @param verdict {@code reached}, {@code missed}, or {@code unclear} if the interval includes the aim
  */
 public record Ratio(
-    String what, int members, double value, double low, double high, String aim, boolean reached, String verdict) {
+    String what,
+    int members,
+    double value,
+    double low,
+    double high,
+    String aim,
+    boolean reached,
+    String verdict) {
   /** The ratios that can be computed from these rows. */
   static List<Ratio> of(List<WriteCost> rows) {
     List<Ratio> ratios = new ArrayList<>();
@@ -43,7 +50,8 @@ public record Ratio(
   private static Ratio judged(
       String what, int members, Figure ratio, String aim, boolean reached, boolean missed) {
     String verdict = reached ? "reached" : missed ? "missed" : "unclear";
-    return new Ratio(what, members, ratio.median(), ratio.low(), ratio.high(), aim, reached, verdict);
+    return new Ratio(
+        what, members, ratio.median(), ratio.low(), ratio.high(), aim, reached, verdict);
   }
 
   /** These ratios with their intervals and aims. */
@@ -52,7 +60,11 @@ public record Ratio(
         List.of("members", "ratio", "value", "aim", ""),
         ratios.stream()
             .map(one -> Display.row(
-                one.members(), one.what(), Figure.text(one.value(), one.low(), one.high()), one.aim(), one.verdict()))
+                one.members(),
+                one.what(),
+                Figure.text(one.value(), one.low(), one.high()),
+                one.aim(),
+                one.verdict()))
             .toList());
   }
 }

@@ -1,8 +1,21 @@
 package dev.understudy.benchmarks;
 
+import dev.understudy.cluster.Client;
+import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.Node;
+import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.fault.Fault;
+import dev.understudy.cluster.trace.Recorder;
 import dev.understudy.raft.KeyValueMachine;
 import dev.understudy.raft.RaftOptions;
 import dev.understudy.raft.RaftServer;
+import dev.understudy.replication.Mode;
+import dev.understudy.replication.Replica;
+import dev.understudy.replication.Status;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -11,19 +24,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
-import dev.understudy.cluster.Client;
-import dev.understudy.cluster.Cluster;
-import dev.understudy.cluster.Node;
-import dev.understudy.cluster.Outcome;
-import dev.understudy.cluster.fault.Fault;
-import dev.understudy.cluster.trace.Recorder;
-import dev.understudy.replication.Mode;
-import dev.understudy.replication.Replica;
-import dev.understudy.replication.Status;
-import io.vertx.core.Future;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -96,7 +96,8 @@ final class Replicas implements Replicated {
       leader = (leader + 1) % replicas.size();
       LockSupport.parkNanos(RETRY_PAUSE.toNanos());
     } while (System.nanoTime() - began < timeout.toNanos());
-    throw new IllegalStateException(replicas.get(0).getClass().getSimpleName() + " " + diagnosis(timeout));
+    throw new IllegalStateException(
+        replicas.get(0).getClass().getSimpleName() + " " + diagnosis(timeout));
   }
 
   private String diagnosis(Duration timeout) {
@@ -107,7 +108,9 @@ final class Replicas implements Replicated {
     }
     String what = acknowledged > 0
         ? "stalled after " + acknowledged + " acknowledged writes"
-        : refusals.containsValue(SILENCE) ? "acknowledged no write" : "elected no leader that takes writes";
+        : refusals.containsValue(SILENCE)
+            ? "acknowledged no write"
+            : "elected no leader that takes writes";
     return what + ": expected Done for a Request from one member within " + timeout.toSeconds()
         + " s, but got " + refusals;
   }
@@ -140,6 +143,14 @@ final class Replicas implements Replicated {
     Duration way = roundTrip.dividedBy(2);
     cluster.begin(new Fault.Delay(new Fault.Traffic("", last, ""), way, way, 0));
     cluster.begin(new Fault.Delay(new Fault.Traffic(last, "", ""), way, way, 0));
+  }
+
+  /** Waits until the followers have all entries. */
+  void awaitFollowers() {
+    put();
+    cluster.runUntil(
+        () -> status().followers().stream().allMatch(lag -> lag.entries() == 0),
+        Duration.ofMinutes(1));
   }
 
   /** The status of the leader. */

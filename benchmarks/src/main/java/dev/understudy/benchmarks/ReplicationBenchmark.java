@@ -1,10 +1,9 @@
 package dev.understudy.benchmarks;
 
-import java.util.Map;
-import java.util.LinkedHashMap;
-import org.openjdk.jmh.infra.BenchmarkParams;
 import dev.understudy.replication.Mode;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.openjdk.jmh.annotations.AuxCounters;
@@ -21,6 +20,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.infra.BenchmarkParams;
 
 /**
  * Measures the cost of a replicated write in real time, compared with the {@link Floor} and with
@@ -92,7 +92,8 @@ public class ReplicationBenchmark {
   @Setup
   public void choose(BenchmarkParams benchmark) {
     Kind kind = new Kind(members, bytes, benchmark.getBenchmark().endsWith("onDisk"));
-    cells = turns.equals("none") ? List.of(new Cell(system, mode, kind, concurrency)) : Cell.of(turns);
+    cells =
+        turns.equals("none") ? List.of(new Cell(system, mode, kind, concurrency)) : Cell.of(turns);
   }
 
   /** Starts the load, and in its first turn the system, which serves all numbers of writes. */
@@ -101,7 +102,8 @@ public class ReplicationBenchmark {
     Cell cell = Forks.turn(cells, iteration++);
     Replicated running =
         systems.computeIfAbsent(new Cell(cell.system(), cell.mode(), cell.kind(), 0), Cell::open);
-    load = new Load(running, cell.concurrency(), cell.kind().onDisk() ? Load.BATCH_ON_DISK : Load.BATCH);
+    load = new Load(
+        running, cell.concurrency(), cell.kind().onDisk() ? Load.BATCH_ON_DISK : Load.BATCH);
     load.start();
   }
 

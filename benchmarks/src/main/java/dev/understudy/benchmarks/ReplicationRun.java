@@ -49,11 +49,11 @@ final class ReplicationRun {
   private void measure(String benchmark, String group, int warmUpRounds, int millis)
       throws RunnerException {
     ChainedOptionsBuilder options = effort
-        .options("ReplicationBenchmark\\." + benchmark)
+        .options("ReplicationBenchmark\\." + benchmark, millis, millis)
         .param("system", "all")
         .param("concurrency", "0")
         .param("turns", group);
-    measured.runInTurns(options, Cell.of(group), warmUpRounds, rounds(), millis);
+    measured.runInTurns(options, Cell.of(group), warmUpRounds, rounds());
   }
 
   private int rounds() {
@@ -69,12 +69,20 @@ final class ReplicationRun {
   }
 
   private ReplicationReport report() {
-    List<WriteCost> rows = measured.rows().stream().map(this::row).sorted(WriteCost.IN_ORDER).toList();
+    List<WriteCost> rows =
+        measured.rows().stream().map(this::row).sorted(WriteCost.IN_ORDER).toList();
     List<Retained> memory = kept.rows().stream().map(this::retained).toList();
     List<Ratio> ratios = new ArrayList<>(Ratio.of(rows));
     ratios.addAll(Retained.ratios(memory));
     return new ReplicationReport(
-        ReplicationReport.SCHEMA, effort.isQuick(), Machine.here(), effort.forks(), rounds(), rows, ratios, memory);
+        ReplicationReport.SCHEMA,
+        effort.isQuick(),
+        Machine.here(),
+        effort.forks(),
+        rounds(),
+        rows,
+        ratios,
+        memory);
   }
 
   private Retained retained(boolean away) {

@@ -32,10 +32,8 @@ public record SimulatorReport(
     return Display.table(
         List.of("simulator, per second", "", "median (interval)"),
         rows.stream()
-            .map(row -> Display.row(
-                row.what(),
-                row.parameters(),
-                row.perSecond().text()))
+            .map(
+                row -> Display.row(row.what(), row.parameters(), row.perSecond().text()))
             .toList());
   }
 }

@@ -27,11 +27,14 @@ final class SimulatorRun {
   SimulatorReport run() throws RunnerException {
     Forks<Key> speeds = new Forks<>();
     Forks<String> stories = new Forks<>();
-    Options recording = effort.options("RecordingBenchmark").measurementIterations(10).build();
+    Options recording =
+        effort.options("RecordingBenchmark").measurementIterations(10).build();
     for (int fork = 1; fork <= effort.forks(); fork++) {
       progress.accept("simulator: fork " + fork + " of " + effort.forks());
       for (RunResult result : new Runner(effort.options("SimulatorBenchmark").build()).run()) {
-        speeds.add(new Key(result.getParams().getBenchmark().endsWith("world"), parameters(result)), result);
+        speeds.add(
+            new Key(result.getParams().getBenchmark().endsWith("world"), parameters(result)),
+            result);
       }
       for (RunResult result : new Runner(recording).run()) {
         stories.add(result.getParams().getParam("story").toLowerCase(Locale.ROOT), result);
@@ -52,12 +55,15 @@ final class SimulatorRun {
       ratios.add(Ratio.atLeast(story + ", speed with the hash / with nothing", 5, hash, 0.9));
       ratios.add(Ratio.atLeast(story + ", speed with every event / with nothing", 5, events, 0.7));
     }
-    return new SimulatorReport(SimulatorReport.SCHEMA, effort.isQuick(), Machine.here(), rows, ratios);
+    return new SimulatorReport(
+        SimulatorReport.SCHEMA, effort.isQuick(), Machine.here(), rows, ratios);
   }
 
   /** The sum over all iterations, because the processor clock is coarse. */
   private static double sum(String counter, List<IterationResult> fork) {
-    return fork.stream().mapToDouble(one -> one.getSecondaryResults().get(counter).getScore()).sum();
+    return fork.stream()
+        .mapToDouble(one -> one.getSecondaryResults().get(counter).getScore())
+        .sum();
   }
 
   private static String parameters(RunResult result) {

@@ -31,9 +31,7 @@ public record StorageReport(
     return Display.table(
         List.of("storage, per second", "median (interval)"),
         rows.stream()
-            .map(row -> Display.row(
-                row.what(),
-                row.perSecond().text()))
+            .map(row -> Display.row(row.what(), row.perSecond().text()))
             .toList());
   }
 }

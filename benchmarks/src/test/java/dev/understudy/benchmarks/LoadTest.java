@@ -3,19 +3,19 @@ package dev.understudy.benchmarks;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.util.concurrent.atomic.AtomicLong;
-import org.HdrHistogram.Histogram;
-import java.time.Duration;
-import java.util.function.Supplier;
-import dev.understudy.cluster.Node;
-import dev.understudy.replication.lesson.LogReplica;
 
+import dev.understudy.cluster.Node;
 import dev.understudy.replication.Mode;
+import dev.understudy.replication.lesson.LogReplica;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -106,7 +106,8 @@ class LoadTest {
       }
     };
     try (Replicas replicas = new Replicas(full, new Kind(3, 16, false), false)) {
-      assertThatThrownBy(() -> replicas.put(Duration.ZERO)).hasMessageContaining("but got {athens=");
+      assertThatThrownBy(() -> replicas.put(Duration.ZERO))
+          .hasMessageContaining("but got {athens=");
     }
   }
 

@@ -1,11 +1,11 @@
 package dev.understudy.benchmarks;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.stream.IntStream;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -133,24 +133,32 @@ class ReplicationReportTest {
         .filteredOn(cell -> cell.concurrency() == 1 && cell.system().matches("replica|floor"))
         .extracting(cell -> cell.system() + " " + cell.mode())
         .containsExactlyInAnyOrder(
-            "replica ASYNC", "replica SEMI_SYNC", "replica QUORUM", "replica SYNC", "floor QUORUM", "floor SYNC");
+            "replica ASYNC",
+            "replica SEMI_SYNC",
+            "replica QUORUM",
+            "replica SYNC",
+            "floor QUORUM",
+            "floor SYNC");
   }
 
   @Test
   @DisplayName("An interval is the range of few values, and leaves out the extremes of many")
   void intervals() {
     assertThat(Figure.of(List.of(4.0, 1.0, 3.0, 2.0)).text()).isEqualTo("2.00 (1.00–4.00)");
-    assertThat(Figure.of(IntStream.rangeClosed(1, 20).mapToObj(n -> n * 100.0).toList()).text())
+    assertThat(Figure.of(IntStream.rangeClosed(1, 20).mapToObj(n -> n * 100.0).toList())
+            .text())
         .isEqualTo("1,000 (600–1,500)"); // ranks 6 and 15, as in the tables of the sign test
   }
 
   @Test
   @DisplayName("Forks are divided in pairs, and an interval that includes the aim decides nothing")
   void verdicts() {
-    Figure ratio = Figure.of(List.of(11.0, 120.0, 1400.0)).over(Figure.of(List.of(10.0, 100.0, 1000.0)));
+    Figure ratio =
+        Figure.of(List.of(11.0, 120.0, 1400.0)).over(Figure.of(List.of(10.0, 100.0, 1000.0)));
     assertThat(ratio.text()).isEqualTo("1.20 (1.10–1.40)");
     assertThat(List.of(1.0, 1.3, 1.5))
-        .extracting(aim -> Ratio.atMost("", 3, ratio, aim).verdict() + " " + Ratio.atLeast("", 3, ratio, aim).verdict())
+        .extracting(aim -> Ratio.atMost("", 3, ratio, aim).verdict() + " "
+            + Ratio.atLeast("", 3, ratio, aim).verdict())
         .containsExactly("missed reached", "unclear unclear", "reached missed");
     assertThat(Ratio.atMost("", 3, ratio, 1.3).reached()).isFalse();
   }
@@ -159,7 +167,8 @@ class ReplicationReportTest {
   @DisplayName("Tables and charts show every row that belongs there")
   void shown() {
     assertThat(report.table().text().lines()).hasSize(2 + 7);
-    assertThat(Ratio.table(report.ratios()).text()).contains("1.20", "at most 1.25", "reached", "missed");
+    assertThat(Ratio.table(report.ratios()).text())
+        .contains("1.20", "at most 1.25", "reached", "missed");
     assertThat(report.latency().svg()).contains("3 × async", "3 × floor, quorum", ">30<");
     assertThat(report.throughput().svg())
         .contains("3 × MicroRaft 0.9", ">1,280<")

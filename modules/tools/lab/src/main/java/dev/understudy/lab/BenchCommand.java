@@ -146,13 +146,16 @@ final class BenchCommand implements Callable<Integer> {
 
   private void checkNode() throws IOException {
     if (!parts.stream().allMatch("modes"::equals)) {
-      throw new WrongInput("--node measures a store only next to the modes: run bench modes --node");
+      throw new WrongInput(
+          "--node measures a store only next to the modes: run bench modes --node");
     }
     if (out == null) {
       out = project.privateFolder("bench");
     }
-    if (Files.exists(project.benchmarkResults()) && Files.isSameFile(out, project.benchmarkResults())) {
-      throw new WrongInput("--out " + out + " holds the published results: with --node give another folder");
+    if (Files.exists(project.benchmarkResults())
+        && Files.isSameFile(out, project.benchmarkResults())) {
+      throw new WrongInput(
+          "--out " + out + " holds the published results: with --node give another folder");
     }
   }
 
