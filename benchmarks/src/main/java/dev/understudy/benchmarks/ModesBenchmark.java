@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -137,6 +138,8 @@ public class ModesBenchmark {
     /** Stops them. */
     @TearDown(Level.Iteration)
     public void end() {
+      LockSupport.parkNanos(
+          3_000_000); // for the messages and syncs that the last write left behind
       stop.run();
     }
 

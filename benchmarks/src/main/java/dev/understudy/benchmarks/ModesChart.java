@@ -36,7 +36,7 @@ final class ModesChart {
     drawing.text(12, y, "start", "bold", "the floor");
     drawing.text(RIGHT + 60, y, "end", "bold", "● p50");
     drawing.text(Drawing.WIDTH - 12, y, "end", "bold", "○ p99");
-    row(report.hop(), "to an event loop and back", "#546e7a");
+    row(report.hop(), "to a loop and back", "#546e7a");
     for (Setting setting : Setting.values()) {
       y += LINE + 8;
       drawing.text(12, y, "start", "bold", ModesReport.words(setting));

@@ -10,6 +10,7 @@ import java.io.File;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -37,6 +38,7 @@ record ModesReport(
     List<Row> rows,
     List<String> checks) {
   private static final double TOLERANCE = 1.15;
+  private static final Duration TIME_LIMIT = Duration.ofSeconds(260);
 
   /**
    * The latency of a write, over the samples of all forks.
@@ -60,6 +62,7 @@ record ModesReport(
 
   static ModesReport measure(Effort effort, Consumer<String> progress) throws RunnerException {
     Forks<Subject> forks = new Forks<>();
+    long began = System.nanoTime();
     int count = effort.isQuick() ? 3 : effort.forks();
     for (int fork = 1; fork <= count; fork++) {
       progress.accept("modes: fork " + fork + " of " + count);
@@ -69,6 +72,9 @@ record ModesReport(
           .param("setting", "MEMORY")
           .param("mode", "QUORUM");
       forks.runInTurns(options, Subject.round(), 1, effort.isQuick() ? 2 : 6);
+      if (fork >= 3 && (System.nanoTime() - began) / fork * (fork + 1) > TIME_LIMIT.toNanos()) {
+        break; // on a slow machine
+      }
     }
     List<Row> rows =
         forks.rows().stream().skip(1).map(subject -> row(forks, subject)).toList();
