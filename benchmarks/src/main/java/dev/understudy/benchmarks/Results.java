@@ -28,11 +28,17 @@ final class Results {
     if (report instanceof ReplicationReport replication) {
       describe(replication.machine(), replication.table());
       replication.memoryTable().ifPresent(memory -> paragraphs.add(memory.text()));
-      paragraphs.add(replication.ratioTable().text());
-      draw(replication);
+      paragraphs.add(Ratio.table(replication.ratios()).text());
+      if (part.equals("replication")) {
+        draw(replication);
+      }
     } else if (report instanceof ModesReport modes) {
       describe(modes.machine(), modes.table());
       Files.writeString(folder.resolve("modes.svg"), ModesChart.svg(modes));
+      paragraphs.add(String.join("\n", modes.checks()));
+    } else if (report instanceof LoadReport load) {
+      describe(load.machine(), load.table());
+      Files.writeString(folder.resolve("load.svg"), load.svg());
     } else if (report instanceof EtcdReport etcd) {
       describe(
           etcd.machine() + "; " + etcd.etcd(),
@@ -40,26 +46,25 @@ final class Results {
           etcd.failoverTable(),
           Ratio.table(etcd.ratios()));
     } else if (report instanceof SimulatorReport simulator) {
-      describe(simulator.machine(), simulator.table());
-      if (!simulator.ratios().isEmpty()) {
-        paragraphs.add(simulator.ratioTable().text());
-      }
+      describe(simulator.machine(), simulator.table(), Ratio.table(simulator.ratios()));
     } else if (report instanceof CheckerReport checker) {
       describe(checker.machine() + "; before: " + checker.warmUp(), checker.table());
     } else if (report instanceof CrdtReport crdt) {
-      describe(crdt.machine(), crdt.table(), crdt.ratioTable());
+      describe(crdt.machine(), crdt.table(), Ratio.table(crdt.ratios()));
     } else if (report instanceof FailoverReport failover) {
-      describe(failover.machine(), failover.table(), failover.ratioTable());
+      describe(failover.machine(), failover.table(), Ratio.table(failover.ratios()));
     } else if (report instanceof EnduranceReport endurance) {
       describe(endurance.machine(), endurance.table());
     } else {
       StorageReport storage = (StorageReport) report;
-      describe(storage.machine(), storage.table(), storage.ratioTable());
+      describe(storage.machine(), storage.table(), Ratio.table(storage.ratios()));
     }
   }
 
   void writeAnswer() throws IOException {
     Path answer = Files.createDirectories(folder.resolve("answer"));
+    paragraphs.add(
+        "In brackets: the interval from the forks or rounds. A ratio is unclear if that includes its aim.");
     Files.writeString(answer.resolve("text"), String.join("\n\n", paragraphs));
     Map<String, Object> all =
         new TreeMap<>(Map.of("schema", "understudy-bench-1", "reports", reports));

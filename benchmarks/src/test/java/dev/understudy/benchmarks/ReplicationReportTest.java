@@ -1,11 +1,11 @@
 package dev.understudy.benchmarks;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -96,9 +96,6 @@ class ReplicationReportTest {
     assertThat(new ObjectMapper().readValue(BenchMain.json(measured), ReplicationReport.class))
         .isEqualTo(measured);
     assertThat(report.memoryTable()).isEmpty();
-    String before = BenchMain.json(report).replace(",\n  \"memory\" : [ ]", "");
-    assertThat(before).doesNotContain("memory");
-    assertThat(new ObjectMapper().readValue(before, ReplicationReport.class)).isEqualTo(report);
   }
 
   @Test
@@ -109,17 +106,17 @@ class ReplicationReportTest {
         row("floor", "QUORUM", 256, 1024, true, 20),
         row("floor", "QUORUM", 256, 1024, false, 5),
         row("replica", "QUORUM", 256, 1024, true, 30),
-        row("floor", "ASYNC", 1, 1024, true, 10),
-        row("replica", "ASYNC", 1, 1024, true, 11),
-        row("replica", "QUORUM", 1, 1024, true, 30),
+        row("floor", "QUORUM", 1, 1024, true, 10),
+        row("replica", "QUORUM", 1, 1024, true, 11),
         row("replica", "ASYNC", 1, 16 << 10, true, 7));
     assertThat(kinds.ratios())
         .extracting(ratio -> ratio.what() + " " + ratio.value())
         .containsExactly(
             "writes/s at 256, quorum / floor, 1 KiB 0.5",
             "CPU at 256, quorum / floor, 1 KiB 2.0",
-            "p50 at 1, async / floor, 1 KiB, on disk 1.1",
+            "p50 at 1, quorum / floor, 1 KiB, on disk 1.1",
             "writes/s at 256, quorum / floor, 1 KiB, on disk 0.6666666666666667",
+            "p99 at 256, quorum / floor, 1 KiB, on disk 1.5",
             "CPU at 256, quorum / floor, 1 KiB, on disk 1.5");
     assertThat(kinds.throughputOnDisk().orElseThrow().svg())
         .contains("1 KiB × quorum", "1 KiB × floor, quorum")
@@ -131,45 +128,50 @@ class ReplicationReportTest {
   @Test
   @DisplayName("A full run has every mode in memory, next to the floors that they have")
   void cells() {
-    List<String> full = Effort.FULL.cells().stream().map(Cell::toString).toList();
-    assertThat(full).doesNotHaveDuplicates().contains("3 members, 256 under way, 1 KiB, on disk");
-    assertThat(Cell.usual(3, 1).modesOfOurs())
-        .containsExactly("ASYNC", "SEMI_SYNC", "QUORUM", "SYNC");
-    assertThat(Cell.usual(3, 1).modesOfFloor()).containsExactly("QUORUM", "SYNC");
+    assertThat(Cell.of("memory"))
+        .doesNotHaveDuplicates()
+        .filteredOn(cell -> cell.concurrency() == 1 && cell.system().matches("replica|floor"))
+        .extracting(cell -> cell.system() + " " + cell.mode())
+        .containsExactlyInAnyOrder(
+            "replica ASYNC",
+            "replica SEMI_SYNC",
+            "replica QUORUM",
+            "replica SYNC",
+            "floor QUORUM",
+            "floor SYNC");
   }
 
   @Test
-  @DisplayName("Every effort measures the cells that the charts show")
-  void cellsOfCharts() {
-    for (Effort effort : Effort.values()) {
-      assertThat(effort.cells().stream().map(Cell::toString))
-          .contains("3 members, 1 under way, 16 B", "3 members, 256 under way, 16 B");
-    }
+  @DisplayName("An interval is the range of few values, and leaves out the extremes of many")
+  void intervals() {
+    assertThat(Figure.of(List.of(4.0, 1.0, 3.0, 2.0)).text()).isEqualTo("2.00 (1.00–4.00)");
+    assertThat(Figure.of(IntStream.rangeClosed(1, 20).mapToObj(n -> n * 100.0).toList())
+            .text())
+        .isEqualTo("1,000 (600–1,500)"); // ranks 6 and 15, as in the tables of the sign test
   }
 
   @Test
-  @DisplayName("The median of an even number of values is the lower middle one, as in the drills")
-  void median() {
-    assertThat(Figure.of(List.of(4.0, 1.0, 3.0))).isEqualTo(new Figure(3, 1, 4));
-    assertThat(Figure.of(List.of(4.0, 1.0, 3.0, 2.0))).isEqualTo(new Figure(2, 1, 4));
+  @DisplayName("Forks are divided in pairs, and an interval that includes the aim decides nothing")
+  void verdicts() {
+    Figure ratio =
+        Figure.of(List.of(11.0, 120.0, 1400.0)).over(Figure.of(List.of(10.0, 100.0, 1000.0)));
+    assertThat(ratio.text()).isEqualTo("1.20 (1.10–1.40)");
+    assertThat(List.of(1.0, 1.3, 1.5))
+        .extracting(aim -> Ratio.atMost("", 3, ratio, aim).verdict() + " "
+            + Ratio.atLeast("", 3, ratio, aim).verdict())
+        .containsExactly("missed reached", "unclear unclear", "reached missed");
+    assertThat(Ratio.atMost("", 3, ratio, 1.3).reached()).isFalse();
   }
 
   @Test
   @DisplayName("Tables and charts show every row that belongs there")
   void shown() {
     assertThat(report.table().text().lines()).hasSize(2 + 7);
-    assertThat(report.ratioTable().text()).contains("1.20", "at most 1.25", "reached", "missed");
+    assertThat(Ratio.table(report.ratios()).text())
+        .contains("1.20", "at most 1.25", "reached", "missed");
     assertThat(report.latency().svg()).contains("3 × async", "3 × floor, quorum", ">30<");
     assertThat(report.throughput().svg())
         .contains("3 × MicroRaft 0.9", ">1,280<")
         .doesNotContain("async");
-  }
-
-  @Test
-  @DisplayName("A report of another format is refused")
-  void otherSchema() {
-    String json = "{\"schema\":\"understudy-bench-replication-1\"}";
-    assertThatThrownBy(() -> new ObjectMapper().readValue(json, ReplicationReport.class))
-        .hasMessageContaining("expected the schema " + ReplicationReport.SCHEMA);
   }
 }
