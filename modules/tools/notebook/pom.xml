@@ -64,6 +64,13 @@
       <artifactId>jeromq</artifactId>
       <version>${jeromq.version}</version>
     </dependency>
+    <!-- JmhRun starts JMH from the class path, where lab puts it. -->
+    <dependency>
+      <groupId>org.openjdk.jmh</groupId>
+      <artifactId>jmh-generator-annprocess</artifactId>
+      <version>${jmh.version}</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>
