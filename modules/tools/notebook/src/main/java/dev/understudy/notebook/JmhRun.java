@@ -16,43 +16,42 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 
 /**
- * The results of a JMH benchmark whose source is in a cell. JMH and its annotation processor must
- * be on the class path of this JVM, as they are under {@code ./lab}. The benchmark can use that
- * class path, but nothing that other cells declare: it runs in other JVMs.
+ * The results of a JMH benchmark whose source is in a cell. It can use the class path of this JVM,
+ * which must have JMH and its annotation processor, but nothing that cells declare.
  */
 public final class JmhRun {
+  private static final String PROCESSOR = "org.openjdk.jmh.generators.BenchmarkProcessor";
   private static final Pattern COMMENT = Pattern.compile("//.*|(?s:/\\*.*?\\*/)");
   private static final Pattern CLASS = Pattern.compile(
       "(?s)package\\s+([\\w.]+).*?\\bpublic\\s+(?:final\\s+)?class\\s+(\\w+).*@Benchmark\\b");
-  private static final Duration LIMIT = Duration.ofDays(1); // a cell has a limit of its own
 
   private final Map<String, JsonNode> forksByName = new LinkedHashMap<>();
   private final String table;
 
   private JmhRun(JsonNode results, String output) {
     for (JsonNode result : results) {
-      StringBuilder name =
-          new StringBuilder(result.path("benchmark").asText().replaceFirst(".*\\.", ""));
-      result.path("params").forEach(value -> name.append(' ').append(value.asText()));
+      StringJoiner name = new StringJoiner(" ");
+      name.add(result.path("benchmark").asText().replaceFirst(".*\\.", ""));
+      result.path("params").forEach(value -> name.add(value.asText()));
       if (forksByName.containsKey(name.toString())) {
-        name.append(' ').append(result.path("mode").asText());
+        name.add(result.path("mode").asText());
       }
       JsonNode metric = result.path("primaryMetric");
-      forksByName.put(
-          name.toString(), metric.path(metric.has("rawData") ? "rawData" : "rawDataHistogram"));
+      String field = metric.has("rawData") ? "rawData" : "rawDataHistogram";
+      forksByName.put(name.toString(), metric.path(field));
     }
     table = output.substring(output.lastIndexOf("\nBenchmark  ") + 1).split("\n\n", 2)[0];
   }
 
   /**
-   * Compiles a benchmark, runs JMH and waits for it. An interrupt ends JMH and its forks.
+   * Compiles a whole Java file, runs JMH and waits for it. An interrupt ends JMH and its forks.
    *
-   * @param source a whole Java file with a package and a public class
    * @param options those of JMH's command line, such as {@code "-f", "5"}; they override annotations
    * @throws IllegalArgumentException with the words of the compiler or of JMH, if one of them fails
    */
@@ -68,7 +67,8 @@ public final class JmhRun {
     Path folder = Files.createTempDirectory("jmh").toAbsolutePath();
     try {
       String classPath = folder + File.pathSeparator + System.getProperty("java.class.path");
-      compile(Files.writeString(folder.resolve(name.group(2) + ".java"), source), classPath);
+      Path file = Files.writeString(folder.resolve(name.group(2) + ".java"), source);
+      compile(file, folder, classPath);
       // Forks inherit these flags, so none of them is for a quick start.
       List<String> flags = List.of(
           "-Djava.io.tmpdir=" + folder, "-Dfile.encoding=UTF-8", "-Dsun.stdout.encoding=UTF-8");
@@ -80,10 +80,10 @@ public final class JmhRun {
           .with(options)
           .start();
       StringBuffer output = new StringBuffer();
-      Program.follow(jmh, LIMIT, line -> output.append(line).append('\n'));
+      Program.follow(jmh, Duration.ofDays(1), line -> output.append(line).append('\n'));
       if (jmh.exitValue() != 0 || !Files.exists(results)) {
-        throw new IllegalArgumentException("JMH has no results. It says:\n"
-            + output.substring(Math.max(0, output.indexOf("<failure>"))).strip());
+        output.delete(0, Math.max(0, output.indexOf("<failure>")));
+        throw new IllegalArgumentException("JMH has no results. It says:\n" + output);
       }
       return new JmhRun(new ObjectMapper().readTree(results.toFile()), output.toString());
     } finally {
@@ -91,15 +91,13 @@ public final class JmhRun {
     }
   }
 
-  private static void compile(Path file, String classPath) {
-    Path folder = file.getParent();
-    List<String> arguments = new ArrayList<>(List.of("-cp", classPath, "-d", folder.toString()));
-    arguments.addAll(List.of("-processor", "org.openjdk.jmh.generators.BenchmarkProcessor"));
-    arguments.addAll(List.of("-encoding", "UTF-8", file.toString()));
+  private static void compile(Path file, Path folder, String classPath) {
+    String[] arguments = {
+      "-cp", classPath, "-d", "" + folder, "-processor", PROCESSOR, "-encoding", "UTF-8", "" + file
+    };
     StringWriter errors = new StringWriter();
     PrintWriter out = new PrintWriter(errors);
-    ToolProvider javac = ToolProvider.findFirst("javac").orElseThrow(); // JShell needs it too
-    if (javac.run(out, out, arguments.toArray(String[]::new)) != 0) {
+    if (ToolProvider.findFirst("javac").orElseThrow().run(out, out, arguments) != 0) {
       throw new IllegalArgumentException("the benchmark does not compile:\n"
           + errors.toString().replace(folder + File.separator, "").strip());
     }
@@ -110,27 +108,21 @@ public final class JmhRun {
     return List.copyOf(forksByName.keySet());
   }
 
-  /** For each fork, the samples of all its {@link #iterations}. */
+  /** For each fork, the samples of all its {@link #iterations}, in the unit of the table. */
   public List<List<Double>> forks(String name) {
     return measured(name).valueStream().map(JmhRun::samples).toList();
   }
 
-  /**
-   * The samples of each measured iteration, fork after fork, in the unit of the table. In the mode
-   * {@code SampleTime} a sample is the time of one call; in the others, the iteration's score.
-   */
+  /** For each iteration of each fork: the times of calls in {@code SampleTime}, else its score. */
   public List<List<Double>> iterations(String name) {
-    return measured(name)
-        .valueStream()
-        .flatMap(JsonNode::valueStream)
-        .map(iteration -> samples(List.of(iteration)))
-        .toList();
+    List<List<Double>> all = new ArrayList<>();
+    measured(name).forEach(fork -> fork.forEach(one -> all.add(samples(List.of(one)))));
+    return List.copyOf(all);
   }
 
   private JsonNode measured(String name) {
     if (!forksByName.containsKey(name)) {
-      throw new IllegalArgumentException(
-          "no result is called '" + name + "': take one of " + names());
+      throw new IllegalArgumentException("no result '" + name + "': take one of " + names());
     }
     return forksByName.get(name);
   }
