@@ -9,7 +9,7 @@ import org.openjdk.jmh.runner.RunnerException;
 
 /**
  * Measures in a separate JVM: {@code BenchMain quick|full FOLDER HISTORIES PEERS PART…}. A part is
- * {@code modes}, {@code replication}, {@code failover}, {@code etcd}, {@code endurance},
+ * {@code modes}, {@code replication}, {@code failover}, {@code etcd}, {@code postgres}, {@code endurance},
  * {@code storage}, {@code simulator}, {@code crdt} or {@code
  * checker}, which judges the histories in the folder HISTORIES. Its report is written to {@code
  * FOLDER/PART.json} when it is complete. PEERS is the folder in which npm installs the libraries
@@ -38,6 +38,7 @@ public final class BenchMain {
     return switch (part) {
       case "modes" -> ModesReport.measure(effort, System.out::println);
       case "etcd" -> new EtcdRun(effort, System.out::println).run();
+      case "postgres" -> new PostgresRun(effort, System.out::println).run();
       case "replication" -> new ReplicationRun(effort, System.out::println).run();
       case "failover" -> new FailoverRun(effort, System.out::println).run();
       case "endurance" -> EnduranceReport.measure(effort, System.out::println);

@@ -1,29 +1,26 @@
 package dev.understudy.benchmarks;
 
+import dev.understudy.benchmarks.Contender.Round;
 import dev.understudy.benchmarks.EtcdReport.Failover;
 import dev.understudy.benchmarks.EtcdReport.Throughput;
 import dev.understudy.drills.EtcdComparison;
-import dev.understudy.drills.EtcdComparison.Putter;
 import dev.understudy.drills.EtcdComparison.Side;
-import dev.understudy.storage.Command;
+import dev.understudy.drills.MeasuredCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
 /** Measures real processes of our Raft and of etcd in alternating rounds. */
 final class EtcdRun {
-  static final int CLIENTS = 64;
+  static final int CLIENTS = Contender.CLIENTS;
   static final Duration SHORT_TIMEOUT = Duration.ofMillis(200);
-  private static final Duration USUAL_TIMEOUT = Duration.ofSeconds(1);
   private static final Duration ROUND = Duration.ofSeconds(4);
-  private static final int WARM_UP = 7; // rounds of each length, until all JVMs have compiled
+  private static final int WARM_UP = 6; // rounds of each length, until our JVMs have compiled
   private static final List<Integer> LENGTHS = List.of(Kind.SHORT, 1024);
 
   private final Effort effort;
@@ -39,81 +36,40 @@ final class EtcdRun {
     return EtcdReport.of(effort, version, throughput(), failovers());
   }
 
-  List<Throughput> throughput() {
-    List<Throughput> rows = new ArrayList<>();
-    try (EtcdComparison both = new EtcdComparison(USUAL_TIMEOUT)) {
-      Map<Side, List<Putter>> clients = new EnumMap<>(Side.class);
-      for (Side side : Side.values()) {
-        clients.put(
-            side, Stream.generate(() -> both.client(side)).limit(CLIENTS).toList());
-      }
+  private List<Throughput> throughput() throws InterruptedException {
+    try (Contender ours = Contender.of(MeasuredCluster.ours("raft", Contender.TIMEOUT));
+        Contender etcd = Contender.of(MeasuredCluster.etcd(Contender.TIMEOUT))) {
       progress.accept("etcd: warming up");
-      for (int round = 0; round < (effort.isQuick() ? 2 : WARM_UP); round++) {
-        for (int bytes : LENGTHS) {
-          clients.values().forEach(side -> write(side, bytes, ROUND, new ConcurrentHistogram(3)));
+      for (int bytes : LENGTHS) {
+        List<String> values = Contender.values(bytes);
+        ours.write(CLIENTS, values, ROUND.multipliedBy(effort.isQuick() ? 2 : WARM_UP));
+        etcd.write(CLIENTS, values, ROUND);
+      }
+      List<Throughput> rows = new ArrayList<>();
+      for (int bytes : LENGTHS) {
+        progress.accept("etcd: " + CLIENTS + " clients write values of " + Kind.words(bytes));
+        List<String> values = Contender.values(bytes);
+        List<Round> ourRounds = new ArrayList<>();
+        List<Round> theirRounds = new ArrayList<>();
+        for (int round = 0; round < (effort.isQuick() ? 2 : 7); round++) {
+          ourRounds.add(ours.write(CLIENTS, values, ROUND));
+          theirRounds.add(etcd.write(CLIENTS, values, ROUND));
         }
+        rows.addAll(List.of(row(Side.OURS, bytes, ourRounds), row(Side.ETCD, bytes, theirRounds)));
       }
-      LENGTHS.forEach(bytes -> rows.addAll(throughput(clients, bytes)));
+      return rows;
     }
-    return rows;
   }
 
-  private List<Throughput> throughput(Map<Side, List<Putter>> clients, int bytes) {
-    progress.accept("etcd: " + CLIENTS + " clients write values of " + Kind.words(bytes));
-    Map<Side, List<Double>> rates = new EnumMap<>(Side.class);
-    Map<Side, Histogram> micros = new EnumMap<>(Side.class);
-    for (int round = 0; round < (effort.isQuick() ? 2 : 7); round++) {
-      for (Side side : Side.values()) {
-        Histogram latency = micros.computeIfAbsent(side, first -> new ConcurrentHistogram(3));
-        rates
-            .computeIfAbsent(side, first -> new ArrayList<>())
-            .add(write(clients.get(side), bytes, ROUND, latency));
-      }
-    }
-    return Stream.of(Side.values())
-        .map(side -> new Throughput(
-            side,
-            bytes,
-            Figure.of(rates.get(side)),
-            micros.get(side).getValueAtPercentile(50) / 1e3,
-            micros.get(side).getValueAtPercentile(99) / 1e3))
-        .toList();
-  }
-
-  /** Each client writes one value after the other for this long. Returns the writes per second. */
-  private static double write(List<Putter> clients, int bytes, Duration time, Histogram micros) {
-    Writes writes = new Writes(bytes);
-    long before = micros.getTotalCount();
-    long began = System.nanoTime();
-    List<CompletableFuture<Void>> ends = new ArrayList<>();
-    for (Putter client : clients) {
-      CompletableFuture<Void> end = new CompletableFuture<>();
-      ends.add(end);
-      writeUntil(began + time.toNanos(), client, writes, micros, end);
-    }
-    ends.forEach(CompletableFuture::join);
-    return (micros.getTotalCount() - before) * 1e9 / (System.nanoTime() - began);
-  }
-
-  private static void writeUntil(
-      long nanos, Putter client, Writes writes, Histogram micros, CompletableFuture<Void> end) {
-    long began = System.nanoTime();
-    if (began >= nanos) {
-      end.complete(null);
-      return;
-    }
-    Command.Put put;
-    synchronized (writes) {
-      put = writes.next();
-    }
-    client.put(put.key(), put.value()).whenComplete((done, failure) -> {
-      if (failure == null) {
-        micros.recordValue((System.nanoTime() - began) / 1000);
-        writeUntil(nanos, client, writes, micros, end);
-      } else {
-        end.completeExceptionally(failure);
-      }
-    });
+  private static Throughput row(Side side, int bytes, List<Round> rounds) {
+    Histogram micros = new Histogram(3);
+    rounds.forEach(round -> micros.add(round.micros()));
+    return new Throughput(
+        side,
+        bytes,
+        Figure.of(rounds.stream().map(Round::writesPerSecond).toList()),
+        micros.getValueAtPercentile(50) / 1e3,
+        micros.getValueAtPercentile(99) / 1e3);
   }
 
   List<Failover> failovers() {

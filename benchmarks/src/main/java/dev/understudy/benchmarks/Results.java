@@ -39,6 +39,10 @@ final class Results {
           etcd.throughputTable(),
           etcd.failoverTable(),
           Ratio.table(etcd.ratios()));
+    } else if (report instanceof PostgresReport postgres) {
+      describe(postgres.conditions(), postgres.table(), Ratio.table(postgres.ratios()));
+      Files.writeString(folder.resolve("postgres-latency.svg"), postgres.latency().svg());
+      Files.writeString(folder.resolve("postgres-throughput.svg"), postgres.throughput().svg());
     } else if (report instanceof SimulatorReport simulator) {
       describe(simulator.machine(), simulator.table());
       if (!simulator.ratios().isEmpty()) {

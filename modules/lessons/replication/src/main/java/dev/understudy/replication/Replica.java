@@ -173,11 +173,16 @@ public class Replica extends HostNode {
 
   /**
    * Creates a QUORUM replica for a cluster that runs for long. It forgets a client that is idle for
-   * one to two timeouts; a retry after that gets "outcome unknown". This relies on committed entries
-   * being kept, so the replica refuses to switch its mode.
+   * one to two timeouts; a retry after that gets "outcome unknown". This depends on whether committed
+   * entries can be lost, so the replica refuses to switch its mode.
    */
   public static Replica withExpiringSessions(Duration timeout) {
-    Replica replica = new Replica(Mode.QUORUM);
+    return withExpiringSessions(Mode.QUORUM, timeout);
+  }
+
+  /** The same in this mode. A client that outlives lost entries may get "outcome unknown" once. */
+  public static Replica withExpiringSessions(Mode mode, Duration timeout) {
+    Replica replica = new Replica(mode);
     replica.sessionTimeout = Require.positive("the session timeout", timeout);
     return replica;
   }

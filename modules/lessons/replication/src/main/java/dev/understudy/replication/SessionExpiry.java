@@ -51,6 +51,8 @@ final class SessionExpiry {
       // Before that, the commit index may be older than the horizon.
       boolean isCurrent = leading.knowsWhatIsCommitted();
       host.send(client, isCurrent ? new Stamp(sequence, data.committed()) : new Busy(sequence, 0));
+    } else if (isOfLostEntry(stamp.get().index())) {
+      host.send(client, new Forgotten(sequence, "a failover has lost acknowledged writes"));
     } else if (mayBeForgotten(request.client(), stamp.get().index())) {
       host.send(
           client,
@@ -88,6 +90,11 @@ final class SessionExpiry {
   static void apply(Request expiry, ExactlyOnceStore store) {
     store.forget(expiry.client());
     store.apply(HORIZON, expiry.sequence(), expiry.command());
+  }
+
+  /** The entry of a request must come after its stamp, or its retry would pass the horizon. */
+  private boolean isOfLostEntry(long stamp) {
+    return !host.configuration().mode().isPromise() && stamp > data.lastIndex();
   }
 
   private boolean mayBeForgotten(String client, long stamp) {

@@ -28,7 +28,7 @@ public final class Installation {
   /** The message for a user without PostgreSQL. */
   public static final String MISSING = "there is no PostgreSQL 12 or later: install it (on Debian:"
       + " apt-get install postgresql), or name the folder of initdb and postgres in " + VARIABLE
-      + "; on Windows use WSL, because the drill needs sh and signals";
+      + "; on Windows use WSL, because its servers are run with sh and signals";
 
   private static final List<String> PROGRAMS = List.of("initdb", "pg_basebackup", "postgres");
   private static final Path DEBIAN = Path.of("/usr/lib/postgresql");

@@ -189,6 +189,20 @@ final class PostgresServer implements AutoCloseable {
     return name;
   }
 
+  /** The process that accepts connections. */
+  long pid() throws IOException {
+    return Long.parseLong(Files.readAllLines(data.resolve("postmaster.pid")).get(0));
+  }
+
+  /** Ends it at once. Unlike a kill, this gives its shared memory back to the system. */
+  void stop() {
+    try {
+      run("pg_ctl", "stop", "--mode=immediate");
+    } catch (IllegalStateException notRunning) {
+      close();
+    }
+  }
+
   /** Kills the process that accepts connections. */
   void crash() {
     process.crash();

@@ -58,20 +58,20 @@ final class DrilledCluster implements Subject {
   /**
    * Starts three members.
    *
+   * @param runs the protocol, as in the cluster file
    * @param manager the cluster manager, as in {@link DrilledManager}
    * @param haQuorum 0, or the quorum of Vert.x's own high availability in the same processes
    */
   DrilledCluster(
       Path data,
-      ProcessProtocol protocol,
+      String runs,
       Duration timeout,
       Workspace workspace,
       String manager,
       int haQuorum) {
     this.data = data;
-    this.protocol = protocol;
+    protocol = ProcessProtocol.named(runs);
     names = LocalCluster.names(3);
-    String runs = protocol.word();
     file = DrilledManager.withMeetingPoints(runs, timeout, names);
     file.write(data);
     processes = new ProcessCluster(
@@ -111,8 +111,8 @@ final class DrilledCluster implements Subject {
     return processes.member(member)::pause;
   }
 
-  /** The id of a member's process. */
-  long pid(String member) {
+  @Override
+  public long pid(String member) {
     return processes.member(member).pid();
   }
 

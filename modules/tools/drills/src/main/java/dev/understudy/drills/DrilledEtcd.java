@@ -103,13 +103,22 @@ final class DrilledEtcd implements Subject {
   }
 
   @Override
-  public Runnable killing(String member) {
-    ProcessHandle process = running
+  public long pid(String member) {
+    return process(member).pid();
+  }
+
+  private ProcessHandle process(String member) {
+    return running
         .get(member)
         .descendants()
         .filter(one -> one.info().command().filter(it -> it.endsWith("etcd")).isPresent())
         .findFirst()
         .orElseThrow(() -> new IllegalStateException(member + " of etcd does not run"));
+  }
+
+  @Override
+  public Runnable killing(String member) {
+    ProcessHandle process = process(member);
     return () -> {
       process.destroyForcibly();
       process.onExit().join();

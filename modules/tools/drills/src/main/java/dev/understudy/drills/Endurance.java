@@ -68,7 +68,7 @@ public final class Endurance {
     try (Workspace workspace = new Workspace();
         DrilledCluster cluster = new DrilledCluster(
             workspace.resolve("cluster"),
-            protocol,
+            protocol.word(),
             Duration.ofSeconds(3),
             workspace,
             DrilledManager.FIXED,

@@ -25,9 +25,8 @@ public final class EtcdComparison implements AutoCloseable {
     CompletionStage<?> put(String key, String value);
   }
 
-  private final Workspace workspace = new Workspace();
-  private final Subject ours;
-  private final Subject etcd;
+  private final MeasuredCluster ours;
+  private final MeasuredCluster etcd;
 
   /** The first line of {@code etcd --version}; empty if there is no etcd on the PATH. */
   public static Optional<String> version() throws InterruptedException {
@@ -41,21 +40,11 @@ public final class EtcdComparison implements AutoCloseable {
 
   /** Starts both clusters with this election timeout. */
   public EtcdComparison(Duration timeout) {
+    ours = MeasuredCluster.ours(ProcessProtocol.RAFT.word(), timeout);
     try {
-      Path program = DrilledEtcd.find()
-          .orElseThrow(() -> new IllegalStateException("there is no etcd on the PATH"));
-      ours = new DrilledCluster(
-          workspace.resolve("ours"),
-          ProcessProtocol.RAFT,
-          timeout,
-          workspace,
-          DrilledManager.FIXED,
-          0);
-      workspace.atTheEnd(ours::close);
-      etcd = new DrilledEtcd(program, workspace.resolve("etcd"), timeout, workspace);
-      workspace.atTheEnd(etcd::close);
+      etcd = MeasuredCluster.etcd(timeout);
     } catch (RuntimeException failed) {
-      workspace.close();
+      ours.close();
       throw failed;
     }
   }
@@ -78,12 +67,13 @@ public final class EtcdComparison implements AutoCloseable {
   }
 
   private Subject of(Side side) {
-    return side == Side.OURS ? ours : etcd;
+    return (side == Side.OURS ? ours : etcd).subject();
   }
 
   /** Kills all processes and deletes their folders. */
   @Override
   public void close() {
-    workspace.close();
+    etcd.close();
+    ours.close();
   }
 }

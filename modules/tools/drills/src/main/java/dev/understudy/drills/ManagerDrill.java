@@ -57,7 +57,7 @@ final class ManagerDrill {
     while (killed.millis().size() < plan.kills() || others.millis().size() < pauses) {
       Path data = workspace.resolve("cluster-" + ++clusters);
       try (DrilledCluster ours =
-          new DrilledCluster(data, plan.protocol(), plan.timeout(), workspace, manager, 0)) {
+          new DrilledCluster(data, plan.protocol().word(), plan.timeout(), workspace, manager, 0)) {
         if (fail(ours, killed, plan.kills(), ours::killing, ours::restart)
             && fail(ours, paused, pauses, ours::pausing, ours::resume)) {
           while (others.millis().size() < pauses) {

@@ -65,7 +65,7 @@ public final class ProcessDrill implements AutoCloseable {
     long acknowledged;
     try (DrilledCluster ours = new DrilledCluster(
         workspace.resolve("ours"),
-        plan.protocol(),
+        plan.protocol().word(),
         plan.timeout(),
         workspace,
         DrilledManager.FIXED,

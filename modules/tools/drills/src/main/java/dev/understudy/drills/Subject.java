@@ -12,6 +12,9 @@ interface Subject extends AutoCloseable {
   /** The current leader; waits until there is one. */
   String leader();
 
+  /** The id of a member's process. */
+  long pid(String member);
+
   /** An action that kills the process of this member, and waits until it has ended. */
   Runnable killing(String member);
 

@@ -43,7 +43,7 @@ final class VertxHaDrill {
   private boolean drill(String name, int quorum) {
     try (DrilledCluster ours = new DrilledCluster(
             workspace.resolve("quorum-" + quorum),
-            ProcessProtocol.RAFT,
+            ProcessProtocol.RAFT.word(),
             plan.timeout(),
             workspace,
             DrilledManager.FIXED,

@@ -33,7 +33,7 @@ class ManagersRealTimeTest {
 
   private DrilledCluster cluster(String manager, int haQuorum) {
     return new DrilledCluster(
-        workspace.resolve("cluster"), ProcessProtocol.RAFT, TIMEOUT, workspace, manager, haQuorum);
+        workspace.resolve("cluster"), ProcessProtocol.RAFT.word(), TIMEOUT, workspace, manager, haQuorum);
   }
 
   @Test

@@ -11,6 +11,7 @@ import dev.understudy.lab.cli.Project;
 import dev.understudy.lab.cli.WrongInput;
 import dev.understudy.launch.Program;
 import dev.understudy.launch.TemporaryFiles;
+import dev.understudy.postgres.Installation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,6 +39,7 @@ import picocli.CommandLine.Parameters;
       "  crdt         data types, against Pekko and diamond-types",
       "  checker      the time to check a history",
       "  etcd         real processes, against the etcd on the PATH (9 min)",
+      "  postgres     real processes in each mode, against PostgreSQL and etcd (6 min)",
       "  endurance    heap, disk and restart time of members in a long run (10 min)",
       "",
       "The checker judges the histories in docs/histories, and those of porcupine/verdicts.csv in"
@@ -63,14 +65,15 @@ final class BenchCommand implements Callable<Integer> {
       "crdt",
       "checker",
       "etcd",
+      "postgres",
       "endurance");
 
   /** Here the benchmark's JVM is only a client, which shares the processors with the members. */
-  private static final List<String> OF_PROCESSES = List.of("etcd", "endurance");
+  private static final List<String> OF_PROCESSES = List.of("etcd", "postgres", "endurance");
 
   @Parameters(
       paramLabel = "PART",
-      description = "what to measure; all but etcd and endurance unless given")
+      description = "what to measure; all but etcd, postgres and endurance unless given")
   private List<String> parts = PARTS.subList(0, PARTS.indexOf("etcd"));
 
   @Option(names = "--quick", description = "measure less: about six minutes in all, rough figures")
@@ -113,11 +116,15 @@ final class BenchCommand implements Callable<Integer> {
       throw new WrongInput("there is no etcd on the PATH to compare with: install Debian's"
           + " etcd-server or conda-forge's etcd");
     }
+    if (parts.contains("postgres") && Installation.find().isEmpty()) {
+      throw new WrongInput(Installation.MISSING);
+    }
     if (fetch) {
       // If this fails, the report says what is missing.
       run(Program.java(BENCHMARKS + "DiamondTypes").with(peers()));
     }
     Path scratch = Files.createTempDirectory(project.privateFolder("tmp"), "bench");
+    scratch.toFile().setExecutable(true, false); // root runs PostgreSQL as another user
     Interruption.Duty duty = interruption.duty(() -> TemporaryFiles.delete(scratch));
     try {
       return measure(scratch);

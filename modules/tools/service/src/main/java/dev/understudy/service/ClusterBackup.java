@@ -287,7 +287,7 @@ public final class ClusterBackup {
         ? "./lab cluster start --data " + data
         : "./lab node " + (names.size() == 1 ? names.get(0) : "NAME") + " --data " + data;
     return "It is a new cluster of " + String.join(", ", list.members().keySet()) + ": "
-        + (List.of("raft", "replication").contains(list.protocol())
+        + (ProcessProtocol.find(list.protocol()).isPresent()
             ? start
             : "start the application on the folders in " + data + ", as the cluster '"
                 + list.protocol() + "'")

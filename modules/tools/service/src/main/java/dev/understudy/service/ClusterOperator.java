@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Changes the members and the leader of a cluster of {@link StoreMember}s while it serves, with the
@@ -329,9 +328,7 @@ public final class ClusterOperator {
   }
 
   static ProcessProtocol protocolOf(ClusterFile list, String verb) {
-    return Stream.of(ProcessProtocol.values())
-        .filter(protocol -> protocol.word().equals(list.protocol()))
-        .findFirst()
+    return ProcessProtocol.find(list.protocol())
         .orElseThrow(() -> new IllegalArgumentException("a cluster that runs " + list.protocol()
             + " cannot " + verb + ": start a new one in another folder"));
   }

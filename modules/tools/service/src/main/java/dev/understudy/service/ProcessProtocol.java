@@ -8,6 +8,7 @@ import dev.understudy.raft.KeyValueMachine;
 import dev.understudy.raft.RaftMessage;
 import dev.understudy.raft.RaftOptions;
 import dev.understudy.raft.RaftServer;
+import dev.understudy.replication.Mode;
 import dev.understudy.replication.Replica;
 import dev.understudy.replication.ReplicationMessage;
 import dev.understudy.replication.ReplicationMessage.Promote;
@@ -16,14 +17,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The protocols that a cluster of processes can run. */
 public enum ProcessProtocol {
   /** Elects its leaders itself. */
   RAFT(RaftMessage.class, List.of()),
 
-  /** Replicates to a majority; an operator replaces the leader. */
+  /** Replicates in a {@link Mode}, to a majority by default; an operator replaces the leader. */
   REPLICATION(ReplicationMessage.class, List.of(Survey.class, Promote.class));
 
   /** Heartbeats per election timeout, as in etcd. */
@@ -39,15 +42,37 @@ public enum ProcessProtocol {
     this.ofOperators = ofOperators;
   }
 
-  /** The protocol of this name. */
+  /** The protocol of this name, which may include a mode as in {@link #replication}. */
   public static ProcessProtocol named(String name) {
-    for (ProcessProtocol protocol : values()) {
-      if (protocol.word().equals(name)) {
-        return protocol;
-      }
-    }
-    throw new IllegalArgumentException(
-        "there is no protocol '" + name + "', only raft, replication");
+    return find(name)
+        .orElseThrow(() -> new IllegalArgumentException(
+            "there is no protocol '" + name + "', only raft, replication"));
+  }
+
+  /** Empty for the name of an application or of a learner's node. */
+  static Optional<ProcessProtocol> find(String name) {
+    return name.equals(RAFT.word()) ? Optional.of(RAFT) : modeOf(name).map(mode -> REPLICATION);
+  }
+
+  /**
+   * The name of replication in this mode in the cluster file: {@code replication} for QUORUM, and
+   * otherwise such as {@code replication-semi-sync}. Folders and backups remember the name, and
+   * members with different names refuse each other, so a cluster has one mode for good.
+   */
+  public static String replication(Mode mode) {
+    return REPLICATION.word() + (mode == Mode.QUORUM ? "" : "-" + word(mode));
+  }
+
+  /** The mode in such a name; empty if it is not a name of replication. */
+  public static Optional<Mode> modeOf(String name) {
+    return Stream.of(Mode.values())
+        .filter(mode -> replication(mode).equals(name))
+        .findFirst();
+  }
+
+  /** The name of a mode on the command line, such as {@code semi-sync}. */
+  public static String word(Mode mode) {
+    return mode.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   /** Its name on the command line and in the cluster file. */
@@ -73,7 +98,8 @@ public enum ProcessProtocol {
                 .withHeartbeat(list.timeout().dividedBy(HEARTBEATS))
                 .withFounders(list.identity().founders())
                 .withOperator(isOperator));
-      case REPLICATION -> Replica.withExpiringSessions(Duration.ofMinutes(1));
+      case REPLICATION -> Replica.withExpiringSessions(
+          modeOf(list.protocol()).orElseThrow(), Duration.ofMinutes(1));
     };
   }
 

@@ -1,0 +1,186 @@
+package dev.understudy.benchmarks;
+
+import dev.understudy.drills.EtcdComparison.Putter;
+import dev.understudy.drills.MeasuredCluster;
+import dev.understudy.postgres.Installation;
+import dev.understudy.postgres.PostgresCluster;
+import java.io.IOException;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.HdrHistogram.ConcurrentHistogram;
+import org.HdrHistogram.Histogram;
+
+/** Three processes of one system, and the clients that write to it in rounds. */
+final class Contender implements AutoCloseable {
+  static final int CLIENTS = 64;
+  static final Duration TIMEOUT = Duration.ofSeconds(1);
+  private static final int KEYS = 16; // of each client: shared keys would measure row locks
+  private static final int MAX_SETTLE_POLLS = 30;
+  private static final String UPSERT =
+      "insert into store values (?, ?) on conflict (key) do update set value = excluded.value";
+
+  /** One round. The processor time is that of the members, including their work after the round. */
+  record Round(double writesPerSecond, Histogram micros, double processorMicrosPerWrite) {
+    double millis(int percentile) {
+      return micros.getValueAtPercentile(percentile) / 1e3;
+    }
+  }
+
+  private final Runnable end;
+  private final PostgresCluster postgres; // null for other systems
+  private final List<Long> pids;
+  private final List<Putter> clients;
+  private final List<ProcessHandle> processes; // PostgreSQL has one for each connection
+
+  private Contender(Runnable end, PostgresCluster postgres, List<Long> pids, List<Putter> clients) {
+    this.end = end;
+    this.postgres = postgres;
+    this.pids = pids;
+    this.clients = clients;
+    processes = pids.stream()
+        .flatMap(pid -> ProcessHandle.of(pid).stream())
+        .flatMap(member -> Stream.concat(Stream.of(member), member.descendants()))
+        .toList();
+  }
+
+  /** Ours or etcd. A client sends its next write from the thread that got the answer. */
+  static Contender of(MeasuredCluster cluster) {
+    List<Putter> clients = Stream.generate(cluster::client).limit(CLIENTS).toList();
+    return new Contender(cluster::close, null, cluster.pids(), clients);
+  }
+
+  /** PostgreSQL that waits for this many standbys. A client has a connection and a thread. */
+  static Contender postgres(Installation installation, int awaited)
+      throws IOException, InterruptedException, SQLException {
+    Scratch scratch = new Scratch();
+    PostgresCluster cluster = new PostgresCluster(installation, scratch.make(), awaited);
+    Runtime.getRuntime().addShutdownHook(new Thread(cluster::close));
+    List<Long> pids = cluster.start();
+    try (Statement setup = cluster.connect().createStatement()) {
+      // The free space lets a row's next version stay in its page, with no new index entry.
+      setup.execute("create table store (key text primary key, value text) with (fillfactor = 50)");
+    }
+    List<Putter> clients = new ArrayList<>();
+    while (clients.size() < CLIENTS) {
+      PreparedStatement upsert = cluster.connect().prepareStatement(UPSERT);
+      clients.add((key, value) -> execute(upsert, key, value));
+    }
+    Runnable end = () -> {
+      cluster.close();
+      scratch.remove();
+    };
+    return new Contender(end, cluster, pids, clients);
+  }
+
+  private static CompletableFuture<?> execute(PreparedStatement upsert, String key, String value) {
+    try {
+      upsert.setString(1, key);
+      upsert.setString(2, value);
+      return CompletableFuture.completedFuture(upsert.executeUpdate());
+    } catch (SQLException failed) {
+      return CompletableFuture.failedFuture(failed);
+    }
+  }
+
+  /** Values of this length, made before any round. */
+  static List<String> values(int bytes) {
+    Writes writes = new Writes(bytes);
+    return Stream.generate(() -> writes.next().value()).limit(1009).toList();
+  }
+
+  /** The ids of the members, the leader's first. */
+  List<Long> pids() {
+    return pids;
+  }
+
+  /** Each writer writes one value after the other for this long. */
+  Round write(int writers, List<String> values, Duration time) throws InterruptedException {
+    return write(writers, values, time, Integer.MAX_VALUE);
+  }
+
+  /** The same with a limit for each writer. Returns when the members are idle again. */
+  Round write(int writers, List<String> values, Duration time, int maxWrites)
+      throws InterruptedException {
+    long used = processorNanos();
+    Histogram micros = new ConcurrentHistogram(3);
+    long began = System.nanoTime();
+    Loop loop = new Loop(values, began + time.toNanos(), maxWrites, micros);
+    IntStream.range(0, writers)
+        .mapToObj(number -> loop.start(clients.get(number), number))
+        .toList()
+        .forEach(CompletableFuture::join);
+    double rate = micros.getTotalCount() * 1e9 / (System.nanoTime() - began);
+    settle();
+    return new Round(rate, micros, (processorNanos() - used) / 1e3 / micros.getTotalCount());
+  }
+
+  /** Keeps a follower's backlog, a snapshot and the compiler out of the next system's round. */
+  private void settle() throws InterruptedException {
+    try {
+      if (postgres != null) {
+        postgres.settle();
+      }
+    } catch (SQLException failed) {
+      throw new IllegalStateException("PostgreSQL has failed: " + failed.getMessage(), failed);
+    }
+    for (int poll = 0; poll < MAX_SETTLE_POLLS; poll++) {
+      long before = processorNanos();
+      Thread.sleep(100);
+      if (processorNanos() - before <= Duration.ofMillis(10).toNanos()) { // one tick of the kernel
+        return;
+      }
+    }
+  }
+
+  /** The processor time that the members have used. */
+  long processorNanos() {
+    return processes.stream()
+        .flatMap(process -> process.info().totalCpuDuration().stream())
+        .mapToLong(Duration::toNanos)
+        .sum();
+  }
+
+  @Override
+  public void close() {
+    end.run();
+  }
+
+  /** The closed loop of a round, for clients that block and for those that do not. */
+  private record Loop(List<String> values, long endNanos, int maxWrites, Histogram micros) {
+    CompletableFuture<Void> start(Putter client, int number) {
+      CompletableFuture<Void> end = new CompletableFuture<>();
+      new Thread(() -> writeFrom(0, client, number, end), "writer " + number).start();
+      return end;
+    }
+
+    private void writeFrom(int first, Putter client, int number, CompletableFuture<Void> end) {
+      for (int i = first; i == 0 || (i < maxWrites && System.nanoTime() < endNanos); i++) {
+        String key = "key" + (number * KEYS + i % KEYS);
+        String value = values.get((number * KEYS + i) % values.size());
+        long began = System.nanoTime();
+        CompletableFuture<Void> write = client
+            .put(key, value)
+            .thenRun(() -> micros.recordValue((System.nanoTime() - began) / 1000))
+            .toCompletableFuture();
+        if (!write.isDone() || write.isCompletedExceptionally()) {
+          int next = i + 1;
+          var unused = write
+              .thenRun(() -> writeFrom(next, client, number, end))
+              .exceptionally(failure -> {
+                end.completeExceptionally(failure);
+                return null;
+              });
+          return;
+        }
+      }
+      end.complete(null);
+    }
+  }
+}
