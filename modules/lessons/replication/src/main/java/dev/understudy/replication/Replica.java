@@ -135,6 +135,7 @@ public class Replica extends HostNode {
   private final Rules rules;
   private Duration sessionTimeout; // null if sessions never expire
   private boolean syncsInParallel;
+  private boolean succeedsItself;
 
   private Epoch epoch; // durable, or a restarted replica would obey a leader that it had given up
   private Configuration configuration; // durable: it decides who may lead
@@ -143,6 +144,7 @@ public class Replica extends HostNode {
   private Following following; // durable: what it has received of a snapshot
   private Leading leading; // volatile; null while it follows
   private SessionExpiry expiry; // volatile; null while it follows, or if sessions never expire
+  private Succession succession; // volatile; null unless it asks for a new epoch after a restart
   private long syncedIndex; // volatile: the end of the log after the turn before this one
   private long writtenIndex; // volatile: the same for this turn
   private Root root; // volatile, as all that it knows of the standbys below
@@ -197,6 +199,12 @@ public class Replica extends HostNode {
     return this;
   }
 
+  /** Like {@link #withParallelSync}, but a restarted leader asks a majority for a new epoch itself. */
+  public final Replica withParallelSyncAndSuccession() {
+    succeedsItself = true;
+    return withParallelSync();
+  }
+
   @Override
   protected Handlers handlers() {
     return withReads(Root.handlers(() -> root, ReplicationMessage.class, ClientMessage.class))
@@ -219,7 +227,8 @@ public class Replica extends HostNode {
         .on(Survey.class, this::onSurvey)
         .on(Promote.class, this::onPromote)
         .on(Switch.class, this::onSwitch)
-        .answers(Standing.class, Promoted.class, Switched.class, NotSwitched.class)
+        .on(Standing.class, this::onStanding)
+        .answers(Promoted.class, Switched.class, NotSwitched.class)
         .answers(Done.class, NotLeader.class, Rejected.class, Busy.class);
   }
 
@@ -248,7 +257,10 @@ public class Replica extends HostNode {
     } else {
       traceRole(role(), epoch.number());
     }
-    if (mayHaveLost) {
+    if (mayHaveLost && succeedsItself) {
+      succession = new Succession(epoch.number(), peers(), host);
+      succession.ask();
+    } else if (mayHaveLost) {
       trace("no longer leads, as it may have lost entries that it shipped: promote a leader");
     }
     if (epoch.equals(UNKNOWN)) {
@@ -267,6 +279,14 @@ public class Replica extends HostNode {
   private void askAround() {
     membership.ask();
     setTimer("join", JOINING, this::askAround);
+  }
+
+  private void onStanding(String peer, Standing standing) {
+    if (succession != null && succession.onStanding(peer, standing, membership.disks())) {
+      Configuration first = succession.first();
+      obey(first.epoch(), ""); // its own promise
+      leadWith(first);
+    }
   }
 
   private void onIntroduce(String from, Introduce introduce) {
@@ -482,6 +502,7 @@ public class Replica extends HostNode {
     }
     leading = null;
     expiry = null;
+    succession = null;
     cancelTimer("heartbeat");
     traceRole(role(), number);
   }
@@ -511,13 +532,17 @@ public class Replica extends HostNode {
     if (membership.isMember()
         && first.epoch() == epoch.number()
         && epoch.leader().isEmpty()) {
-      configure(first);
-      follow(new Epoch(epoch.number(), self()));
-      lead();
+      leadWith(first);
     }
     if (leads(first.epoch())) {
       reply(new Promoted(epoch.number()));
     }
+  }
+
+  private void leadWith(Configuration first) {
+    configure(first);
+    follow(new Epoch(first.epoch(), self()));
+    lead();
   }
 
   /** The epoch and its leader, for the standbys below this member. */

@@ -2,12 +2,15 @@ package dev.understudy.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.storage.UnsyncedLoss;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class ParallelSyncScenarioTest extends WithReplicas {
   private static final Duration SYNC = Duration.ofMillis(60);
@@ -65,6 +68,47 @@ class ParallelSyncScenarioTest extends WithReplicas {
         .isTrue();
     cluster.runFor(Duration.ofSeconds(1));
     assertThat(state("athens").log()).isEqualTo(state("byzantium").log());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"QUORUM", "SYNC"})
+  @DisplayName("With succession, a restarted leader leads a new epoch without an operator")
+  void succession(Mode mode) {
+    start(() -> new Replica(mode).withParallelSyncAndSuccession());
+    cluster.end(crashDuringSync());
+    assertThat(cluster.await(cluster.client("alice").get("toy"))).isEqualTo(Outcome.ok("bear"));
+    cluster.runFor(Duration.ofSeconds(1));
+    assertThat(state("athens").epoch()).isEqualTo(2);
+    assertThat(state("byzantium").content()).isEqualTo(state("athens").content());
+  }
+
+  @Test
+  @DisplayName("A restarted leader does not succeed itself if another one has led since")
+  void replaced() {
+    start(() -> new Replica(Mode.QUORUM).withParallelSyncAndSuccession());
+    long crash = crashDuringSync();
+    String leader =
+        cluster.await(cluster.join("operator", new Operator()).promoteAfter(Duration.ZERO));
+    cluster.await(cluster.client("alice").put("ear", "right"));
+    cluster.crash(leader);
+    cluster.end(crash);
+    cluster.runFor(Duration.ofSeconds(2));
+    assertThat(state("athens").isLeading()).isFalse();
+  }
+
+  @Test
+  @DisplayName("A restarted leader waits for a majority, and asks again if promises get lost")
+  void lostPromises() {
+    start(() -> new Replica(Mode.QUORUM).withParallelSyncAndSuccession());
+    long crash = crashDuringSync();
+    cluster.cut("byzantium", "athens");
+    cluster.cut("cyrene", "athens");
+    cluster.end(crash);
+    cluster.runFor(Duration.ofSeconds(1));
+    assertThat(state("athens").isLeading()).isFalse();
+    cluster.heal();
+    cluster.runFor(Duration.ofSeconds(1));
+    assertThat(state("athens").isLeading()).isTrue();
   }
 
   @Test

@@ -8,6 +8,7 @@ import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.SessionMessage.Stamped;
 import dev.understudy.storage.Command;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -50,6 +51,16 @@ class SessionExpiryScenarioTest extends WithReplicas {
   }
 
   @Test
+  @DisplayName("In ASYNC a stamp may name a lost entry, and its request is still not applied twice")
+  void lostStamp() {
+    useSeed(1);
+    cluster.start(() -> Replica.withExpiringSessions(Mode.ASYNC, TIMEOUT), MEMBERS);
+    cluster.join("bob", new Repeater(new Stamped(1000, "").text()));
+    cluster.runFor(TIMEOUT.multipliedBy(7));
+    assertThat(state("athens").content().getOrDefault("word", "")).hasSizeLessThan(2);
+  }
+
+  @Test
   @DisplayName("A client that is in use keeps its session from one period to the next")
   void active() {
     cluster.runFor(TIMEOUT.dividedBy(2));
@@ -69,14 +80,18 @@ class SessionExpiryScenarioTest extends WithReplicas {
   @Test
   @DisplayName("A client class that knows no stamps is served, and its late retry is not applied")
   void ownClient() {
-    cluster.join("bob", new Repeater());
+    cluster.join("bob", new Repeater(""));
     cluster.runFor(TIMEOUT.multipliedBy(7));
     assertThat(cluster.await(alice.get("word"))).isEqualTo(Outcome.ok("ab"));
   }
 
   /** Sends the same request again whenever its session has expired. */
   private static final class Repeater extends Node {
-    private final Request request = new Request("bob", 1, new Command.Append("word", "b"));
+    private final Request request;
+
+    Repeater(String wish) {
+      request = new Request("bob", 1, new Command.Append("word", "b"), wish);
+    }
 
     @Override
     protected Handlers handlers() {

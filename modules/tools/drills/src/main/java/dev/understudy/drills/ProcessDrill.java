@@ -1,5 +1,6 @@
 package dev.understudy.drills;
 
+import dev.understudy.replication.Mode;
 import dev.understudy.service.ProcessProtocol;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,11 +47,24 @@ public final class ProcessDrill implements AutoCloseable {
   }
 
   private final Plan plan;
+  private final String protocol; // as in the cluster file
+  private final String name;
   private final Consumer<String> progress;
   private final Workspace workspace = new Workspace();
 
   /** Prepares one run in a temporary folder; {@code progress} gets a line for each step. */
   public ProcessDrill(Plan plan, Consumer<String> progress) {
+    this(plan, Mode.QUORUM, progress);
+  }
+
+  /**
+   * The same with a mode, which applies to replication. The violations in its report include the
+   * lost writes that ASYNC and SEMI_SYNC allow.
+   */
+  public ProcessDrill(Plan plan, Mode mode, Consumer<String> progress) {
+    boolean isRaft = plan.protocol() == ProcessProtocol.RAFT;
+    protocol = isRaft ? plan.protocol().word() : ProcessProtocol.replication(mode);
+    name = isRaft ? plan.mode() : ProcessProtocol.word(mode);
     this.plan = plan;
     this.progress = progress;
   }
@@ -65,12 +79,12 @@ public final class ProcessDrill implements AutoCloseable {
     long acknowledged;
     try (DrilledCluster ours = new DrilledCluster(
         workspace.resolve("ours"),
-        plan.protocol().word(),
+        protocol,
         plan.timeout(),
         workspace,
         DrilledManager.FIXED,
         0)) {
-      outages.add(kill("killedMillis", plan.mode(), ours));
+      outages.add(kill("killedMillis", name, ours));
       outages.addAll(pause(ours));
       outages.add(underLoad(ours, "replacedMillis", "wiped, replaced", ours::wipeAndReplaceLeader));
       outages.add(underLoad(ours, "rollingRestartMillis", "rolling restart", ours::restartInTurn));
@@ -90,6 +104,10 @@ public final class ProcessDrill implements AutoCloseable {
 
   /** Kills and pauses with each of these cluster managers: fixed, hazelcast or zookeeper. */
   public Report compareManagers(List<String> managers) {
+    if (!name.equals(plan.mode())) {
+      throw new IllegalArgumentException(
+          "managers are compared with raft or quorum, not " + name + ": give one of those");
+    }
     for (String manager : managers) {
       if (!DrilledManager.ALL.contains(manager)) {
         throw new IllegalArgumentException(
@@ -132,20 +150,20 @@ public final class ProcessDrill implements AutoCloseable {
     List<Long> millis = new ArrayList<>();
     List<Long> untilItFollows = new ArrayList<>();
     for (int i = 1; i <= plan.pauses(); i++) {
-      progress.accept(plan.mode() + " pause " + i + " of " + plan.pauses());
+      progress.accept(name + " pause " + i + " of " + plan.pauses());
       Outage outage = new Outage(ours);
       millis.add(outage.after(ours::pausing).toMillis());
       untilItFollows.add(ours.resume(outage.victim()).toMillis());
     }
     return List.of(
-        new Outages("pausedMillis", plan.mode() + " paused: clients waited", millis),
-        new Outages("followsMillis", plan.mode() + " resumed: followed after", untilItFollows));
+        new Outages("pausedMillis", name + " paused: clients waited", millis),
+        new Outages("followsMillis", name + " resumed: followed after", untilItFollows));
   }
 
   private Outages underLoad(DrilledCluster ours, String field, String what, Runnable action) {
-    progress.accept(plan.mode() + " " + what);
+    progress.accept(name + " " + what);
     long millis = Load.slowestWriteDuring(ours, action);
     ours.judge();
-    return new Outages(field, plan.mode() + " " + what + ": slowest write", List.of(millis));
+    return new Outages(field, name + " " + what + ": slowest write", List.of(millis));
   }
 }

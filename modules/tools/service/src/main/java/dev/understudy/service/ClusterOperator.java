@@ -6,6 +6,7 @@ import dev.understudy.distributed.ClusterIdentity.Seat;
 import dev.understudy.distributed.DistributedCluster;
 import dev.understudy.distributed.RunningMember;
 import dev.understudy.distributed.Tls;
+import dev.understudy.replication.Mode;
 import dev.understudy.replication.Operator;
 import dev.understudy.service.MemberOrders.View;
 import io.vertx.core.Future;
@@ -154,7 +155,10 @@ public final class ClusterOperator {
             () -> new IllegalArgumentException("no follower is up to date: start or add one"));
   }
 
-  /** Replaces the leader of replication with the most recent member, and returns that. */
+  /**
+   * Replaces the leader of replication with the most recent member, and returns that. With SYNC,
+   * writes no longer wait for members that do not answer.
+   */
   public String promote() {
     ClusterFile list = ClusterFile.read(data);
     if (protocolOf(list, "promote") != ProcessProtocol.REPLICATION) {
@@ -168,11 +172,18 @@ public final class ClusterOperator {
     } catch (IllegalArgumentException noCredential) { // any client may promote
       progress.accept("the members cannot be checked first: " + noCredential.getMessage());
     }
+    Mode mode = ProcessProtocol.modeOf(list.protocol()).orElseThrow();
+    if (ProcessProtocol.mayLoseWrites(mode)) {
+      progress.accept("in mode " + ProcessProtocol.word(mode) + ", acknowledged writes are lost"
+          + " if only members that do not answer now have them");
+    }
     try (var here = DistributedCluster.connect(data, OperatorSteps.TO_OBEY)) {
       Operator operator = here.cluster().join(here.newName(), new Operator());
       Future<String> promoted = operator.promoteAfter(Duration.ZERO);
       if (!here.cluster().waitFor(promoted::isComplete, OperatorSteps.TO_OBEY)) {
-        throw new IllegalStateException("no majority accepts a new leader: " + steps.advice());
+        throw new IllegalStateException("no majority "
+            + (mode == Mode.SYNC ? "with an in-sync member " : "") + "accepts a new leader: "
+            + steps.advice());
       }
       return here.cluster().await(promoted);
     }

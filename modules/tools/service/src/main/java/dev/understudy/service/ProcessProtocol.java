@@ -75,6 +75,11 @@ public enum ProcessProtocol {
     return mode.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
+  /** True if a failover in this mode may lose acknowledged writes. */
+  public static boolean mayLoseWrites(Mode mode) {
+    return mode == Mode.ASYNC || mode == Mode.SEMI_SYNC;
+  }
+
   /** Its name on the command line and in the cluster file. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
@@ -98,9 +103,17 @@ public enum ProcessProtocol {
                 .withHeartbeat(list.timeout().dividedBy(HEARTBEATS))
                 .withFounders(list.identity().founders())
                 .withOperator(isOperator));
-      case REPLICATION -> Replica.withExpiringSessions(
-          modeOf(list.protocol()).orElseThrow(), Duration.ofMinutes(1));
+      case REPLICATION -> replica(modeOf(list.protocol()).orElseThrow(), list.members().size());
     };
+  }
+
+  /**
+   * After a parallel sync a restarted leader needs a majority. QUORUM and SYNC need one anyway,
+   * unless there are two members and the leader has to rebuild the other one.
+   */
+  private static Replica replica(Mode mode, int members) {
+    Replica replica = Replica.withExpiringSessions(mode, Duration.ofMinutes(1));
+    return mayLoseWrites(mode) || members < 3 ? replica : replica.withParallelSyncAndSuccession();
   }
 
   /** The options with which a member joins the cluster in this folder. */

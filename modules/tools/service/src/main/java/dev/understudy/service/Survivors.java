@@ -5,9 +5,11 @@ import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.DistributedCluster;
 import dev.understudy.distributed.JoinOptions;
 import dev.understudy.raft.RaftBackup;
+import dev.understudy.replication.Configuration;
 import dev.understudy.replication.Entry;
 import dev.understudy.replication.LogBounds;
 import dev.understudy.replication.Membership.Disks;
+import dev.understudy.replication.Mode;
 import dev.understudy.replication.ReplicaData;
 import dev.understudy.replication.Rules;
 import dev.understudy.replication.Snapshot.Chunk;
@@ -48,6 +50,7 @@ final class Survivors {
   private final List<Copy> copies = new ArrayList<>();
   private final SortedMap<String, Copy> whole =
       new TreeMap<>(); // have forgotten nothing, by member
+  private final List<Configuration> configurations = new ArrayList<>(); // of whole replicas
   private final List<String> troubles = new ArrayList<>();
   private final Copy best;
 
@@ -119,13 +122,16 @@ final class Survivors {
       throw new IllegalArgumentException("it belongs to another cluster");
     }
     StoredJournal journal = DistributedCluster.journalIn(folder);
-    boolean isReplica = list.protocol().equals(ProcessProtocol.REPLICATION.word());
+    boolean isReplica = ProcessProtocol.modeOf(list.protocol()).isPresent();
     Copy copy = isReplica ? ofReplica(folder, journal) : ofRaft(folder, journal);
     if (!folder.getFileName().toString().matches(".*\\.old-\\d+")) { // known to be out of use
       journal.flaws().forEach(flaw -> troubles.add("Damage in " + folder + ": " + flaw + "."));
     }
     if (journal.isWhole() && journal.state(Disks.class).map(Disks::joined).orElse(true)) {
       member.ifPresent(it -> whole.merge(it.name(), copy, BinaryOperator.maxBy(UP_TO_DATE)));
+      if (isReplica) {
+        journal.state(Configuration.class).ifPresent(configurations::add);
+      }
     }
     copies.add(copy);
   }
@@ -161,7 +167,21 @@ final class Survivors {
   }
 
   boolean mayLackWrites() {
-    return !whole.containsValue(best) || !hasMajority(best);
+    return !whole.containsValue(best) || !hasMajority(best) || !suitsMode();
+  }
+
+  /** A majority suffices only for modes that put each write on a majority. */
+  private boolean suitsMode() {
+    return switch (ProcessProtocol.modeOf(list.protocol()).orElse(Mode.QUORUM)) {
+      case QUORUM -> true;
+      case ASYNC, SEMI_SYNC -> whole.keySet().containsAll(members());
+      case SYNC ->
+        configurations.stream()
+            .max(Comparator.comparingLong(Configuration::epoch)
+                .thenComparingLong(Configuration::version))
+            .map(inSync -> inSync.members().stream().anyMatch(whole::containsKey))
+            .orElse(true);
+    };
   }
 
   private boolean hasMajority(Copy copy) {
@@ -189,8 +209,16 @@ final class Survivors {
         mayLackWrites()
             ? "Writes that the others acknowledged without " + name + " are missing: any after"
                 + " entry " + best.index() + ", and any of a leader that it never heard of."
-            : "The sound folders are a majority, so no acknowledged write is missing.");
+            : mayLoseWrites()
+                ? "All folders are sound, so only writes that a failover has lost are missing."
+                : "The sound folders are a majority, so no acknowledged write is missing.");
     return String.join("\n", lines);
+  }
+
+  private boolean mayLoseWrites() {
+    return ProcessProtocol.modeOf(list.protocol())
+        .filter(ProcessProtocol::mayLoseWrites)
+        .isPresent();
   }
 
   private List<String> with(String first) {

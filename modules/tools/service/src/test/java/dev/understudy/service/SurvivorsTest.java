@@ -11,6 +11,8 @@ import dev.understudy.launch.TemporaryFiles;
 import dev.understudy.raft.RaftMessage;
 import dev.understudy.raft.RaftMessage.Entry;
 import dev.understudy.raft.RaftNode.HardState;
+import dev.understudy.replication.Configuration;
+import dev.understudy.replication.Mode;
 import dev.understudy.storage.RealDisk;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
@@ -21,6 +23,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which of the folders that are left is backed up, and what is said about it. */
 class SurvivorsTest {
@@ -64,6 +68,24 @@ class SurvivorsTest {
     Survivors both = new Survivors(data, Survivors.listOf(data));
     assertThat(both.mayLackWrites()).isFalse();
     assertThat(both.statement()).contains("2 of 3", "is in b", "entry 3", "no acknowledged write");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"QUORUM, c, false", "ASYNC, a, true", "SEMI_SYNC, a, true", "SYNC, a, false", "SYNC, c, true"})
+  @DisplayName("A majority of the folders has every acknowledged write only in some modes")
+  void modes(Mode mode, String inSync, boolean mayLackWrites) {
+    ClusterFile replicas = new ClusterFile(
+        ProcessProtocol.replication(mode), list.timeout(), list.members(), list.clients());
+    StoredJournal journal = StoredJournal.of(
+        List.of(new Configuration(2, 0, mode, List.of(inSync))),
+        0,
+        List.of(),
+        List.of(new dev.understudy.replication.Entry(1, null)));
+    for (String name : List.of("a", "b")) {
+      DistributedCluster.restore(
+          JoinOptions.member(name, replicas, data.resolve(name), RaftMessage.class), journal, "");
+    }
+    assertThat(new Survivors(data, Survivors.listOf(data)).mayLackWrites()).isEqualTo(mayLackWrites);
   }
 
   @Test

@@ -46,6 +46,19 @@ class ReplicationChaosTest {
   }
 
   @ParameterizedTest
+  @Tag("thorough")
+  @EnumSource(names = {"QUORUM", "SYNC"})
+  @DisplayName("M3 The same holds if such a leader gets a new epoch itself after a restart")
+  void withSuccession(Mode mode) {
+    ReplicationSubject subject = new ReplicationSubject(
+        "replication-succession",
+        mode,
+        () -> new ShortLogged(mode, SemiSync.DEFAULT).withParallelSyncAndSuccession(),
+        Operator::new);
+    assertThat(Sweep.problems(subject, FIRST_SEED, SEEDS)).isEmpty();
+  }
+
+  @ParameterizedTest
   @EnumSource(Mode.class)
   @DisplayName("M1 The same seed gives the same trace")
   void deterministic(Mode mode) {

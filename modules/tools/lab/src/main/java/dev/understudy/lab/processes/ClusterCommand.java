@@ -20,6 +20,7 @@ import dev.understudy.lab.cli.DurationConverter;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.WrongInput;
 import dev.understudy.launch.Program;
+import dev.understudy.replication.Mode;
 import dev.understudy.service.Certificates;
 import dev.understudy.service.ClusterOperator;
 import dev.understudy.service.Curl;
@@ -85,6 +86,8 @@ public final class ClusterCommand {
               paramLabel = "PROTOCOL",
               description = "raft or replication; as stored, or else raft")
           Optional<String> protocol,
+      @Option(names = "--mode", paramLabel = "MODE", description = ModeOption.HELP)
+          Optional<String> mode,
       @Option(
               names = "--timeout",
               paramLabel = "TIME",
@@ -96,15 +99,16 @@ public final class ClusterCommand {
               paramLabel = "FILE.java",
               description = "run your own node instead of a protocol, such as that of exercise 12")
           Optional<Path> source) {
-    if (source.isPresent() && protocol.isPresent()) {
-      throw new WrongInput("--node and --protocol both say what runs: give one of them");
+    if (source.isPresent() && (protocol.isPresent() || mode.isPresent())) {
+      throw new WrongInput("--node and " + (protocol.isPresent() ? "--protocol" : "--mode") + " both say what runs: give one of them");
     }
     return done(() -> {
       protocol.ifPresent(ProcessProtocol::named);
+      Optional<String> runs = ModeOption.protocol(data, protocol, mode);
       Optional<OwnNode> own = source.map(file -> OwnNode.compile(file, console::tell));
       source.ifPresent(review);
       ClusterFolder.Plan plan =
-          local().plan(nodes, own.map(OwnNode::protocol).or(() -> protocol), timeout);
+          local().plan(nodes, own.map(OwnNode::protocol).or(() -> runs), timeout);
       own.ifPresent(node -> {
         node.create(plan.list().timeout()); // fails before anything is written
         node.saveIn(data);
@@ -125,7 +129,7 @@ public final class ClusterCommand {
     String warning = "lab: --timeout applies only to the connections between the members: ";
     if (OwnNode.runs(protocol) && !OwnNode.in(data).takesTimeout()) {
       console.tell(warning + "to pass it to your node, add a constructor that takes a Duration");
-    } else if (protocol.equals(ProcessProtocol.REPLICATION.word())) {
+    } else if (ProcessProtocol.modeOf(protocol).isPresent()) {
       console.tell(warning + "replication has no elections");
     }
   }
@@ -216,6 +220,7 @@ public final class ClusterCommand {
   int status(@Option(names = "--json", description = "print one JSON object a line") boolean json) {
     return done(() -> {
       ClusterFile list = ClusterFile.read(data);
+      Optional<String> mode = ProcessProtocol.modeOf(list.protocol()).map(ProcessProtocol::word);
       List<String> roles = new ArrayList<>();
       list.members().forEach((name, address) -> {
         Optional<RunningMember> process = member(name);
@@ -240,8 +245,9 @@ public final class ClusterCommand {
         if (json) {
           ObjectNode line =
               JsonNodeFactory.instance.objectNode().put("name", name).put("role", role);
-          console.answer(
-              line.put("term", term).put("pid", pid).put("address", address).toString());
+          line.put("term", term).put("pid", pid).put("address", address);
+          mode.ifPresent(word -> line.put("mode", word));
+          console.answer(line.toString());
         } else {
           console.answer(String.format(
               Locale.ROOT,
@@ -250,15 +256,23 @@ public final class ClusterCommand {
               role,
               condition.isPresent() ? term : "-",
               process.isPresent() ? pid : "-",
-              address));
+              address + mode.map(word -> "  mode " + word).orElse("")));
         }
       });
-      boolean electsNobody = list.protocol().equals(ProcessProtocol.REPLICATION.word());
-      if (electsNobody && roles.contains("follower") && !roles.contains("leader")) {
-        console.tell("no leader answers, and replication elects none: if it is lost, run"
-            + " ./lab cluster promote --data " + Program.quoted(data));
-      }
+      ProcessProtocol.modeOf(list.protocol())
+          .ifPresent(it -> advise(it, roles, list.members().size()));
     });
+  }
+
+  /** Replication needs an operator when the leader or, with SYNC, a follower does not answer. */
+  private void advise(Mode mode, List<String> roles, int members) {
+    String promote = ": if it is lost, run ./lab cluster promote --data " + Program.quoted(data);
+    if (roles.contains("follower") && !roles.contains("leader")) {
+      console.tell("no leader answers, and replication elects none" + promote);
+    } else if (mode == Mode.SYNC && roles.contains("leader") && roles.size() < members) {
+      console.tell("a follower does not answer, and clients wait for it as long as it counts as in"
+          + " sync" + promote);
+    }
   }
 
   @Command(description = "Kills the process of a member (SIGKILL).")
@@ -294,7 +308,9 @@ public final class ClusterCommand {
     });
   }
 
-  @Command(description = "Replaces the leader of replication, which elects none itself.")
+  @Command(
+      description = "Replaces the leader of replication, which elects none itself. In mode sync,"
+          + " writes no longer wait for members that are down.")
   int promote() {
     return done(() -> console.answer(operator().promote() + " leads"));
   }

@@ -80,6 +80,9 @@ public final class NodeCommand implements Callable<Integer> {
       description = "with --members: raft or replication; as stored, or else raft")
   private String protocol;
 
+  @Option(names = "--mode", paramLabel = "MODE", description = "with --members: " + ModeOption.HELP)
+  private String mode;
+
   @Option(
       names = "--bind",
       paramLabel = "HOST",
@@ -188,7 +191,7 @@ public final class NodeCommand implements Callable<Integer> {
   }
 
   private ClusterFile list() {
-    String runs = Optional.ofNullable(protocol)
+    String runs = ModeOption.protocol(data, Optional.ofNullable(protocol), Optional.ofNullable(mode))
         .or(() -> ClusterFile.last(data).map(ClusterFile::protocol))
         .orElse(ProcessProtocol.RAFT.word());
     if (members != null) {

@@ -10,6 +10,7 @@ import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Interruption;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.WrongInput;
+import dev.understudy.replication.Mode;
 import dev.understudy.service.LocalCluster;
 import dev.understudy.service.ProcessProtocol;
 import java.time.Duration;
@@ -23,8 +24,8 @@ public final class ProcessDrillOptions {
   @Option(
       names = "--processes",
       description =
-          "kill, pause, wipe and restart three real processes instead; with --mode raft or"
-              + " quorum; compares raft with etcd if that is on the PATH")
+          "kill, pause, wipe and restart three real processes instead; with --mode raft,"
+              + " async, semi-sync, quorum or sync; compares raft with etcd if that is on the PATH")
   private boolean processes;
 
   @Option(
@@ -72,14 +73,17 @@ public final class ProcessDrillOptions {
 
   /** Runs the drill and prints its report. Without a mode, the processes run Raft. */
   public int run(String mode, Console console, Output output, Interruption interruption) {
-    Plan plan = Processes.told(() -> plan(mode == null ? "raft" : mode));
+    String word = mode == null ? "raft" : mode;
+    Plan plan = Processes.told(() -> plan(word));
+    Mode acknowledging = ModeOption.named(word).orElse(Mode.QUORUM);
+    boolean mayLose = ProcessProtocol.mayLoseWrites(acknowledging);
     if (vertxHa
         && (output.isJson() || !managers.isEmpty() || plan.protocol() != ProcessProtocol.RAFT)) {
       throw new WrongInput(
           "--vertx-ha compares with raft and prints text: leave out --json, --mode and --manager");
     }
     return Processes.told(() -> {
-      try (ProcessDrill drill = new ProcessDrill(plan, step -> console.tell("drill: " + step))) {
+      try (ProcessDrill drill = new ProcessDrill(plan, acknowledging, step -> console.tell("drill: " + step))) {
         interruption.duty(drill::close);
         if (vertxHa) {
           return Exit.of(drill.compareVertxHa(console::answer));
@@ -87,48 +91,51 @@ public final class ProcessDrillOptions {
         Report report = managers.isEmpty() ? drill.run() : drill.compareManagers(managers);
         String member = plan.protocol() == ProcessProtocol.RAFT ? "RaftServer" : "Replica";
         output.answer(
-            () -> json(plan, report).put("class", member),
-            () -> "CLASS  " + member + "\n" + text(report));
-        return Exit.of(report.violations().isEmpty());
+            () -> json(plan, word, report, mayLose).put("class", member),
+            () -> "CLASS  " + member + "\n" + text(report, mayLose));
+        return Exit.of(mayLose || report.violations().isEmpty());
       }
     });
   }
 
   private Plan plan(String mode) {
-    ProcessProtocol protocol = switch (mode) {
-      case "raft" -> ProcessProtocol.RAFT;
-      case "quorum" -> ProcessProtocol.REPLICATION;
-      default ->
-        throw new WrongInput(
-            "--processes has no mode '" + mode + "': give --mode raft or --mode quorum");
-    };
+    if (!mode.equals("raft") && ModeOption.named(mode).isEmpty()) {
+      throw new WrongInput(
+          "--processes has no mode '" + mode + "': give --mode raft, " + ModeOption.MODES);
+    }
     return new Plan(
-        protocol,
+        mode.equals("raft") ? ProcessProtocol.RAFT : ProcessProtocol.REPLICATION,
         Objects.requireNonNullElse(kills, vertxHa ? 5 : 50),
         Objects.requireNonNullElse(pauses, vertxHa ? 2 : 20),
         Objects.requireNonNullElse(timeout, LocalCluster.TIMEOUT));
   }
 
-  private ObjectNode json(Plan plan, Report report) {
+  private ObjectNode json(Plan plan, String mode, Report report, boolean mayLose) {
     ObjectNode answer = Output.object(
             managers.isEmpty() ? "understudy-process-drill-1" : "understudy-manager-drill-1")
-        .put("mode", plan.mode())
+        .put("mode", mode)
         .put("timeoutMillis", plan.timeout().toMillis())
         .put("acknowledged", report.acknowledged());
     report.outages().forEach(one -> one.millis().forEach(answer.withArray(one.field())::add));
-    report.violations().forEach(answer.putArray("violations")::add);
+    answer.putArray("violations");
+    report.violations().forEach(answer.withArray(mayLose ? "allowedLosses" : "violations")::add);
     return answer;
   }
 
-  private static String text(Report report) {
+  private static String text(Report report, boolean mayLose) {
     List<String> lines = new ArrayList<>();
     report.outages().forEach(one -> lines.add(one.text()));
-    report.violations().forEach(violation -> lines.add("BROKEN " + violation));
-    lines.add(
-        report.violations().isEmpty()
-            ? "holds: none of " + report.acknowledged()
-                + " acknowledged writes was lost, and all that clients saw is linearizable"
-            : "DOES NOT HOLD: " + report.violations().size() + " keys are wrong");
+    report.violations().forEach(one -> lines.add((mayLose ? "LOST " : "BROKEN ") + one));
+    if (mayLose) {
+      lines.add("this mode may lose acknowledged writes in a failover; after "
+          + report.acknowledged() + " writes, " + report.violations().size()
+          + " checks saw a loss. One that a later write overwrites is not seen");
+    } else if (report.violations().isEmpty()) {
+      lines.add("holds: none of " + report.acknowledged()
+          + " acknowledged writes was lost, and all that clients saw is linearizable");
+    } else {
+      lines.add("DOES NOT HOLD: " + report.violations().size() + " keys are wrong");
+    }
     return String.join("\n", lines);
   }
 }

@@ -188,8 +188,9 @@ class RunbookRealTimeTest extends InEmptyProject {
   @Follows(NO_LEADER)
   @DisplayName("Replication elects nobody: when its leader is killed, promote makes another one")
   void replication() throws Exception {
-    assertThat(start("--protocol replication").err())
+    assertThat(start("--mode sync").err())
         .contains("--timeout applies only to the connections");
+    assertThat(said("cluster status")).contains("mode sync");
     kill("athens");
     await(() -> page.shows(NO_LEADER, said("cluster status")));
     repair(NO_LEADER);
