@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.HdrHistogram.ConcurrentHistogram;
@@ -28,8 +29,12 @@ final class Contender implements AutoCloseable {
 
   /** One round. The processor time is that of the members, including their work after the round. */
   record Round(double writesPerSecond, Histogram micros, double processorMicrosPerWrite) {
-    double millis(int percentile) {
-      return micros.getValueAtPercentile(percentile) / 1e3;
+    static Figure figure(List<Round> rounds, Function<Round, Double> value) {
+      return Figure.of(rounds.stream().map(value).toList());
+    }
+
+    static Figure millis(List<Round> rounds, int percentile) {
+      return figure(rounds, round -> round.micros().getValueAtPercentile(percentile) / 1e3);
     }
   }
 

@@ -5,7 +5,6 @@ import dev.understudy.display.Table;
 import dev.understudy.drills.EtcdComparison.Side;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /** Real processes of our Raft and of etcd, measured in one run. Ours come first in each pair. */
 record EtcdReport(
@@ -22,10 +21,25 @@ record EtcdReport(
 
   /** The writes of all clients, with values of this length. */
   record Throughput(
-      Side side, int bytes, Figure writesPerSecond, double p50Millis, double p99Millis) {}
+      Side side,
+      int bytes,
+      Figure writesPerSecond,
+      double p50Millis,
+      double p99Millis,
+      Figure p50,
+      Figure p99) {
+    static Throughput of(Side side, int bytes, Figure rate, Figure p50, Figure p99) {
+      return new Throughput(side, bytes, rate, p50.median(), p99.median(), p50, p99);
+    }
+  }
 
   /** How long a client waits when the leader is killed. */
-  record Failover(Side side, Percentiles millis) {}
+  record Failover(Side side, Percentiles millis, Figure p50, Figure p95) {
+    static Failover of(Side side, List<Double> millis) {
+      return new Failover(
+          side, Percentiles.of(millis), Figure.percentile(50, millis), Figure.percentile(95, millis));
+    }
+  }
 
   static EtcdReport of(
       Effort effort, String etcd, List<Throughput> throughput, List<Failover> failovers) {
@@ -34,15 +48,15 @@ record EtcdReport(
       Throughput ours = throughput.get(i);
       Throughput theirs = throughput.get(i + 1);
       String what = ", raft / etcd, " + Kind.words(ours.bytes());
-      double rate = ours.writesPerSecond().median() / theirs.writesPerSecond().median();
+      Figure rate = ours.writesPerSecond().over(theirs.writesPerSecond());
       ratios.add(Ratio.atLeast("writes/s" + what, MEMBERS, rate, 2));
-      ratios.add(Ratio.atMost("p99" + what, MEMBERS, ours.p99Millis() / theirs.p99Millis(), 1));
+      ratios.add(Ratio.atMost("p99" + what, MEMBERS, ours.p99().over(theirs.p99()), 1));
     }
-    Percentiles ours = failovers.get(0).millis();
-    Percentiles theirs = failovers.get(1).millis();
+    Failover ours = failovers.get(0);
+    Failover theirs = failovers.get(1);
     String what = " of the wait after a kill, raft / etcd";
-    ratios.add(Ratio.atMost("p50" + what, MEMBERS, ours.p50() / theirs.p50(), 0.8));
-    ratios.add(Ratio.atMost("p95" + what, MEMBERS, ours.p95() / theirs.p95(), 1));
+    ratios.add(Ratio.atMost("p50" + what, MEMBERS, ours.p50().over(theirs.p50()), 0.8));
+    ratios.add(Ratio.atMost("p95" + what, MEMBERS, ours.p95().over(theirs.p95()), 1));
     return new EtcdReport(
         "understudy-bench-etcd-1",
         effort.isQuick(),
@@ -66,9 +80,9 @@ record EtcdReport(
             .map(row -> Display.row(
                 Kind.words(row.bytes()),
                 name(row.side()),
-                Math.round(row.writesPerSecond().median()),
-                String.format(Locale.ROOT, "%.1f", row.p50Millis()),
-                String.format(Locale.ROOT, "%.1f", row.p99Millis())))
+                row.writesPerSecond().text(),
+                row.p50().text(),
+                row.p99().text()))
             .toList());
   }
 
@@ -79,8 +93,8 @@ record EtcdReport(
             .map(row -> Display.row(
                 name(row.side()),
                 row.millis().count(),
-                Math.round(row.millis().p50()),
-                Math.round(row.millis().p95()),
+                row.p50().text(),
+                row.p95().text(),
                 Math.round(row.millis().max())))
             .toList());
   }

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.HdrHistogram.Histogram;
 
 /** Measures real processes of our Raft and of etcd in alternating rounds. */
 final class EtcdRun {
@@ -51,7 +50,7 @@ final class EtcdRun {
         List<String> values = Contender.values(bytes);
         List<Round> ourRounds = new ArrayList<>();
         List<Round> theirRounds = new ArrayList<>();
-        for (int round = 0; round < (effort.isQuick() ? 2 : 7); round++) {
+        for (int round = 0; round < (effort.isQuick() ? 3 : 7); round++) {
           ourRounds.add(ours.write(CLIENTS, values, ROUND));
           theirRounds.add(etcd.write(CLIENTS, values, ROUND));
         }
@@ -62,14 +61,12 @@ final class EtcdRun {
   }
 
   private static Throughput row(Side side, int bytes, List<Round> rounds) {
-    Histogram micros = new Histogram(3);
-    rounds.forEach(round -> micros.add(round.micros()));
-    return new Throughput(
+    return Throughput.of(
         side,
         bytes,
-        Figure.of(rounds.stream().map(Round::writesPerSecond).toList()),
-        micros.getValueAtPercentile(50) / 1e3,
-        micros.getValueAtPercentile(99) / 1e3);
+        Round.figure(rounds, Round::writesPerSecond),
+        Round.millis(rounds, 50),
+        Round.millis(rounds, 99));
   }
 
   List<Failover> failovers() {
@@ -86,7 +83,7 @@ final class EtcdRun {
       }
     }
     return Stream.of(Side.values())
-        .map(side -> new Failover(side, Percentiles.of(millis.get(side))))
+        .map(side -> Failover.of(side, millis.get(side)))
         .toList();
   }
 }

@@ -1,17 +1,13 @@
 package dev.understudy.benchmarks;
 
 import dev.understudy.benchmarks.Contender.Round;
-import dev.understudy.display.Bar;
-import dev.understudy.display.BarChart;
 import dev.understudy.display.Display;
 import dev.understudy.display.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
-import java.util.stream.IntStream;
 
 /** Processes of ours, of PostgreSQL and of etcd in one run. {@code etcd} is "" if there is none. */
 record PostgresReport(
@@ -24,59 +20,45 @@ record PostgresReport(
     double idleProcessors,
     List<Row> rows,
     List<Ratio> ratios) {
-  private static final ToDoubleFunction<Round> P50 = round -> round.millis(50);
-  private static final String ANY_1 = "postgres-any-1";
+  static final String ALONE = "one writer";
+  static final String MANY = Contender.CLIENTS + " writers";
+  static final String COLD = "first " + PostgresRun.FIRST_WRITES + " writes";
+  static final String WARM = PostgresRun.FIRST_WRITES + " warm writes";
 
-  /** The rounds of a system: with one writer, with many, after a start, and their warm partners. */
-  record Rounds(List<Round> alone, List<Round> many, List<Round> cold, List<Round> warm) {
-    Rounds() {
-      this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-    }
-  }
-
-  /** One system with this number of writers. */
+  /** The rounds of one system under one load. */
   record Row(
       String system,
-      int writers,
+      String load,
       Figure writesPerSecond,
       Figure p50Millis,
       Figure p99Millis,
       Figure processorMicrosPerWrite) {
-    static Row of(String system, int writers, List<Round> rounds) {
+    static Row of(String system, String load, List<Round> rounds) {
       return new Row(
           system,
-          writers,
-          figure(rounds, Round::writesPerSecond),
-          figure(rounds, P50),
-          figure(rounds, round -> round.millis(99)),
-          figure(rounds, Round::processorMicrosPerWrite));
+          load,
+          Round.figure(rounds, Round::writesPerSecond),
+          Round.millis(rounds, 50),
+          Round.millis(rounds, 99),
+          Round.figure(rounds, Round::processorMicrosPerWrite));
     }
   }
 
-  static PostgresReport of(
-      Effort effort, String postgres, String etcd, double idle, Map<String, Rounds> all) {
-    List<Row> rows = new ArrayList<>();
-    all.forEach((system, its) -> rows.add(Row.of(system, 1, its.alone())));
-    all.forEach((system, its) -> rows.add(Row.of(system, Contender.CLIENTS, its.many())));
+  static PostgresReport of(Effort effort, String postgres, String etcd, double idle, List<Row> rows) {
     List<Ratio> ratios = new ArrayList<>();
-    for (String system : List.of("raft", "quorum")) {
-      Rounds ours = all.get(system);
-      if (ours == null) {
+    for (Row ours : rows) {
+      if (!PostgresRun.WITH_AIMS.contains(ours.system())) {
         continue;
       }
-      if (all.containsKey(ANY_1)) {
-        List<Double> pairs = pairs(ours.alone(), all.get(ANY_1).alone(), P50);
-        ratios.add(Ratio.atMost("one writer, p50, " + system + " / " + ANY_1, 3, Figure.of(pairs).median(), 1));
-      }
-      for (String peer : List.of(ANY_1, "etcd")) {
-        if (all.containsKey(peer)) {
-          List<Double> pairs = pairs(ours.many(), all.get(peer).many(), Round::writesPerSecond);
-          String what = Contender.CLIENTS + " writers, writes/s, " + system + " / " + peer;
-          ratios.add(Ratio.atLeast(what, 3, Figure.of(pairs).median(), peer.equals(ANY_1) ? 2 : 3));
+      switch (ours.load()) {
+        case ALONE -> find(rows, "postgres-any-1", ALONE).ifPresent(peer -> ratios.add(p50(ours, peer, peer.system(), 1)));
+        case COLD -> find(rows, ours.system(), WARM).ifPresent(warm -> ratios.add(p50(ours, warm, "warm", 2)));
+        case MANY -> {
+          find(rows, "postgres-any-1", MANY).ifPresent(peer -> ratios.add(rate(ours, peer, 2)));
+          find(rows, "etcd", MANY).ifPresent(peer -> ratios.add(rate(ours, peer, 3)));
         }
+        default -> {}
       }
-      String what = "first " + PostgresRun.FIRST_WRITES + " writes, p50, " + system + " / warm";
-      ratios.add(Ratio.atMost(what, 3, Figure.of(pairs(ours.cold(), ours.warm(), P50)).median(), 2));
     }
     return new PostgresReport(
         "understudy-bench-postgres-1",
@@ -90,58 +72,67 @@ record PostgresReport(
         ratios);
   }
 
-  private static Figure figure(List<Round> rounds, ToDoubleFunction<Round> value) {
-    return Figure.of(rounds.stream().map(value::applyAsDouble).toList());
+  private static Optional<Row> find(List<Row> rows, String system, String load) {
+    return rows.stream()
+        .filter(row -> row.system().equals(system) && row.load().equals(load))
+        .findFirst();
   }
 
-  /** Divides each round by its partner, which met the machine in nearly the same state. */
-  private static List<Double> pairs(
-      List<Round> ours, List<Round> theirs, ToDoubleFunction<Round> value) {
-    return IntStream.range(0, ours.size())
-        .mapToObj(i -> value.applyAsDouble(ours.get(i)) / value.applyAsDouble(theirs.get(i)))
-        .toList();
+  private static Ratio p50(Row ours, Row other, String name, double aim) {
+    String what = ours.load() + ", p50, " + ours.system() + " / " + name;
+    return Ratio.atMost(what, 3, ours.p50Millis().over(other.p50Millis()), aim);
+  }
+
+  private static Ratio rate(Row ours, Row peer, double aim) {
+    String what = ours.load() + ", writes/s, " + ours.system() + " / " + peer.system();
+    return Ratio.atLeast(what, 3, ours.writesPerSecond().over(peer.writesPerSecond()), aim);
   }
 
   String conditions() {
-    return String.format(
-        Locale.ROOT,
-        "%s; %s; %s; values of %s; idle members use %.2f processors in all",
-        machine,
-        postgres,
-        etcd.isEmpty() ? "no etcd on the PATH" : etcd,
-        Kind.words(bytes),
-        idleProcessors);
+    return machine + "; " + postgres + "; " + (etcd.isEmpty() ? "no etcd on the PATH" : etcd)
+        + String.format(Locale.ROOT, "; idle members use %.2f processors", idleProcessors);
   }
 
   Table table() {
     return Display.table(
-        List.of("system", "writers", "writes/s", "p50 ms", "p99 ms", "processor µs/write"),
+        List.of(Kind.words(bytes), "system", "writes/s", "p50 ms", "p99 ms", "processor µs/write"),
         rows.stream()
             .map(row -> Display.row(
+                row.load(),
                 row.system(),
-                row.writers(),
-                Math.round(row.writesPerSecond().median()),
-                String.format(Locale.ROOT, "%.2f", row.p50Millis().median()),
-                String.format(Locale.ROOT, "%.2f", row.p99Millis().median()),
+                row.writesPerSecond().text(),
+                row.p50Millis().text(),
+                row.p99Millis().text(),
                 Math.round(row.processorMicrosPerWrite().median())))
             .toList());
   }
 
-  BarChart latency() {
-    return chart(1, "Three processes, one writer", "p50 of a write, ms", Row::p50Millis);
+  String svg() {
+    Drawing drawing = new Drawing(
+        "Next to PostgreSQL",
+        "Three processes each on one disk, values of " + Kind.words(bytes),
+        "Pale bars are the intervals from the rounds");
+    int y = draw(drawing, 92, ALONE, "p50 of a write in ms, less is better", Row::p50Millis);
+    y = draw(drawing, y + 32, MANY, "writes/s, more is better", Row::writesPerSecond);
+    return drawing.finish(y + 16);
   }
 
-  BarChart throughput() {
-    return chart(Contender.CLIENTS, "Three processes, 64 writers", "writes/s", Row::writesPerSecond);
-  }
-
-  private BarChart chart(int writers, String title, String unit, Function<Row, Figure> figure) {
-    return Display.bars(
-        title + ", values of " + Kind.words(bytes),
-        unit,
-        rows.stream()
-            .filter(row -> row.writers() == writers)
-            .map(row -> Bar.of(row.system(), figure.apply(row).median()))
-            .toArray(Bar[]::new));
+  /** Draws the rows of a load on an axis that begins at zero, and returns the last baseline. */
+  private int draw(Drawing drawing, int top, String load, String unit, Function<Row, Figure> of) {
+    List<Row> these = rows.stream().filter(row -> row.load().equals(load)).toList();
+    double scale = 290 / these.stream().map(of).mapToDouble(Figure::high).max().orElseThrow();
+    drawing.text(12, top, "start", "bold", load + ": " + unit);
+    int y = top;
+    for (Row row : these) {
+      y += 22;
+      Figure figure = of.apply(row);
+      String colour = PostgresRun.isOurs(row.system()) ? "#0072b2" : "#d55e00";
+      drawing.text(12, y, "start", "normal", row.system());
+      drawing.line(140, y - 4, 140 + scale * figure.median(), y - 4, colour, false);
+      drawing.interval(140 + scale * figure.low(), y - 4, 140 + scale * figure.high(), y - 4, colour);
+      drawing.dot(140 + scale * figure.median(), y - 4, colour, true);
+      drawing.text(Drawing.WIDTH - 12, y, "end", "normal", figure.text());
+    }
+    return y;
   }
 }

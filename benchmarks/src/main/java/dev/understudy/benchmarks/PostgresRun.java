@@ -1,7 +1,7 @@
 package dev.understudy.benchmarks;
 
 import dev.understudy.benchmarks.Contender.Round;
-import dev.understudy.benchmarks.PostgresReport.Rounds;
+import dev.understudy.benchmarks.PostgresReport.Row;
 import dev.understudy.drills.EtcdComparison;
 import dev.understudy.drills.MeasuredCluster;
 import dev.understudy.postgres.Installation;
@@ -23,6 +23,7 @@ import java.util.function.Consumer;
 final class PostgresRun {
   static final int BYTES = 1024;
   static final int FIRST_WRITES = 1000;
+  static final List<String> WITH_AIMS = List.of("quorum", "raft");
 
   /** The environment variable that names some of the systems, with commas between them. */
   private static final String ONLY = "UNDERSTUDY_SYSTEMS";
@@ -37,7 +38,7 @@ final class PostgresRun {
       Installation.find().orElseThrow(() -> new IllegalStateException(Installation.MISSING));
   private final List<String> values = Contender.values(BYTES);
   private final Map<String, Contender> running = new LinkedHashMap<>();
-  private final Map<String, Rounds> rounds = new LinkedHashMap<>();
+  private final List<Row> rows = new ArrayList<>();
 
   PostgresRun(Effort effort, Consumer<String> progress) {
     this.effort = effort;
@@ -49,23 +50,28 @@ final class PostgresRun {
     try {
       for (String system : chosen(etcd.isPresent())) {
         running.put(system, start(system));
-        rounds.put(system, new Rounds());
         progress.accept(system + " runs as processes " + running.get(system).pids());
       }
       warmUp();
       double idle = idleProcessors();
-      takeTurns();
-      for (String system : List.of("raft", "quorum")) {
+      Duration time = Duration.ofMillis(effort.isQuick() ? 500 : 1000);
+      takeTurns(PostgresReport.ALONE, 1, time.dividedBy(2));
+      takeTurns(PostgresReport.MANY, Contender.CLIENTS, time);
+      for (String system : WITH_AIMS) {
         if (running.containsKey(system)) {
           startAgain(system);
         }
       }
-      return PostgresReport.of(effort, installation.version(), etcd.orElse(""), idle, rounds);
+      return PostgresReport.of(effort, installation.version(), etcd.orElse(""), idle, rows);
     } catch (IOException | SQLException failed) {
       throw new IllegalStateException("PostgreSQL does not start: " + failed.getMessage(), failed);
     } finally {
       running.values().forEach(Contender::close);
     }
+  }
+
+  static boolean isOurs(String system) {
+    return !system.startsWith("postgres") && !system.equals("etcd");
   }
 
   private List<String> chosen(boolean hasEtcd) {
@@ -98,7 +104,7 @@ final class PostgresRun {
   private void warmUp() throws InterruptedException {
     for (String system : running.keySet()) {
       progress.accept("warming up " + system);
-      boolean isOurs = !system.startsWith("postgres") && !system.equals("etcd");
+      boolean isOurs = isOurs(system);
       for (int i = 0; i < (isOurs && !effort.isQuick() ? 4 : 1); i++) {
         running.get(system).write(1, values, Duration.ofMillis(isOurs ? 2000 : 300));
         running.get(system).write(Contender.CLIENTS, values, Duration.ofSeconds(isOurs ? 3 : 1));
@@ -114,32 +120,35 @@ final class PostgresRun {
   }
 
   /** Every other round goes backwards, so that a drift of the machine favours no system. */
-  private void takeTurns() throws InterruptedException {
+  private void takeTurns(String load, int writers, Duration time) throws InterruptedException {
     List<String> order = new ArrayList<>(running.keySet());
+    Map<String, List<Round>> rounds = new LinkedHashMap<>();
+    order.forEach(system -> rounds.put(system, new ArrayList<>()));
     int count = effort.isQuick() ? 3 : 10;
-    Duration time = Duration.ofMillis(effort.isQuick() ? 500 : 1000);
     for (int round = 1; round <= count; round++) {
-      progress.accept("round " + round + " of " + count);
+      progress.accept(load + ", round " + round + " of " + count);
       for (String system : order) {
-        rounds.get(system).alone().add(running.get(system).write(1, values, time.dividedBy(2)));
-      }
-      for (String system : order) {
-        rounds.get(system).many().add(running.get(system).write(Contender.CLIENTS, values, time));
+        rounds.get(system).add(running.get(system).write(writers, values, time));
       }
       Collections.reverse(order);
     }
+    rounds.forEach((system, its) -> rows.add(Row.of(system, load, its)));
   }
 
   /** Pairs the first writes to new members with as many to the warm ones. The client is warm. */
   private void startAgain(String system) throws IOException, InterruptedException, SQLException {
-    int count = effort.isQuick() ? 2 : 5;
+    List<Round> cold = new ArrayList<>();
+    List<Round> warm = new ArrayList<>();
+    int count = effort.isQuick() ? 3 : 5;
     for (int start = 1; start <= count; start++) {
       progress.accept(system + " start " + start + " of " + count);
       try (Contender started = start(system)) {
-        rounds.get(system).cold().add(firstWrites(started));
+        cold.add(firstWrites(started));
       }
-      rounds.get(system).warm().add(firstWrites(running.get(system)));
+      warm.add(firstWrites(running.get(system)));
     }
+    rows.add(Row.of(system, PostgresReport.COLD, cold));
+    rows.add(Row.of(system, PostgresReport.WARM, warm));
   }
 
   private Round firstWrites(Contender contender) throws InterruptedException {

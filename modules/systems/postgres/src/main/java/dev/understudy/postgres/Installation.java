@@ -120,7 +120,12 @@ public final class Installation {
           .in(folder)
           .output(LIMIT);
     } catch (IOException failed) {
-      throw new IllegalStateException(program + " did not succeed: " + failed.getMessage(), failed);
+      String advice = user.filter(other -> failed.toString().contains("Permission denied"))
+          .map(other -> "\nroot runs PostgreSQL as " + other.getName() + ", who cannot enter "
+              + folder + ": work in a folder that every user may enter, or as another user")
+          .orElse("");
+      throw new IllegalStateException(
+          program + " did not succeed: " + failed.getMessage() + advice, failed);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while " + program + " ran", interrupted);
