@@ -1,11 +1,11 @@
 package dev.understudy.benchmarks;
 
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.openjdk.jmh.runner.RunnerException;
 
 /**
@@ -36,7 +36,9 @@ public final class BenchMain {
           throw failed;
         }
         // A learner needs the reason, and not JMH's stack.
-        Stream.of(failed.getCause().getSuppressed()).forEach(reason -> System.out.println(reason.getMessage() == null ? reason : reason.getMessage()));
+        Stream.of(failed.getCause().getSuppressed())
+            .forEach(reason ->
+                System.out.println(reason.getMessage() == null ? reason : reason.getMessage()));
         System.exit(1);
       }
     }

@@ -37,7 +37,10 @@ record EtcdReport(
   record Failover(Side side, Percentiles millis, Figure p50, Figure p95) {
     static Failover of(Side side, List<Double> millis) {
       return new Failover(
-          side, Percentiles.of(millis), Figure.percentile(50, millis), Figure.percentile(95, millis));
+          side,
+          Percentiles.of(millis),
+          Figure.percentile(50, millis),
+          Figure.percentile(95, millis));
     }
   }
 

@@ -44,15 +44,19 @@ record PostgresReport(
     }
   }
 
-  static PostgresReport of(Effort effort, String postgres, String etcd, double idle, List<Row> rows) {
+  static PostgresReport of(
+      Effort effort, String postgres, String etcd, double idle, List<Row> rows) {
     List<Ratio> ratios = new ArrayList<>();
     for (Row ours : rows) {
       if (!PostgresRun.WITH_AIMS.contains(ours.system())) {
         continue;
       }
       switch (ours.load()) {
-        case ALONE -> find(rows, "postgres-any-1", ALONE).ifPresent(peer -> ratios.add(p50(ours, peer, peer.system(), 1)));
-        case COLD -> find(rows, ours.system(), WARM).ifPresent(warm -> ratios.add(p50(ours, warm, "warm", 2)));
+        case ALONE ->
+          find(rows, "postgres-any-1", ALONE)
+              .ifPresent(peer -> ratios.add(p50(ours, peer, peer.system(), 1)));
+        case COLD ->
+          find(rows, ours.system(), WARM).ifPresent(warm -> ratios.add(p50(ours, warm, "warm", 2)));
         case MANY -> {
           find(rows, "postgres-any-1", MANY).ifPresent(peer -> ratios.add(rate(ours, peer, 2)));
           find(rows, "etcd", MANY).ifPresent(peer -> ratios.add(rate(ours, peer, 3)));
@@ -129,7 +133,8 @@ record PostgresReport(
       String colour = PostgresRun.isOurs(row.system()) ? "#0072b2" : "#d55e00";
       drawing.text(12, y, "start", "normal", row.system());
       drawing.line(140, y - 4, 140 + scale * figure.median(), y - 4, colour, false);
-      drawing.interval(140 + scale * figure.low(), y - 4, 140 + scale * figure.high(), y - 4, colour);
+      drawing.interval(
+          140 + scale * figure.low(), y - 4, 140 + scale * figure.high(), y - 4, colour);
       drawing.dot(140 + scale * figure.median(), y - 4, colour, true);
       drawing.text(Drawing.WIDTH - 12, y, "end", "normal", figure.text());
     }

@@ -30,7 +30,14 @@ final class PostgresRun {
 
   /** In the order of their turns, in which those that are compared are close. */
   private static final List<String> SYSTEMS = List.of(
-      "postgres-async", "async", "quorum", "postgres-any-1", "raft", "etcd", "postgres-any-2", "sync");
+      "postgres-async",
+      "async",
+      "quorum",
+      "postgres-any-1",
+      "raft",
+      "etcd",
+      "postgres-any-2",
+      "sync");
 
   private final Effort effort;
   private final Consumer<String> progress;
@@ -94,7 +101,8 @@ final class PostgresRun {
       case "etcd" -> Contender.of(MeasuredCluster.etcd(Contender.TIMEOUT));
       case "raft" -> Contender.of(MeasuredCluster.ours(system, Contender.TIMEOUT));
       default -> {
-        String protocol = ProcessProtocol.replication(Mode.valueOf(system.toUpperCase(Locale.ROOT)));
+        String protocol =
+            ProcessProtocol.replication(Mode.valueOf(system.toUpperCase(Locale.ROOT)));
         yield Contender.of(MeasuredCluster.ours(protocol, Contender.TIMEOUT));
       }
     };

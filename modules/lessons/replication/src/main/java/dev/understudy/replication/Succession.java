@@ -37,7 +37,8 @@ final class Succession {
 
   /** The configuration with which the new epoch begins. The in-sync members stay the same. */
   Configuration first() {
-    return new Configuration(epoch, 0, host.configuration().mode(), host.configuration().members());
+    return new Configuration(
+        epoch, 0, host.configuration().mode(), host.configuration().members());
   }
 
   /** Asks those that have not promised, in place of heartbeats: a later epoch ends both. */

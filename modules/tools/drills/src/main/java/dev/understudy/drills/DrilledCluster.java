@@ -63,12 +63,7 @@ final class DrilledCluster implements Subject {
    * @param haQuorum 0, or the quorum of Vert.x's own high availability in the same processes
    */
   DrilledCluster(
-      Path data,
-      String runs,
-      Duration timeout,
-      Workspace workspace,
-      String manager,
-      int haQuorum) {
+      Path data, String runs, Duration timeout, Workspace workspace, String manager, int haQuorum) {
     this.data = data;
     protocol = ProcessProtocol.named(runs);
     names = LocalCluster.names(3);

@@ -78,12 +78,7 @@ public final class ProcessDrill implements AutoCloseable {
     List<String> violations;
     long acknowledged;
     try (DrilledCluster ours = new DrilledCluster(
-        workspace.resolve("ours"),
-        protocol,
-        plan.timeout(),
-        workspace,
-        DrilledManager.FIXED,
-        0)) {
+        workspace.resolve("ours"), protocol, plan.timeout(), workspace, DrilledManager.FIXED, 0)) {
       outages.add(kill("killedMillis", name, ours));
       outages.addAll(pause(ours));
       outages.add(underLoad(ours, "replacedMillis", "wiped, replaced", ours::wipeAndReplaceLeader));

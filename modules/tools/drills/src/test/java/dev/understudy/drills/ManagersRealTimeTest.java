@@ -33,7 +33,12 @@ class ManagersRealTimeTest {
 
   private DrilledCluster cluster(String manager, int haQuorum) {
     return new DrilledCluster(
-        workspace.resolve("cluster"), ProcessProtocol.RAFT.word(), TIMEOUT, workspace, manager, haQuorum);
+        workspace.resolve("cluster"),
+        ProcessProtocol.RAFT.word(),
+        TIMEOUT,
+        workspace,
+        manager,
+        haQuorum);
   }
 
   @Test

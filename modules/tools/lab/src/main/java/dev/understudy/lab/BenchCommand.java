@@ -78,7 +78,8 @@ final class BenchCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "PART",
-      description = "what to measure; all but etcd, postgres, endurance and replication-disk unless given")
+      description =
+          "what to measure; all but etcd, postgres, endurance and replication-disk unless given")
   private List<String> parts = List.of();
 
   @Option(names = "--quick", description = "measure less: about six minutes in all, rough figures")
@@ -153,13 +154,16 @@ final class BenchCommand implements Callable<Integer> {
 
   private void checkNode() throws IOException {
     if (!parts.stream().allMatch("modes"::equals)) {
-      throw new WrongInput("--node measures a store only next to the modes: run bench modes --node");
+      throw new WrongInput(
+          "--node measures a store only next to the modes: run bench modes --node");
     }
     if (out == null) {
       out = project.privateFolder("bench");
     }
-    if (Files.exists(project.benchmarkResults()) && Files.isSameFile(out, project.benchmarkResults())) {
-      throw new WrongInput("--out " + out + " holds the published results: with --node give another folder");
+    if (Files.exists(project.benchmarkResults())
+        && Files.isSameFile(out, project.benchmarkResults())) {
+      throw new WrongInput(
+          "--out " + out + " holds the published results: with --node give another folder");
     }
   }
 

@@ -103,7 +103,8 @@ public enum ProcessProtocol {
                 .withHeartbeat(list.timeout().dividedBy(HEARTBEATS))
                 .withFounders(list.identity().founders())
                 .withOperator(isOperator));
-      case REPLICATION -> replica(modeOf(list.protocol()).orElseThrow(), list.members().size());
+      case REPLICATION ->
+        replica(modeOf(list.protocol()).orElseThrow(), list.members().size());
     };
   }
 

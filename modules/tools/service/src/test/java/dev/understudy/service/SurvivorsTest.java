@@ -71,7 +71,13 @@ class SurvivorsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"QUORUM, c, false", "ASYNC, a, true", "SEMI_SYNC, a, true", "SYNC, a, false", "SYNC, c, true"})
+  @CsvSource({
+    "QUORUM, c, false",
+    "ASYNC, a, true",
+    "SEMI_SYNC, a, true",
+    "SYNC, a, false",
+    "SYNC, c, true"
+  })
   @DisplayName("A majority of the folders has every acknowledged write only in some modes")
   void modes(Mode mode, String inSync, boolean mayLackWrites) {
     ClusterFile replicas = new ClusterFile(
@@ -85,7 +91,8 @@ class SurvivorsTest {
       DistributedCluster.restore(
           JoinOptions.member(name, replicas, data.resolve(name), RaftMessage.class), journal, "");
     }
-    assertThat(new Survivors(data, Survivors.listOf(data)).mayLackWrites()).isEqualTo(mayLackWrites);
+    assertThat(new Survivors(data, Survivors.listOf(data)).mayLackWrites())
+        .isEqualTo(mayLackWrites);
   }
 
   @Test

@@ -100,7 +100,8 @@ public final class ClusterCommand {
               description = "run your own node instead of a protocol, such as that of exercise 12")
           Optional<Path> source) {
     if (source.isPresent() && (protocol.isPresent() || mode.isPresent())) {
-      throw new WrongInput("--node and " + (protocol.isPresent() ? "--protocol" : "--mode") + " both say what runs: give one of them");
+      throw new WrongInput("--node and " + (protocol.isPresent() ? "--protocol" : "--mode")
+          + " both say what runs: give one of them");
     }
     return done(() -> {
       protocol.ifPresent(ProcessProtocol::named);

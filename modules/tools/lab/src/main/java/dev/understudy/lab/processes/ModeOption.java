@@ -30,8 +30,8 @@ final class ModeOption {
       return isAnyMode && storedMode.isPresent() ? stored : protocol;
     }
     String asked = ProcessProtocol.replication(named(mode.get())
-        .orElseThrow(() ->
-            new WrongInput("replication has no mode '" + mode.get() + "': give " + MODES)));
+        .orElseThrow(
+            () -> new WrongInput("replication has no mode '" + mode.get() + "': give " + MODES)));
     if (!isAnyMode && !protocol.orElse(asked).equals(asked)) {
       throw new WrongInput("--mode " + mode.get() + " is a mode of replication, not of "
           + protocol.get() + ": leave out one of them");

@@ -191,7 +191,8 @@ public final class NodeCommand implements Callable<Integer> {
   }
 
   private ClusterFile list() {
-    String runs = ModeOption.protocol(data, Optional.ofNullable(protocol), Optional.ofNullable(mode))
+    String runs = ModeOption.protocol(
+            data, Optional.ofNullable(protocol), Optional.ofNullable(mode))
         .or(() -> ClusterFile.last(data).map(ClusterFile::protocol))
         .orElse(ProcessProtocol.RAFT.word());
     if (members != null) {

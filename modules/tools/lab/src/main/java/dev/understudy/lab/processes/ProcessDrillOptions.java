@@ -23,9 +23,8 @@ import picocli.CommandLine.Option;
 public final class ProcessDrillOptions {
   @Option(
       names = "--processes",
-      description =
-          "kill, pause, wipe and restart three real processes instead; with --mode raft,"
-              + " async, semi-sync, quorum or sync; compares raft with etcd if that is on the PATH")
+      description = "kill, pause, wipe and restart three real processes instead; with --mode raft,"
+          + " async, semi-sync, quorum or sync; compares raft with etcd if that is on the PATH")
   private boolean processes;
 
   @Option(
@@ -83,7 +82,8 @@ public final class ProcessDrillOptions {
           "--vertx-ha compares with raft and prints text: leave out --json, --mode and --manager");
     }
     return Processes.told(() -> {
-      try (ProcessDrill drill = new ProcessDrill(plan, acknowledging, step -> console.tell("drill: " + step))) {
+      try (ProcessDrill drill =
+          new ProcessDrill(plan, acknowledging, step -> console.tell("drill: " + step))) {
         interruption.duty(drill::close);
         if (vertxHa) {
           return Exit.of(drill.compareVertxHa(console::answer));

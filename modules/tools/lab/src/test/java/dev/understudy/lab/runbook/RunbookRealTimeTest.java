@@ -188,8 +188,7 @@ class RunbookRealTimeTest extends InEmptyProject {
   @Follows(NO_LEADER)
   @DisplayName("Replication elects nobody: when its leader is killed, promote makes another one")
   void replication() throws Exception {
-    assertThat(start("--mode sync").err())
-        .contains("--timeout applies only to the connections");
+    assertThat(start("--mode sync").err()).contains("--timeout applies only to the connections");
     assertThat(said("cluster status")).contains("mode sync");
     kill("athens");
     await(() -> page.shows(NO_LEADER, said("cluster status")));
