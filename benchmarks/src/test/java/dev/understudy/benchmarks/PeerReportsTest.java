@@ -56,7 +56,7 @@ class PeerReportsTest {
         row("raft", PostgresReport.WARM, of(1, 1)));
     assertThat(PostgresReport.of(Effort.QUICK, "", "", 0, rows).ratios())
         .extracting(ratio -> ratio.value() + " " + ratio.verdict())
-        .containsExactly("1.0 unclear", "3.0 reached", "4.0 missed");
+        .containsExactly("0.5 unclear", "3.0 reached", "4.0 missed");
   }
 
   private static Row row(String system, String load, Figure all) {
