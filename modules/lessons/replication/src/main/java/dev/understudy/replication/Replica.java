@@ -258,7 +258,7 @@ public class Replica extends HostNode {
       traceRole(role(), epoch.number());
     }
     if (mayHaveLost && succeedsItself) {
-      succession = new Succession(epoch.number(), peers(), host);
+      succession = new Succession(epoch.number(), self(), peers(), host);
       succession.ask();
     } else if (mayHaveLost) {
       trace("no longer leads, as it may have lost entries that it shipped: promote a leader");

@@ -20,6 +20,7 @@ final class Succession {
   private static final Duration INTERVAL = Duration.ofMillis(100);
 
   private final long ledEpoch;
+  private final String self;
   private final List<String> peers;
   private final HostNode.Host host;
 
@@ -28,8 +29,9 @@ final class Succession {
   private long epoch;
   private boolean isReplaced;
 
-  Succession(long ledEpoch, List<String> peers, HostNode.Host host) {
+  Succession(long ledEpoch, String self, List<String> peers, HostNode.Host host) {
     this.ledEpoch = ledEpoch;
+    this.self = self;
     this.peers = peers;
     this.host = host;
     epoch = ledEpoch + 1;
@@ -62,8 +64,8 @@ final class Succession {
       promises.clear();
     }
     SortedMap<String, Disks> all = new TreeMap<>(promises);
-    all.put(host.self(), own);
+    all.put(self, own);
     Disks.removeLost(all, disks -> disks);
-    return !isReplaced && all.containsKey(host.self()) && 2 * all.size() > peers.size() + 1;
+    return !isReplaced && all.containsKey(self) && 2 * all.size() > peers.size() + 1;
   }
 }

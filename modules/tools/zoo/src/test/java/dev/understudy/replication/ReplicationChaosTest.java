@@ -46,7 +46,6 @@ class ReplicationChaosTest {
   }
 
   @ParameterizedTest
-  @Tag("thorough")
   @EnumSource(names = {"QUORUM", "SYNC"})
   @DisplayName("M3 The same holds if such a leader gets a new epoch itself after a restart")
   void withSuccession(Mode mode) {
