@@ -45,6 +45,9 @@ final class Results {
           etcd.throughputTable(),
           etcd.failoverTable(),
           Ratio.table(etcd.ratios()));
+    } else if (report instanceof PostgresReport postgres) {
+      describe(postgres.conditions(), postgres.table(), Ratio.table(postgres.ratios()));
+      Files.writeString(folder.resolve("postgres.svg"), postgres.svg());
     } else if (report instanceof SimulatorReport simulator) {
       describe(simulator.machine(), simulator.table(), Ratio.table(simulator.ratios()));
     } else if (report instanceof CheckerReport checker) {

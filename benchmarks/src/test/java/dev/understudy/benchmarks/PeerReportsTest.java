@@ -4,23 +4,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.benchmarks.EtcdReport.Failover;
 import dev.understudy.benchmarks.EtcdReport.Throughput;
+import dev.understudy.benchmarks.PostgresReport.Row;
 import dev.understudy.drills.EtcdComparison.Side;
 import java.util.List;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class PeerReportsTest {
-  private static Percentiles upTo(int last) {
-    return Percentiles.of(
-        IntStream.rangeClosed(1, last).mapToObj(n -> (double) n).toList());
+  private static List<Double> upTo(int last) {
+    return IntStream.rangeClosed(1, last).mapToObj(n -> (double) n).toList();
+  }
+
+  private static Figure of(double... rounds) {
+    return Figure.of(DoubleStream.of(rounds).boxed().toList());
   }
 
   @Test
   @DisplayName("A percentile is a value that was measured")
   void percentiles() {
-    assertThat(upTo(200)).isEqualTo(new Percentiles(200, 100, 190, 198, 200));
-    assertThat(upTo(1)).isEqualTo(new Percentiles(1, 1, 1, 1, 1));
+    assertThat(Percentiles.of(upTo(200))).isEqualTo(new Percentiles(200, 100, 190, 198, 200));
+    assertThat(Percentiles.of(upTo(1))).isEqualTo(new Percentiles(1, 1, 1, 1, 1));
   }
 
   @Test
@@ -30,12 +35,32 @@ class PeerReportsTest {
         Effort.QUICK,
         "etcd",
         List.of(
-            new Throughput(Side.OURS, 16, Figure.of(List.of(3000.0)), 1, 8),
-            new Throughput(Side.ETCD, 16, Figure.of(List.of(2000.0)), 1, 16)),
-        List.of(new Failover(Side.OURS, upTo(100)), new Failover(Side.ETCD, upTo(200))));
+            Throughput.of(Side.OURS, 16, of(3000), of(1), of(8)),
+            Throughput.of(Side.ETCD, 16, of(2000), of(1), of(16))),
+        List.of(Failover.of(Side.OURS, upTo(100)), Failover.of(Side.ETCD, upTo(200))));
     assertThat(report.ratios())
         .extracting(ratio -> ratio.value() + " " + ratio.reached())
         .containsExactly("1.5 false", "0.5 true", "0.5 true", "0.5 true");
+  }
+
+  @Test
+  @DisplayName("Each aim next to PostgreSQL is judged against its own partner, if that has run")
+  void postgres() {
+    List<Row> rows = List.of(
+        row("raft", PostgresReport.ALONE, of(1, 3)),
+        row("postgres-async", PostgresReport.ALONE, of(9, 9)),
+        row("postgres-any-1", PostgresReport.ALONE, of(2, 2)),
+        row("raft", PostgresReport.MANY, of(6, 6)),
+        row("postgres-any-1", PostgresReport.MANY, of(2, 2)),
+        row("raft", PostgresReport.COLD, of(4, 4)),
+        row("raft", PostgresReport.WARM, of(1, 1)));
+    assertThat(PostgresReport.of(Effort.QUICK, "", "", 0, rows).ratios())
+        .extracting(ratio -> ratio.value() + " " + ratio.verdict())
+        .containsExactly("0.5 unclear", "3.0 reached", "4.0 missed");
+  }
+
+  private static Row row(String system, String load, Figure all) {
+    return new Row(system, load, all, all, all, all);
   }
 
   @Test
