@@ -57,6 +57,14 @@ interface Journal {
    */
   Future<Void> compact(long index, List<?> snapshot);
 
+  /**
+   * The records of the log's snapshot, each of which is read from the disk when it is requested. Empty
+   * unless that snapshot is in a file of its own.
+   */
+  default <R> Optional<List<R>> stored(Class<R> type) {
+    return Optional.empty();
+  }
+
   /** Writes a record next to the log, after the others that were staged. */
   void stage(Object record);
 

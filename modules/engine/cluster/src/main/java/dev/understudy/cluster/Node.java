@@ -4,6 +4,7 @@ import dev.understudy.cluster.fault.Fault.Point;
 import dev.understudy.cluster.trace.Recorder;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.storage.SyncFailedException;
+import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -271,6 +272,15 @@ public abstract non-sealed class Node extends DurableNode {
       record(new TraceEvent.TimerFired(at(), self(), name));
       action.run();
     });
+  }
+
+  /**
+   * Runs long work on another thread, and passes its result or exception to {@code then} in a later
+   * turn, unless this node crashes first. The work must use nothing that the node changes meanwhile.
+   * In a simulated world it takes 400 ms.
+   */
+  protected final <T> void offload(Supplier<T> work, Consumer<AsyncResult<T>> then) {
+    setting.world().offload(vertx, work).onComplete(done -> turns.add(() -> then.accept(done)));
   }
 
   /** Cancels the timer with this name; it does not fire even if it is due. */

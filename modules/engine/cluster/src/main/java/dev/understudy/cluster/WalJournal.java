@@ -2,16 +2,21 @@ package dev.understudy.cluster;
 
 import dev.understudy.storage.Disk;
 import dev.understudy.storage.DurableStore;
+import dev.understudy.storage.SnapshotFile;
 import dev.understudy.storage.SnapshotJournal;
 import dev.understudy.storage.UnsyncedLoss;
 import dev.understudy.storage.WriteAheadLog;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
@@ -25,6 +30,12 @@ final class WalJournal implements Journal {
 
   /** The replaced front of a log, of which there is no snapshot on the disk yet. */
   private record Front(long index, List<?> records, Promise<Void> written) {}
+
+  /** The place of the records that replace the front of the log: their file, and their numbers. */
+  private record Stored(SnapshotFile file, int first, int count) {}
+
+  /** The bytes of a turn that are synced at once. More would hold up all who share the disk. */
+  private static final int MAX_SYNC_BYTES = 4 << 20;
 
   private final Supplier<? extends Disk> disks;
   private final DurableStore.Options options;
@@ -42,6 +53,7 @@ final class WalJournal implements Journal {
   private List<Buffer> unwritten; // gathered, or behind what is set aside and not durable yet
   private boolean isAsideUnflushed;
   private Front front; // the newest one, until its snapshot is written; null if there is none
+  private Stored stored; // null unless the newest snapshot file has the front of the log
 
   /** Creates a journal on a disk; {@code onCrash} tells the disk that its node has crashed. */
   WalJournal(Disk disk, RecordCodec codec, Consumer<UnsyncedLoss> onCrash) {
@@ -110,11 +122,22 @@ final class WalJournal implements Journal {
       isAsideUnflushed = false;
       asideFiles = new AsideFiles(disk);
       opened.snapshot().forEach(content::take);
+      long start = content.start();
       opened.records().forEach(content::take);
+      boolean isReplaced =
+          content.start() != start || opened.records().stream().anyMatch(WalContent::isPiece);
+      stored = isReplaced ? null : placeIn(opened.snapshot());
       Recovered found = content.found();
       content.forgetSnapshot();
       return found;
     });
+  }
+
+  private Stored placeIn(List<Buffer> snapshot) {
+    List<SnapshotFile> files = journal.snapshotFiles();
+    long first = snapshot.stream().takeWhile(record -> !WalContent.isPiece(record)).count();
+    long count = snapshot.stream().filter(WalContent::isPiece).count();
+    return count == 0 ? null : new Stored(files.get(files.size() - 1), (int) first, (int) count);
   }
 
   @Override
@@ -148,12 +171,31 @@ final class WalJournal implements Journal {
   public Future<Void> compact(long index, List<?> snapshot) {
     Journal.checkCompaction(index, content.start(), content.lastIndex());
     content.compact(index);
+    stored = null;
     front = new Front(index, RecordWalk.copiesOf(snapshot), Promise.promise());
     Future<Void> written = front.written().future();
     if (journal.durableLsn() == journal.lastLsn()) {
       writeSnapshot();
     }
     return written;
+  }
+
+  @Override
+  public <R> Optional<List<R>> stored(Class<R> type) {
+    return Optional.ofNullable(stored).map(place -> new AbstractList<R>() {
+      private final IntFunction<Buffer> records = journal.recordsOf(place.file());
+
+      @Override
+      public R get(int index) {
+        return content.readPiece(
+            records.apply(place.first() + Objects.checkIndex(index, size())), type);
+      }
+
+      @Override
+      public int size() {
+        return place.count();
+      }
+    });
   }
 
   @Override
@@ -172,6 +214,7 @@ final class WalJournal implements Journal {
     snapshot.forEach(record -> write(content.piece(record)));
     write(WalContent.end(index, snapshot.size()));
     content.forgetSnapshot();
+    stored = null;
     front = new Front(index, RecordWalk.copiesOf(snapshot), Promise.promise());
   }
 
@@ -218,13 +261,26 @@ final class WalJournal implements Journal {
       return Future.failedFuture("the node has crashed meanwhile");
     }
     if (gathers) {
-      journal.append(records);
+      List<Buffer> portion = firstPortionOf(records);
+      journal.append(portion);
+      if (portion.size() < records.size()) {
+        portion.clear(); // the rest stays unwritten, so no snapshot begins meanwhile
+        return journal.flush().compose(durable -> release(records));
+      }
     } else {
       records.forEach(journal::append);
     }
     unwritten = new ArrayList<>();
     isAsideUnflushed = false;
     return journal.flush();
+  }
+
+  private static List<Buffer> firstPortionOf(List<Buffer> records) {
+    int count = 0;
+    for (long bytes = 0; count < records.size() && bytes < MAX_SYNC_BYTES; count++) {
+      bytes += records.get(count).length();
+    }
+    return records.subList(0, count);
   }
 
   private void writeSnapshotUnlessUnderWay() {
@@ -242,11 +298,13 @@ final class WalJournal implements Journal {
       return; // it would include waiting records; the flush that ends the wait calls this again
     }
     Front written = front;
+    int first = content.states().size();
     journal.snapshot(records(written)).onComplete(done -> {
       if (front != written) {
         writeSnapshot();
       } else {
         front = null;
+        stored = done.failed() ? null : new Stored(done.result(), first, written.records().size());
       }
       written.written().handle(done.mapEmpty());
     });

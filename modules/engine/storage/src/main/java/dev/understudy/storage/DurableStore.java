@@ -325,7 +325,7 @@ public final class DurableStore {
     StateWalk walk = commits.state().walk(rules);
     return Future.<Void>succeededFuture()
         .compose(now -> snapshots.write(stamp, walk))
-        .onComplete(done -> commits.state().endWalk())
+        .onComplete(done -> commits.state().thaw())
         .compose(written -> cutFront().map(written));
   }
 

@@ -58,18 +58,18 @@ public final class ExactlyOnceStore {
 
   /** Creates an empty store that knows no clients. */
   public ExactlyOnceStore() {
-    this(new KeyValueStore(), Collections.emptySortedMap());
+    this(new KeyValueStore(), new WalkableMap<>(Collections.emptySortedMap()));
   }
 
-  private ExactlyOnceStore(KeyValueStore store, SortedMap<String, Session> sessions) {
+  private ExactlyOnceStore(KeyValueStore store, WalkableMap<Session> sessions) {
     this.store = store;
-    this.sessions = new WalkableMap<>(sessions);
+    this.sessions = sessions;
   }
 
   /** Creates a store from a {@link #snapshot()} and the {@link #sessions()} of the same moment. */
   public static ExactlyOnceStore of(
       SortedMap<String, String> snapshot, SortedMap<String, Session> sessions) {
-    return new ExactlyOnceStore(KeyValueStore.of(snapshot), sessions);
+    return new ExactlyOnceStore(KeyValueStore.of(snapshot), new WalkableMap<>(sessions));
   }
 
   /**
@@ -122,14 +122,24 @@ public final class ExactlyOnceStore {
     sessions.put(client, session);
   }
 
-  /** The current state for a snapshot. Commands do not change it until {@link #endWalk()}. */
+  /** The current state for a snapshot. Commands do not change it until {@link #thaw}. */
   StateWalk walk(StoreRules rules) {
     return new StateWalk(store.values().walk(), rules.sessions(sessions.walk()));
   }
 
-  /** Ends a {@link #walk}. */
-  void endWalk() {
-    store.values().endWalk();
+  /** Like {@link KeyValueStore#isLarge}. */
+  public boolean isLarge() {
+    return store.isLarge();
+  }
+
+  /** Like {@link KeyValueStore#freeze}, with the sessions. */
+  public ExactlyOnceStore freeze() {
+    return new ExactlyOnceStore(store.freeze(), sessions.freeze());
+  }
+
+  /** Ends a {@link #freeze}. */
+  public void thaw() {
+    store.thaw();
     sessions.endWalk();
   }
 

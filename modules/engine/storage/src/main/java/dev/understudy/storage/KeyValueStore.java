@@ -1,8 +1,10 @@
 package dev.understudy.storage;
 
 import java.util.Collections;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * A deterministic state machine: the same commands in the same order give the same results and the
@@ -10,21 +12,24 @@ import java.util.SortedMap;
  * Machine Approach", 1990).
  */
 public final class KeyValueStore {
+  private static final int LARGE = 1 << 20; // characters
+  private static final int KEY_OVERHEAD = 32; // characters: about the JSON around a key
+
   // Volatile, because replaying the journal restores it. Sorted only when it is read.
   private final WalkableMap<String> values;
 
   /** Creates an empty store. */
   public KeyValueStore() {
-    this(Collections.emptySortedMap());
+    this(new WalkableMap<>(Collections.emptySortedMap()));
   }
 
-  private KeyValueStore(SortedMap<String, String> values) {
-    this.values = new WalkableMap<>(values);
+  private KeyValueStore(WalkableMap<String> values) {
+    this.values = values;
   }
 
   /** Creates a store from a {@link #snapshot()}. */
   public static KeyValueStore of(SortedMap<String, String> snapshot) {
-    return new KeyValueStore(snapshot);
+    return new KeyValueStore(new WalkableMap<>(snapshot));
   }
 
   /** Applies a command and returns its result, which is null for an absent value. */
@@ -58,6 +63,38 @@ public final class KeyValueStore {
   /** A copy of all keys and values. Later commands do not change it. */
   public SortedMap<String, String> snapshot() {
     return Collections.unmodifiableSortedMap(values.copy());
+  }
+
+  /** The commands that create this content, in no particular order. Use them before it changes. */
+  public Stream<Command.Put> puts() {
+    return values.all().entrySet().stream().map(it -> new Command.Put(it.getKey(), it.getValue()));
+  }
+
+  /** True above about 1 MiB, where a {@link #snapshot()} takes too long for an event loop. */
+  public boolean isLarge() {
+    long characters = 0;
+    for (Map.Entry<String, String> entry : values.all().entrySet()) {
+      characters += KEY_OVERHEAD + entry.getKey().length() + entry.getValue().length();
+      if (characters > LARGE) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * The current content as a read-only store, which another thread may read until {@link #thaw}.
+   * Nothing is copied: this store keeps its changes apart until then.
+   *
+   * @throws IllegalStateException if it has not been thawed since the last call
+   */
+  public KeyValueStore freeze() {
+    return new KeyValueStore(values.freeze());
+  }
+
+  /** Ends a {@link #freeze}. The time depends on the number of keys that were changed since. */
+  public void thaw() {
+    values.endWalk();
   }
 
   /** The value of a key, or null. */

@@ -22,6 +22,13 @@ final class SnapshotFormat {
     fields.text(NAME).number(stamp.lsn()).number(stamp.checksum()).number(stamp.epochMillis());
   }
 
+  static void skipBeginning(FieldReader fields) {
+    fields.text();
+    fields.number();
+    fields.number();
+    fields.number();
+  }
+
   static void value(FieldWriter fields, String key, String value) {
     fields.octet(VALUE).text(key).text(value);
   }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 
 /**
  * A journal whose front can be replaced by a snapshot: fewer records with the same meaning. The two
@@ -170,6 +171,14 @@ public final class SnapshotJournal {
   /** The intact snapshots, oldest first; at most two. */
   public List<SnapshotFile> snapshotFiles() {
     return snapshots.whole();
+  }
+
+  /**
+   * The records of one of the {@link #snapshotFiles} by their numbers, from 0. Each is read when it is
+   * requested, which throws if the file is damaged there or has been deleted.
+   */
+  public IntFunction<Buffer> recordsOf(SnapshotFile snapshot) {
+    return new SnapshotRecords(snapshots, snapshot);
   }
 
   /** True while a snapshot is being written. */

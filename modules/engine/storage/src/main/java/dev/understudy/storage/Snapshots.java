@@ -84,6 +84,21 @@ final class Snapshots<S> {
     return List.copyOf(whole);
   }
 
+  /** Reads and checks a block of a snapshot, unless a newer one has taken its place. */
+  FieldReader block(SnapshotFile snapshot, long offset) {
+    String name = snapshot.file();
+    if (!whole.contains(snapshot) || name.equals(underWay) || !disk.exists(name)) {
+      throw new IllegalStateException("the snapshot " + name + " is no longer on the disk");
+    }
+    DiskFile file = disk.open(name);
+    try {
+      return new FieldReader(
+          SnapshotBlock.read(file, snapshot.lsn(), offset, new Checksum(), rules));
+    } finally {
+      file.close();
+    }
+  }
+
   /** Writes a snapshot. It is used as soon as the future succeeds. */
   Future<SnapshotFile> write(SnapshotFile stamp, SnapshotContent content) {
     underWay = stamp.file();

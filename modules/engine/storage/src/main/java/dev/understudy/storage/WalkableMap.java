@@ -1,5 +1,6 @@
 package dev.understudy.storage;
 
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -19,6 +20,10 @@ final class WalkableMap<V> {
 
   WalkableMap(SortedMap<String, V> content) {
     this.held = new LinkedHashMap<>(content);
+  }
+
+  private WalkableMap(WalkableMap<V> walked) {
+    this.held = Collections.unmodifiableMap(walked.held);
   }
 
   V get(String key) {
@@ -57,7 +62,18 @@ final class WalkableMap<V> {
 
   /** Visits all entries, in no particular order. */
   void forEach(BiConsumer<String, V> action) {
-    (changes == null ? held : copy()).forEach(action);
+    all().forEach(action);
+  }
+
+  /** All entries, in no particular order, for reading before the next change. */
+  Map<String, V> all() {
+    return changes == null ? held : copy();
+  }
+
+  /** Begins a {@link #walk}, and returns the current entries as a map that cannot be changed. */
+  WalkableMap<V> freeze() {
+    walk();
+    return new WalkableMap<>(this);
   }
 
   /** The current entries, which can be read until {@link #endWalk()}. */

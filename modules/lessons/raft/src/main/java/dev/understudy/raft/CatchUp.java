@@ -8,6 +8,7 @@ import dev.understudy.raft.ServerMessage.InstallSnapshotReply;
 import dev.understudy.raft.Snapshots.Piece;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -62,11 +63,32 @@ final class CatchUp {
 
   /** Begins a snapshot for a follower that has just answered, if it needs one. */
   void heard(String follower) {
-    if (isNeededBy(follower) && !outgoing.containsKey(follower) && raft.commitIndex > 0) {
-      raft.snapshots.forFollower(follower).ifPresent(pieces -> {
-        behind.add(follower);
-        send(follower, new Outgoing(Snapshots.header(pieces).last(), pieces, 0));
+    if (isWaiting(follower)) {
+      raft.snapshots.forFollower(follower, pieces -> {
+        if (isWaiting(follower)) { // a new snapshot may have taken some turns
+          behind.add(follower);
+          read(follower, pieces, 0).ifPresent(header -> 
+              send(follower, new Outgoing(Snapshots.header(List.of(header)).last(), pieces, 0)));
+        }
       });
+    }
+  }
+
+  private boolean isWaiting(String follower) {
+    return raft.isReplyToLeader(follower, raft.currentTerm)
+        && isNeededBy(follower)
+        && !outgoing.containsKey(follower)
+        && raft.commitIndex > 0;
+  }
+
+  /** A large snapshot is read from the disk. If that fails, the follower starts over with another. */
+  private Optional<Piece> read(String follower, List<Piece> pieces, int number) {
+    try {
+      return Optional.of(pieces.get(number));
+    } catch (RuntimeException unreadable) {
+      outgoing.remove(follower);
+      raft.snapshots.onUnreadable(pieces, unreadable);
+      return Optional.empty();
     }
   }
 
@@ -86,11 +108,10 @@ final class CatchUp {
     outgoing.put(follower, snapshot);
     Position last = snapshot.last();
     int offset = snapshot.received();
-    String data = snapshot.pieces().get(offset).text();
     boolean done = offset + 1 == snapshot.pieces().size();
-    raft.host.send(
+    read(follower, snapshot.pieces(), offset).ifPresent(piece -> raft.host.send(
         follower,
-        new InstallSnapshot(raft.currentTerm, last.index(), last.epoch(), offset, data, done));
+        new InstallSnapshot(raft.currentTerm, last.index(), last.epoch(), offset, piece.text(), done)));
   }
 
   /** A repeated reply is ignored, or every duplicate would double the messages from then on. */

@@ -3,9 +3,12 @@ package dev.understudy.raft;
 import dev.understudy.raft.ServerMessage.Digest;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -14,17 +17,23 @@ import java.util.logging.Logger;
  * its command. From time to time the leader sends a digest of its state at its commit index. A follower
  * computes its own when it gets to that index, and sends it back. Both warn if they differ, and go on,
  * because nobody knows which of them is right.
+ *
+ * <p>An immutable state is hashed on another thread. Followers would pass the index meanwhile, so the
+ * leader first names only the index, and sends its digest later, like an answer.
  */
 final class Digests {
   private static final Logger LOG = Logger.getLogger(Digests.class.getName());
   private static final String TOPIC = "differs from ";
+  private static final int NO_FORM = 0; // of a digest that has no hash
   private static final int INTERVAL =
       10; // election timeouts, and as many again for each MiB of state
 
   private final RaftServer raft;
 
   // Volatile: a round that is missed is followed by another.
-  private Digest sent; // by this member as the leader; null if none
+  private Digest sent; // by this member as the leader, or from another thread; null if none
+  private boolean isHashing; // on another thread
+  private final Map<String, Digest> answers = new TreeMap<>(); // that came meanwhile, by member
   private long sentIndex;
   private Duration sentAt = Duration.ZERO;
   private Digest awaited; // from the leader, for an index that this member has not reached
@@ -39,12 +48,18 @@ final class Digests {
   void endOfTurn() {
     answerIfAt(raft.commitIndex);
     List.copyOf(differing).stream().filter(member -> !isCompared(member)).forEach(this::clear);
-    if (raft.isLeader() && !raft.isKeyValueStore && !raft.others.isEmpty() && isDue()) {
+    if (raft.isLeader() && !raft.isKeyValueStore && !raft.others.isEmpty() && !isHashing && isDue()) {
       sentAt = raft.host.now();
       sentIndex = raft.commitIndex;
-      sent = compute(raft.commitIndex, false).orElse(null);
-      if (sent != null) {
-        raft.others.forEach(follower -> raft.host.send(follower, sent));
+      if (raft.machine.canFreeze()) {
+        Digest index = new Digest(sentIndex, NO_FORM, 0, false);
+        raft.others.forEach(follower -> raft.host.send(follower, index));
+        computeLater(sentIndex, raft.others);
+      } else {
+        sent = compute(sentIndex, false).orElse(null);
+        if (sent != null) {
+          raft.others.forEach(follower -> raft.host.send(follower, sent));
+        }
       }
     }
   }
@@ -66,7 +81,9 @@ final class Digests {
   }
 
   void onDigest(String sender, Digest digest) {
-    if (digest.isAnswer()) {
+    if (digest.isAnswer() && isHashing) {
+      answers.put(sender, digest);
+    } else if (digest.isAnswer()) {
       compare(sent, sender, digest);
     } else if (digest.index() >= raft.commitIndex) {
       awaited = digest;
@@ -81,7 +98,13 @@ final class Digests {
     }
     Digest leaders = awaited;
     awaited = null;
-    if (raft.snapshots.last().index() <= leaders.index()) { // or it has skipped that state
+    if (raft.snapshots.last().index() > leaders.index() || isHashing) {
+      return; // it has skipped that state, or is still busy with the last round
+    }
+    if (raft.machine.canFreeze()) {
+      answers.put(asker, leaders);
+      computeLater(leaders.index(), List.of(asker));
+    } else {
       compute(leaders.index(), true).ifPresent(own -> {
         raft.host.send(asker, own);
         compare(own, asker, leaders);
@@ -107,9 +130,31 @@ final class Digests {
   }
 
   private Optional<Digest> compute(long index, boolean isAnswer) {
+    return attempt(() -> new Digest(index, form(), raft.machine.digest().get(), isAnswer));
+  }
+
+  private void computeLater(long index, List<String> receivers) {
+    attempt(raft.machine::digest).ifPresent(hash -> {
+      isHashing = true;
+      raft.host.offload(hash, hashed -> {
+        isHashing = false;
+        if (hashed.succeeded()) {
+          sent = new Digest(index, form(), hashed.result(), true);
+          receivers.forEach(receiver -> raft.host.send(receiver, sent));
+          answers.forEach((member, other) -> compare(sent, member, other));
+        }
+        answers.clear();
+      });
+    });
+  }
+
+  private int form() {
+    return raft.machine.stateForm().hashCode();
+  }
+
+  private static <T> Optional<T> attempt(Supplier<T> step) {
     try {
-      return Optional.of(
-          new Digest(index, raft.machine.stateForm().hashCode(), raft.machine.digest(), isAnswer));
+      return Optional.of(step.get());
     } catch (Throwable broken) {
       LOG.log(Level.FINE, "no digest; the next snapshot reports the cause", broken);
       return Optional.empty();

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** A {@link StateMachine} as the log sees it: commands, results and state are text. */
 final class EncodedMachine<C, R, S> {
@@ -59,8 +60,10 @@ final class EncodedMachine<C, R, S> {
     return states.form();
   }
 
-  long digest() {
-    return states.digest(machine.snapshot());
+  /** Hashes the present state: at once, or later if it {@link #canFreeze}. */
+  Supplier<Long> digest() {
+    S state = machine.snapshot();
+    return () -> states.digest(state);
   }
 
   /** True if this class writes the command as it came. Throws if it has no such command. */
@@ -135,10 +138,41 @@ final class EncodedMachine<C, R, S> {
         : text.substring(0, text.offsetByCodePoints(length, -1)) + "…";
   }
 
-  /** Throws unless the state can be written and read back, since it will replace the log. */
-  List<String> snapshot(int partLength) {
+  /** True if the state is encoded on another thread. That does not pay for a small store. */
+  boolean canFreeze() {
+    return machine instanceof KeyValueMachine store
+        ? store.isLarge()
+        : machine.isSnapshotImmutable();
+  }
+
+  /** Encodes the present state, and must be called before the next command. */
+  Supplier<List<String>> snapshot(int partLength) {
+    return () -> encode(machine::snapshot, partLength);
+  }
+
+  /** Encodes the present state on any thread, whatever is applied until {@link #thaw}. */
+  @SuppressWarnings("unchecked") // S is the type of a KeyValueMachine's state
+  Supplier<List<String>> freeze(int partLength) {
     try {
-      List<String> parts = states.encodeInParts(machine.snapshot(), partLength);
+      S state = machine instanceof KeyValueMachine store ? (S) store.freeze() : machine.snapshot();
+      return () -> encode(() -> state, partLength);
+    } catch (Throwable thrown) {
+      return () -> {
+        throw new IllegalStateException(failureOf("snapshot", thrown), thrown);
+      };
+    }
+  }
+
+  void thaw() {
+    if (machine instanceof KeyValueMachine store) {
+      store.thaw();
+    }
+  }
+
+  /** Throws unless the state can be written and read back, since it will replace the log. */
+  private List<String> encode(Supplier<S> state, int partLength) {
+    try {
+      List<String> parts = states.encodeInParts(state.get(), partLength);
       if (!(machine instanceof KeyValueMachine)) {
         states.decodeParts(parts);
       }

@@ -1,6 +1,7 @@
 package dev.understudy.raft;
 
 import dev.understudy.cluster.Client;
+import dev.understudy.cluster.ClientMessage.NotLeader;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.ValueCodec;
 import dev.understudy.raft.Snapshots.Piece;
@@ -62,7 +63,13 @@ final class Exports {
 
   void onRequest(Request request, String credential) {
     if (raft.options.operator().test(credential)) {
-      raft.reads.answer(request, () -> answer(request).to(request, raft.position()));
+      raft.reads.whenConfirmed(() -> {
+        if (raft.isLeader()) {
+          onConfirmed(request);
+        } else {
+          raft.host.send(request.client(), new NotLeader(request.sequence(), ""));
+        }
+      });
     } else {
       raft.refuse(
           request,
@@ -72,20 +79,40 @@ final class Exports {
   }
 
   /** A retry has the same id, so it does not cost another snapshot. */
-  private Answer answer(Request request) {
+  private void onConfirmed(Request request) {
     try {
       Wanted wanted = WANTED.decode(Encoding.unpack(request.command()));
       String id = wanted.id().isEmpty() ? request.client() + " " + request.sequence() : wanted.id();
-      if (wanted.id().isEmpty()) {
-        held.computeIfAbsent(id, first -> raft.snapshots.take());
+      if (!wanted.id().isEmpty() || held.containsKey(id)) {
+        sendPage(request, id, wanted.number());
+      } else {
+        raft.captures.take("export " + id, List.of(), taken -> {
+          if (taken.succeeded()) {
+            held.put(id, taken.result());
+            sendPage(request, id, 0);
+          } else {
+            refuse(request, taken.cause());
+          }
+        });
       }
-      raft.host.setTimer("export " + id, Client.DEADLINE, () -> held.remove(id));
-      List<Piece> pieces = held.getOrDefault(id, List.of());
-      String text = pieces.isEmpty() ? "" : pieces.get(wanted.number()).text();
-      return Answer.done(PAGES.encode(new Page(id, pieces.size(), text)));
     } catch (RuntimeException failed) {
-      return Answer.refused("no backup was taken: " + failed.getMessage());
+      refuse(request, failed);
     }
+  }
+
+  private void sendPage(Request request, String id, int number) {
+    raft.host.setTimer("export " + id, Client.DEADLINE, () -> held.remove(id));
+    List<Piece> pieces = held.getOrDefault(id, List.of());
+    String text = pieces.isEmpty() ? "" : pieces.get(number).text();
+    send(request, Answer.done(PAGES.encode(new Page(id, pieces.size(), text))));
+  }
+
+  private void refuse(Request request, Throwable cause) {
+    send(request, Answer.refused("no backup was taken: " + cause.getMessage()));
+  }
+
+  private void send(Request request, Answer answer) {
+    raft.host.send(request.client(), answer.to(request, raft.position()));
   }
 
   // Operator

@@ -2,7 +2,9 @@ package dev.understudy.raft;
 
 import dev.understudy.storage.Command;
 import dev.understudy.storage.KeyValueStore;
+import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -12,6 +14,7 @@ import java.util.SortedMap;
  */
 public final class KeyValueMachine implements StateMachine<Command, String, List<Command.Put>> {
   private KeyValueStore store = new KeyValueStore();
+  private KeyValueStore frozen; // the store that has yet to be thawed; null if none has
 
   /** Creates an empty store. */
   public KeyValueMachine() {}
@@ -37,6 +40,37 @@ public final class KeyValueMachine implements StateMachine<Command, String, List
   public void restore(List<Command.Put> state) {
     store = new KeyValueStore();
     state.forEach(store::apply);
+  }
+
+  boolean isLarge() {
+    return store.isLarge();
+  }
+
+  /** Like {@link #snapshot} without the copy. Any thread may iterate over it until {@link #thaw}. */
+  List<Command.Put> freeze() {
+    frozen = store;
+    KeyValueStore content = store.freeze();
+    return new AbstractList<>() {
+      @Override
+      public Iterator<Command.Put> iterator() {
+        return content.puts().iterator();
+      }
+
+      @Override
+      public Command.Put get(int index) {
+        return content.puts().toList().get(index);
+      }
+
+      @Override
+      public int size() {
+        return (int) content.puts().count();
+      }
+    };
+  }
+
+  void thaw() {
+    frozen.thaw();
+    frozen = null;
   }
 
   SortedMap<String, String> data() {

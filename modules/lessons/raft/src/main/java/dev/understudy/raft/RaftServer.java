@@ -22,12 +22,14 @@ import dev.understudy.raft.ServerMessage.Release;
 import dev.understudy.raft.ServerMessage.ReleaseReply;
 import dev.understudy.raft.ServerMessage.TimeoutNow;
 import dev.understudy.raft.ServerMessage.Welcome;
+import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -89,6 +91,7 @@ public final class RaftServer extends RaftNode {
   final boolean isKeyValueStore;
   final Sessions sessions = new Sessions();
   final Snapshots snapshots = new Snapshots(this);
+  final Captures captures = new Captures(this);
   final CatchUp catchUp = new CatchUp(this);
   final Followers followers = new Followers(this);
   final Membership membership = new Membership(this);
@@ -105,7 +108,7 @@ public final class RaftServer extends RaftNode {
   // Volatile.
   private long syncedIndex; // the end of the log after the turn before this one
   private Duration currentAt; // when it last had all that its leader had committed; null if never
-  private boolean isSuspended; // it has met something that its release cannot read
+  boolean isSuspended; // it has met something that its release cannot read
 
   /** Creates a founder with the default options. */
   public RaftServer(StateMachine<?, ?, ?> machine) {
@@ -176,10 +179,11 @@ public final class RaftServer extends RaftNode {
   @Override
   protected Handlers handlers() {
     return super.handlers()
-        .membersOnly(RaftMessage.class, ServerMessage.class)
+        .membersOnly(RaftMessage.class, ServerMessage.class, Snapshots.Compacting.class)
         .on(ConnectionRefused.class, (member, hint) -> vacancy.onConnectionRefused(member))
         .on(InstallSnapshot.class, this::onInstallSnapshot)
         .on(InstallSnapshotReply.class, catchUp::onReply)
+        .on(Snapshots.Compacting.class, (member, hint) -> snapshots.onCompacting())
         .on(TimeoutNow.class, transfer::onTimeoutNow)
         .on(Confirm.class, reads::onConfirm)
         .on(ConfirmReply.class, reads::onReply)
@@ -295,7 +299,7 @@ public final class RaftServer extends RaftNode {
     reads.endOfTurn();
     catchUp.endOfTurn();
     digests.endOfTurn();
-    snapshots.endOfTurn(isSuspended);
+    snapshots.endOfTurn();
     if (!sessionName().equals(self())) { // only among processes does a folder outlive its cluster
       exports.noteCommitLater();
     }
@@ -462,6 +466,10 @@ public final class RaftServer extends RaftNode {
 
     void setTimer(String name, Duration delay, Runnable action) {
       RaftServer.this.setTimer(name, delay, action);
+    }
+
+    <T> void offload(Supplier<T> work, Consumer<AsyncResult<T>> then) {
+      RaftServer.this.offload(work, then);
     }
 
     boolean servesApplication() {

@@ -126,20 +126,21 @@ final class Releases {
         : Optional.empty();
   }
 
-  /** Names those of these members that could not read a state of this one; empty if all can. */
-  Optional<String> objectionToState(List<String> members, List<String> parts) {
-    return own == null
+  /** Names, on any thread, those of these members that could not read a state; empty if all can. */
+  Function<List<String>, Optional<String>> objectionToState(List<String> members) {
+    Table table = raft.isLeader() ? latest : committed;
+    return parts -> own == null
         ? Optional.empty()
-        : objection(members, Forms::state, () -> String.join("", parts), Optional.empty());
+        : objection(table, members, Forms::state, () -> String.join("", parts), Optional.empty());
   }
 
   /** Members with this one's form have its reason, if it has one. */
   private Optional<String> objection(
+      Table table,
       List<String> members,
       Function<Forms, String> kind,
       Supplier<String> json,
       Optional<String> here) {
-    Table table = raft.isLeader() ? latest : committed;
     SortedMap<String, String> reasons = new TreeMap<>();
     here.ifPresent(why -> reasons.put(raft.self(), why));
     for (String member : members) {
@@ -260,7 +261,7 @@ final class Releases {
     } catch (IllegalArgumentException unreadable) {
       here = Optional.of(unreadable.getMessage());
     }
-    return objection(raft.voters, Forms::commands, () -> json, here)
+    return objection(latest, raft.voters, Forms::commands, () -> json, here)
         .map(why -> "the command is refused, because " + why);
   }
 }

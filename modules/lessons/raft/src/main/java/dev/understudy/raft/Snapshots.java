@@ -2,15 +2,16 @@ package dev.understudy.raft;
 
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Position;
-import dev.understudy.cluster.ValueCodec;
 import dev.understudy.raft.RaftMessage.AppendEntries;
 import dev.understudy.raft.RaftMessage.Entry;
+import io.vertx.core.AsyncResult;
 import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * Log compaction (§7). Each member replaces the front of its log with a snapshot when it sees fit. A
@@ -24,14 +25,16 @@ final class Snapshots {
   /** The last entry that a snapshot covers, the members at that entry, and where the state begins. */
   record Header(Position last, Configuration members, int sessionParts) {}
 
+  /** Says that the sender is busy with a large snapshot. A hint, and not part of the protocol. */
+  record Compacting() {}
+
   /** A call that waits for a snapshot of this entry. */
   private record Demand(long index, Promise<Long> taken) {}
 
-  private static final ValueCodec<Header> HEADERS = ValueCodec.of(Header.class);
-  private static final ValueCodec<Sessions.Table> TABLES = ValueCodec.of(Sessions.Table.class);
   private static final int MOST_INTERVALS = 8; // for which a leader puts off a snapshot
   private static final int LONGEST_TAIL = 2 << 20; // bytes
   private static final int LARGE = 4 << 20; // bytes of a snapshot
+  private static final int MAX_IN_HEAP = 1 << 20; // bytes of a snapshot that the disk has too
   private static final int MAX_HELD = 64 << 20; // bytes of log that wait for a voter's upgrade
   private static final int MAX_DOUBLINGS = 6; // of the wait after a failure
   private static final String TOPIC = "snapshot";
@@ -42,13 +45,16 @@ final class Snapshots {
   private Position last = Position.NONE; // of the newest snapshot
   private long snapshotBytes;
   private long appliedBytes; // of the entries since then
-  private List<Piece> kept; // that snapshot, or the initial state; null in a key-value store
+  private List<Piece> kept; // that snapshot, or the initial state; null in a small store
+  private boolean isKeptTwice; // it is large, and in the heap until its file is written
 
   // Volatile.
   private final List<Demand> demands = new ArrayList<>();
   private boolean isOwed; // an attempt has failed, and none has succeeded since
   private int failures; // in a row
   private Duration failedAt = Duration.ZERO;
+  private Duration hintedAt = Duration.ZERO; // when this member last said that it is compacting
+  private Duration hintHeardAt; // when another one did; null if none has
 
   Snapshots(RaftServer raft) {
     this.raft = raft;
@@ -76,14 +82,35 @@ final class Snapshots {
     failures = 0;
   }
 
+  void onCompacting() {
+    hintHeardAt = raft.host.now();
+  }
+
   /** A suspended member may be between an entry and its withdrawal, so it takes no snapshot. */
-  void endOfTurn(boolean isSuspended) {
-    if (isSuspended) {
+  void endOfTurn() {
+    if (raft.isSuspended) {
       failDemands(raft.self() + " waits for its upgrade, and takes no snapshot");
-    } else if (!raft.log.isCompacting()) {
+    } else if (!isBusy()) {
+      if (isKeptTwice) {
+        kept = raft.log.storedSnapshot(Piece.class).orElse(kept);
+        isKeptTwice = false;
+      }
       demands.removeIf(it -> it.index() <= last.index() && it.taken().tryComplete(last.index()));
       compactIfDue();
     }
+    if (isBusy() && takesTurns() && !raft.isWithin(1, hintedAt)) {
+      hintedAt = raft.host.now();
+      raft.others.forEach(other -> raft.host.send(other, new Compacting()));
+    }
+  }
+
+  private boolean isBusy() {
+    return raft.captures.isBusy() || raft.log.isCompacting();
+  }
+
+  /** Members that compact at the same time compete for a majority's processors and disks. */
+  private boolean takesTurns() {
+    return snapshotBytes >= LARGE && (raft.isKeyValueStore || raft.machine.canFreeze());
   }
 
   /**
@@ -92,12 +119,13 @@ final class Snapshots {
    * that it gets, or it would start over indefinitely.
    */
   private void compactIfDue() {
-    // A large state holds up its member, so each one takes it at another entry.
+    // Each member takes a large snapshot at another entry, and waits a while if another one is busy.
     int rank = Math.max(0, raft.voters.indexOf(raft.self()));
     long large = snapshotBytes < LARGE ? snapshotBytes : snapshotBytes + snapshotBytes / 8 * rank;
     long interval = Math.max(raft.options.snapshotBytes(), large);
-    boolean isDue =
-        appliedBytes >= interval || raft.commitIndex - last.index() >= raft.options.snapshotEvery();
+    boolean yields = hintHeardAt != null && raft.isWithin(2 + rank, hintHeardAt);
+    boolean isDue = appliedBytes - (yields ? interval / 2 : 0) >= interval
+        || raft.commitIndex - last.index() >= raft.options.snapshotEvery();
     if (raft.commitIndex == last.index() || !(isDue || isOwed || !demands.isEmpty())) {
       return;
     }
@@ -105,34 +133,44 @@ final class Snapshots {
     long tail = Math.max(interval / 16, Math.min(interval / 4, snapshotBytes));
     long start = startOfTail(Math.min(tail, LONGEST_TAIL));
     boolean isOverdue = appliedBytes / MOST_INTERVALS >= interval;
-    if (isOverdue || !demands.isEmpty() || !raft.catchUp.isAwaited(start)) {
+    BooleanSupplier mayCompact =
+        () -> isOverdue || !demands.isEmpty() || !raft.catchUp.isAwaited(start);
+    if (mayCompact.getAsBoolean()) {
       List<String> readers = isOverdue && appliedBytes >= MAX_HELD ? List.of() : raft.voters;
-      attempt(readers).ifPresent(pieces -> {
-        raft.log.compact(start, pieces);
-        raft.catchUp.onCompacted();
-        continueAfter(pieces);
-      });
+      long covered = appliedBytes;
+      attempt(TOPIC, readers, taken -> taken.ifPresent(pieces -> {
+        // While it was encoded, the leader's snapshot may have come, or a follower that needs the log.
+        if (header(pieces).last().index() > last.index() && mayCompact.getAsBoolean()) {
+          raft.log.compact(start, pieces);
+          raft.catchUp.onCompacted();
+          continueAfter(pieces, appliedBytes - covered);
+        }
+      }));
     }
   }
 
-  /** A snapshot that these members can read. The log is whole, so a failure is only a delay. */
-  private Optional<List<Piece>> attempt(List<String> readers) {
+  /** Passes on a snapshot that these members can read, now or in a later turn, or none. */
+  private void attempt(String purpose, List<String> readers, Consumer<Optional<List<Piece>>> then) {
     if (failures > 0 && raft.isWithin(1 << Math.min(failures - 1, MAX_DOUBLINGS), failedAt)) {
-      return Optional.empty();
+      then.accept(Optional.empty());
+    } else {
+      raft.captures.take(purpose, readers, taken -> then.accept(noted(taken)));
     }
-    try {
-      List<Piece> pieces = take(readers);
+  }
+
+  /** The log is whole, so a failure is only a delay. */
+  private Optional<List<Piece>> noted(AsyncResult<List<Piece>> taken) {
+    if (taken.succeeded()) {
       settle();
-      return Optional.of(pieces);
-    } catch (IllegalStateException failure) {
+    } else {
       isOwed = true;
       failures++;
       failedAt = raft.host.now();
       raft.monitor.warn(
-          TOPIC, "keeps its log and will try a snapshot again: " + failure.getMessage());
-      failDemands(failure.getMessage());
-      return Optional.empty();
+          TOPIC, "keeps its log and will try a snapshot again: " + taken.cause().getMessage());
+      failDemands(taken.cause().getMessage());
     }
+    return Optional.ofNullable(taken.result());
   }
 
   private void settle() {
@@ -150,16 +188,31 @@ final class Snapshots {
    * A voter gets the snapshot that is kept. A new member should get one that names it. If no voter runs
    * its release, it must: only by the {@link Releases} in that one can it tell what it cannot read.
    */
-  Optional<List<Piece>> forFollower(String follower) {
-    Optional<List<Piece>> old = Optional.ofNullable(kept).filter(pieces -> last.index() > 0);
-    if (!raft.admission.isLearner(follower)) {
-      return old.or(() -> attempt(List.of(follower)));
-    } else if (!raft.releases.isCommitted(follower)) {
-      return Optional.empty();
+  void forFollower(String follower, Consumer<List<Piece>> send) {
+    boolean isLearner = raft.admission.isLearner(follower);
+    if (!isLearner && newest().isPresent()) {
+      send.accept(kept);
+    } else if (!isLearner || raft.releases.isCommitted(follower)) {
+      boolean isLikeVoter = !isLearner || raft.releases.isLikeVoter(follower);
+      attempt(
+          "for " + follower,
+          isLikeVoter ? List.of(follower) : List.of(),
+          taken -> (isLikeVoter ? taken.or(this::newest) : taken).ifPresent(send));
     }
-    return raft.releases.isLikeVoter(follower)
-        ? attempt(List.of(follower)).or(() -> old)
-        : attempt(List.of());
+  }
+
+  private Optional<List<Piece>> newest() {
+    return Optional.ofNullable(kept).filter(pieces -> last.index() > 0);
+  }
+
+  /** The file of these pieces is damaged or gone, so the next follower needs a new snapshot. */
+  @SuppressWarnings("ReferenceEquality") // equals would read the file
+  void onUnreadable(List<Piece> pieces, RuntimeException cause) {
+    if (pieces == kept) {
+      kept = null;
+      isOwed = true;
+      raft.monitor.warn(TOPIC, "takes a new snapshot; check this disk: " + cause.getMessage());
+    }
   }
 
   /** Keeps some entries that the snapshot covers, for followers that are only a little behind. */
@@ -172,38 +225,18 @@ final class Snapshots {
     return start;
   }
 
-  /** The state at commitIndex. Throws an IllegalStateException if it cannot be written. */
-  List<Piece> take() {
-    return take(List.of());
-  }
-
-  /** Without the sessions, a restored member would apply a retry again. */
-  private List<Piece> take(List<String> readers) {
-    int length = raft.options.batchBytes();
-    List<String> state = raft.machine.snapshot(length);
-    raft.releases.objectionToState(readers, state).ifPresent(why -> {
-      throw new IllegalStateException("the state is not stored yet, because " + why);
-    });
-    List<String> sessions = TABLES.encodeInParts(raft.sessions.table(), length);
-    Header header = new Header(raft.position(), raft.membership.committed(), sessions.size());
-    return Stream.of(List.of(HEADERS.encode(header)), raft.releases.pieces(), sessions, state)
-        .flatMap(List::stream)
-        .map(Piece::new)
-        .toList();
-  }
-
   static Header header(List<Piece> pieces) {
-    return HEADERS.decode(pieces.get(0).text());
+    return Captures.HEADERS.decode(pieces.get(0).text());
   }
 
   void keepInitialState() {
-    kept = raft.isKeyValueStore ? null : attempt(List.of()).orElse(null);
+    kept = raft.isKeyValueStore ? null : noted(raft.captures.takeNow(List.of())).orElse(null);
   }
 
   /** Continues from a snapshot of this member's disk. */
   void restore(List<Piece> pieces) {
     load(pieces);
-    continueAfter(pieces);
+    continueAfter(pieces, 0);
   }
 
   /** Continues from the leader's snapshot. One that cannot be read does not reach the disk. */
@@ -211,12 +244,13 @@ final class Snapshots {
     load(pieces);
     raft.log.replace(raft.commitIndex, pieces);
     settle();
-    continueAfter(pieces);
+    continueAfter(pieces, 0);
   }
 
   /** Goes back to the state after this entry; false if no snapshot is kept to begin with. */
   boolean rebuild(long index) {
-    if (kept != null) {
+    boolean isPossible = kept != null && !raft.isKeyValueStore;
+    if (isPossible) {
       restore(kept);
       while (raft.commitIndex < index) {
         Request request = raft.log.get(++raft.commitIndex).request();
@@ -225,7 +259,7 @@ final class Snapshots {
         }
       }
     }
-    return kept != null;
+    return isPossible;
   }
 
   private void load(List<Piece> pieces) {
@@ -236,16 +270,17 @@ final class Snapshots {
     raft.releases.checkState(header.members(), state);
     raft.machine.restore(state);
     raft.sessions.restore(
-        TABLES.decodeParts(texts.subList(sessions, sessions + header.sessionParts())));
+        Captures.TABLES.decodeParts(texts.subList(sessions, sessions + header.sessionParts())));
     raft.commitIndex = header.last().index();
   }
 
-  private void continueAfter(List<Piece> pieces) {
+  private void continueAfter(List<Piece> pieces, long bytesSince) {
     Header header = header(pieces);
     last = header.last();
-    kept = raft.isKeyValueStore ? null : pieces;
     snapshotBytes = pieces.stream().mapToLong(piece -> piece.text().length()).sum();
-    appliedBytes = 0;
+    isKeptTwice = snapshotBytes > MAX_IN_HEAP;
+    kept = raft.isKeyValueStore && !isKeptTwice ? null : pieces;
+    appliedBytes = bytesSince;
     raft.membership.beginAt(last.index(), header.members());
   }
 

@@ -27,6 +27,15 @@ public interface StateMachine<C, R, S> {
   /** The whole state. It is encoded before the next command, so it need not be a copy. */
   S snapshot();
 
+  /**
+   * True if nothing ever changes what {@link #snapshot} has returned: it is immutable, or a copy of a
+   * collection of immutable values. It is then encoded on another thread while commands continue,
+   * which a state of more than a few megabytes needs. The answer must always be the same.
+   */
+  default boolean isSnapshotImmutable() {
+    return false;
+  }
+
   /** Replaces the whole state. The machine may keep the argument and change its collections. */
   void restore(S state);
 

@@ -6,8 +6,10 @@ import dev.understudy.replication.Snapshot.Chunk;
 import dev.understudy.replication.reads.ReadHost;
 import dev.understudy.replication.reads.ReadRules;
 import dev.understudy.replication.reads.Serving;
+import io.vertx.core.AsyncResult;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -126,6 +128,15 @@ public abstract class HostNode extends Node {
      */
     public boolean compact(Snapshot snapshot) {
       return compactLog(snapshot.index(), snapshot.chunks());
+    }
+
+    <T> void offload(Supplier<T> work, Consumer<AsyncResult<T>> then) {
+      HostNode.this.offload(work, then);
+    }
+
+    /** The place of this node among the members in the order of their names, from 0. */
+    long rank() {
+      return peers().stream().filter(peer -> peer.compareTo(self()) < 0).count();
     }
 
     /** Replaces the whole durable log by a snapshot, and removes what was staged. */

@@ -59,6 +59,7 @@ public final class ReplicaData {
 
   // Volatile, because the leader says it again, and the log is applied again.
   private Snapshot next; // will replace the front; null if none was taken
+  private boolean isTaking; // a large one, on another thread
   private long committed;
   private long
       promised; // what this replica committed as a leader in a mode that promises to keep it
@@ -248,7 +249,7 @@ public final class ReplicaData {
    */
   public void shorten(boolean isAwaited) {
     int most = isAwaited ? 2 * bounds.mostEntries() : bounds.mostEntries();
-    boolean isLong = log.length() > most && (front == null || log.length() > front.parts());
+    boolean isLong = log.length() > most && (front == null || log.length() > staggered(front.parts()));
     long mostCharacters = isAwaited ? 2 * mostLogCharacters() : mostLogCharacters();
     isLong |= log.characters() > mostCharacters;
     if (next == null && isLong && 2 * (applied - log.base()) > log.length()) {
@@ -268,7 +269,12 @@ public final class ReplicaData {
 
   /** The log may be as large as the snapshot, so snapshots cost no more than the writes between them. */
   private long mostLogCharacters() {
-    return Math.max(MOST_LOG_CHARACTERS, front == null ? 0 : front.characters());
+    return Math.max(MOST_LOG_CHARACTERS, front == null ? 0 : staggered(front.characters()));
+  }
+
+  /** Replicas have the same log, so each needs a limit of its own to take a large snapshot alone. */
+  private long staggered(long limit) {
+    return front.characters() < MOST_LOG_CHARACTERS ? limit : limit + limit / 8 * host.rank();
   }
 
   /** Whether the log is far beyond its limit, and has to wait for a commit before it can shrink. */
@@ -277,9 +283,29 @@ public final class ReplicaData {
   }
 
   private void take() {
-    if (applied > log.base()) {
-      next = Snapshot.of(store, applied, log.epochAt(applied), bounds.mostCharacters());
+    if (applied <= log.base() || isTaking) {
+      return;
     }
+    long index = applied;
+    long epoch = log.epochAt(index);
+    if (!store.isLarge()) {
+      next = Snapshot.of(store, index, epoch, bounds.mostCharacters());
+      return;
+    }
+    ExactlyOnceStore source = store;
+    ExactlyOnceStore frozen = source.freeze();
+    isTaking = true;
+    host.offload(() -> Snapshot.of(frozen, index, epoch, bounds.mostCharacters()), taken -> {
+      isTaking = false;
+      source.thaw();
+      if (taken.cause() instanceof Error fatal) {
+        throw fatal;
+      } else if (taken.failed()) {
+        throw new IllegalStateException("no snapshot: " + taken.cause(), taken.cause());
+      } else if (store == source) { // otherwise entries that it covers may have been cut
+        next = taken.result();
+      }
+    });
   }
 
   /**

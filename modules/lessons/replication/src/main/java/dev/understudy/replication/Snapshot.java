@@ -76,17 +76,13 @@ public final class Snapshot {
 
   private final Stamp stamp;
   private final List<Chunk> chunks;
+  private long characters = -1; // until it is asked for: a receiver makes a snapshot per chunk
   private final long parts;
-  private final long characters;
 
   private Snapshot(Stamp stamp, List<Chunk> chunks) {
     this.stamp = stamp;
     this.chunks = List.copyOf(chunks);
     parts = chunks.stream().mapToLong(chunk -> chunk.parts().size()).sum();
-    characters = chunks.stream()
-        .flatMap(chunk -> chunk.parts().stream())
-        .mapToLong(Snapshot::length)
-        .sum();
   }
 
   /**
@@ -103,7 +99,9 @@ public final class Snapshot {
     Stamp stamp = new Stamp(index, epoch, cutter.chunks.size(), store.stateHash());
     List<Chunk> chunks = new ArrayList<>();
     cutter.chunks.forEach(parts -> chunks.add(new Chunk(stamp, chunks.size(), parts)));
-    return new Snapshot(stamp, chunks);
+    Snapshot snapshot = new Snapshot(stamp, chunks);
+    snapshot.measure(); // on this thread, which may have more time than an event loop
+    return snapshot;
   }
 
   /** Restores a snapshot from its chunks. */
@@ -128,7 +126,17 @@ public final class Snapshot {
 
   /** The approximate number of characters that it takes to send it. */
   long characters() {
+    if (characters < 0) {
+      measure();
+    }
     return characters;
+  }
+
+  private void measure() {
+    characters = chunks.stream()
+        .flatMap(chunk -> chunk.parts().stream())
+        .mapToLong(Snapshot::length)
+        .sum();
   }
 
   /** The approximate number of keys and clients in it, rounded up. */

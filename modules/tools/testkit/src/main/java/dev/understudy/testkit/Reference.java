@@ -20,6 +20,7 @@ final class Reference<C, R, S> {
   private static final String UNCHANGED = "SM3 a read-only or refused command changes nothing";
   private static final String REPLACED = "SM5 restore replaces the whole state";
   private static final String COMPLETE = "SM6 a snapshot holds the whole state";
+  private static final String IMMUTABLE = "SM9 no command changes an immutable snapshot";
   private static final String ADVICE =
       ". Does apply use only its command, and do snapshot and restore cover the whole state?";
 
@@ -46,8 +47,14 @@ final class Reference<C, R, S> {
 
   /** Applies the next command, and compares with the cluster's result or refusal. */
   void checkAnswer(C command, Future<R> answer) {
-    S before = copy(states, machine.snapshot());
+    S returned = machine.snapshot();
+    S before = copy(states, returned);
     Future<R> expected = apply(machine, copy(commands, command));
+    unless(
+        !machine.isSnapshotImmutable() || Codecs.isSame(states, before, returned),
+        IMMUTABLE,
+        () -> command + " changed the snapshot " + before + " to " + returned
+            + ". Return a copy from snapshot, or false from isSnapshotImmutable");
     S after = machine.snapshot();
     boolean mayChange = expected.succeeded() && !machine.isReadOnly(command);
     unless(
