@@ -12,6 +12,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.WorkerExecutor;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.EventBus;
 import java.nio.file.Path;
@@ -298,6 +299,13 @@ final class LocalWorld implements ClusterWorld {
     public boolean tryFail(Throwable cause) {
       return result.completeExceptionally(cause);
     }
+  }
+
+  /** Has a thread of its own, because the syncs need the few workers. */
+  @Override
+  public <T> Future<T> offload(Vertx home, Supplier<T> work) {
+    WorkerExecutor worker = home.createSharedWorkerExecutor("understudy-offload", 1, 1, TimeUnit.HOURS);
+    return worker.executeBlocking(work::get, false).andThen(done -> worker.close());
   }
 
   @Override

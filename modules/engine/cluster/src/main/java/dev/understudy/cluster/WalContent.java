@@ -75,6 +75,15 @@ final class WalContent {
     return done(PIECE, value);
   }
 
+  static boolean isPiece(Buffer record) {
+    return record.getByte(0) == PIECE;
+  }
+
+  /** Decodes what {@link #piece} wrote. */
+  <R> R readPiece(Buffer record, Class<R> type) {
+    return codec.decode(valueOf(record), type);
+  }
+
   /** Encodes that the last {@code pieces} records replace all entries up to this index. */
   static Buffer end(long index, int pieces) {
     return Buffer.buffer().appendByte(REPLACED).appendLong(index).appendInt(pieces);

@@ -25,6 +25,8 @@ import java.util.stream.Stream;
  * without doing anything.
  */
 public final class RealDisk implements Disk {
+  private static final int LARGE = 1 << 20; // bytes
+
   private final Vertx vertx;
   private final Path folder;
   private final Path known; // the nearest parent folder that already existed
@@ -68,9 +70,23 @@ public final class RealDisk implements Disk {
     return Files.exists(path(name));
   }
 
+  /** POSIX frees the blocks of a file when it is last closed, so a worker does that for a large one. */
   @Override
   public void delete(String name) {
-    unchecked(() -> Files.deleteIfExists(path(name)));
+    Path file = path(name);
+    boolean isPosix = file.getFileSystem().supportedFileAttributeViews().contains("posix");
+    boolean isSlow = isPosix && Files.isReadable(file) && file.toFile().length() > LARGE;
+    FileChannel held = isSlow ? unchecked(() -> FileChannel.open(file)) : null;
+    try {
+      unchecked(() -> Files.deleteIfExists(file));
+    } finally {
+      if (held != null) {
+        offTheLoop(vertx, () -> {
+          held.close();
+          return null;
+        });
+      }
+    }
   }
 
   @Override

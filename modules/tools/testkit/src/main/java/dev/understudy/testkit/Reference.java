@@ -20,7 +20,7 @@ final class Reference<C, R, S> {
   private static final String UNCHANGED = "SM3 a read-only or refused command changes nothing";
   private static final String REPLACED = "SM5 restore replaces the whole state";
   private static final String COMPLETE = "SM6 a snapshot holds the whole state";
-  private static final String IMMUTABLE = "SM9 no command changes an immutable snapshot";
+  private static final String IMMUTABLE = "SM10 no command changes an immutable snapshot";
   private static final String ADVICE =
       ". Does apply use only its command, and do snapshot and restore cover the whole state?";
 
