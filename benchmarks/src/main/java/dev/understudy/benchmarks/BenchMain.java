@@ -53,6 +53,7 @@ public final class BenchMain {
       case "replication" -> new ReplicationRun(effort, System.out::println).run();
       case "failover" -> new FailoverRun(effort, System.out::println).run();
       case "endurance" -> EnduranceReport.measure(effort, System.out::println);
+      case "snapshot" -> SnapshotReport.measure(effort, System.out::println);
       case "storage" -> new StorageRun(effort, System.out::println).run();
       case "simulator" -> new SimulatorRun(effort, System.out::println).run();
       case "crdt" -> new CrdtRun(effort, Merge.all(), peers, data, System.out::println).run();

@@ -54,6 +54,8 @@ final class Results {
       describe(checker.machine() + "; before: " + checker.warmUp(), checker.table());
     } else if (report instanceof CrdtReport crdt) {
       describe(crdt.machine(), crdt.table(), crdt.ratioTable());
+    } else if (report instanceof SnapshotReport snapshot) {
+      describe(snapshot.machine(), snapshot.table());
     } else if (report instanceof FailoverReport failover) {
       describe(failover.machine(), failover.table(), failover.ratioTable());
     } else if (report instanceof EnduranceReport endurance) {

@@ -12,7 +12,9 @@ import dev.understudy.storage.UnsyncedLoss;
 import dev.understudy.storage.WriteAheadLog;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +62,52 @@ class WalJournalTest extends JournalContract {
     assertThat(found.start()).isEqualTo(1);
     assertThat(found.snapshot(Weight.class)).containsExactly(new Weight(1));
     assertThat(found.log(Größe.class)).containsExactly(new Größe(2));
+  }
+
+  @Test
+  @DisplayName("A snapshot can be read from its file, in any order, while it is that of the log")
+  void stored() {
+    Journal journal = newSlowJournal();
+    journal.save(new Größe(7));
+    journal.append(new Größe(1));
+    journal.append(new Größe(2));
+    syncs.finish(journal.flush());
+    List<Weight> pieces = LongStream.range(0, 200).mapToObj(Weight::new).toList();
+    Future<Void> compacted = journal.compact(1, pieces);
+    assertThat(journal.stored(Weight.class)).isEmpty();
+    syncs.finish(compacted);
+    List<Weight> first = journal.stored(Weight.class).orElseThrow();
+    assertThat(first.get(199)).isEqualTo(new Weight(199));
+    assertThat(first).isEqualTo(pieces);
+
+    syncs.finish(journal.compact(2, pieces.subList(50, 200))); // into a file of the same name
+    assertThatThrownBy(() -> first.get(0)).hasMessageContaining("no longer on the disk");
+    slow.crash();
+    syncs.finish(journal.open());
+    assertThat(journal.stored(Weight.class)).contains(pieces.subList(50, 200));
+
+    journal.replace(2, List.of(new Weight(9)));
+    assertThat(journal.stored(Weight.class)).isEmpty();
+    syncs.finish(journal.flush());
+    slow.crash();
+    assertThat(syncs.finish(journal.open()).snapshot(Weight.class)).containsExactly(new Weight(9));
+    assertThat(journal.stored(Weight.class)).isEmpty();
+  }
+
+  record Text(String text) {}
+
+  @Test
+  @DisplayName("A large turn is synced in portions, and is durable only with the last one")
+  void portions() {
+    Journal journal = new WalJournal(slow, new RecordCodec(), loss -> slow.crash()).gathering();
+    syncs.finish(journal.open());
+    List<Text> pieces = Collections.nCopies(5, new Text("x".repeat(1 << 20)));
+    journal.replace(9, pieces);
+    Future<Void> flushed = journal.flush();
+    assertThat(slow.used()).isLessThan(5 << 20);
+    syncs.finish(flushed);
+    slow.crash();
+    assertThat(syncs.finish(journal.open()).snapshot(Text.class)).isEqualTo(pieces);
   }
 
   @Test

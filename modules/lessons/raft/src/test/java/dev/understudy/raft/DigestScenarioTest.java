@@ -22,6 +22,7 @@ class DigestScenarioTest {
   static final class Fees implements StateMachine<String, Void, Map<String, Integer>> {
     private final int fee;
     private Map<String, Integer> owed;
+    private boolean isCopied;
 
     Fees(int fee, Map<String, Integer> owed) {
       this.fee = fee;
@@ -39,7 +40,12 @@ class DigestScenarioTest {
 
     @Override
     public Map<String, Integer> snapshot() {
-      return owed;
+      return isCopied ? new TreeMap<>(owed) : owed;
+    }
+
+    @Override
+    public boolean isSnapshotImmutable() {
+      return isCopied;
     }
 
     @Override
@@ -53,6 +59,27 @@ class DigestScenarioTest {
 
   @AutoClose
   private final Cluster cluster = Cluster.simulated(1);
+
+  @ParameterizedTest
+  @ValueSource(strings = {"oslo", "riga", "bern", "none"})
+  @DisplayName("States that are hashed on another thread are compared too, while writes continue")
+  void immutable(String odd) {
+    Map<String, RaftServer> servers = new TreeMap<>();
+    for (String name : List.of("oslo", "riga", "bern")) {
+      Fees fees = new Fees(name.equals(odd) ? 2 : 1, new TreeMap<>());
+      fees.isCopied = true;
+      servers.put(name, new RaftServer(fees, QUICK));
+    }
+    cluster.startEach(servers::get, "oslo", "riga", "bern");
+    RaftClient<String, Void> client = RaftClient.of(Fees.class, cluster.client("alice"));
+    while (cluster.now().toSeconds() < 3) {
+      cluster.await(client.submit("ada"));
+    }
+    String leader = cluster.awaitLeader();
+    servers.forEach((name, server) -> assertThat(server.health().warnings().isEmpty())
+        .as(name)
+        .isEqualTo(odd.equals("none") || !(name.equals(odd) || name.equals(leader) || leader.equals(odd))));
+  }
 
   @ParameterizedTest
   @ValueSource(strings = {"oslo", "riga", "bern"})

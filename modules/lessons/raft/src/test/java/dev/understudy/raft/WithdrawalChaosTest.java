@@ -11,7 +11,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class WithdrawalChaosTest {
   /**
@@ -21,9 +22,11 @@ class WithdrawalChaosTest {
   private static final class Numbers implements StateMachine<Integer, Integer, List<Integer>> {
     private final Set<Integer> tried = new TreeSet<>();
     private final BooleanSupplier isFirst;
+    private final boolean isCopied;
     private List<Integer> numbers = new ArrayList<>();
 
-    Numbers(BooleanSupplier isFirst) {
+    Numbers(boolean isCopied, BooleanSupplier isFirst) {
+      this.isCopied = isCopied;
       this.isFirst = isFirst;
     }
 
@@ -38,7 +41,12 @@ class WithdrawalChaosTest {
 
     @Override
     public List<Integer> snapshot() {
-      return numbers;
+      return isCopied ? List.copyOf(numbers) : numbers;
+    }
+
+    @Override
+    public boolean isSnapshotImmutable() {
+      return isCopied;
     }
 
     @Override
@@ -49,14 +57,15 @@ class WithdrawalChaosTest {
 
   private static final int SEEDS = Integer.getInteger("understudy.chaos.seeds", 20);
 
-  @Test
+  @ParameterizedTest(name = "snapshots on another thread: {0}")
+  @ValueSource(booleans = {false, true})
   @DisplayName("With crashes and partitions, all members have exactly the commands that succeeded")
-  void agreement() {
+  void agreement(boolean isCopied) {
     long withdrawn = 0;
     for (int seed = 1; seed <= SEEDS; seed++) {
       try (Shelves shop =
-          new Shelves(seed, seed % 2 == 0 ? 6 : 40, () -> new Numbers(() -> false))) {
-        withdrawn += play(shop, new Random(seed));
+          new Shelves(seed, seed % 2 == 0 ? 6 : 40, () -> new Numbers(isCopied, () -> false))) {
+        withdrawn += play(shop, isCopied, new Random(seed));
       } catch (RuntimeException | AssertionError failure) {
         throw new AssertionError("seed " + seed + ": " + failure.getMessage(), failure);
       }
@@ -66,11 +75,11 @@ class WithdrawalChaosTest {
         .isBetween(6L * SEEDS, 12L * SEEDS - 1);
   }
 
-  private static long play(Shelves shop, Random random) {
+  private static long play(Shelves shop, boolean isCopied, Random random) {
     for (String name : VOTERS) {
       shop.restart(
           name,
-          () -> new Numbers(() -> {
+          () -> new Numbers(isCopied, () -> {
             RaftServer server = shop.nodes.get(name);
             return server.isLeader() && server.hasCommittedInTerm();
           }));

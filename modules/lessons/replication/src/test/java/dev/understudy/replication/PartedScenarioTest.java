@@ -68,6 +68,37 @@ class PartedScenarioTest extends WithReplicas {
     expectAside();
   }
 
+  @Test
+  @DisplayName("A large snapshot is dropped if entries in it are cut while it is taken")
+  void cutWhileTaken() {
+    cluster.start(
+        () -> new Bounded(Mode.ASYNC, new LogBounds(40, 0, 1 << 16, 4)),
+        "athens",
+        "byzantium",
+        "cyrene");
+    operator = cluster.join("operator", new Operator());
+    alice = cluster.client("alice");
+    bob = cluster.client("bob");
+    for (int i = 0; i < 11; i++) {
+      cluster.await(bob.put("ballast " + i, "x".repeat(100_000)));
+    }
+    cluster.runFor(ofMillis(100));
+    cluster.partition("athens alice", "byzantium cyrene operator bob");
+    leader = cluster.await(operator.promoteAfter(ofMillis(10)));
+    write(bob, 5);
+    write(alice, 32);
+    assertThat(state("athens").logStart()).as("it takes 400 ms").isZero();
+    cluster.heal();
+    write(bob, 50);
+    cluster.runFor(ofSeconds(2));
+    assertThat(state(leader).logStart()).isPositive();
+    cluster.crash("athens");
+    cluster.restart("athens");
+    cluster.runFor(ofSeconds(1));
+    assertThat(state("athens").content()).isEqualTo(state(leader).content());
+    assertThat(cluster.setAside("athens").toString()).doesNotContain("given-up");
+  }
+
   /**
    * From now on a write needs a majority; then all members except athens and the leader are down.
    */

@@ -42,6 +42,7 @@ import picocli.CommandLine.Parameters;
       "  checker      the time to check a history",
       "  etcd         real processes, against the etcd on the PATH (9 min)",
       "  endurance    heap, disk and restart time of members in a long run (10 min)",
+      "  snapshot     the longest wait while processes take snapshots of 200 MB (3 min)",
       "",
       "The checker judges the histories in docs/histories, and those of porcupine/verdicts.csv in"
           + " the folder that UNDERSTUDY_DATA names; crdt replays traces/automerge-paper.json.gz"
@@ -68,14 +69,15 @@ final class BenchCommand implements Callable<Integer> {
       "checker",
       "etcd",
       "endurance",
+      "snapshot",
       "replication-disk");
 
   /** Here the benchmark's JVM is only a client, which shares the processors with the members. */
-  private static final List<String> OF_PROCESSES = List.of("etcd", "endurance");
+  private static final List<String> OF_PROCESSES = List.of("etcd", "endurance", "snapshot");
 
   @Parameters(
       paramLabel = "PART",
-      description = "what to measure; all but etcd, endurance and replication-disk unless given")
+      description = "what to measure; all but etcd, endurance, snapshot and replication-disk unless given")
   private List<String> parts = List.of();
 
   @Option(names = "--quick", description = "measure less: about six minutes in all, rough figures")

@@ -52,6 +52,25 @@ class MachineChaosTest {
   }
 
   @Test
+  @DisplayName("A snapshot that is declared immutable must be so")
+  void immutable() {
+    class Boasting extends Numbers {
+      @Override
+      public boolean isSnapshotImmutable() {
+        return true;
+      }
+    }
+    class Copying extends Boasting {
+      @Override
+      public List<Integer> snapshot() {
+        return List.copyOf(numbers);
+      }
+    }
+    catches("SM10", Boasting::new);
+    chaos(Copying::new).run(2);
+  }
+
+  @Test
   @Tag("thorough")
   @DisplayName("A broken invariant is shrunk to the one command that breaks it")
   void shrinks() {
