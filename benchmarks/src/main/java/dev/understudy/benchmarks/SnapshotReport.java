@@ -41,7 +41,8 @@ record SnapshotReport(String schema, boolean quick, Machine machine, List<Row> r
         .peek(protocol -> progress.accept("snapshot: " + protocol))
         .map(protocol -> measure(protocol, effort.isQuick() ? 50_000 : 200_000))
         .toList();
-    return new SnapshotReport("understudy-bench-snapshot-1", effort.isQuick(), Machine.here(), rows);
+    return new SnapshotReport(
+        "understudy-bench-snapshot-1", effort.isQuick(), Machine.here(), rows);
   }
 
   private static Row measure(String protocol, int keys) {
@@ -49,7 +50,8 @@ record SnapshotReport(String schema, boolean quick, Machine machine, List<Row> r
     Path data = scratch.make();
     ClusterFile file = ClusterFile.local(protocol, LocalCluster.TIMEOUT, NAMES, 1);
     file.write(data);
-    Function<String, List<String>> command = name -> Program.server(SnapshotReport.class).with(data.toString(), name).command();
+    Function<String, List<String>> command =
+        name -> Program.server(SnapshotReport.class).with(data.toString(), name).command();
     try (var members = new ProcessCluster(data, file, command)) {
       members.startAll();
       try (var here = DistributedCluster.connect(data, Duration.ofSeconds(30))) {
@@ -88,14 +90,17 @@ record SnapshotReport(String schema, boolean quick, Machine machine, List<Row> r
   /** A member, as in {@code ./lab cluster start}. It ends with the benchmark. */
   public static void main(String[] arguments) {
     Path data = Path.of(arguments[0]);
-    var member = new StoreMember(data, StoreMember.options(data, arguments[1], ClusterFile.read(data)));
+    var member =
+        new StoreMember(data, StoreMember.options(data, arguments[1], ClusterFile.read(data)));
     member.process().endingWith(System.in);
     System.err.println(member.run(() -> System.out.println(ProcessCluster.READY)));
     System.exit(0);
   }
 
   private static List<Long> terms(ProcessCluster members) {
-    return NAMES.stream().map(name -> members.member(name).status().orElseThrow().term()).toList();
+    return NAMES.stream()
+        .map(name -> members.member(name).status().orElseThrow().term())
+        .toList();
   }
 
   private static final class Waits {
@@ -104,20 +109,28 @@ record SnapshotReport(String schema, boolean quick, Machine machine, List<Row> r
 
     void look(Path data, long now) {
       NAMES.stream()
-          .flatMap(name -> Stream.of(data.resolve(name).resolve("journal").toFile().listFiles()))
+          .flatMap(
+              name -> Stream.of(data.resolve(name).resolve("journal").toFile().listFiles()))
           .filter(file -> file.getName().endsWith(".snap.tmp"))
           .map(file -> snapshots.computeIfAbsent(file, first -> new TreeSet<>()))
-          .forEach(seconds -> LongStream.rangeClosed(now - ENCODING, now + 1).forEach(seconds::add));
+          .forEach(
+              seconds -> LongStream.rangeClosed(now - ENCODING, now + 1).forEach(seconds::add));
     }
 
     Row row(String protocol, boolean termChanged) {
-      List<Double> during = snapshots.values().stream().map(its -> max(its::contains)).toList();
-      double otherwise = max(second -> snapshots.values().stream().noneMatch(its -> its.contains(second)));
+      List<Double> during =
+          snapshots.values().stream().map(its -> max(its::contains)).toList();
+      double otherwise =
+          max(second -> snapshots.values().stream().noneMatch(its -> its.contains(second)));
       return new Row(protocol, Figure.of(during), otherwise, termChanged);
     }
 
     private double max(Predicate<Long> counts) {
-      return longest.keySet().stream().filter(counts).mapToDouble(longest::get).max().orElse(0);
+      return longest.keySet().stream()
+          .filter(counts)
+          .mapToDouble(longest::get)
+          .max()
+          .orElse(0);
     }
   }
 

@@ -135,7 +135,8 @@ final class WalJournal implements Journal {
 
   private Stored placeIn(List<Buffer> snapshot) {
     List<SnapshotFile> files = journal.snapshotFiles();
-    long first = snapshot.stream().takeWhile(record -> !WalContent.isPiece(record)).count();
+    long first =
+        snapshot.stream().takeWhile(record -> !WalContent.isPiece(record)).count();
     long count = snapshot.stream().filter(WalContent::isPiece).count();
     return count == 0 ? null : new Stored(files.get(files.size() - 1), (int) first, (int) count);
   }
@@ -304,7 +305,9 @@ final class WalJournal implements Journal {
         writeSnapshot();
       } else {
         front = null;
-        stored = done.failed() ? null : new Stored(done.result(), first, written.records().size());
+        stored = done.failed()
+            ? null
+            : new Stored(done.result(), first, written.records().size());
       }
       written.written().handle(done.mapEmpty());
     });

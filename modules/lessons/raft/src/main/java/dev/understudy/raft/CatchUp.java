@@ -67,8 +67,9 @@ final class CatchUp {
       raft.snapshots.forFollower(follower, pieces -> {
         if (isWaiting(follower)) { // a new snapshot may have taken some turns
           behind.add(follower);
-          read(follower, pieces, 0).ifPresent(header -> 
-              send(follower, new Outgoing(Snapshots.header(List.of(header)).last(), pieces, 0)));
+          read(follower, pieces, 0)
+              .ifPresent(header -> send(
+                  follower, new Outgoing(Snapshots.header(List.of(header)).last(), pieces, 0)));
         }
       });
     }
@@ -109,9 +110,11 @@ final class CatchUp {
     Position last = snapshot.last();
     int offset = snapshot.received();
     boolean done = offset + 1 == snapshot.pieces().size();
-    read(follower, snapshot.pieces(), offset).ifPresent(piece -> raft.host.send(
-        follower,
-        new InstallSnapshot(raft.currentTerm, last.index(), last.epoch(), offset, piece.text(), done)));
+    read(follower, snapshot.pieces(), offset)
+        .ifPresent(piece -> raft.host.send(
+            follower,
+            new InstallSnapshot(
+                raft.currentTerm, last.index(), last.epoch(), offset, piece.text(), done)));
   }
 
   /** A repeated reply is ignored, or every duplicate would double the messages from then on. */

@@ -48,7 +48,11 @@ final class Digests {
   void endOfTurn() {
     answerIfAt(raft.commitIndex);
     List.copyOf(differing).stream().filter(member -> !isCompared(member)).forEach(this::clear);
-    if (raft.isLeader() && !raft.isKeyValueStore && !raft.others.isEmpty() && !isHashing && isDue()) {
+    if (raft.isLeader()
+        && !raft.isKeyValueStore
+        && !raft.others.isEmpty()
+        && !isHashing
+        && isDue()) {
       sentAt = raft.host.now();
       sentIndex = raft.commitIndex;
       if (raft.machine.canFreeze()) {

@@ -119,7 +119,8 @@ final class Snapshots {
    * that it gets, or it would start over indefinitely.
    */
   private void compactIfDue() {
-    // Each member takes a large snapshot at another entry, and waits a while if another one is busy.
+    // Each member takes a large snapshot at another entry, and waits a while if another one is
+    // busy.
     int rank = Math.max(0, raft.voters.indexOf(raft.self()));
     long large = snapshotBytes < LARGE ? snapshotBytes : snapshotBytes + snapshotBytes / 8 * rank;
     long interval = Math.max(raft.options.snapshotBytes(), large);
@@ -138,14 +139,18 @@ final class Snapshots {
     if (mayCompact.getAsBoolean()) {
       List<String> readers = isOverdue && appliedBytes >= MAX_HELD ? List.of() : raft.voters;
       long covered = appliedBytes;
-      attempt(TOPIC, readers, taken -> taken.ifPresent(pieces -> {
-        // While it was encoded, the leader's snapshot may have come, or a follower that needs the log.
-        if (header(pieces).last().index() > last.index() && mayCompact.getAsBoolean()) {
-          raft.log.compact(start, pieces);
-          raft.catchUp.onCompacted();
-          continueAfter(pieces, appliedBytes - covered);
-        }
-      }));
+      attempt(
+          TOPIC,
+          readers,
+          taken -> taken.ifPresent(pieces -> {
+            // While it was encoded, the leader's snapshot may have come, or a follower that needs
+            // the log.
+            if (header(pieces).last().index() > last.index() && mayCompact.getAsBoolean()) {
+              raft.log.compact(start, pieces);
+              raft.catchUp.onCompacted();
+              continueAfter(pieces, appliedBytes - covered);
+            }
+          }));
     }
   }
 

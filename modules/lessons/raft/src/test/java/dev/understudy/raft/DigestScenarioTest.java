@@ -78,7 +78,8 @@ class DigestScenarioTest {
     String leader = cluster.awaitLeader();
     servers.forEach((name, server) -> assertThat(server.health().warnings().isEmpty())
         .as(name)
-        .isEqualTo(odd.equals("none") || !(name.equals(odd) || name.equals(leader) || leader.equals(odd))));
+        .isEqualTo(odd.equals("none")
+            || !(name.equals(odd) || name.equals(leader) || leader.equals(odd))));
   }
 
   @ParameterizedTest

@@ -57,7 +57,8 @@ class LargeSnapshotScenarioTest {
   /** A command that is lost or applied twice shows in the value. */
   private void write(int times) {
     for (int i = 0; i < times; i++, written++) {
-      assertThat(cluster.await(alice.execute(new Command.Append("tally", "|"))).isOk()).isTrue();
+      assertThat(cluster.await(alice.execute(new Command.Append("tally", "|"))).isOk())
+          .isTrue();
     }
   }
 
@@ -124,7 +125,8 @@ class LargeSnapshotScenarioTest {
   }
 
   @Test
-  @DisplayName("A lagging follower gets the snapshot on the disk, and drops the one it was encoding")
+  @DisplayName(
+      "A lagging follower gets the snapshot on the disk, and drops the one it was encoding")
   void fromDisk() {
     start(11, OPTIONS);
     long index = leaveBehind();
@@ -162,7 +164,8 @@ class LargeSnapshotScenarioTest {
       write(1);
     }
     assertThat(added.cause()).isNull();
-    assertThat(Snapshots.header(backup.result()).last().index()).isGreaterThanOrEqualTo(acknowledged);
+    assertThat(Snapshots.header(backup.result()).last().index())
+        .isGreaterThanOrEqualTo(acknowledged);
     expectAllWrites("delphi");
   }
 
@@ -170,11 +173,13 @@ class LargeSnapshotScenarioTest {
   @DisplayName("Members whose snapshots are due at the same entry take them one after the other")
   void turns() {
     start(43, OPTIONS.withSnapshotBytes(6 << 20));
-    List<Long> first = VOTERS.stream().map(name -> cluster.await(nodes.get(name).snapshot())).toList();
-    cluster.afterEachTurn(() ->
-        assertThat(nodes.values().stream().filter(node -> node.captures.isBusy()).count())
-            .isLessThanOrEqualTo(1));
-    while (VOTERS.stream().anyMatch(name -> first.contains(nodes.get(name).snapshots.last().index()))) {
+    List<Long> first =
+        VOTERS.stream().map(name -> cluster.await(nodes.get(name).snapshot())).toList();
+    cluster.afterEachTurn(() -> assertThat(
+            nodes.values().stream().filter(node -> node.captures.isBusy()).count())
+        .isLessThanOrEqualTo(1));
+    while (VOTERS.stream()
+        .anyMatch(name -> first.contains(nodes.get(name).snapshots.last().index()))) {
       cluster.await(alice.put("ballast 0", BALLAST));
       cluster.runFor(ofMillis(100));
     }

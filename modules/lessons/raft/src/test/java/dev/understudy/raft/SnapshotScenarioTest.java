@@ -64,7 +64,8 @@ class SnapshotScenarioTest extends Stage {
       cluster.partition(leader, String.join(" ", followers));
       askOnce("olga", leader, new Remove(followers.get(0)));
       assertThat(node(leader).voters).hasSize(2);
-      assertThat(node(leader).captures.takeNow(List.of()).result().get(0).text()).contains(followers.get(0));
+      assertThat(node(leader).captures.takeNow(List.of()).result().get(0).text())
+          .contains(followers.get(0));
     });
   }
 }

@@ -249,7 +249,8 @@ public final class ReplicaData {
    */
   public void shorten(boolean isAwaited) {
     int most = isAwaited ? 2 * bounds.mostEntries() : bounds.mostEntries();
-    boolean isLong = log.length() > most && (front == null || log.length() > staggered(front.parts()));
+    boolean isLong =
+        log.length() > most && (front == null || log.length() > staggered(front.parts()));
     long mostCharacters = isAwaited ? 2 * mostLogCharacters() : mostLogCharacters();
     isLong |= log.characters() > mostCharacters;
     if (next == null && isLong && 2 * (applied - log.base()) > log.length()) {
