@@ -44,6 +44,7 @@ import picocli.CommandLine.Parameters;
       "  etcd         real processes, against the etcd on the PATH (7 min)",
       "  postgres     real processes in each mode, against PostgreSQL and etcd (6 min)",
       "  endurance    heap, disk and restart time of members in a long run (10 min)",
+      "  snapshot     the longest wait while processes take snapshots of 200 MB (3 min)",
       "",
       "The checker judges the histories in docs/histories, and those of porcupine/verdicts.csv in"
           + " the folder that UNDERSTUDY_DATA names; crdt replays traces/automerge-paper.json.gz"
@@ -71,15 +72,16 @@ final class BenchCommand implements Callable<Integer> {
       "etcd",
       "postgres",
       "endurance",
+      "snapshot",
       "replication-disk");
 
   /** Here the benchmark's JVM is only a client, which shares the processors with the members. */
-  private static final List<String> OF_PROCESSES = List.of("etcd", "postgres", "endurance");
+  private static final List<String> OF_PROCESSES = List.of("etcd", "postgres", "endurance", "snapshot");
 
   @Parameters(
       paramLabel = "PART",
       description =
-          "what to measure; all but etcd, postgres, endurance and replication-disk unless given")
+          "what to measure; all but etcd, postgres, endurance, snapshot and replication-disk unless given")
   private List<String> parts = List.of();
 
   @Option(names = "--quick", description = "measure less: about six minutes in all, rough figures")
