@@ -7,6 +7,7 @@ import io.vertx.core.Promise;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * A real disk as seen by one incarnation of a node. After a crash it changes nothing, and
@@ -14,12 +15,21 @@ import java.util.List;
  * has the files to itself and finds what was written, flushed or not.
  */
 final class LivingDisk implements Disk {
+  private static final int UNPACED = 4 << 20; // bytes of a snapshot
+
   private final Disk disk;
+  private final Supplier<Future<Void>> pause;
   private final List<DiskFile> opened = new ArrayList<>();
   private boolean isDead; // guarded by this, like every access to the disk
 
   LivingDisk(Disk disk) {
+    this(disk, Future::succeededFuture);
+  }
+
+  /** Pauses after each block of a large snapshot, which leaves the loop and the disk to the log. */
+  LivingDisk(Disk disk, Supplier<Future<Void>> pause) {
     this.disk = disk;
+    this.pause = pause;
   }
 
   /** Ends the access of this incarnation, because the node has crashed. */
@@ -135,7 +145,11 @@ final class LivingDisk implements Disk {
     @Override
     public Future<Void> sync() {
       synchronized (LivingDisk.this) {
-        return isDead ? never() : unlessDead(file.sync());
+        if (isDead) {
+          return never();
+        }
+        boolean isPaced = file.size() > UNPACED && name().endsWith(".snap.tmp");
+        return unlessDead(isPaced ? file.sync().compose(synced -> pause.get()) : file.sync());
       }
     }
 

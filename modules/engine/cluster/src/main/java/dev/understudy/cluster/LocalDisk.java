@@ -1,11 +1,14 @@
 package dev.understudy.cluster;
 
 import dev.understudy.storage.RealDisk;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 
 /** The folder that a local node uses as its disk, and the incarnation that has access to it. */
 final class LocalDisk {
+  private static final int PAUSE_MILLIS = 5; // for each 256 KiB, so at most 50 MB a second
+
   private final Vertx vertx;
   private final Path folder;
   private LivingDisk now;
@@ -18,7 +21,9 @@ final class LocalDisk {
 
   /** Opens the disk for the next incarnation. */
   synchronized LivingDisk living() {
-    now = new LivingDisk(new RealDisk(vertx, folder));
+    now = new LivingDisk(
+        new RealDisk(vertx, folder),
+        () -> Future.future(over -> vertx.setTimer(PAUSE_MILLIS, id -> over.complete())));
     return now;
   }
 
