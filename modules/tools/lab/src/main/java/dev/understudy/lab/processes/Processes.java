@@ -18,7 +18,10 @@ final class Processes {
   static List<String> command(Path data, String name, Duration lifetime) {
     return new ArrayList<>(Program.server(
             NodeCommand.class,
-            "-Xmx256m", // so that three members and a client fit on a small machine
+            "-XX:-UseSerialGC", // it stops a member while it walks the whole state
+            "-XX:+UseG1GC",
+            "-XX:MaxNewSize=32m",
+            "-XX:MaxGCPauseMillis=20",
             "-XX:+ExitOnOutOfMemoryError",
             "-XX:+DisplayVMOutputToStderr")
         .with(name, "--data", data.toAbsolutePath().toString())
