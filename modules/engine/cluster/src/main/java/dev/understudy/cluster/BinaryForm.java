@@ -24,7 +24,8 @@ import java.util.stream.Stream;
 abstract class BinaryForm {
   private static final int DEEPEST = 32; // records and lists inside each other
   private static final int MOST_BYTES = RecordCodec.MOST_BYTES / 8; // so that its JSON fits, too
-  private static final byte[] NULL = new Cbor.Writer().head(Cbor.SIMPLE, Cbor.NULL).bytes();
+  private static final byte[] NULL =
+      new Cbor.Writer().head(Cbor.SIMPLE, Cbor.NULL).bytes();
 
   private static final ThreadLocal<Cbor.Writer> WRITER = ThreadLocal.withInitial(Cbor.Writer::new);
   private static final ClassValue<BinaryForm> OF_CLASS = new ClassValue<>() {
@@ -83,7 +84,8 @@ abstract class BinaryForm {
   private static BinaryForm derive(Class<?> type) throws ReflectiveOperationException {
     if (type == String.class) {
       return new Text();
-    } else if (List.of(long.class, Long.class, int.class, Integer.class, boolean.class, Boolean.class)
+    } else if (List.of(
+            long.class, Long.class, int.class, Integer.class, boolean.class, Boolean.class)
         .contains(type)) {
       return new Scalar(type);
     } else if (type.getTypeParameters().length > 0 || hasAnnotations(type)) {
@@ -280,7 +282,8 @@ abstract class BinaryForm {
       for (int i = 0; i < declared.length; i++) {
         Field field = type.getDeclaredField(declared[i].getName());
         field.setAccessible(true);
-        components[i] = new Component(name(field.getName()), field, new Slot(field.getGenericType()));
+        components[i] =
+            new Component(name(field.getName()), field, new Slot(field.getGenericType()));
       }
       constructor = type.getDeclaredConstructor(
           Arrays.stream(declared).map(RecordComponent::getType).toArray(Class<?>[]::new));
@@ -318,7 +321,8 @@ abstract class BinaryForm {
           .filter(Class::isRecord)
           .map(leaf -> new Case(name(leaf.getSimpleName()), leaf, OF_CLASS.get(leaf)))
           .toArray(Case[]::new);
-      require(leaves(type).map(Class::getSimpleName).distinct().count() == leaves(type).distinct().count());
+      require(leaves(type).map(Class::getSimpleName).distinct().count()
+          == leaves(type).distinct().count());
     }
 
     private static Stream<Class<?>> leaves(Class<?> type) {

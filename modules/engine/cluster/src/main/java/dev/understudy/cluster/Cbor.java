@@ -44,9 +44,12 @@ final class Cbor {
     private int size;
 
     Writer head(int kind, long number) {
-      int more = number < ONE_BYTE ? 0 : number < 1 << 8 ? 1 : number < 1 << 16 ? 2 : number < 1L << 32 ? 4 : 8;
+      int more = number < ONE_BYTE
+          ? 0
+          : number < 1 << 8 ? 1 : number < 1 << 16 ? 2 : number < 1L << 32 ? 4 : 8;
       makeRoom(1 + more);
-      bytes[size++] = (byte) (kind | (more == 0 ? number : ONE_BYTE + Integer.numberOfTrailingZeros(more)));
+      bytes[size++] =
+          (byte) (kind | (more == 0 ? number : ONE_BYTE + Integer.numberOfTrailingZeros(more)));
       while (more-- > 0) {
         bytes[size++] = (byte) (number >>> (Byte.SIZE * more));
       }
@@ -182,7 +185,8 @@ final class Cbor {
     /** Skips these bytes if they come next. */
     boolean skips(byte[] expected) {
       int end = at + expected.length;
-      boolean isNext = end <= bytes.length && Arrays.equals(bytes, at, end, expected, 0, expected.length);
+      boolean isNext =
+          end <= bytes.length && Arrays.equals(bytes, at, end, expected, 0, expected.length);
       at = isNext ? end : at;
       return isNext;
     }

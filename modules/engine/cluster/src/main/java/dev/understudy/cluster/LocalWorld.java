@@ -304,7 +304,8 @@ final class LocalWorld implements ClusterWorld {
   /** Has a thread of its own, because the syncs need the few workers. */
   @Override
   public <T> Future<T> offload(Vertx home, Supplier<T> work) {
-    WorkerExecutor worker = home.createSharedWorkerExecutor("understudy-offload", 1, 1, TimeUnit.HOURS);
+    WorkerExecutor worker =
+        home.createSharedWorkerExecutor("understudy-offload", 1, 1, TimeUnit.HOURS);
     return worker.executeBlocking(work::get, false).andThen(done -> worker.close());
   }
 

@@ -151,7 +151,8 @@ public final class RecordCodec {
   }
 
   byte[] bytes(Object value) {
-    return asBinary(value, value == null ? Object.class : value.getClass()).orElseGet(() -> encode(value, writer));
+    return asBinary(value, value == null ? Object.class : value.getClass())
+        .orElseGet(() -> encode(value, writer));
   }
 
   /**

@@ -159,14 +159,17 @@ final class WalContent {
     Stream<String> before = Stream.concat(
         states.values().stream().map(state -> line("state", state)),
         snapshot.stream().map(piece -> line("snapshot " + start, piece)));
-    return Stream.concat(Stream.concat(before, log), staged.stream().map(part -> line("staged", part)));
+    return Stream.concat(
+        Stream.concat(before, log), staged.stream().map(part -> line("staged", part)));
   }
 
   private String line(String kind, Buffer record) {
     try {
-      return kind + " " + nameOf(record) + " " + new String(codec.asJson(valueOf(record).getBytes()), UTF_8);
+      return kind + " " + nameOf(record) + " "
+          + new String(codec.asJson(valueOf(record).getBytes()), UTF_8);
     } catch (IOException wrong) {
-      throw new IllegalArgumentException(kind + " of the journal is no record: " + wrong.getMessage(), wrong);
+      throw new IllegalArgumentException(
+          kind + " of the journal is no record: " + wrong.getMessage(), wrong);
     }
   }
 

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class BinaryFormTest {
-  private static final List<String> TEXTS =
-      Arrays.asList(null, "", "paw", "\"\\\n\0", "Zürich 東京 🧸", "long ".repeat(60), "é".repeat(40_000));
+  private static final List<String> TEXTS = Arrays.asList(
+      null, "", "paw", "\"\\\n\0", "Zürich 東京 🧸", "long ".repeat(60), "é".repeat(40_000));
 
   private final RecordCodec json = new RecordCodec();
   private final RecordCodec binary = json.binary();
@@ -39,7 +39,8 @@ class BinaryFormTest {
 
   record Nothing() implements End {}
 
-  record Leaf(long big, int small, Integer boxed, boolean flag, String text, Side side) implements End {}
+  record Leaf(long big, int small, Integer boxed, boolean flag, String text, Side side)
+      implements End {}
 
   record Branch(List<Tree> trees, Leaf first, List<List<String>> texts) implements Tree {}
 
@@ -61,7 +62,9 @@ class BinaryFormTest {
       case 1 -> leaf(random);
       default ->
         new Branch(
-            Stream.generate(() -> tree(random, depth - 1)).limit(random.nextInt(4)).toList(),
+            Stream.generate(() -> tree(random, depth - 1))
+                .limit(random.nextInt(4))
+                .toList(),
             random.nextBoolean() ? null : leaf(random),
             Arrays.asList(null, TEXTS.subList(0, random.nextInt(5))));
     };
@@ -89,7 +92,8 @@ class BinaryFormTest {
   void isCbor() {
     Buffer bytes = binary.encode(new Sample(23, List.of(24L, 1000L, -1000L, 1L << 32)));
     assertThat(HexFormat.of().formatHex(bytes.getBytes()))
-        .isEqualTo("a2" + "6161" + "17" + "6162" + "84" + "1818" + "1903e8" + "3903e7" + "1b0000000100000000");
+        .isEqualTo("a2" + "6161" + "17" + "6162" + "84" + "1818" + "1903e8" + "3903e7"
+            + "1b0000000100000000");
   }
 
   record Renamed(@JsonProperty("other") String name) {}
@@ -123,7 +127,8 @@ class BinaryFormTest {
   @DisplayName("A changed record reads an earlier one by the rules of JSON, and with its messages")
   void otherRelease() {
     Buffer bytes = binary.encode(new Sample(7, List.of(1L << 40)));
-    assertThat(binary.decode(bytes, Reordered.class)).isEqualTo(new Reordered(List.of(1L << 40), 7));
+    assertThat(binary.decode(bytes, Reordered.class))
+        .isEqualTo(new Reordered(List.of(1L << 40), 7));
     assertThatThrownBy(() -> binary.decode(bytes, Grown.class))
         .hasMessageContainingAll("not a Grown", "'c'");
     assertThatThrownBy(() -> binary.decode(bytes, Narrowed.class))
@@ -131,9 +136,11 @@ class BinaryFormTest {
   }
 
   @Test
-  @DisplayName("Bytes that are cut off, too long or too deep are refused, and others fail in no other way")
+  @DisplayName(
+      "Bytes that are cut off, too long or too deep are refused, and others fail in no other way")
   void damaged() {
-    Branch branch = new Branch(List.of(new Nothing()), new Leaf(1, -300, 2, true, "paw", Side.LEFT), null);
+    Branch branch =
+        new Branch(List.of(new Nothing()), new Leaf(1, -300, 2, true, "paw", Side.LEFT), null);
     Buffer whole = binary.encode(branch, Tree.class);
     for (int length = 0; length < whole.length(); length++) {
       assertRefused(whole.getBuffer(0, length));

@@ -98,7 +98,8 @@ final class EnvelopeJson {
         ? last.json()
         : (isBinary ? binary : records).encode(envelope.message(), family.type());
     lastEncoded = new Encoded(envelope.message(), isBinary, json);
-    Buffer buffer = Buffer.buffer(USUAL_HEAD + json.length()).appendByte(isBinary ? BINARY : VERSION);
+    Buffer buffer =
+        Buffer.buffer(USUAL_HEAD + json.length()).appendByte(isBinary ? BINARY : VERSION);
     appendText(buffer, family.name());
     appendText(buffer, envelope.from());
     appendText(buffer, envelope.to());
@@ -113,8 +114,8 @@ final class EnvelopeJson {
   Envelope decode(Buffer bytes) {
     try {
       if (bytes.getByte(0) != VERSION && !isBinary(bytes)) {
-        throw new IllegalArgumentException(
-            "an envelope of version " + bytes.getByte(0) + ", and this process reads " + VERSION + " and " + BINARY);
+        throw new IllegalArgumentException("an envelope of version " + bytes.getByte(0)
+            + ", and this process reads " + VERSION + " and " + BINARY);
       }
       Reader reader = new Reader(bytes);
       String name = reader.text();
@@ -141,7 +142,8 @@ final class EnvelopeJson {
     }
     int most = USUAL_HEAD;
     for (byte one : bytes.getBytes()) {
-      boolean mayBeEscaped = (one >= -16 && one < ' ') || one == '"' || one == '\\'; // from 0xf0: pairs
+      boolean mayBeEscaped =
+          (one >= -16 && one < ' ') || one == '"' || one == '\\'; // from 0xf0: pairs
       most += mayBeEscaped ? MOST_ESCAPED : 1;
     }
     return most > limit && encode(envelope).length() > limit;

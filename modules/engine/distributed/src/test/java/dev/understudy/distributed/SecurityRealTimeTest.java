@@ -86,17 +86,20 @@ class SecurityRealTimeTest {
     Bus bus = Bus.open(guest, directory, new Troubles(directory, false));
     try {
       bus.receive(guest.name(), message -> answers.add((Buffer) message.body()));
-      Buffer knock = codec.encode(new Envelope(1, guest.name(), "athens", 0, new BusPlacement.Knock()));
+      Buffer knock =
+          codec.encode(new Envelope(1, guest.name(), "athens", 0, new BusPlacement.Knock()));
       List<Boolean> forms = new ArrayList<>(); // of the answers in order, without repetitions
       while (forms.size() < 3) { // a knock may be lost
         String header = forms.size() == 1 ? "binary" : "none, as in release 0.3";
-        var unused = bus.write("athens", knock, Map.of("card", bus.address().toString(), header, ""));
+        var unused =
+            bus.write("athens", knock, Map.of("card", bus.address().toString(), header, ""));
         Buffer answer = answers.poll(1, TimeUnit.SECONDS);
         if (answer != null
             && (forms.isEmpty() || forms.get(forms.size() - 1) != EnvelopeJson.isBinary(answer))) {
           forms.add(EnvelopeJson.isBinary(answer));
         }
-        assertThat(forms).isIn(List.of(), List.of(false), List.of(false, true), List.of(false, true, false));
+        assertThat(forms)
+            .isIn(List.of(), List.of(false), List.of(false, true), List.of(false, true, false));
       }
     } finally {
       bus.close();

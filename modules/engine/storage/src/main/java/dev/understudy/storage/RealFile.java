@@ -17,7 +17,8 @@ import java.nio.file.StandardOpenOption;
 /** A file of a {@link RealDisk}. */
 final class RealFile implements DiskFile {
   private static final int READ_AT_ONCE = 256 << 10;
-  private static final int PAGE = 4 << 10; // larger writes make larger pages, which are slower to sync
+  private static final int PAGE =
+      4 << 10; // larger writes make larger pages, which are slower to sync
 
   private final Vertx vertx;
   private final String name;
@@ -111,7 +112,8 @@ final class RealFile implements DiskFile {
           reserved += channel.write(zeros.clear(), reserved);
         }
       } catch (IOException full) {
-        reserved = Math.max(reserved, size + 1); // a part may be written; the next append tells the cause
+        reserved =
+            Math.max(reserved, size + 1); // a part may be written; the next append tells the cause
       }
     }
   }

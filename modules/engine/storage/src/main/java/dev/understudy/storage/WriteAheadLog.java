@@ -307,7 +307,8 @@ public final class WriteAheadLog {
       return;
     }
     if (active != null) {
-      active.reserve(0); // zeros between two records would be damage; the next flush syncs this first
+      active.reserve(
+          0); // zeros between two records would be damage; the next flush syncs this first
     }
     DiskFile next = disk.open(SegmentNames.of(lastLsn + 1));
     if (active != null) {

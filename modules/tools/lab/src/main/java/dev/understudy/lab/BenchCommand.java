@@ -76,7 +76,8 @@ final class BenchCommand implements Callable<Integer> {
       "replication-disk");
 
   /** Here the benchmark's JVM is only a client, which shares the processors with the members. */
-  private static final List<String> OF_PROCESSES = List.of("etcd", "postgres", "endurance", "snapshot");
+  private static final List<String> OF_PROCESSES =
+      List.of("etcd", "postgres", "endurance", "snapshot");
 
   @Parameters(
       paramLabel = "PART",
