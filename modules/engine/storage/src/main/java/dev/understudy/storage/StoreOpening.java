@@ -62,7 +62,7 @@ final class StoreOpening {
     StateWalk walk = from.walk(rules);
     return new Snapshots<>(disk, rules, options.blockBytes(), StateTarget::new)
         .write(stamp, walk)
-        .onComplete(done -> from.endWalk())
+        .onComplete(done -> from.thaw())
         .compose(written -> identify(disk, system))
         .compose(written -> open(system, lsn));
   }

@@ -78,7 +78,7 @@ public final class RaftBackup {
     Header header = new Header(new Position(1, Math.max(1, index)), Configuration.NONE, 1);
     String sessions = ValueCodec.of(Sessions.Table.class).encode(new Sessions().table());
     List<String> state =
-        new EncodedMachine<>(machine).snapshot(RaftOptions.defaults().batchBytes());
+        new EncodedMachine<>(machine).snapshot(RaftOptions.defaults().batchBytes()).get();
     return ofSnapshot(Stream.concat(Stream.of(HEADERS.encode(header), sessions), state.stream())
         .map(Piece::new)
         .toList());
