@@ -30,19 +30,10 @@ public record CheckerReport(
    */
   public record Row(String file, String model, int operations, String verdict, Figure millis) {}
 
-  /** Refuses a report of another format. */
-  public CheckerReport {
-    if (!SCHEMA.equals(schema)) {
-      throw new IllegalArgumentException(
-          "expected the schema " + SCHEMA + " but got " + schema + ": measure anew");
-    }
-    rows = List.copyOf(rows);
-  }
-
   /** All rows as a table. */
   public Table table() {
     return Display.table(
-        List.of("history", "model", "operations", "verdict", "best ms", "median ms"),
+        List.of("history", "model", "operations", "verdict", "best ms", "median ms (interval)"),
         rows.stream()
             .map(row -> Display.row(
                 row.file(),
@@ -50,7 +41,7 @@ public record CheckerReport(
                 String.valueOf(row.operations()),
                 row.verdict(),
                 number(row.millis().least()),
-                number(row.millis().median())))
+                row.millis().text()))
             .toList());
   }
 

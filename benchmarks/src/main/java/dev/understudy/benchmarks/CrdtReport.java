@@ -3,7 +3,6 @@ package dev.understudy.benchmarks;
 import dev.understudy.display.Display;
 import dev.understudy.display.Table;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * The cost of replicated data types, compared with other libraries in the same run.
@@ -34,38 +33,13 @@ public record CrdtReport(
    */
   public record Row(String what, String system, String unit, Figure figure) {}
 
-  /** Refuses a report of another format. */
-  public CrdtReport {
-    if (!SCHEMA.equals(schema)) {
-      throw new IllegalArgumentException(
-          "expected the schema " + SCHEMA + " but got " + schema + ": measure again");
-    }
-    missing = List.copyOf(missing);
-    rows = List.copyOf(rows);
-    ratios = List.copyOf(ratios);
-  }
-
   /** All rows as a table. */
   public Table table() {
     return Display.table(
-        List.of("crdt", "system", "unit", "median", "least", "greatest"),
+        List.of("crdt", "system", "unit", "median (interval)"),
         rows.stream()
-            .map(row -> Display.row(
-                row.what(),
-                row.system(),
-                row.unit(),
-                number(row.figure().median()),
-                number(row.figure().least()),
-                number(row.figure().greatest())))
+            .map(row ->
+                Display.row(row.what(), row.system(), row.unit(), row.figure().text()))
             .toList());
-  }
-
-  /** All ratios with their aims. */
-  public Table ratioTable() {
-    return Ratio.table(ratios);
-  }
-
-  private static String number(double value) {
-    return String.format(Locale.ROOT, "%,.0f", value);
   }
 }

@@ -35,15 +35,6 @@ public record FailoverReport(
   /** The name and version of this format. */
   public static final String SCHEMA = "understudy-bench-failover-1";
 
-  /** Refuses a report of another format. */
-  public FailoverReport {
-    if (!SCHEMA.equals(schema)) {
-      throw new IllegalArgumentException(
-          "expected the schema " + SCHEMA + " but got " + schema + ": measure again");
-    }
-    ratios = List.copyOf(ratios);
-  }
-
   /** The measured times and the lost writes. */
   public Table table() {
     return Display.table(
@@ -54,16 +45,11 @@ public record FailoverReport(
             members,
             crashes,
             Math.round(millis.least()),
-            Math.round(millis.median()),
-            Math.round(percentiles.p95()),
-            Math.round(percentiles.p99()),
+            millis.text(),
+            Figure.percentile(95, millis.values()).text(),
+            Figure.percentile(99, millis.values()).text(),
             Math.round(millis.greatest()),
             acknowledged,
             lost)));
-  }
-
-  /** All ratios with their aims. */
-  public Table ratioTable() {
-    return Ratio.table(ratios);
   }
 }

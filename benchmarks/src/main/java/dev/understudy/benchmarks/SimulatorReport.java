@@ -3,7 +3,6 @@ package dev.understudy.benchmarks;
 import dev.understudy.display.Display;
 import dev.understudy.display.Table;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * The results of {@link SimulatorBenchmark} and {@link RecordingBenchmark}.
@@ -12,7 +11,7 @@ import java.util.Locale;
  * @param quick whether it was a short run with rough figures
  * @param machine the machine
  * @param rows a row for each figure
- * @param ratios the speed with recording divided by the speed without; empty in older files
+ * @param ratios the speed with recording divided by the speed without
  */
 public record SimulatorReport(
     String schema, boolean quick, Machine machine, List<Row> rows, List<Ratio> ratios) {
@@ -28,36 +27,13 @@ public record SimulatorReport(
    */
   public record Row(String what, String parameters, Figure perSecond) {}
 
-  /** Refuses a report of another format. */
-  public SimulatorReport {
-    if (!SCHEMA.equals(schema)) {
-      throw new IllegalArgumentException(
-          "expected the schema " + SCHEMA + " but got " + schema + ": measure anew");
-    }
-    rows = List.copyOf(rows);
-    ratios = ratios == null ? List.of() : List.copyOf(ratios);
-  }
-
   /** All rows as a table. */
   public Table table() {
     return Display.table(
-        List.of("simulator, per second", "", "median", "least", "greatest"),
+        List.of("simulator, per second", "", "median (interval)"),
         rows.stream()
-            .map(row -> Display.row(
-                row.what(),
-                row.parameters(),
-                number(row.perSecond().median()),
-                number(row.perSecond().least()),
-                number(row.perSecond().greatest())))
+            .map(
+                row -> Display.row(row.what(), row.parameters(), row.perSecond().text()))
             .toList());
-  }
-
-  /** All ratios with their aims. */
-  public Table ratioTable() {
-    return Ratio.table(ratios);
-  }
-
-  private static String number(double value) {
-    return String.format(Locale.ROOT, "%,.0f", value);
   }
 }

@@ -4,12 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.understudy.cluster.Node;
 import dev.understudy.replication.Mode;
+import dev.understudy.replication.lesson.LogReplica;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -69,6 +75,39 @@ class LoadTest {
       assertThatThrownBy(() -> new Load(system, 1, Load.BATCH).start())
           .hasRootCauseMessage("full")
           .hasMessageContaining("a write failed");
+    }
+  }
+
+  @Test
+  @DisplayName("An open loop counts a stall for every write that was due during it")
+  void stall() throws InterruptedException {
+    AtomicLong now = new AtomicLong();
+    Consumer<Consumer<Throwable>> system = over -> {
+      now.addAndGet(now.get() == 500_000_000 ? 100_000_000 : 100_000);
+      over.accept(null);
+    };
+    OpenLoop loop = new OpenLoop(system, 1000, now::get, now::addAndGet);
+    for (int i = 0; i < 1000; i++) {
+      loop.send();
+    }
+    Histogram nanos = loop.finish();
+    assertThat(nanos.getValueAtPercentile(50) / 1000).isEqualTo(100);
+    assertThat(nanos.getValueAtPercentile(99) / 1_000_000).isEqualTo(91); // one write was slow
+    assertThat(now).hasValue(999_100_000); // it has caught up
+  }
+
+  @Test
+  @DisplayName("A store that acknowledges nothing is reported with what its members answered")
+  void noLeader() {
+    Supplier<Node> full = () -> new LogReplica(Mode.QUORUM) {
+      @Override
+      protected boolean takesWrites() {
+        return false;
+      }
+    };
+    try (Replicas replicas = new Replicas(full, new Kind(3, 16, false), false)) {
+      assertThatThrownBy(() -> replicas.put(Duration.ZERO))
+          .hasMessageContaining("but got {athens=");
     }
   }
 

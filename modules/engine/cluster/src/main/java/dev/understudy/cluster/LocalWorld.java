@@ -12,6 +12,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.WorkerExecutor;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.EventBus;
 import java.nio.file.Path;
@@ -84,7 +85,7 @@ final class LocalWorld implements ClusterWorld {
   private final Placement placement; // null if all nodes are here, on the one Vertx
   private final Map<Vertx, EventBus> buses = new ConcurrentHashMap<>(); // with our codec
   private final Map<String, LocalDisk> disks = new ConcurrentHashMap<>();
-  private final RecordCodec codec = new RecordCodec();
+  private final RecordCodec codec = new RecordCodec().binary();
   private final RecentEntries recentEntries = new RecentEntries();
   private final CompletableFuture<Void> failure = new CompletableFuture<>();
   private volatile DropListener dropListener = (envelope, reason) -> {};
@@ -298,6 +299,14 @@ final class LocalWorld implements ClusterWorld {
     public boolean tryFail(Throwable cause) {
       return result.completeExceptionally(cause);
     }
+  }
+
+  /** Has a thread of its own, because the syncs need the few workers. */
+  @Override
+  public <T> Future<T> offload(Vertx home, Supplier<T> work) {
+    WorkerExecutor worker =
+        home.createSharedWorkerExecutor("understudy-offload", 1, 1, TimeUnit.HOURS);
+    return worker.executeBlocking(work::get, false).andThen(done -> worker.close());
   }
 
   @Override
@@ -566,10 +575,12 @@ final class LocalWorld implements ClusterWorld {
   private void arrived(Envelope envelope) {
     String to = envelope.to();
     Node node = running.get(nodeOf(to));
-    if (node != null && (to.equals(node.self()) || to.startsWith(node.sessionName()))) {
-      busOf(node.self()).send(address(node.self()), envelope, delivery);
-    } else {
+    if (node == null || !(to.equals(node.self()) || to.startsWith(node.sessionName()))) {
       dropListener.dropped(envelope, "crashed");
+    } else if (placement != null && node.life.hasStarted()) {
+      node.arrive(envelope);
+    } else {
+      busOf(node.self()).send(address(node.self()), envelope, delivery);
     }
   }
 
