@@ -53,8 +53,8 @@ set "compiler=-XX:TieredStopAtLevel=1"
 if "%~1"=="store" set "compiler=-XX:+TieredCompilation"
 if "%~1"=="backup" set "compiler=-XX:+TieredCompilation"
 if "%~1"=="explore" set "compiler=-XX:+TieredCompilation"
-if "%~1"=="node" set "compiler=-XX:Tier3DelayOn=1 -XX:Tier3DelayOff=0 -XX:MaxInlineLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=600 -Dvertx.disableFileCPResolving=true"
-"%java%" %compiler% -XX:+UseSerialGC -XX:-UsePerfData -Xshare:auto "-Djava.io.tmpdir=%private%\tmp" -cp "%class_path%" "-Dunderstudy.home=%root%" "-Dunderstudy.private=%private%" dev.understudy.lab.Lab %*
+if "%~1"=="node" set "compiler=-XX:Tier3DelayOn=1 -XX:Tier3DelayOff=0 -XX:MaxInlineLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=600 -XX:Tier3LoadFeedback=10000 -XX:Tier3InvocationThreshold=60 -XX:Tier0InvokeNotifyFreqLog=5 -XX:-UseSerialGC -XX:+UseG1GC -XX:MaxNewSize=32m -XX:MaxGCPauseMillis=20 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -Dio.netty.leakDetection.level=disabled -Dvertx.disableContextTimings=true -Dvertx.disableFileCPResolving=true"
+"%java%" -XX:+UseSerialGC %compiler% -XX:-UsePerfData -Xshare:auto "-Djava.io.tmpdir=%private%\tmp" -cp "%class_path%" "-Dunderstudy.home=%root%" "-Dunderstudy.private=%private%" dev.understudy.lab.Lab %*
 exit /b %errorlevel%
 
 rem Takes a module, and the names of its folder of jars and of its stamp.

@@ -113,8 +113,8 @@ final class PostgresRun {
     for (String system : running.keySet()) {
       progress.accept("warming up " + system);
       boolean isOurs = isOurs(system);
-      for (int i = 0; i < (isOurs && !effort.isQuick() ? 4 : 1); i++) {
-        running.get(system).write(1, values, Duration.ofMillis(isOurs ? 2000 : 300));
+      for (int i = 0; i < (isOurs && !effort.isQuick() ? 5 : 1); i++) {
+        running.get(system).write(1, values, Duration.ofMillis(isOurs ? 5000 : 300));
         running.get(system).write(Contender.CLIENTS, values, Duration.ofSeconds(isOurs ? 3 : 1));
       }
     }

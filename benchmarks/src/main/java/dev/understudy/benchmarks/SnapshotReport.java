@@ -32,11 +32,8 @@ record SnapshotReport(String schema, boolean quick, Machine machine, List<Row> r
   record Row(String protocol, Figure duringMillis, double otherwiseMillis, boolean termChanged) {}
 
   private static final List<String> NAMES = LocalCluster.names(3);
-  private static final String[] COLLECTOR = { // as in ./lab cluster start
-    "-XX:-UseSerialGC", "-XX:+UseG1GC", "-XX:MaxNewSize=32m", "-XX:MaxGCPauseMillis=20"
-  };
   private static final int BYTES = 1000; // of a value
-  private static final int RATE = 5000; // writes per second
+  private static final int RATE = 2000; // writes per second
   private static final int ENCODING = 4; // seconds before a snapshot's file appears, at most
 
   static SnapshotReport measure(Effort effort, Consumer<String> progress) {
@@ -53,9 +50,8 @@ record SnapshotReport(String schema, boolean quick, Machine machine, List<Row> r
     Path data = scratch.make();
     ClusterFile file = ClusterFile.local(protocol, LocalCluster.TIMEOUT, NAMES, 1);
     file.write(data);
-    Function<String, List<String>> command = name -> Program.server(SnapshotReport.class, COLLECTOR)
-        .with(data.toString(), name)
-        .command();
+    Function<String, List<String>> command =
+        name -> Program.server(SnapshotReport.class).with(data.toString(), name).command();
     try (var members = new ProcessCluster(data, file, command)) {
       members.startAll();
       try (var here = DistributedCluster.connect(data, Duration.ofSeconds(30))) {

@@ -83,7 +83,8 @@ public final class Program {
 
   /**
    * Flags for a server. They switch the optimizing compiler on, and let it inline little: with its
-   * defaults, three members on two cores spend their first minute under load compiling.
+   * defaults, three members on two cores spend their first minute under load compiling. The collector
+   * is G1, because the serial one stops a member while it walks the whole state.
    */
   public static List<String> serverFlags() {
     return List.of(
@@ -93,6 +94,18 @@ public final class Program {
         "-XX:MaxInlineLevel=4",
         "-XX:FreqInlineSize=80",
         "-XX:InlineSmallCode=600",
+        "-XX:Tier3LoadFeedback=10000", // these three end the interpreting early
+        "-XX:Tier3InvocationThreshold=60",
+        "-XX:Tier0InvokeNotifyFreqLog=5",
+        "-XX:-UseSerialGC",
+        "-XX:+UseG1GC",
+        "-XX:MaxNewSize=32m",
+        "-XX:MaxGCPauseMillis=20",
+        "-XX:+IgnoreUnrecognizedVMOptions", // only Linux knows the next one
+        "-XX:+UseTransparentHugePages",
+        "-Xlog:pagesize=off",
+        "-Dio.netty.leakDetection.level=disabled",
+        "-Dvertx.disableContextTimings=true",
         "-Dvertx.disableFileCPResolving=true"); // or each kill leaves a cache folder behind
   }
 

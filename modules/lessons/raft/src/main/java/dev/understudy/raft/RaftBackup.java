@@ -77,8 +77,9 @@ public final class RaftBackup {
   public static RaftBackup of(StateMachine<?, ?, ?> machine, long index) {
     Header header = new Header(new Position(1, Math.max(1, index)), Configuration.NONE, 1);
     String sessions = ValueCodec.of(Sessions.Table.class).encode(new Sessions().table());
-    List<String> state =
-        new EncodedMachine<>(machine).snapshot(RaftOptions.defaults().batchBytes()).get();
+    List<String> state = new EncodedMachine<>(machine)
+        .snapshot(RaftOptions.defaults().batchBytes())
+        .get();
     return ofSnapshot(Stream.concat(Stream.of(HEADERS.encode(header), sessions), state.stream())
         .map(Piece::new)
         .toList());

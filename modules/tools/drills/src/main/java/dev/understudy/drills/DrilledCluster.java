@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
@@ -162,9 +163,9 @@ final class DrilledCluster implements Subject {
       try {
         order.run();
         return;
-      } catch (IllegalStateException stalled) {
-        if (attempt == MAX_ORDERS || Thread.currentThread().isInterrupted()) {
-          throw stalled;
+      } catch (IllegalStateException failed) {
+        if (attempt == MAX_ORDERS || !(failed.getCause() instanceof TimeoutException)) {
+          throw failed;
         }
       }
     }

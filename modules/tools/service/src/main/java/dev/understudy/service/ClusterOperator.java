@@ -23,7 +23,8 @@ import java.util.stream.Collectors;
  * Changes the members and the leader of a cluster of {@link StoreMember}s while it serves, with the
  * credential in the cluster's folder. Each method blocks until its change is done, and can be called
  * again if it was interrupted. It throws {@link IllegalArgumentException} if the change is refused,
- * and {@link IllegalStateException} if a step stalls for ten seconds.
+ * and {@link IllegalStateException} if it fails. If a step has stalled for ten seconds, the cause is a
+ * {@link java.util.concurrent.TimeoutException}.
  *
  * <p>The checks here only give early and clear messages. The members decide, so operators may overlap.
  */

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -134,7 +135,8 @@ final class OperatorSteps {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted: the same command continues", hurry);
     }
-    throw new IllegalStateException(problem + " after " + waited.toSeconds() + " s: " + advice());
+    throw new IllegalStateException(
+        problem + " after " + waited.toSeconds() + " s: " + advice(), new TimeoutException());
   }
 
   /** What to do, judging by the last answer of each member. */

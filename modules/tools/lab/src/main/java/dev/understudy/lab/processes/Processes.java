@@ -17,13 +17,7 @@ final class Processes {
   /** The command that runs a member as a child of this process. */
   static List<String> command(Path data, String name, Duration lifetime) {
     return new ArrayList<>(Program.server(
-            NodeCommand.class,
-            "-XX:-UseSerialGC", // it stops a member while it walks the whole state
-            "-XX:+UseG1GC",
-            "-XX:MaxNewSize=32m",
-            "-XX:MaxGCPauseMillis=20",
-            "-XX:+ExitOnOutOfMemoryError",
-            "-XX:+DisplayVMOutputToStderr")
+            NodeCommand.class, "-XX:+ExitOnOutOfMemoryError", "-XX:+DisplayVMOutputToStderr")
         .with(name, "--data", data.toAbsolutePath().toString())
         .with("--child", "--for", lifetime.toSeconds() + "s")
         .command());
