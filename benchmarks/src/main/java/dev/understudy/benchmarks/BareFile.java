@@ -13,13 +13,19 @@ import java.util.List;
 
 /**
  * Writes keys and values to a file, which is synced outside the event loop. Writes during a sync
- * share the next one. Texts are UTF-8, without headers or checksums.
+ * share the next one. Texts are UTF-8, without headers or checksums. Like our journal, it keeps
+ * zeros ahead of small writes, so that their syncs need not change the size of the file.
  */
 final class BareFile implements Keeping {
+  private static final int SMALL = 16 << 10;
+  private static final int RESERVE = 256 << 10;
+  private static final int PAGE = 4 << 10;
+
   private final Vertx vertx;
   private final Runnable onKept;
   private final FileChannel file;
   private ByteBuffer bytes = ByteBuffer.allocateDirect(0);
+  private long zerosEnd;
   private long written;
   private long durable;
   private boolean isSyncing;
@@ -51,12 +57,23 @@ final class BareFile implements Keeping {
       while (bytes.hasRemaining()) {
         file.write(bytes);
       }
+      if (bytes.limit() < SMALL) {
+        reserve(file.position());
+      }
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
     written += batch.size();
     if (!isSyncing) {
       sync();
+    }
+  }
+
+  private void reserve(long end) throws IOException {
+    if (zerosEnd <= end) {
+      for (zerosEnd = end; zerosEnd < end + RESERVE; ) {
+        zerosEnd += file.write(ByteBuffer.allocate(PAGE), zerosEnd);
+      }
     }
   }
 

@@ -1,11 +1,15 @@
 package dev.understudy.benchmarks;
 
+import java.util.List;
 import java.util.Locale;
 
 /** A picture in SVG, for the charts that show intervals. */
 final class Drawing {
   static final int WIDTH = 630;
   static final String GRID = "#cfd8dc";
+
+  /** A line of a chart. Ours are blue, and others orange. */
+  record Bar(String label, boolean isOurs, Figure figure) {}
 
   private final StringBuilder svg = new StringBuilder();
 
@@ -39,6 +43,27 @@ final class Drawing {
     add(
         "<circle cx='%.1f' cy='%.1f' r='3.5' fill='%s' stroke='%s'/>",
         x, y, isFull ? colour : "#fff", colour);
+  }
+
+  /** Draws bars on an axis that begins at zero, and returns the last baseline. */
+  int bars(int top, String heading, List<Bar> bars) {
+    int left =
+        24 + 8 * bars.stream().mapToInt(bar -> bar.label().length()).max().orElse(0);
+    double scale = (430 - left)
+        / bars.stream().mapToDouble(bar -> bar.figure().high()).max().orElse(1);
+    text(12, top, "start", "bold", heading);
+    int y = top;
+    for (Bar bar : bars) {
+      y += 22;
+      Figure figure = bar.figure();
+      String colour = bar.isOurs() ? "#0072b2" : "#d55e00";
+      text(12, y, "start", "normal", bar.label());
+      line(left, y - 4, left + scale * figure.median(), y - 4, colour, false);
+      interval(left + scale * figure.low(), y - 4, left + scale * figure.high(), y - 4, colour);
+      dot(left + scale * figure.median(), y - 4, colour, true);
+      text(WIDTH - 12, y, "end", "normal", figure.text());
+    }
+    return y;
   }
 
   String finish(int height) {

@@ -121,23 +121,14 @@ record PostgresReport(
     return drawing.finish(y + 16);
   }
 
-  /** Draws the rows of a load on an axis that begins at zero, and returns the last baseline. */
   private int draw(Drawing drawing, int top, String load, String unit, Function<Row, Figure> of) {
-    List<Row> these = rows.stream().filter(row -> row.load().equals(load)).toList();
-    double scale = 290 / these.stream().map(of).mapToDouble(Figure::high).max().orElseThrow();
-    drawing.text(12, top, "start", "bold", load + ": " + unit);
-    int y = top;
-    for (Row row : these) {
-      y += 22;
-      Figure figure = of.apply(row);
-      String colour = PostgresRun.isOurs(row.system()) ? "#0072b2" : "#d55e00";
-      drawing.text(12, y, "start", "normal", row.system());
-      drawing.line(140, y - 4, 140 + scale * figure.median(), y - 4, colour, false);
-      drawing.interval(
-          140 + scale * figure.low(), y - 4, 140 + scale * figure.high(), y - 4, colour);
-      drawing.dot(140 + scale * figure.median(), y - 4, colour, true);
-      drawing.text(Drawing.WIDTH - 12, y, "end", "normal", figure.text());
-    }
-    return y;
+    return drawing.bars(
+        top,
+        load + ": " + unit,
+        rows.stream()
+            .filter(row -> row.load().equals(load))
+            .map(row ->
+                new Drawing.Bar(row.system(), PostgresRun.isOurs(row.system()), of.apply(row)))
+            .toList());
   }
 }

@@ -1,8 +1,6 @@
 package dev.understudy.benchmarks;
 
-import dev.understudy.display.Bar;
 import dev.understudy.display.Display;
-import dev.understudy.display.Picture;
 import dev.understudy.display.Table;
 import java.util.List;
 import java.util.Optional;
@@ -85,7 +83,7 @@ public record ReplicationReport(
   }
 
   /** The latency of a single write. */
-  public Picture latency() {
+  String latency() {
     return bars(
         "Median latency of a single write (members × mode)",
         "p50 with one write under way, µs",
@@ -95,7 +93,7 @@ public record ReplicationReport(
   }
 
   /** The throughput with many writes under way. */
-  public Picture throughput() {
+  String throughput() {
     return bars(
         "Throughput with many writes under way (members × mode)",
         "thousand writes/s with 256 under way",
@@ -105,7 +103,7 @@ public record ReplicationReport(
   }
 
   /** The same with copies that are synced to disk; empty if it was not measured. */
-  public Optional<Picture> throughputOnDisk() {
+  Optional<String> throughputOnDisk() {
     return rows.stream().noneMatch(row -> row.onDisk() && row.concurrency() == 256)
         ? Optional.empty()
         : Optional.of(bars(
@@ -120,31 +118,24 @@ public record ReplicationReport(
     return kind.bytes() == Kind.SHORT && !kind.onDisk();
   }
 
-  private Picture bars(
+  private String bars(
       String title,
       String label,
       int concurrency,
       Predicate<WriteCost> which,
       Function<WriteCost, Figure> figure) {
-    return Display.bars(
-        title,
-        label,
-        rows.stream()
-            .filter(row -> row.concurrency() == concurrency && which.test(row))
-            .map(row -> Bar.of(
-                (row.onDisk() ? Kind.words(row.bytes()) : row.members()) + " × " + row.name(),
-                rounded(figure.apply(row))))
-            .toArray(Bar[]::new));
+    Drawing drawing = new Drawing(title, "Pale bars are the intervals from the forks");
+    List<Drawing.Bar> bars = rows.stream()
+        .filter(row -> row.concurrency() == concurrency && which.test(row))
+        .map(row -> new Drawing.Bar(
+            (row.onDisk() ? Kind.words(row.bytes()) : row.members()) + " × " + row.name(),
+            !List.of("floor", "microRaft").contains(row.system()),
+            figure.apply(row)))
+        .toList();
+    return drawing.finish(drawing.bars(72, label, bars) + 16);
   }
 
   private static Figure thousands(Figure figure) {
     return Figure.of(figure.values().stream().map(value -> value / 1000).toList());
-  }
-
-  /** Rounds to the measured precision: two decimals below ten, one below a hundred. */
-  private static double rounded(Figure figure) {
-    double value = figure.median();
-    double grain = value < 10 ? 100 : value < 100 ? 10 : 1;
-    return Math.round(value * grain) / grain;
   }
 }

@@ -84,11 +84,11 @@ final class Results {
   }
 
   private void draw(ReplicationReport report) throws IOException {
-    Files.writeString(folder.resolve("latency.svg"), report.latency().svg());
-    Files.writeString(folder.resolve("throughput.svg"), report.throughput().svg());
+    Files.writeString(folder.resolve("latency.svg"), report.latency());
+    Files.writeString(folder.resolve("throughput.svg"), report.throughput());
     var onDisk = report.throughputOnDisk();
     if (onDisk.isPresent()) {
-      Files.writeString(folder.resolve("throughput-on-disk.svg"), onDisk.get().svg());
+      Files.writeString(folder.resolve("throughput-on-disk.svg"), onDisk.get());
     }
   }
 }

@@ -118,7 +118,7 @@ class ReplicationReportTest {
             "writes/s at 256, quorum / floor, 1 KiB, on disk 0.6666666666666667",
             "p99 at 256, quorum / floor, 1 KiB, on disk 1.5",
             "CPU at 256, quorum / floor, 1 KiB, on disk 1.5");
-    assertThat(kinds.throughputOnDisk().orElseThrow().svg())
+    assertThat(kinds.throughputOnDisk().orElseThrow())
         .contains("1 KiB × quorum", "1 KiB × floor, quorum")
         .doesNotContain("3 × quorum");
     assertThat(kinds.table().text()).contains("disk", "memory", "16 KiB");
@@ -169,9 +169,7 @@ class ReplicationReportTest {
     assertThat(report.table().text().lines()).hasSize(2 + 7);
     assertThat(Ratio.table(report.ratios()).text())
         .contains("1.20", "at most 1.25", "reached", "missed");
-    assertThat(report.latency().svg()).contains("3 × async", "3 × floor, quorum", ">30<");
-    assertThat(report.throughput().svg())
-        .contains("3 × MicroRaft 0.9", ">1,280<")
-        .doesNotContain("async");
+    assertThat(report.latency()).contains("3 × async", "3 × floor, quorum", ">30.0");
+    assertThat(report.throughput()).contains("3 × MicroRaft 0.9", ">1,280").doesNotContain("async");
   }
 }
