@@ -32,14 +32,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 @OutputTimeUnit(TimeUnit.SECONDS)
 @Fork(
     value = 3,
-    jvmArgs = {
-      "-XX:+UseParallelGC",
-      "-Xms2g",
-      "-Xmx2g",
-      "-XX:+AlwaysPreTouch",
-      "-XX:-BackgroundCompilation",
-      "-XX:-UsePerfData"
-    })
+    jvmArgs = {"-XX:+UseParallelGC", "-Xms2g", "-Xmx2g", "-XX:+AlwaysPreTouch", "-XX:-UsePerfData"})
 @Warmup(iterations = 8, time = 1) // after three iterations it still doubled its speed
 @Measurement(iterations = 3, time = 1)
 @State(Scope.Benchmark)
@@ -107,8 +100,9 @@ public class ReplicationBenchmark {
     load.start();
   }
 
-  /** A write with journals in memory. */
+  /** A write with journals in memory. The loops wait for the compiler, which they would starve. */
   @Benchmark
+  @Fork(jvmArgsPrepend = "-XX:-BackgroundCompilation")
   @OperationsPerInvocation(Load.BATCH)
   public void inMemory(Measured into) throws InterruptedException, TimeoutException {
     measured = into;

@@ -81,6 +81,7 @@ public final class WriteAheadLog {
 
   private static final int RESERVE = 256 << 10; // bytes of zeros; PostgreSQL fills a whole segment
   private static final int SMALL = 16 << 10; // for larger writes the zeros cost more than they save
+  private static final int SMALL_IN_A_ROW = 16; // before the next write is expected to be small too
 
   private final Disk disk;
   private final Options options;
@@ -97,6 +98,7 @@ public final class WriteAheadLog {
   private List<Extent> rolled = new ArrayList<>(); // volatile, for the same reason
   private long lastMark; // volatile: the last record contains it
   private boolean hasNewSegment; // volatile, for the same reason
+  private int untilReserve; // volatile: it only decides about zeros
   private boolean isFull; // volatile: it only says where the next record goes
   private final GroupCommit flushes = new GroupCommit(this::unflushed, this::flushOnce);
 
@@ -202,7 +204,8 @@ public final class WriteAheadLog {
         offset += length;
       }
       write(records, lsn, checksum);
-      if (records.limit() < SMALL) {
+      untilReserve = records.limit() < SMALL ? Math.max(0, untilReserve - 1) : SMALL_IN_A_ROW;
+      if (untilReserve == 0) {
         active.reserve(RESERVE);
       }
     }

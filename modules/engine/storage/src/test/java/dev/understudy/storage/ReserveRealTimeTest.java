@@ -94,6 +94,22 @@ class ReserveRealTimeTest {
   }
 
   @Test
+  @DisplayName("A small write between large ones gets no zeros, which would double what is written")
+  void betweenLargeWrites(@TempDir Path other) throws IOException {
+    SnapshotJournal busy = SnapshotJournal.open(
+            new RealDisk(vertx, other), DurableStore.Options.defaults())
+        .await()
+        .journal();
+    busy.append(List.of(Buffer.buffer(new byte[20_000])));
+    busy.append(List.of(Buffer.buffer("small")));
+    busy.flush().await();
+    Extent only = busy.extents().get(0);
+    long size = Files.size(other.resolve(only.file()));
+    busy.close();
+    assertThat(size).isEqualTo(only.bytes());
+  }
+
+  @Test
   @DisplayName("A journal that is closed has no zeros")
   void closed() throws IOException {
     journal.close();
