@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Collectors;
 
 /** A notebook that pages open and save. Its version is a hash of its content. */
 final class NotebookFile {
@@ -36,7 +35,7 @@ final class NotebookFile {
     List<String> cells = notebook.cells().stream()
         .map(cell -> cell.isMarkdown()
             ? html.markdown().apply(cell.source())
-            : cell.outputs().stream().map(html::ofOutput).collect(Collectors.joining()))
+            : html.ofOutputs(cell))
         .toList();
     return JsonObject.of("text", notebook.toJson(), "version", versionOf(notebook), "html", cells);
   }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Converts the cells of a notebook to HTML: text, code and committed outputs.
@@ -31,13 +32,16 @@ public record CellHtml(UnaryOperator<String> markdown, UnaryOperator<String> for
   }
 
   private String code(NotebookCell cell) {
-    StringBuilder html = new StringBuilder("<div class=\"number\">[")
-        .append(cell.number())
-        .append("]</div>\n<div class=\"source\">")
-        .append(source(cell.source()))
-        .append("</div>\n");
-    cell.outputs().forEach(output -> html.append(ofOutput(output)));
-    return html.toString();
+    return "<div class=\"number\">[" + cell.number() + "]</div>\n<div class=\"source\">"
+        + source(cell.source()) + "</div>\n" + ofOutputs(cell);
+  }
+
+  /** Converts the stored outputs of a cell. Those that answer a prediction are folded. */
+  public String ofOutputs(NotebookCell cell) {
+    String html = cell.outputs().stream().map(this::ofOutput).collect(Collectors.joining());
+    return cell.answersPrediction()
+        ? "<details class=\"answer\"><summary>Show the answer</summary>" + html + "</details>\n"
+        : html;
   }
 
   /** Converts one output. */

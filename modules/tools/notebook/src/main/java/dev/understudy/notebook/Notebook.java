@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * A notebook file: nbformat 4 for a Java kernel. Unknown content is preserved.
@@ -20,6 +21,12 @@ import java.util.List;
  */
 public final class Notebook {
   private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** A prompt to predict, with no heading after it. */
+  private static final Pattern PREDICTION =
+      Pattern.compile("(?ms)^(> )?\\*\\*Predict\\b(?!.*^#+ )");
+
+  private static final Pattern HEADING = Pattern.compile("(?m)^#+ ");
 
   private final Path path;
   private final ObjectNode root;
@@ -134,9 +141,19 @@ public final class Notebook {
   public List<NotebookCell> cells() {
     List<NotebookCell> cells = new ArrayList<>();
     int codeCells = 0;
-    for (JsonNode cell : root.path("cells")) {
-      boolean isCode = cell.path("cell_type").asText().equals("code");
-      cells.add(new NotebookCell(isCode ? ++codeCells : 0, (ObjectNode) cell));
+    boolean isAsked = false;
+    boolean isAnswered = false;
+    for (JsonNode json : root.path("cells")) {
+      boolean isCode = json.path("cell_type").asText().equals("code");
+      NotebookCell cell = new NotebookCell(isCode ? ++codeCells : 0, (ObjectNode) json, isAsked);
+      cells.add(cell);
+      isAnswered |= cell.answersPrediction();
+      if (cell.isMarkdown()) {
+        // A prediction is open until the prose after its outputs, or until the next section.
+        isAsked &= !isAnswered && !HEADING.matcher(cell.source()).find();
+        isAsked |= PREDICTION.matcher(cell.source()).find();
+        isAnswered = false;
+      }
     }
     return cells;
   }

@@ -17,10 +17,12 @@ public final class NotebookCell {
 
   private final int number;
   private final ObjectNode json;
+  private final boolean followsPrediction;
 
-  NotebookCell(int number, ObjectNode json) {
+  NotebookCell(int number, ObjectNode json, boolean followsPrediction) {
     this.number = number;
     this.json = json;
+    this.followsPrediction = followsPrediction;
   }
 
   /** The number among the code cells, from 1; 0 for other cells. */
@@ -68,6 +70,22 @@ public final class NotebookCell {
   /** The execution number of the last run; 0 if it was never run. */
   public int executionCount() {
     return json.path("execution_count").asInt(0);
+  }
+
+  /** True if the reader is asked to predict the outputs of this cell. */
+  public boolean answersPrediction() {
+    return followsPrediction && !json.path("outputs").isEmpty();
+  }
+
+  /** True if Jupyter hides the outputs until the cell runs. */
+  boolean hidesOutputs() {
+    return json.at("/metadata/jupyter/outputs_hidden").asBoolean();
+  }
+
+  /** Sets the old field and the new one, as JupyterLab does, so that saving changes nothing. */
+  void hideOutputs() {
+    ObjectNode metadata = json.withObjectProperty("metadata").put("collapsed", true);
+    metadata.withObjectProperty("jupyter").put("outputs_hidden", true);
   }
 
   /** Replaces the outputs with those of a new run. */

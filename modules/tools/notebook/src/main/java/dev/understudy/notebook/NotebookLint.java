@@ -47,6 +47,7 @@ public final class NotebookLint {
       lint.checkKernel(notebook.metadata().path("kernelspec"));
       lint.checkIds(notebook.cells());
       lint.checkCode(notebook.codeCells());
+      lint.checkPredictions(notebook.codeCells());
       lint.checkTrials(notebook);
     } catch (NotebookException problem) {
       lint.report(0, problem.getMessage(), "give a notebook in nbformat 4.5");
@@ -124,6 +125,17 @@ public final class NotebookLint {
         report(cell.number(), "was never executed", "let the runner write the outputs");
       } else if (cell.executionCount() != cell.number()) {
         report(cell.number(), "was not executed in its order", "let the runner write the outputs");
+      }
+    }
+  }
+
+  private void checkPredictions(List<NotebookCell> cells) {
+    for (NotebookCell cell : cells) {
+      if (cell.answersPrediction() && !cell.hidesOutputs()) {
+        report(
+            cell.number(),
+            "shows the answer to a prediction before it has run",
+            "let the runner write the outputs, which hides them");
       }
     }
   }

@@ -53,7 +53,11 @@ public record NotebookRunner(RunMode mode, Duration cellLimit) {
     }
     NotebookOutcome outcome = run(committed);
     if (mode == RunMode.REWRITE && outcome.passed()) {
-      outcome.executed().orElseThrow().write(path);
+      Notebook executed = outcome.executed().orElseThrow();
+      executed.cells().stream()
+          .filter(NotebookCell::answersPrediction)
+          .forEach(NotebookCell::hideOutputs);
+      executed.write(path);
     }
     return outcome;
   }

@@ -9,32 +9,44 @@ import dev.understudy.lab.cli.Project;
 import dev.understudy.lab.cli.WrongInput;
 import dev.understudy.notebook.site.Site;
 import dev.understudy.notebook.site.SiteFolder;
+import dev.understudy.notebook.site.SiteJavadoc;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Writes the course as pages for a web server. */
 @Command(
     name = "site",
     description = {
-      "Writes the course as pages: notebooks with their outputs, exercises and documents.",
+      "Writes the course as pages: notebooks, exercises, documents, notes and the Javadoc.",
       "",
-      "Put the folder on any web server, or open its index.html from the disk. The pages have no"
-          + " scripts and load nothing from elsewhere. Solutions, hints and the notes for"
-          + " instructors are left out."
+      "Put the folder on any web server, or open its index.html from the disk. The pages load"
+          + " nothing from elsewhere, and can be read without scripts. Solutions, hints and the"
+          + " notes for instructors are left out."
     },
     footer = {"", "Exit code: 0 written, 2 wrong usage or input, 130 interrupted."})
 public final class SiteCommand implements Callable<Integer> {
+  /** The jars of the library, without those that only make up this program. */
+  private static final String LIBRARY = "understudy-(?!lab|benchmarks|coach|drills|editor|exam|http"
+      + "|launch|notebook|playground|suites|zoo).*\\.jar";
 
   @Parameters(
       arity = "0..1",
       paramLabel = "DIR",
       description = "a new or an empty folder, or one that this command has written")
   private Path place;
+
+  @Option(names = "--no-javadoc", description = "leave out the Javadoc, which takes most of the time")
+  private boolean skipsJavadoc;
 
   private final Project project;
   private final Console console;
@@ -60,11 +72,29 @@ public final class SiteCommand implements Callable<Integer> {
     return Exit.HOLDS;
   }
 
-  private Map<String, byte[]> read() {
+  private Map<String, byte[]> read() throws IOException {
     try {
-      return Site.of(project.root());
+      Map<String, byte[]> attached = new TreeMap<>();
+      if (!skipsJavadoc) {
+        attached.putAll(javadoc());
+      }
+      return Site.of(project.root(), attached, "");
     } catch (UncheckedIOException failure) {
       throw new WrongInput("cannot read the course: " + failure.getMessage());
     }
+  }
+
+  private Map<String, byte[]> javadoc() throws IOException {
+    Path archived = project.root().resolve("lib");
+    Path folder = Files.isDirectory(archived) ? archived : project.privateFolder().resolve("lib");
+    if (!Files.isDirectory(folder)) {
+      return new TreeMap<>();
+    }
+    List<Path> jars;
+    try (Stream<Path> files = Files.list(folder)) {
+      jars = files.filter(jar -> jar.getFileName().toString().matches(LIBRARY)).sorted().toList();
+    }
+    console.tell("writing the Javadoc of " + jars.size() + " modules; --no-javadoc skips it");
+    return SiteJavadoc.of(jars);
   }
 }

@@ -34,6 +34,7 @@ final class JupyterFolders {
           threading.Thread(target=end_with_lab, name=name, daemon=True).start()
 
       get_config().MultiKernelManager.default_kernel_name = "java"  # first in the launcher
+      get_config().LabApp.custom_css = True
       """;
 
   /** Disables the question whether to fetch news from the network. */
@@ -44,6 +45,12 @@ final class JupyterFolders {
   /** Opens Markdown files, such as the READMEs of exercises, as rendered pages. */
   private static final String MARKDOWN_AS_PAGES = """
       { "defaultViewers": { "markdown": "Markdown Preview" } }
+      """;
+
+  /** JupyterLab previews the first line of a hidden output, which often answers the prediction. */
+  private static final String NO_PREVIEW = """
+      .jp-OutputPlaceholder .jp-PlaceholderText { display: none; }
+      .jp-OutputPlaceholder .jp-Placeholder-content::before { content: "Run the cell to see its output"; }
       """;
 
   private final Path folder;
@@ -75,6 +82,7 @@ final class JupyterFolders {
     for (String program : new String[] {"server", "notebook"}) {
       write(config().resolve("jupyter_" + program + "_config.py"), CONFIGURATION);
     }
+    write(config().resolve("custom/custom.css"), NO_PREVIEW);
     setting("apputils-extension/notification", NO_NEWS);
     setting("docmanager-extension/plugin", MARKDOWN_AS_PAGES);
   }

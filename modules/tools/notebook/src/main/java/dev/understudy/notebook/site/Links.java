@@ -10,24 +10,27 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.TextNode;
 
 /**
  * Converts the links of a project to links of its site. A link that leads neither to a page nor to
- * a picture, such as one to a source file, becomes plain text. Pictures are embedded in the page.
+ * a picture, nor to a class in the Javadoc, becomes plain text. Pictures are embedded in the page.
  */
 final class Links {
   private static final Map<String, String> PICTURES = new TreeMap<>(
       Map.of("svg", "svg+xml", "png", "png", "jpg", "jpeg", "jpeg", "jpeg", "gif", "gif"));
 
   private final Path root;
+  private final Set<String> attached;
   private final Map<String, Page> pages = new TreeMap<>();
   private final Map<String, byte[]> figures = new TreeMap<>();
 
-  Links(Path root, List<Page> pages) {
+  Links(Path root, List<Page> pages, Set<String> attached) {
     this.root = root;
+    this.attached = attached;
     pages.forEach(page -> this.pages.put(page.file(), page));
   }
 
@@ -67,6 +70,11 @@ final class Links {
     }
     Optional<URI> place = inProject(page, href);
     String file = place.map(URI::getPath).orElse("/").replaceAll("^/|/$", "");
+    String javadoc = file.replace("package-info", "package-summary")
+        .replaceFirst(".*/src/main/java/(.*)\\.java", SiteJavadoc.FOLDER + "$1.html");
+    if (attached.contains(javadoc)) {
+      return Optional.of(address(page, javadoc));
+    }
     Optional<Page> other = pages.values().stream()
         .filter(one -> one.file().equals(file) || one.file().startsWith(file + "/"))
         .findFirst();
@@ -77,7 +85,7 @@ final class Links {
       });
     }
     String part = place.get().getFragment();
-    boolean isThere = part != null && other.get().body().getElementById(part) != null;
+    boolean isThere = part != null && !part.isEmpty() && other.get().body().getElementById(part) != null;
     return Optional.of(address(page, other.get().target()) + (isThere ? "#" + part : ""));
   }
 

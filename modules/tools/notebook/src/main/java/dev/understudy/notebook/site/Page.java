@@ -19,6 +19,10 @@ record Page(String file, Element body) {
     return of(file, course.html(file));
   }
 
+  boolean isNotebook() {
+    return file.endsWith(".ipynb");
+  }
+
   static Page of(String file, String html) {
     Element body = Jsoup.parseBodyFragment(html).body();
     body.ownerDocument().outputSettings().prettyPrint(false);

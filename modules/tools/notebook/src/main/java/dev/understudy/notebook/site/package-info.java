@@ -1,8 +1,9 @@
 /**
  * The course as pages for a web server or a disk. Start here: {@link dev.understudy.notebook.site.Site}.
  *
- * <p>A page needs no other file: its style and its pictures are in it, and it has no scripts. What
- * others have written (Markdown, outputs of cells) becomes text, links, tables and pictures, and
- * nothing else.
+ * <p>A page needs no other file: its style, its pictures and one script are in it. The script
+ * checks answers and searches; everything can be read without it. What others
+ * have written (Markdown, outputs of cells) becomes text, links, tables and pictures, and nothing
+ * else.
  */
 package dev.understudy.notebook.site;

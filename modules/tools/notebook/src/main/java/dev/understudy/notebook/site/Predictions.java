@@ -1,0 +1,50 @@
+package dev.understudy.notebook.site;
+
+import org.jsoup.nodes.Element;
+
+/** Folds the explanation of a prediction away, together with the outputs that answer it. */
+final class Predictions {
+  private Predictions() {}
+
+  /** Leaves one fold for each prediction, below its code, with the ids answer-1, answer-2, ... */
+  static void fold(Page notebook) {
+    int number = 0;
+    for (Element fold : notebook.body().select(".cell > .answer")) {
+      Element next = fold.parent().nextElementSibling();
+      while (next != null && isCode(next) && next.selectFirst("> .answer") == null) {
+        next = next.nextElementSibling();
+      }
+      if (next != null && isCode(next)) {
+        fold.child(0).remove();
+        next.selectFirst("> .answer").insertChildren(1, fold.children());
+        fold.remove();
+      } else {
+        fold.id("answer-" + ++number);
+        while (next != null && !isCode(next) && moveExplanation(next, fold)) {
+          next = next.nextElementSibling();
+        }
+      }
+    }
+  }
+
+  private static boolean isCode(Element cell) {
+    return cell.selectFirst("> .source") != null;
+  }
+
+  /**
+   * The explanation ends before a heading or the next prompt, or after its "Try it". Returns true
+   * if it may go on in the next cell.
+   */
+  private static boolean moveExplanation(Element prose, Element fold) {
+    for (Element block : prose.children()) {
+      if (block.is("h1, h2, h3, h4, h5, h6, .question, :has(strong:matches(^(Predict|Question)\\b))")) {
+        return false;
+      }
+      fold.appendChild(block);
+      if (block.text().startsWith("Try it")) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

@@ -1,0 +1,98 @@
+package dev.understudy.notebook.site;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.understudy.notebook.NotebookException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.jsoup.nodes.Element;
+
+/** Turns the cells that call {@code Quiz.check} into forms, which the script of the site checks. */
+final class Questions {
+  private static final Pattern CHECK = Pattern.compile(
+      "Quiz\\.check\\(\\s*\"([^\"]+)\"\\s*,\\s*(\\d+)\\s*,[^\\n]*?\\);?"
+          + "(?: *// *(?:your answer( for [^\\n]*))?[^\\n]*)?");
+
+  private Questions() {}
+
+  /** @throws NotebookException if a question is not in its file */
+  static void ask(Page notebook, Course course) {
+    for (Element source : notebook.body().select(".cell > .source")) {
+      Element cell = source.parent();
+      List<MatchResult> checks = CHECK.matcher(source.wholeText()).results().toList();
+      cell.select(".output:contains(write your answer first)").remove();
+      if (!checks.isEmpty() && CHECK.matcher(source.wholeText()).replaceAll("").isBlank()) {
+        cell.empty();
+      }
+      for (MatchResult check : checks) {
+        Path file = course.root().resolve("notebooks/questions/" + check.group(1) + ".json");
+        String prompt = "Your answer" + (check.group(3) == null ? "" : check.group(3));
+        cell.appendChild(form(prompt, read(file, check.group(2), notebook)));
+      }
+    }
+  }
+
+  private static JsonNode read(Path file, String number, Page notebook) {
+    String asks = notebook.file() + " asks question " + number + " of " + file.getFileName();
+    try {
+      JsonNode question = new ObjectMapper().readTree(file.toFile()).path(number);
+      if (!question.hasNonNull("right")) {
+        throw new NotebookException(asks + ", which has no \"right\" for it: add the answer there");
+      }
+      return question;
+    } catch (IOException failure) {
+      throw new NotebookException(
+          asks + ", which must be JSON in notebooks/questions: "
+              + failure.getMessage().replaceAll("\\s+", " "),
+          failure);
+    }
+  }
+
+  private static Element form(String prompt, JsonNode question) {
+    JsonNode right = question.get("right");
+    String because = question.path("because").asText();
+    String hint = question.path("hint").asText();
+    if (right.isBoolean()) {
+      return choice(prompt, List.of("yes", "no"), right.asBoolean() ? "yes" : "no", because, hint);
+    }
+    Element form = new Element("form")
+        .attr("data-right", right.toString())
+        .attr("data-within", question.path("within").asText("0"));
+    form.appendElement("label")
+        .text(prompt + " ")
+        .appendElement("input")
+        .attr("autocomplete", "off")
+        .attr("autocapitalize", "none");
+    form.appendElement("button").attr("hidden", true).text("Check");
+    return withAnswer(form, (right.isArray() ? right.path(0) : right).asText(), because, hint);
+  }
+
+  /** A question with one right choice. */
+  static Element choice(
+      String prompt, List<String> choices, String answer, String because, String hint) {
+    Element form = new Element("form");
+    Element group = form.appendElement("fieldset");
+    group.appendElement("legend").text(prompt);
+    for (String choice : choices) {
+      Element label = group.appendElement("label");
+      label.appendElement("input")
+          .attr("type", "radio")
+          .attr("name", "choice")
+          .attr("data-is-right", choice.equals(answer));
+      label.appendText(" " + choice);
+    }
+    return withAnswer(form, answer, because, hint);
+  }
+
+  private static Element withAnswer(Element form, String answer, String because, String hint) {
+    form.addClass("question").attr("data-hint", hint).appendElement("output");
+    Element fold = form.appendElement("details");
+    fold.appendElement("summary").text("Show the answer");
+    fold.appendElement("strong").text(answer);
+    fold.appendText(". ").appendElement("span").addClass("because").text(because);
+    return form;
+  }
+}

@@ -1,0 +1,58 @@
+package dev.understudy.notebook.site;
+
+import java.util.List;
+import java.util.Set;
+import org.jsoup.nodes.Element;
+
+/**
+ * The search page. It lists all sections with their text hidden, and the script filters that list.
+ * So it needs no server, and without scripts it is a table of contents.
+ */
+final class Search {
+  static final String FILE = "search.html";
+
+  private static final String CLASS_PAGE = SiteJavadoc.FOLDER + "dev/[a-z/]+/[A-Z]\\w*\\.html";
+
+  private final Page page = Page.of(FILE, """
+      <h1>Search</h1>
+      <noscript><p>The search needs scripts. These are all sections of the course.</p></noscript>
+      <input id="words" type="search" aria-label="Words to search for" hidden>
+      <p id="count" role="status"></p><ul id="found"></ul><ul id="sections"></ul>
+      """);
+  private final Element sections = page.body().getElementById("sections");
+
+  private Search() {}
+
+  static Page of(List<Page> pages, Set<String> attached) {
+    Search search = new Search();
+    pages.forEach(search::addSections);
+    attached.stream().filter(file -> file.matches(CLASS_PAGE)).sorted().forEach(file -> {
+      String name = file.replaceAll(".*/|\\.html", "");
+      search.add(file, name, "Javadoc").parent().attr("hidden", true);
+    });
+    return search.page;
+  }
+
+  private void addSections(Page source) {
+    String address = Links.address(page, source.file());
+    Element text = add(address, source.title(), "");
+    for (Element block : source.body().select("body > :not(.cell), .cell > *")) {
+      if (block.is("h2, h3")) {
+        text = add(address + "#" + block.id(), block.text(), source.title());
+      } else if (block.is(".answer")) {
+        Element answer = add(address + "#" + block.id(), "The answer to a prediction", source.title());
+        answer.text(block.text()).parent().addClass("spoiler").attr("hidden", true);
+      } else if (!block.is("h1, .number, .question")) {
+        text.appendText(block.text() + " ");
+      }
+    }
+  }
+
+  /** Adds an entry, and returns the element for its text. */
+  private Element add(String address, String title, String where) {
+    Element entry = sections.appendElement("li");
+    entry.appendElement("a").attr("href", address).text(title);
+    entry.appendText(" ").appendElement("small").text(where);
+    return entry.appendElement("p").attr("hidden", true);
+  }
+}
