@@ -67,6 +67,23 @@ class NotebookBrowserTest {
   }
 
   @Test
+  @DisplayName("The stored output of a prediction is hidden until its cell has run")
+  void prediction() throws Exception {
+    String stored = "[{\"output_type\": \"stream\", \"name\": \"stdout\", \"text\": \"300\"}]";
+    Files.writeString(
+        served.file(),
+        ServedNotebook.TEXT
+            .replace("# Votes", "**Predict.** How many?")
+            .replace("[], \"source\": \"nodes *", stored + ", \"source\": \"nodes *"));
+    browser.evaluate("location.reload()");
+    await(LAST + ".outputs", "Show the answer");
+    assertThat((String) browser.evaluate("document.body.innerText")).doesNotContain("300");
+    press(LAST, "Run to here");
+    await(LAST + ".outputs", "300");
+    save();
+  }
+
+  @Test
   @DisplayName("Cells are edited, added, run and saved with their outputs")
   void editsRunsAndSaves() throws Exception {
     browser.click(LAST + ".cm-content");

@@ -22,6 +22,33 @@ class NotebookLintTest {
   }
 
   @Test
+  @DisplayName("The runner hides the outputs that answer a prediction, and the lint asks for that")
+  void predictions() throws Exception {
+    Path file = Notebooks.write(
+        folder.resolve("a.ipynb"),
+        "# A\n\n**Predict.** How many?",
+        "int nodes() { return 3; }",
+        "#1 is declared; now we call it.",
+        "nodes()",
+        "nodes() + 1",
+        "#3 it is. Whenever you come to a **Predict**, guess.",
+        "5",
+        "# B\n\n**Predict.** Think about it.\n\n## C",
+        "6");
+    new NotebookRunner(RunMode.REWRITE, NotebookRunner.DEFAULT_CELL_LIMIT).run(List.of(file));
+    assertThat(Notebook.read(file).cells())
+        .filteredOn(NotebookCell::hidesOutputs)
+        .allMatch(cell -> !cell.outputs().isEmpty())
+        .extracting(NotebookCell::id)
+        .containsExactly("c4", "c5");
+    assertThat(NotebookLint.check(file)).isEmpty();
+    Files.writeString(file, Files.readString(file).replace("hidden\": true", "hidden\": false"));
+    assertThat(NotebookLint.check(file))
+        .hasSize(2)
+        .allMatch(problem -> problem.toString().contains("shows the answer to a prediction"));
+  }
+
+  @Test
   @DisplayName("Each careless habit is found, with its cell and its cure")
   void careless() throws Exception {
     Path notebook = Notebooks.copy("careless.ipynb", folder);

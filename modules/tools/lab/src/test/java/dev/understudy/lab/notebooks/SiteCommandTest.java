@@ -1,5 +1,6 @@
 package dev.understudy.lab.notebooks;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.lab.CommandLineOnTrial;
@@ -9,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -55,14 +58,44 @@ class SiteCommandTest {
     assertThat(result.out()).contains("open " + site.resolve("index.html"));
     assertThat(result.status()).isEqualTo(Exit.HOLDS);
     assertThat(filesIn(site))
-        .containsExactly("index.html", "notebooks/00-toy.html", "understudy-site.sha256");
+        .containsExactly("index.html", "notebooks/00-toy.html", "search.html", "understudy-site.sha256");
     String hashes = Files.readString(site.resolve("understudy-site.sha256"));
     assertThat(write(site).status()).isEqualTo(Exit.HOLDS);
     assertThat(site.resolve("understudy-site.sha256")).hasContent(hashes);
     Files.delete(project.resolve("notebooks/00-toy.ipynb"));
     assertThat(write(site).status()).isEqualTo(Exit.HOLDS);
-    assertThat(filesIn(site)).containsExactly("index.html", "understudy-site.sha256");
+    assertThat(filesIn(site)).containsExactly("index.html", "search.html", "understudy-site.sha256");
     assertThat(folder).isDirectoryNotContaining("glob:**/.*");
+  }
+
+  @Test
+  @DisplayName("The Javadoc is made from the jars of an archive, and links to sources lead to it")
+  void javadoc() throws IOException {
+    Path jar = Files.createDirectory(project.resolve("lib")).resolve("understudy-toy-1.jar");
+    try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
+      zip.putNextEntry(new ZipEntry("META-INF/sources/dev/toy/Bear.java"));
+      zip.write("package dev.toy; /** Keeps secrets. */ public class Bear {}".getBytes(UTF_8));
+    }
+    Files.writeString(
+        project.resolve("README.md"), "# Toys\n\nA [bear](toy/src/main/java/dev/toy/Bear.java).\n");
+    assertThat(write(site).status()).isEqualTo(Exit.HOLDS);
+    assertThat(site.resolve("javadoc/dev/toy/Bear.html")).content(UTF_8).contains("Keeps secrets.");
+    assertThat(site.resolve("index.html"))
+        .content(UTF_8)
+        .contains("javadoc/index.html", "javadoc/dev/toy/Bear.html");
+    assertThat(lab.call("site", site.toString(), "--no-javadoc").status()).isEqualTo(Exit.HOLDS);
+    assertThat(site.resolve("javadoc")).doesNotExist();
+    assertThat(site.resolve("index.html")).content(UTF_8).doesNotContain("javadoc/");
+  }
+
+  @Test
+  @DisplayName("A question without an answer in its file is refused")
+  void questionWithoutAnswer() throws IOException {
+    lab.notebook("01-quiz", "Quiz.check(\\\"01\\\", 2, 0)");
+    assertThat(write(site).err()).contains("01-quiz.ipynb asks question 2 of 01.json").hasLineCount(1);
+    Path questions = Files.createDirectory(project.resolve("notebooks/questions"));
+    Files.writeString(questions.resolve("01.json"), "{\"1\": {\"right\": 3}}");
+    assertThat(write(site).err()).contains("add the answer there").hasLineCount(1);
   }
 
   @Test

@@ -128,7 +128,7 @@ class SiteTest {
   }
 
   @Test
-  @DisplayName("No page runs anything or loads anything from elsewhere")
+  @DisplayName("No page runs a script of others, or loads anything from elsewhere")
   void nothingFromElsewhere() {
     assertThat(pages).allSatisfy((name, page) -> assertSealed(page));
   }
@@ -136,8 +136,9 @@ class SiteTest {
   private static void assertSealed(Document page) {
     assertThat(page.select("meta[http-equiv=Content-Security-Policy]").attr("content"))
         .startsWith("default-src 'none'; img-src data:; style-src 'sha256-");
-    assertThat(page.select("script, link, iframe, object, embed, form, base, svg, video, audio"))
+    assertThat(page.select("link, iframe, object, embed, [action], base, svg, video, audio"))
         .isEmpty();
+    assertThat(page.select("script")).singleElement().matches(ours -> ours.is("body > *"));
     assertThat(page.select("style").html()).isNotEmpty().doesNotContain("@import", "url(");
     assertThat(page.select("[src]"))
         .allSatisfy(element -> assertThat(element.attr("src")).startsWith("data:image/"));
@@ -153,8 +154,22 @@ class SiteTest {
     Document page = pages.get("notebooks/05-what-durability-costs.html");
     assertThat(page.select(".output .picture img[alt='Three changes of mode']")).hasSize(1);
     assertThat(page.select(".output table td")).isNotEmpty();
-    assertThat(page.select(".output pre").eachText()).contains("write your answer first");
     assertThat(page.select(".source .keyword").eachText()).contains("return", "new");
+  }
+
+  @Test
+  @DisplayName("Each prediction has a fold with its explanation, each question a form")
+  void interactive() throws IOException {
+    List<String> notebooks = expected("notebooks", "(.*)\\.ipynb", "notebooks/$1.html");
+    for (String name : notebooks) {
+      Document page = pages.get(name);
+      assertThat(page.select(".answer:not([open]):has(> .output):has(> p)"))
+          .as(name)
+          .hasSameSizeAs(page.select(".cell > p > strong:matches(^Predict\\.)"));
+      assertThat(page.select(".question")).as(name).isNotEmpty();
+      assertThat(page.text()).doesNotContain("write your answer first", "Quiz.check");
+    }
+    assertThat(pages.get("notes.html").select(".screen:has(ol)")).hasSameSizeAs(notebooks);
   }
 
   private void write(String file, String text) throws IOException {
@@ -183,7 +198,8 @@ class SiteTest {
     }
     Map<String, byte[]> site = Site.of(project);
     assertThat(site)
-        .containsOnlyKeys("index.html", "exercises/index.html", "exercises/01-toy/index.html");
+        .containsOnlyKeys(
+            "index.html", "search.html", "exercises/index.html", "exercises/01-toy/index.html");
     Map<String, Document> toys = parsed(site);
     assertThat(toys).allSatisfy((name, page) -> assertThat(page.text()).doesNotContain("42"));
     assertThat(brokenLinks(toys, site.keySet())).isEmpty();

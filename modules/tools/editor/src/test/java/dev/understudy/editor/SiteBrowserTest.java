@@ -1,0 +1,120 @@
+package dev.understudy.editor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.understudy.notebook.site.Site;
+import dev.understudy.notebook.site.SiteFolder;
+import io.vertx.core.json.Json;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The site, opened from a disk on a phone. It is tested here because this module has a browser. */
+@Tag("browser")
+@Timeout(600)
+class SiteBrowserTest {
+  private static final String NOTEBOOK = """
+      {"nbformat": 4, "nbformat_minor": 5, "metadata": {"kernelspec": {"language": "java"}},
+       "cells": [
+        {"cell_type": "markdown", "metadata": {}, "source": "# Votes\\n\\n**Predict.** Who wins?"},
+        {"cell_type": "code", "metadata": {}, "source": "first()",
+         "outputs": [{"output_type": "stream", "name": "stdout", "text": "athens"}]},
+        {"cell_type": "code", "metadata": {}, "source": "second()",
+         "outputs": [{"output_type": "stream", "name": "stdout", "text": "cyrene"}]},
+        {"cell_type": "markdown", "metadata": {}, "source": "The longer log."},
+        {"cell_type": "markdown", "metadata": {},
+         "source": "Or a later term.\\n\\n## Quorums\\n\\nTwo majorities overlap."},
+        {"cell_type": "code", "metadata": {}, "outputs": [],
+         "source": "Quiz.check(\\"v\\", 1, \\"?\\")\\nQuiz.check(\\"v\\", 2, \\"?\\")"},
+        {"cell_type": "code", "metadata": {}, "outputs": [],
+         "source": "Quiz.check(\\"v\\", 3, \\"?\\") // your answer"}]}
+      """;
+  private static final String QUESTIONS = """
+      {"1": {"right": 3, "within": 0.1, "because": "Half of five.", "hint": "Count."},
+       "2": {"right": ["b and d", "2500"], "because": "Both <b>.", "hint": "Look."},
+       "3": {"right": false, "because": "Never.", "hint": "Think."}}
+      """;
+
+  private static Chromium browser;
+  private static Path site;
+
+  @BeforeAll
+  static void writeSite(@TempDir Path folder) throws Exception {
+    Files.createDirectories(folder.resolve("notebooks/questions"));
+    Files.writeString(folder.resolve("README.md"), "# Toys\n\nA course.\n");
+    Files.writeString(folder.resolve("notebooks/votes.ipynb"), NOTEBOOK);
+    Files.writeString(folder.resolve("notebooks/questions/v.json"), QUESTIONS);
+    site = folder.resolve("site");
+    SiteFolder.write(Site.of(folder), site);
+    browser = new Chromium(folder.resolve("browser"));
+    browser.show(390, 1400, "light");
+  }
+
+  @AfterAll
+  static void closeBrowser() {
+    browser.close();
+  }
+
+  private static void open(String page) throws Exception {
+    browser.evaluate("window.isOld = true");
+    browser.open(site.resolve(page).toUri());
+    browser.until("!window.isOld && document.readyState === 'complete'");
+  }
+
+  private static String visibleText() throws Exception {
+    return (String) browser.evaluate("document.body.innerText");
+  }
+
+  private static Object answer(int form, String text) throws Exception {
+    return browser.evaluate("{ const form = document.forms[" + form + "]; form[0].value = "
+        + Json.encode(text) + "; form[1].click(); form[2].value }");
+  }
+
+  @Test
+  @DisplayName("The outputs and the explanation of a prediction show when the reader asks")
+  void prediction() throws Exception {
+    open("notebooks/votes.html");
+    String[] answer = {"athens", "cyrene", "The longer log", "a later term"};
+    assertThat(visibleText()).contains("second()", "overlap").doesNotContain(answer);
+    browser.click(".answer > summary");
+    assertThat(visibleText()).containsSubsequence(answer);
+  }
+
+  @Test
+  @DisplayName("An answer is judged as in the notebook, with the reason or a hint")
+  void questions() throws Exception {
+    open("notebooks/votes.html");
+    assertThat(visibleText()).doesNotContain("Half of five", "Quiz.check");
+    assertThat(answer(0, " 3,1")).isEqualTo("Right. Half of five.");
+    assertThat(answer(0, "3.11")).isEqualTo("Not yet. Count.");
+    assertThat(answer(0, "3 s")).isEqualTo("Answer with a number in digits, without a unit.");
+    assertThat(answer(0, "?")).isEqualTo("Type an answer.");
+    assertThat(answer(1, "B, and D")).isEqualTo("Right. Both <b>.");
+    assertThat(answer(1, "2,500")).isEqualTo("Right. Both <b>.");
+    browser.click("[type=radio]");
+    assertThat(visibleText()).contains("Not yet. Think.");
+    browser.click("label:last-child > [type=radio]");
+    assertThat(visibleText()).contains("Right. Never.");
+  }
+
+  @Test
+  @DisplayName("The search needs no server, and gives no prediction away")
+  void search() throws Exception {
+    open("search.html");
+    browser.click("#words");
+    browser.type("LONGER");
+    assertThat(visibleText()).contains("1 found").doesNotContain("longer log", "Quorums");
+    browser.click("#found a");
+    browser.until("document.body?.innerText.includes('The longer log')");
+    open("search.html");
+    browser.click("#words");
+    browser.type("overlap majorit");
+    assertThat(visibleText()).contains("Quorums", "Two majorities overlap");
+  }
+}
