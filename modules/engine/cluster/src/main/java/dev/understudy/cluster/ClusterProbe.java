@@ -65,6 +65,13 @@ public final class ClusterProbe {
         .forEach(flight -> flight.drop().run());
   }
 
+  /** Fires a timer in the node's next turn, as if its time were up. Does nothing if it is not set. */
+  public void expire(String node, String timer) {
+    if (cluster.isRunning(node)) {
+      cluster.nodeOf(node).timers.expire(timer);
+    }
+  }
+
   /** The monotonic clock of a node, which may drift. */
   public Duration clock(String node) {
     return Duration.ofNanos(

@@ -7,17 +7,21 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Makes the {@link NodeView} of any node. Like a debugger, it reads fields by reflection. */
 final class NodeReader {
   private static final int MOST_ENTRIES = 100;
   private static final int MOST_LETTERS = 200;
+  private static final int MAX_DEPTH = 4; // of objects within objects, which may form a cycle
   private static final List<String> TERM = List.of("term", "currentTerm", "epoch");
   private static final List<String> COMMIT_INDEX = List.of("commitIndex", "committed");
 
@@ -117,8 +121,7 @@ final class NodeReader {
   /** Leaves out identity hashes, which say nothing and differ from run to run. */
   private static String text(Object value) {
     Object shown = value instanceof KeyValueStore store ? store.snapshot() : value;
-    String inBrackets = Arrays.deepToString(new Object[] {shown});
-    String text = inBrackets.substring(1, inBrackets.length() - 1);
+    String text = spelledOut(shown, MAX_DEPTH);
     if (shown != null && text.startsWith(shown.getClass().getName() + "@")) {
       return shown.getClass().isSynthetic()
           ? "(function)"
@@ -131,12 +134,46 @@ final class NodeReader {
     return text.isEmpty() ? "\"\"" : text;
   }
 
+  /** Like {@code toString}, but a learner's class without one shows its fields, as a record does. */
+  private static String spelledOut(Object value, int depth) {
+    String inBrackets = Arrays.deepToString(new Object[] {value});
+    String text = inBrackets.substring(1, inBrackets.length() - 1);
+    if (depth == 0 || !text.contains("@")) {
+      return text;
+    } else if (value instanceof Map<?, ?> map) {
+      return "{" + spelledOut(map.entrySet().stream(), depth) + "}";
+    } else if (value instanceof Map.Entry<?, ?> entry) {
+      return spelledOut(entry.getKey(), depth) + "=" + spelledOut(entry.getValue(), depth);
+    } else if (value instanceof Collection<?> items) {
+      return "[" + spelledOut(items.stream(), depth) + "]";
+    } else if (value instanceof Object[] items) {
+      return "[" + spelledOut(Arrays.stream(items), depth) + "]";
+    } else if (value instanceof Optional<?> optional) {
+      return "Optional[" + spelledOut(optional.stream(), depth) + "]";
+    }
+    Class<?> type = value.getClass();
+    boolean isLearners =
+        !type.getModule().isNamed() && type.getClassLoader() != Node.class.getClassLoader();
+    boolean isPlain = text.startsWith(type.getName() + "@")
+        || (value instanceof Record && IDENTITY.matcher(text).find());
+    return isLearners && isPlain && !type.isSynthetic() && !(value instanceof Node)
+        ? type.getSimpleName() + "[" + spelledOut(fieldsOf(value).entrySet().stream(), depth) + "]"
+        : text;
+  }
+
+  private static String spelledOut(Stream<?> parts, int depth) {
+    return parts
+        .limit(MOST_ENTRIES)
+        .map(part -> spelledOut(part, depth - 1))
+        .collect(Collectors.joining(", "));
+  }
+
   private static Map<String, Object> fieldsOf(Object owner) {
     return fieldsOf(owner, owner.getClass());
   }
 
   private static Map<String, Object> fieldsOf(Object owner, Class<?> type) {
-    if (type == Node.class || type == Record.class) {
+    if (type == Node.class || type == Record.class || type == Object.class) {
       return new LinkedHashMap<>();
     }
     Map<String, Object> fields = fieldsOf(owner, type.getSuperclass());

@@ -47,6 +47,16 @@ final class Timers {
     }
   }
 
+  /** Makes a timer due now, if it is set. */
+  void expire(String name) {
+    Timer timer = byName.get(name);
+    if (timer != null) {
+      vertx.cancelTimer(timer.id());
+      byName.put(name, new Timer(timer.id(), nanos.getAsLong(), timer.action()));
+      events.accept(() -> fire(name, timer.id()));
+    }
+  }
+
   /** When each is due by the node's clock, in nanoseconds, by name. */
   SortedMap<String, Long> due() {
     SortedMap<String, Long> due = new TreeMap<>();
