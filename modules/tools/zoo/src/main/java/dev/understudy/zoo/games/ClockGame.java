@@ -42,7 +42,7 @@ public record ClockGame(String name, boolean isHybrid) implements Game {
     var strategy = isHybrid ? LastWriterWins.BY_HYBRID_CLOCK : LastWriterWins.BY_WALL_CLOCK;
     cluster.start(
         () -> new ActiveActiveNode(strategy, Duration.ofHours(1)), nodes.toArray(String[]::new));
-    cluster.join(Writer.CLIENT, new Traveller(match.ledger()));
+    match.onWake(cluster.join(Writer.CLIENT, new Traveller(match))::wake);
     nodes.forEach(node ->
         match.describe(node, () -> value(cluster.state(node, ActiveActiveNode.State.class))));
   }
@@ -59,11 +59,18 @@ public record ClockGame(String name, boolean isHybrid) implements Game {
 
   /** A write is lost if its acknowledgement shows that an earlier value has won. */
   private static final class Traveller extends Node {
+    private final Match match;
     private final Ledger ledger;
+    private boolean isWaiting; // volatile
     private Context seen = Context.NONE; // volatile: a client does not restart
 
-    Traveller(Ledger ledger) {
-      this.ledger = ledger;
+    Traveller(Match match) {
+      this.match = match;
+      this.ledger = match.ledger();
+    }
+
+    void wake() {
+      begin(unused -> write());
     }
 
     @Override
@@ -77,6 +84,10 @@ public record ClockGame(String name, boolean isHybrid) implements Game {
     }
 
     private void write() {
+      if (isWaiting || !match.takeWrite()) {
+        return;
+      }
+      isWaiting = true;
       int number = ledger.begin();
       Write write = new Write("x", Integer.toString(number), seen);
       ask(
@@ -85,6 +96,7 @@ public record ClockGame(String name, boolean isHybrid) implements Game {
           Writer.PACE,
           ActiveActiveMessage.class,
           answer -> {
+            isWaiting = false;
             if (answer instanceof Outcome.Ok<ActiveActiveMessage> ok
                 && ok.value() instanceof Values kept) {
               ledger.acknowledge(number);

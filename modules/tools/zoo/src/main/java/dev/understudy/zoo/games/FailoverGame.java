@@ -4,6 +4,7 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.ClusterProbe;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.fault.Fault;
+import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.detection.FixedTimeout;
 import dev.understudy.failover.CheckpointingReplica;
 import dev.understudy.failover.Observer;
@@ -17,6 +18,8 @@ import dev.understudy.fencing.PowerSwitch;
 import dev.understudy.replication.Mode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Automatic failover of three replicas whose leader also writes checkpoints to a shared storage. */
@@ -24,6 +27,7 @@ public record FailoverGame(String name, String design, Fencing fencing) implemen
   private static final Duration INTERVAL = Duration.ofMillis(100);
   private static final Duration TIMEOUT = Duration.ofMillis(300);
   private static final Duration LEASE = Duration.ofMillis(500);
+  private static final String CHECKPOINT_TIMER = "lead"; // of a CheckpointingReplica
 
   /** One game for each fence. */
   public static List<Game> all() {
@@ -73,12 +77,36 @@ public record FailoverGame(String name, String design, Fencing fencing) implemen
     cluster.attach(() -> new Orchestrator(settings), "orchestrator");
     cluster.attach(Router::new, "router");
     Writer.join(cluster, match, "router");
+    pauseLeadersAtTheWorstMoment(cluster, match);
 
     match.describe("storage", () -> lastEpochs(storage(cluster)));
     match.promise(() -> InvariantBroken.unless(
         !cluster.isRunning("storage") || storage(cluster).overwritten() == 0,
         "a replaced leader does no harm",
         "it overwrote a checkpoint of its successor"));
+  }
+
+  /** A real pause can fall between the check of a lease and the write, but no click could hit that gap. */
+  private static void pauseLeadersAtTheWorstMoment(Cluster cluster, Match match) {
+    Set<String> pausing = new TreeSet<>();
+    ClusterProbe probe = new ClusterProbe(cluster);
+    match.onPause(node -> {
+      boolean isWriting = cluster.members().contains(node)
+          && cluster.leaders().contains(node)
+          && !probe.faults().containsValue(new Fault.Pause(node));
+      if (isWriting) {
+        pausing.add(node);
+        probe.expire(node, CHECKPOINT_TIMER);
+      }
+      return isWriting;
+    });
+    cluster.listen(event -> {
+      if (event instanceof TraceEvent.TimerFired fired
+          && fired.timer().equals(CHECKPOINT_TIMER)
+          && pausing.remove(fired.node())) {
+        cluster.begin(new Fault.PauseAt(fired.node(), Fault.Point.BEFORE_SEND, 1));
+      }
+    });
   }
 
   private static FencedStorage.State storage(Cluster cluster) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** A run of a game. Every match promises to lose no acknowledged write; a game may promise more. */
@@ -15,6 +16,10 @@ public final class Match implements Subject.Play {
   private final List<Runnable> promises = new ArrayList<>();
   private final Map<String, Supplier<String>> notes = new TreeMap<>();
   private Consumer<Record> onAct = act -> {};
+  private Predicate<String> onPause = node -> false;
+  private Runnable wakeWriter; // null if the game has no client that writes
+  private boolean isByHand;
+  private int orderedWrites;
 
   Match(Ledger ledger) {
     this.ledger = ledger;
@@ -29,6 +34,39 @@ public final class Match implements Subject.Play {
   /** The state that matters of a running node, in a few words; empty if its log says it all. */
   public String note(String node) {
     return notes.getOrDefault(node, () -> "").get();
+  }
+
+  /** True if the game has a client that writes. */
+  public boolean hasWriter() {
+    return wakeWriter != null;
+  }
+
+  /** True if the client writes only on request. */
+  public boolean isByHand() {
+    return isByHand;
+  }
+
+  /** Makes the client write only on request, or at its own pace again. */
+  public void byHand(boolean isByHand) {
+    this.isByHand = isByHand;
+    if (hasWriter()) {
+      wakeWriter.run();
+    }
+  }
+
+  /** Makes the client send one write, after the answer to its last one, and stop until the next request. */
+  public void write() {
+    orderedWrites++;
+    byHand(true);
+  }
+
+  /**
+   * Pauses a leader between its decision to write to a shared storage and that write.
+   *
+   * @return false, having done nothing, if this node makes no such writes
+   */
+  public boolean pauseBeforeWrite(String node) {
+    return onPause.test(node);
   }
 
   @Override
@@ -57,5 +95,20 @@ public final class Match implements Subject.Play {
 
   void onAct(Consumer<Record> handler) {
     onAct = handler;
+  }
+
+  void onPause(Predicate<String> handler) {
+    onPause = handler;
+  }
+
+  void onWake(Runnable writer) {
+    wakeWriter = writer;
+  }
+
+  /** Asked by an idle client: true if it sends a write now. */
+  boolean takeWrite() {
+    boolean isDue = orderedWrites > 0 || !isByHand;
+    orderedWrites = Math.max(0, orderedWrites - 1);
+    return isDue;
   }
 }

@@ -20,20 +20,24 @@ final class Writer extends Node {
   static final Duration PACE = Duration.ofMillis(120);
 
   private final Client client;
+  private final Match match;
   private final Ledger ledger;
 
   // Volatile: a writer does not restart.
   private String expected = "";
   private boolean isWaiting;
 
-  private Writer(Client client, Ledger ledger) {
+  private Writer(Client client, Match match) {
     this.client = client;
-    this.ledger = ledger;
+    this.match = match;
+    this.ledger = match.ledger();
   }
 
   /** Begins to write to these nodes, or to the members if none is named. */
   static void join(Cluster cluster, Match match, String... entrances) {
-    cluster.join("writer", new Writer(cluster.join(CLIENT, new Client(entrances)), match.ledger()));
+    Writer writer = new Writer(cluster.join(CLIENT, new Client(entrances)), match);
+    cluster.join("writer", writer);
+    match.onWake(() -> writer.begin(unused -> writer.write()));
   }
 
   @Override
@@ -47,7 +51,7 @@ final class Writer extends Node {
   }
 
   private void write() {
-    if (!isWaiting) {
+    if (!isWaiting && match.takeWrite()) {
       isWaiting = true;
       int number = ledger.begin();
       client.append("x", " " + number).onSuccess(outcome -> onWritten(number, outcome));
