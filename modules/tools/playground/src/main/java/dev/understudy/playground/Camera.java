@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Makes the scene of a cluster as it is now. It only reads. */
 final class Camera {
@@ -35,7 +36,11 @@ final class Camera {
     this.match = match;
   }
 
-  Scene scene(List<Scene.Line> moves, Verdict verdict, boolean isOver) {
+  Scene scene(
+      List<Scene.Line> moves,
+      Verdict verdict,
+      boolean isOver,
+      Function<List<Scene.Span>, String> whyNot) {
     Trace trace = cluster.trace();
     past.readUpTo(cluster.now(), trace.events(), probe.names());
     List<Scene.Actor> actors = actors();
@@ -55,7 +60,12 @@ final class Camera {
         match.map(Match::ledger).map(Scene.Writes::of).orElse(null),
         verdict,
         isOver,
-        Long.toString(trace.hash()));
+        Long.toString(trace.hash()),
+        whyNot.apply(past.spans()),
+        match
+            .filter(Match::hasWriter)
+            .map(played -> played.isByHand() ? "manual" : "automatic")
+            .orElse(""));
   }
 
   static String shortened(Object value) {
@@ -63,12 +73,12 @@ final class Camera {
     return text.length() <= MOST_LETTERS ? text : text.substring(0, MOST_LETTERS) + "…";
   }
 
-  /** A client appears with its first message. */
+  /** A client appears with its first message. An operator is there at once, for a partition to place it. */
   private List<Scene.Actor> actors() {
     Map<String, NodeView> views = new TreeMap<>();
     cluster.view().nodes().forEach(view -> views.put(view.name(), withShortLog(view)));
     return probe.names().stream()
-        .filter(name -> views.containsKey(name) || past.hasTalked(name))
+        .filter(name -> views.containsKey(name) || past.hasTalked(name) || name.equals("operator"))
         .map(name -> actor(name, views.get(name)))
         .toList();
   }

@@ -9,8 +9,6 @@ import dev.understudy.replication.lesson.LogReplica;
 import dev.understudy.zoo.games.Match;
 import dev.understudy.zoo.games.NodeGame;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.function.BiConsumer;
 
 /**
@@ -21,6 +19,9 @@ import java.util.function.BiConsumer;
 record Goal(Duration lasting, BiConsumer<Cluster, Match> promise) {
   /** Break any promise of the game. */
   static final Goal ANY = new Goal(Duration.ZERO, (cluster, match) -> match.check());
+
+  /** After a longer fault, a suspicion is no false alarm. */
+  static final long MAX_HICCUP_MILLIS = 500;
 
   static Goal tenLost() {
     return new Goal(Duration.ZERO, (cluster, match) -> {
@@ -40,18 +41,7 @@ record Goal(Duration lasting, BiConsumer<Cluster, Match> promise) {
   }
 
   static Goal falseAlarm() {
-    Deque<Duration> faulty = new ArrayDeque<>(); // the checks of the last second that found a fault
-    return new Goal(Duration.ZERO, (cluster, match) -> {
-      boolean isFaulty = !new ClusterProbe(cluster).faults().isEmpty();
-      if (isFaulty) {
-        faulty.add(cluster.now());
-      }
-      faulty.removeIf(at -> cluster.now().minus(at).toSeconds() >= 1);
-      InvariantBroken.unless(
-          isFaulty || !isElectingAgain(cluster) || faulty.size() * LiveRun.CHECK_MILLIS > 250,
-          "only a failed coordinator is suspected",
-          "a hiccup has started an election");
-    });
+    return new Goal(Duration.ZERO, new Hiccup());
   }
 
   static Goal stuck() {
@@ -73,8 +63,32 @@ record Goal(Duration lasting, BiConsumer<Cluster, Match> promise) {
     return followers + 1 > cluster.members().size() / 2;
   }
 
-  private static boolean isElectingAgain(Cluster cluster) {
+  static boolean isElectingAgain(Cluster cluster) {
     return cluster.now().compareTo(NodeGame.TIMEOUT) > 0 // the first election is over by then
         && cluster.read(BullyNode.class, node -> node.state().coordinator()).containsValue("");
+  }
+
+  /** Faults that follow each other closely count as one. */
+  private static final class Hiccup implements BiConsumer<Cluster, Match> {
+    private long faultyMillis;
+    private long calmMillis;
+    private boolean hasAlarmed;
+
+    @Override
+    public void accept(Cluster cluster, Match match) {
+      boolean isFaulty = !new ClusterProbe(cluster).faults().isEmpty();
+      boolean isElecting = isElectingAgain(cluster);
+      faultyMillis += isFaulty ? LiveRun.CHECK_MILLIS : 0;
+      calmMillis = isFaulty || isElecting ? 0 : calmMillis + LiveRun.CHECK_MILLIS;
+      hasAlarmed |= isElecting;
+      if (calmMillis > NodeGame.TIMEOUT.toMillis()) {
+        faultyMillis = 0;
+        hasAlarmed = false;
+      }
+      InvariantBroken.unless(
+          isFaulty || !hasAlarmed || faultyMillis > MAX_HICCUP_MILLIS,
+          "only a failed coordinator is suspected",
+          "a hiccup has started an election");
+    }
   }
 }

@@ -56,7 +56,7 @@ final class JavaCell {
   }
 
   /** An expression that creates a fault or a part of one. */
-  private static String source(Object value) {
+  static String source(Object value) {
     if (value instanceof Fault fault) {
       Stream<Object> parts =
           Stream.of(fault.getClass().getRecordComponents()).map(part -> read(part, fault));

@@ -64,7 +64,17 @@ final class LiveRun {
 
   Scene scene() {
     boolean isOver = hasThrown || cluster.now().equals(LONGEST);
-    return camera.scene(player.diary(), verdict, isOver);
+    return camera.scene(player.diary(), verdict, isOver, this::whyNot);
+  }
+
+  /** Says nothing before the first move, after a win, and outside the game of a mission. */
+  private String whyNot(List<Scene.Span> spans) {
+    return Mission.named(reached.setup().mission())
+        .filter(mission -> mission.game().equals(game.name()))
+        .filter(mission -> verdict == null && !reached.moves().isEmpty())
+        .map(mission -> new WhyNot(cluster, match, spans, cluster.now().minus(goalMissedAt))
+            .of(mission.name()))
+        .orElse("");
   }
 
   /** The run so far as a notebook cell, given the expression that creates its game. */
@@ -85,6 +95,18 @@ final class LiveRun {
       cell.add("match.act(game.buttons().get(" + button + ")); // " + game.words(act));
       player.note(game.words(act));
       match.act(act);
+    } else if (move.kind() == Move.Kind.PAUSE && match.pauseBeforeWrite(move.nodes().get(0))) {
+      cell.add("match.pauseBeforeWrite(" + JavaCell.source(move.nodes().get(0)) + ");");
+      player.note(move.words() + ", just before its next checkpoint leaves");
+    } else if (match.hasWriter() && move.kind() == Move.Kind.WRITE) {
+      cell.add("match.write();");
+      player.note(move.words());
+      match.write();
+    } else if (match.hasWriter()
+        && (move.kind() == Move.Kind.MANUAL || move.kind() == Move.Kind.AUTOMATIC)) {
+      cell.add("match.byHand(" + (move.kind() == Move.Kind.MANUAL) + ");");
+      player.note(move.words());
+      match.byHand(move.kind() == Move.Kind.MANUAL);
     } else {
       player.make(move);
     }

@@ -13,7 +13,9 @@ import java.util.Optional;
  * @param nodes the number of members
  * @param seed one with which the same node leads in the game and in its repair
  * @param forbidden the kinds of moves that would miss the point
- * @param solution moves that win with that seed
+ * @param clues the first two steps of the hint: where to look, and the idea
+ * @param hint its last step: instructions, which the tests read and follow
+ * @param solution the moves of the hint, at times that win with that seed
  * @param repair the game against which those moves fail
  * @param moral why they fail there, and what that costs
  */
@@ -25,6 +27,7 @@ record Mission(
     int nodes,
     int seed,
     List<String> forbidden,
+    List<String> clues,
     String hint,
     String solution,
     String repair,

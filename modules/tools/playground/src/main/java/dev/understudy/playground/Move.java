@@ -23,6 +23,10 @@ record Move(Duration at, Kind kind, List<String> arguments) {
     ONEWAY(2, "cut %s → %s"),
     MEND(2, "mend %s ↔ %s"),
     DROP(2, "drop a message %s → %s (number %s in flight)"),
+    TIMEOUT(1, "make %s time out (%s timer)"),
+    WRITE(0, "send one write"),
+    MANUAL(0, "stop alice"),
+    AUTOMATIC(0, "let alice write"),
     PARTITION(0, "partition %s | %s"),
     HEAL(0, "heal everything"),
     ACT(0, "press button %s");

@@ -52,14 +52,15 @@ final class Player {
       case SLOW -> begin(new Fault.Drift(node, 0.5));
       case CUT -> begin(new Fault.Broken(node, nodes.get(1)));
       case ONEWAY -> begin(new Fault.OneWay(List.of(node), List.of(nodes.get(1))));
+      case TIMEOUT -> expire(node, move.arguments().get(1));
       case PARTITION -> partition(move.sides());
       case DROP -> drop(node, nodes.get(1), Link.number(move.arguments().get(2)));
-      case RESTART -> end(node, Fault.Crash.class, Fault.PowerOff.class);
-      case RESUME -> end(node, Fault.Pause.class);
+      case RESTART -> end(node, Fault.Crash.class, Fault.PowerOff.class, Fault.PauseAt.class);
+      case RESUME -> end(node, Fault.Pause.class, Fault.PauseAt.class);
       case CLOCK -> end(node, Fault.Skew.class, Fault.Drift.class);
       case RECONNECT, MEND -> end(fault -> separates(fault, nodes));
       case HEAL -> end(fault -> true);
-      case ACT -> false; // only a game has buttons
+      case ACT, WRITE, MANUAL, AUTOMATIC -> false; // only a game has buttons and a writer
     };
   }
 
@@ -73,6 +74,19 @@ final class Player {
         .map(side -> side.stream().filter(probe.names()::contains).toList())
         .toList();
     return present.stream().noneMatch(List::isEmpty) && begin(new Fault.Partition(present));
+  }
+
+  /** A link has a dash for the characters of a timer's name that could be taken for a separator. */
+  private boolean expire(String node, String inLink) {
+    for (String timer : probe.timers(node).keySet()) {
+      if (timer.replaceAll("[^A-Za-z0-9]+", "-").equals(inLink)) {
+        cell.add("new ClusterProbe(cluster).expire(%s, %s);"
+            .formatted(JavaCell.source(node), JavaCell.source(timer)));
+        probe.expire(node, timer);
+        return true;
+      }
+    }
+    return false;
   }
 
   private boolean drop(String from, String to, int number) {

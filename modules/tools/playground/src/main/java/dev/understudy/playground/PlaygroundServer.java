@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,8 +24,8 @@ import java.util.function.Supplier;
 public final class PlaygroundServer implements AutoCloseable {
   private static final String POLICY =
       "default-src 'self'; img-src data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
-  private static final List<String> SCRIPTS =
-      List.of("page", "run", "draw", "ring", "panels", "dialogs", "timeline");
+  static final List<String> SCRIPTS =
+      List.of("page", "run", "draw", "ring", "panels", "dialogs", "timeline", "recording");
 
   private final Vertx vertx = GuardedServer.smallVertx();
   private final ExecutorService worker =
@@ -120,9 +121,14 @@ public final class PlaygroundServer implements AutoCloseable {
   }
 
   private static void sendFile(Exchange exchange, String name, String type) {
+    exchange.request().response().putHeader("Content-Security-Policy", POLICY);
+    exchange.send(200, type + "; charset=utf-8", Buffer.buffer(resource(name)));
+  }
+
+  /** The text of one of the page's files. */
+  static String resource(String name) {
     try (InputStream file = PlaygroundServer.class.getResourceAsStream(name)) {
-      exchange.request().response().putHeader("Content-Security-Policy", POLICY);
-      exchange.send(200, type + "; charset=utf-8", Buffer.buffer(file.readAllBytes()));
+      return new String(file.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }

@@ -29,10 +29,10 @@ record Replay(String name, Game.Label label, long seed, Consumer<Cluster> story)
     try {
       story.accept(cluster);
     } catch (Cut reached) {
-      return camera.scene(player.diary(), null, false);
+      return camera.scene(player.diary(), null, false, spans -> "");
     } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
-      return camera.scene(player.diary(), Verdict.of(thrown, cluster.now()), true);
+      return camera.scene(player.diary(), Verdict.of(thrown, cluster.now()), true, spans -> "");
     }
-    return camera.scene(player.diary(), null, true);
+    return camera.scene(player.diary(), null, true, spans -> "");
   }
 }

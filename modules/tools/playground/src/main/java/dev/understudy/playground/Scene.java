@@ -15,6 +15,8 @@ import java.util.TreeMap;
  * @param writes null if no client keeps a ledger
  * @param verdict null as long as nothing has gone wrong
  * @param hash that of the trace so far
+ * @param whyNot why the moves have not won the mission yet; "" if there is nothing to say
+ * @param writer "automatic" or "manual", as alice writes; "" if she cannot be told to
  */
 record Scene(
     double at,
@@ -29,7 +31,9 @@ record Scene(
     Writes writes,
     Verdict verdict,
     boolean isOver,
-    String hash) {
+    String hash,
+    String whyNot,
+    String writer) {
   /**
    * A member, a helper or a client.
    *

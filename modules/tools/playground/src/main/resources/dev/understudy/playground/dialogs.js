@@ -1,5 +1,6 @@
 // The dialogs: moves for a node, a link and a partition; the list of missions; texts to copy.
 import { button, byId, focus, html, show, table } from './draw.js';
+import { isRecorded } from './recording.js';
 
 const dialog = byId('dialog');
 let content; // of the open dialog: elements, or a function that makes them from the latest scene
@@ -27,14 +28,14 @@ dialog.onclose = () => focus(opener);
 dialog.addEventListener('click', ({ target }) => target === dialog && close());
 byId('close').onclick = close;
 
-const group = (title, buttons) => [html('h3', {}, title), html('div', { class: 'row' }, buttons)];
+const group = (title, buttons) => !isRecorded && [html('h3', {}, title), html('div', { class: 'row' }, buttons)];
 const moveButton = page => (words, kind, ...who) =>
   page.run.allows(kind) ? button(words, () => page.move(kind, ...who)) : html('button', { disabled: '' }, `${words} (not in this mission)`);
 
 export function node(page, name) {
   const move = moveButton(page);
   open(page, name, 'side', ({ actors }) => {
-    const { view, faults, timers, clock, isMember } = actors.find(actor => actor.name === name);
+    const { view, faults, timers, clock, isMember, leads } = actors.find(actor => actor.name === name);
     const peers = actors.filter(actor => actor.isMember && actor.name !== name).map(actor => actor.name);
     const isDown = faults.includes('crash');
     return [
@@ -42,6 +43,7 @@ export function node(page, name) {
         isDown ? move('restart', 'restart', name) : move('crash', 'crash', name),
         !isDown && (faults.includes('pause') ? move('resume', 'resume', name) : move('pause', 'pause', name)),
         move('wipe the disk', 'wipe', name),
+        'election' in timers && !leads && move('time out', 'timeout', name, 'election'),
       ]),
       group('Network', [
         isMember && peers.length > 0 && move('cut from its peers', 'partition', name, peers.join('_')),
@@ -57,7 +59,10 @@ export function node(page, name) {
         ...view?.log.length ? [['end of the log', view.log.map(({ index, text }) => `${index}: ${text || 'no command'}`).join(', ')]] : [],
         ...view?.commitIndex >= 0 ? [['commit index', view.commitIndex]] : [],
         ...Object.entries(view?.fields ?? {}),
-        ...Object.entries(timers).map(([timer, left]) => [`${timer} timer`, left < 0 ? 'overdue' : `in ${Math.ceil(left)} ms`]),
+        ...Object.entries(timers).map(([timer, left]) => [`${timer} timer`, [
+          left <= 0 ? 'overdue ' : `in ${Math.ceil(left)} ms `,
+          left > 0 && page.run.allows('timeout') && move('fire now', 'timeout', name, timer.replace(/[^A-Za-z0-9]+/g, '-')),
+        ]]),
       ]),
     ];
   });
@@ -78,6 +83,7 @@ export function link(page, one, other) {
           move('cut both ways', 'cut', one, other), ways.map(([from, to]) => move(`cut ${from} → ${to}`, 'oneway', from, to)),
         ],
       ]),
+      isRecorded && (messages.length ? messages.map(([, text]) => text) : 'No message is in flight.'),
       group('Messages in flight', messages.length ? messages : 'None now. Pause, and step until one leaves.'),
     ];
   });
@@ -114,8 +120,6 @@ export function choose(page) {
     group('Free play', firsts.map(({ name, label }) => button(label.concept, () => page.visit(`game=${name}`, 20)))),
   ]);
 }
-
-export const hint = page => open(page, 'Hint', 'side', html('p', {}, page.run.mission.hint));
 
 export async function copy(title, text) {
   const words = await navigator.clipboard.writeText(text).then(() => 'Copied to the clipboard.', () => 'Click the text to select it.');

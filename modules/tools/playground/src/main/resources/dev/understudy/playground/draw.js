@@ -2,8 +2,10 @@
 
 const TERM_COLOURS = ['#0072b2', '#00805c', '#a04a84', '#966400', '#5b4bc4', '#0e7885'];
 const drawn = new Map();
+let root = document;
 
-export const byId = id => document.getElementById(id);
+export const byId = id => root.getElementById(id);
+export const isNarrow = () => byId('ring').clientWidth < 560;
 export const colour = term => term > 0 ? TERM_COLOURS[(term - 1) % TERM_COLOURS.length] : '#46627a';
 export const seconds = (millis, digits = 2) => `${(millis / 1000).toFixed(digits)} s`;
 export const rem = () => parseFloat(getComputedStyle(document.documentElement).fontSize);
@@ -22,6 +24,17 @@ export const html = (tag, ...rest) => fill(document.createElement(tag), ...rest)
 export const svg = (tag, ...rest) => fill(document.createElementNS('http://www.w3.org/2000/svg', tag), ...rest);
 export const button = (words, click, attributes) => html('button', { click, 'data-name': words, ...attributes }, words);
 export const table = rows => html('dl', {}, rows.map(([name, value]) => [html('dt', {}, name), html('dd', {}, value)]));
+
+/** Draws into a copy of the picture and its panels, which has the same ids in a tree of its own. */
+export function inTwin(draw) {
+  const twin = byId('twin');
+  root = twin.shadowRoot ?? fill(twin.attachShadow({ mode: 'open' }), {}, [
+    html('link', { rel: 'stylesheet', href: 'page.css' }),
+    html('div', { class: 'recorded twin' }, [...document.querySelectorAll('#mission, main, aside')].map(part => part.cloneNode(true))),
+  ]);
+  draw();
+  root = document;
+}
 
 /** Gives the keyboard back to the control of this name, which may have been redrawn. */
 export function focus(name) {
@@ -42,8 +55,8 @@ export function update(id, key, content) {
 }
 
 function hasChanged(id, key) {
-  const [before, json] = [drawn.get(id), JSON.stringify(key)];
-  drawn.set(id, json);
+  const [before, json] = [drawn.get(byId(id)), JSON.stringify(key)];
+  drawn.set(byId(id), json);
   return before !== json;
 }
 

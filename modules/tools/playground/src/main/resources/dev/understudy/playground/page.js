@@ -1,7 +1,8 @@
 // Keeps the clock, fetches the scene for it, and turns clicks and keys into moves.
 import * as dialogs from './dialogs.js';
-import { button, byId, seconds, show } from './draw.js';
+import { button, byId, inTwin, seconds, show } from './draw.js';
 import { drawEmptyCard, drawPanels } from './panels.js';
+import { isRecorded, recordedMenu, recordedScene } from './recording.js';
 import { drawRing } from './ring.js';
 import { Run } from './run.js';
 import { drawTimeline, momentAt } from './timeline.js';
@@ -10,8 +11,8 @@ const SLOWDOWNS = [200, 20, 5, 2, 1];
 const LOOK_FOR_SAVES = 500; // milliseconds
 const BETWEEN_SEEN = 100; // milliseconds of the run
 
-/** What the parts of the page share. `furthest` is the latest scene of this future, for the timeline. */
-const page = { menu: null, run: null, scene: null, furthest: null, won: new Set(), isPlaying: false, slowdown: 20, move, visit };
+/** What the parts of the page share. `furthest` is the latest scene of this future, for the timeline. `hints` counts by mission. */
+const page = { menu: null, run: null, scene: null, furthest: null, won: new Set(), hints: {}, isPlaying: false, slowdown: isRecorded ? 5 : 20, move, visit };
 let answered; // the link for which the server was asked last
 let isFetching = false;
 let trouble = '';
@@ -42,7 +43,7 @@ async function fetchScene() {
   if (isFetching || answered === run.link()) return;
   [isFetching, answered] = [true, run.link()];
   try {
-    const scene = await ask('/scene', answered);
+    const scene = await (isRecorded ? recordedScene(run, now) : ask('scene', answered));
     if (run === page.run && moves === run.moves) onScene(scene, now);
   } catch (failure) {
     if (run === page.run) complain(failure);
@@ -68,7 +69,7 @@ function onScene(scene, askedAt) {
 async function fetchMenu() {
   const notice = setTimeout(() => show('busy', page.menu ? 'Compiling and running your code …' : ''), LOOK_FOR_SAVES);
   try {
-    const menu = await ask('/menu');
+    const menu = await (isRecorded ? recordedMenu() : ask('menu'));
     if (menu.edition !== page.menu?.edition) {
       const reopens = page.run?.game.isReplay || menu.opening !== page.menu?.opening;
       page.menu = menu;
@@ -87,6 +88,7 @@ async function fetchMenu() {
 
 /** Brings the browser's history up to date. This keeps the browser busy, so a move is drawn first. */
 function remember() {
+  if (isRecorded) return; // the history belongs to the page around it
   for (const link of unrecorded.splice(0)) {
     history.replaceState(null, '', `#${link}`);
     history.pushState(null, '', `#${link}`);
@@ -94,14 +96,15 @@ function remember() {
   if (page.run) history.replaceState(null, '', `#${page.run.link()}`);
 }
 
-/** A link with a time opens paused at that time. */
-function openLink(keepsPlaying) {
+/** A link with a time opens paused at that time, and so does a recording. */
+function openLink(keepsPlaying, link = location.hash.slice(1)) {
   dialogs.close();
   [page.run, page.scene, page.furthest, answered, trouble, seen, unrecorded] = [null, null, null, null, '', [], []];
   if (page.menu.problem && !page.menu.opening && !location.hash) return;
   try {
-    page.run = new Run(page.menu, location.hash.slice(1));
-    page.isPlaying = keepsPlaying || page.run.now === 0;
+    page.run = new Run(page.menu, link);
+    page.isPlaying = keepsPlaying || (page.run.now === 0 && !isRecorded);
+    if (isRecorded) page.furthest = recordedScene(page.run, Infinity);
   } catch (wrong) {
     complain(wrong);
   }
@@ -109,9 +112,9 @@ function openLink(keepsPlaying) {
 
 function visit(link, slowdown = page.slowdown) {
   remember();
-  history.pushState(null, '', `#${link}`);
+  if (!isRecorded) history.pushState(null, '', `#${link}`);
   page.slowdown = slowdown;
-  openLink(false);
+  openLink(false, link);
 }
 
 /** Each move is a page in the browser's history, so Back undoes it and restores the old future. */
@@ -133,6 +136,7 @@ function stopAt(moment) {
 }
 
 function playOrPause() {
+  if (isRecorded && page.scene.isOver) stopAt(0);
   page.isPlaying = !page.isPlaying;
   remember();
 }
@@ -151,19 +155,27 @@ function onFrame(time, before) {
     run.goTo(run.now + Math.min(time - before, 200) / page.slowdown);
   }
   if (run) fetchScene();
-  const parts = [run, scene, page.menu, page.isPlaying, page.slowdown, trouble, innerWidth, innerHeight];
+  const parts = [run, scene, page.menu, page.hints, page.isPlaying, page.slowdown, trouble, innerWidth, innerHeight];
   if (parts.some((part, index) => part !== drawn[index])) drawPage(page);
   drawn = parts;
 }
 
 function drawPage({ run, scene }) {
+  document.body.classList.toggle('empty', !scene);
+  if (scene && isRecorded) drawOtherDesign(run);
   if (scene) [drawRing, drawPanels, drawTimeline, drawControls, dialogs.draw].forEach(draw => draw(page));
   else if (page.menu) drawEmptyCard(run && !trouble ? 'Loading …' : 'Nothing to show');
   show('trouble', [page.menu?.problem, trouble].filter(Boolean).join('\n\n'));
-  document.body.classList.toggle('empty', !scene);
   byId('share').disabled = !scene;
   byId('export').disabled = !scene || run.game.isReplay;
   if (unrecorded.length > 0) remember();
+}
+
+/** A recording shows the game and its repair side by side, on one clock. */
+function drawOtherDesign({ mission, isRepair }) {
+  const run = new Run(page.menu, page.run.link({ game: isRepair ? mission.game : mission.repair }));
+  const other = { ...page, run, scene: recordedScene(run, page.scene.at) };
+  inTwin(() => [drawRing, drawPanels].forEach(draw => draw(other)));
 }
 
 function drawControls({ run, scene, furthest, isPlaying, slowdown }) {
@@ -171,7 +183,7 @@ function drawControls({ run, scene, furthest, isPlaying, slowdown }) {
   show('clock', seconds(scene.at, 3));
   show('play', isPlaying ? 'Pause' : 'Play');
   show('help', scene.isOver ? 'The run has ended. Drag back in time.'
-    : isPast ? 'A move now forks the run.' : 'Drag the timeline to go back.');
+    : isPast && !isRecorded ? 'A move now forks the run.' : 'Drag the timeline to go back.');
   show('speeds', slowdown, () => SLOWDOWNS.map(each =>
     button(each > 1 ? `1/${each}` : 'real time', () => page.slowdown = each, { 'aria-pressed': each === slowdown })));
 }
@@ -191,8 +203,8 @@ const BUTTONS = {
   play: playOrPause,
   back: KEYS.ArrowLeft,
   step: KEYS.ArrowRight,
-  share: () => dialogs.copy('A link to this moment', `${location.origin}/#${page.run.link()}`),
-  export: () => ask('/java', page.run.link()).then(cell => dialogs.copy('This run as a notebook cell', cell), complain),
+  share: () => dialogs.copy('A link to this moment', `${location.origin}${location.pathname}#${page.run.link()}`),
+  export: () => ask('java', page.run.link()).then(cell => dialogs.copy('This run as a notebook cell', cell), complain),
 };
 
 Object.entries(BUTTONS).forEach(([id, action]) => byId(id).onclick = () => page.scene && action());

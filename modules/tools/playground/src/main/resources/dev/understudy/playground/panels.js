@@ -1,11 +1,33 @@
 // Draws what surrounds the ring: the mission, the designs, the counters, the logs and the latest events.
 import * as dialogs from './dialogs.js';
-import { button, byId, colour, html, seconds, show, svg, table, update } from './draw.js';
+import { button, byId, colour, html, isNarrow, seconds, show, svg, table, update } from './draw.js';
+import { isRecorded } from './recording.js';
 import { status } from './ring.js';
 
 const [LEFT, WIDTH, HEIGHT] = [100, 35, 32]; // of the cells of a log
 const MOST_LETTERS = 12; // in a cell
 const [SOLUTION_SLOWDOWN, REPAIR_SLOWDOWN] = [5, 2];
+const HINT_BUTTONS = ['hint', 'second hint', 'last hint: the moves', 'hide the hint'];
+
+/** The hint stays on the card, to be read while it is followed. */
+function hintText({ clues, hint }, given) {
+  return given > clues.length ? html('ol', {}, hint.split(/(?<=\.) /).map(step => html('li', {}, step)))
+    : clues.slice(0, given).map(clue => html('p', {}, clue));
+}
+
+/** Three sentences, on those parts of the picture that this game has. */
+function guide({ actors, termWord }) {
+  const views = actors.filter(actor => actor.view).map(actor => actor.view);
+  const hasTerms = views.some(view => view.term >= 0);
+  const hasArcs = actors.some(actor => 'election' in actor.timers);
+  return [
+    `A circle is a server, filled while it leads${hasArcs ? ', and its arc is the time left until it calls an election' : '; a box is a client, such as alice, or a helper'}.`,
+    'The dots are messages, slowed down so that you can follow them; click a node or a link to break it.',
+    views.some(view => view.commitIndex >= 0)
+      ? `Each cell of a log is a write, hollow until it is ${hasTerms ? `committed; ${termWord[0]}1 marks ${termWord} 1, the time of the first leader` : 'on disk'}.`
+      : 'The timeline shows what has happened to each server; drag it to go back.',
+  ].join(' ');
+}
 
 function missionButtons(page, outcome) {
   const { run: { mission, isRepair }, menu: { missions } } = page;
@@ -13,7 +35,9 @@ function missionButtons(page, outcome) {
   const replay = (slowdown, changes) => () => page.visit(page.run.link({ at: 0, ...changes }), slowdown);
   if (outcome !== 'won' && !isRepair) {
     const solution = { moves: mission.solution, seed: mission.seed, nodes: mission.nodes };
-    return [button('hint', () => dialogs.hint(page)), button('show me', replay(SOLUTION_SLOWDOWN, solution))];
+    const given = page.hints[mission.name] ?? 0;
+    const hint = () => page.hints = { ...page.hints, [mission.name]: (given + 1) % HINT_BUTTONS.length };
+    return [button(HINT_BUTTONS[given], hint, { 'data-name': 'hint' }), button('show me', replay(SOLUTION_SLOWDOWN, solution))];
   }
   return [
     !isRepair && button('same moves, repaired design', replay(REPAIR_SLOWDOWN, { game: mission.repair })),
@@ -26,7 +50,9 @@ function drawMission(page) {
   const { mission, game: { label, isReplay } } = run;
   const outcome = run.outcome(scene);
   const when = seconds(scene.verdict?.at);
-  const kind = run.isRepair ? 'Your moves against the repair' : isReplay ? 'Replay'
+  const given = mission && !run.isRepair && outcome === 'open' && page.hints[mission.name];
+  const kind = isRecorded ? run.isRepair ? 'The same moves in the repaired design' : 'A recorded run'
+    : run.isRepair ? 'Your moves against the repair' : isReplay ? 'Replay'
     : mission ? `Mission ${menu.missions.indexOf(mission) + 1} of ${menu.missions.length}` : 'Free play';
   byId('mission').className = outcome;
   show('standing', {
@@ -38,12 +64,15 @@ function drawMission(page) {
   const found = scene.verdict?.words.replace(/^(?:[A-Z]+\d+ )?(.*?) — but (.*?)\.?$/m, 'Promised: $1.\nBut $2.').replace(/:\.$/m, ':');
   const task = run.isRepair ? mission.moral : mission?.task ?? label.about;
   show('verdict', isReplay && found ? `${task}\n${found}` : found ?? task);
-  show('offers', [mission, label, outcome], () => mission ? missionButtons(page, outcome) : []);
+  show('why', scene.whyNot && `Not yet: ${scene.whyNot}`);
+  show('hint', [mission, given], () => given && hintText(mission, given));
+  show('legend', guide(scene));
+  show('offers', [mission, label, outcome, given], () => mission && !isRecorded ? missionButtons(page, outcome) : []);
 }
 
 export function drawEmptyCard(title) {
   byId('mission').className = '';
-  ['standing', 'verdict', 'offers'].forEach(id => show(id, ''));
+  ['standing', 'verdict', 'why', 'hint', 'offers'].forEach(id => show(id, ''));
   show('title', title);
 }
 
@@ -63,11 +92,13 @@ function drawDesigns(page) {
       : designs.length > 1 && html('div', { class: 'switch' }, designs.map(({ name, label }) =>
         button(label.design, change({ game: name, mission: missionIn(name) }), { 'aria-pressed': name === game.name }))),
   ]);
-  show('acts', [game, mission, nodes, seed], () => [
-    game.buttons.length < (mission ? 2 : 1) && html('small', {}, 'Click a node or a link, or:'),
+  const { writer } = page.scene;
+  show('acts', [game, mission, nodes, seed, writer], () => [
     html('div', { class: game.buttons.length > 1 ? 'cards' : '' }, game.buttons.map((words, index) => button(words, () => page.move('act', index)))),
     button('partition', () => dialogs.partition(page)),
     button('heal all', () => page.move('heal')),
+    writer && button('send one write', () => page.move('write')),
+    writer && button(writer === 'manual' ? 'let alice write' : 'stop alice', () => page.move(writer === 'manual' ? 'automatic' : 'manual')),
     !mission && otherSize && button(`use ${otherSize} nodes`, change({ nodes: otherSize, at: 0, moves: '' })),
     !mission && !game.isReplay && button('next seed', change({ seed: Number(seed) + 1, at: 0 })),
   ]);
@@ -79,7 +110,7 @@ function writeCounters({ at, writes: { acknowledged, lost, outages } }) {
   const current = outages.find(({ to }) => to === at);
   return [
     ['acknowledged', Object.keys(acknowledged).length],
-    ['lost', lost.length, lost.length > 0],
+    [current && !lost.length ? 'lost so far' : 'lost', lost.length, lost.length > 0],
     ['outage now', current ? seconds(at - current.from) : 'none', Boolean(current)],
     ['longest outage', outages.length ? seconds(Math.max(...outages.map(({ from, to }) => to - from))) : 'none'],
   ];
@@ -139,19 +170,17 @@ function logs(actors, lost, mostCells, termWord) {
 function drawState({ run, scene: { actors, writes, termWord } }) {
   const nodes = actors.filter(actor => actor.view).sort((one, other) => other.isMember - one.isMember);
   const logged = nodes.filter(({ view }) => view.log.length > 0 || view.commitIndex >= 0);
-  const fields = ({ view }) => Object.entries(view.fields).map(([name, value]) => `${name} = ${value}`)
-    .join(run.game.name === 'yours' ? '\n' : ', ');
   const rows = nodes.filter(node => node.note || run.game.name === 'yours' || (!logged.includes(node) && (node.isMember || !writes)))
-    .map(node => [node.name, node.note || status(node) || fields(node)]);
+    .map(node => [node.name, node.note || status(node) || Object.entries(node.view.fields)]);
   const lost = writes?.lost ?? [];
-  const cells = innerWidth < 600 ? 8 : 14;
+  const cells = isNarrow() ? 8 : 14;
   const hasTerms = logged.some(({ view }) => view.log.some(({ term }) => term > 0));
   const legend = (hasTerms ? `${termWord[0]}2: ${termWord} 2 · ` : '') + `filled: ${logged.some(({ view }) => view.term > 0) ? 'committed' : 'durable'}`;
   update('state', [logged.map(({ view, faults }) => [view, faults]), rows, lost, cells], () => [
     logged.length > 0 && html('small', {}, legend + (lost.length ? ' · struck: lost' : '')),
     html('h3', {}, logged.length ? 'Logs' : 'What each node holds'),
     logged.length > 0 && logs(logged, lost, cells, termWord),
-    table(rows),
+    table(rows.map(([name, value]) => [name, Array.isArray(value) ? table(value) : value])),
   ]);
 }
 

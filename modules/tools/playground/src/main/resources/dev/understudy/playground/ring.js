@@ -1,6 +1,6 @@
 // Draws the nodes on a ring, the links between them, and the messages in flight.
 import * as dialogs from './dialogs.js';
-import { byId, colour, show, svg, update } from './draw.js';
+import { byId, colour, isNarrow, show, svg, update } from './draw.js';
 
 const RADIUS = 57;
 const MEMBER_SHARE = 1.7; // of the ring, where a helper gets 1
@@ -10,7 +10,7 @@ const FULL_TIMER = 300; // milliseconds for a whole circle, so the shortest arc 
 function sizeFor(actors) {
   if (actors.length === 2) return { width: 520, height: 240 };
   const zoom = Math.max(1, actors.length / 9);
-  return { width: zoom * (innerWidth < 600 && actors.length < 8 ? 560 : 740), height: zoom * 540 };
+  return { width: zoom * (isNarrow() && actors.length < 8 ? 560 : 740), height: zoom * 540 };
 }
 
 /** Three or five members stand around their client. Otherwise all stand on the ring, and members get more of it. */
@@ -119,7 +119,7 @@ export function drawRing(page) {
   const { width, height } = sizeFor(actors);
   const places = layOut(actors, { width, height });
   const box = `${-width / 2} ${-height / 2} ${width} ${height}`;
-  const isReadable = !page.isPlaying || page.slowdown > 20;
+  const isReadable = !page.isPlaying || page.slowdown >= 20;
   const states = actors.map(actor => status(actor) || actor.view?.role || '');
   if (byId('ring').getAttribute('viewBox') !== box) byId('ring').setAttribute('viewBox', box);
   show('wires', [wires, [...places]], () =>

@@ -1,4 +1,5 @@
 // A run is a game, a seed, timed moves and a moment. This is all that a link holds.
+import { isRecorded } from './recording.js';
 
 export const END = 9_999_999_999; // milliseconds, like all times here; later than the end of any replay
 const LONGEST_GAME = 60_000;
@@ -16,12 +17,12 @@ function named(list, kind, name) {
 export class Run {
   /** Reads a link such as "game=raft&seed=1&at=900&moves=500:crash:athens". The server checks the moves. */
   constructor(menu, text) {
-    const link = new URLSearchParams(text);
+    const link = new URLSearchParams(text || (menu.opening ? '' : `mission=${menu.missions[0].name}`));
     this.mission = link.get('mission') && named(menu.missions, 'mission', link.get('mission'));
     this.game = named(menu.games, 'game', link.get('game') || this.mission?.game || menu.opening || 'raft');
     this.seed = link.get('seed') ?? this.mission?.seed ?? 1;
     this.nodes = Number(link.get('nodes') ?? this.mission?.nodes ?? this.game.sizes[0] ?? 0);
-    this.moves = (link.get('moves') ?? '').split(',').filter(Boolean);
+    this.moves = (isRecorded ? this.mission.solution : link.get('moves') ?? '').split(',').filter(Boolean);
     this.goTo(Number(link.get('at') ?? (this.game.isReplay ? END : 0)) || 0);
   }
 
@@ -43,7 +44,7 @@ export class Run {
   }
 
   allows(kind) {
-    return !this.mission?.forbidden?.includes(kind);
+    return !isRecorded && !this.mission?.forbidden?.includes(kind);
   }
 
   get lastMoveAt() {

@@ -100,6 +100,27 @@ class GuestRealTimeTest {
   }
 
   @Test
+  @DisplayName("A small class without toString shows its fields, also inside others and in a cycle")
+  void smallClasses() throws IOException {
+    String fields = """
+        static class Backup { String name = "delphi"; int[] acks = {1, 2}; }
+        static class Chain { Chain next = this; }
+        record Pair(Backup one, String mail) {}
+        Backup backup = new Backup();
+        Object nested = java.util.Map.of("k", java.util.List.of(new Pair(backup, "a@b")));
+        Chain chain = new Chain();
+        String motto""";
+    Path file = Files.writeString(
+        folder.resolve("Mine.java"), Table.node("").replace("String motto", fields));
+    try (Table table = new Table(Guest.node(file), Table.PATIENCE)) {
+      assertThat(Table.actor(table.scene(LATER), "athens").view().fields())
+          .containsEntry("backup", "Backup[name=delphi, acks=[1, 2]]")
+          .containsEntry("nested", "{k=[Pair[one=Backup[name=delphi, acks=[1, 2]], mail=a@b]]}")
+          .containsEntry("chain", "Chain[next=Chain[next=Chain[next=Chain[next=(Chain)]]]]");
+    }
+  }
+
+  @Test
   @DisplayName("Saving the superclass loads the node again")
   void superclass() throws IOException {
     save("");

@@ -2,6 +2,7 @@ package dev.understudy.playground;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.understudy.sim.RandomStream;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -12,6 +13,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class MissionsTest {
+  /** Moves after which a node throws, because its leader lacks a committed entry. */
+  static final String STALE_LEADER =
+      "500:isolate:athens,900:slow:cyrene,1000:crash:byzantium,1100:reconnect:athens";
 
   @AutoClose
   private final Table table = new Table();
@@ -80,21 +84,106 @@ class MissionsTest {
 
   @ParameterizedTest
   @CsvSource(
+      delimiter = '|',
+      value = {
+        "unsynced-write|1000|900:crash:athens|nobody has read it back. Restart athens",
+        "unsynced-write|900|530:crash:athens|every acknowledged write is on the disk",
+        "unsynced-write|900|600:ahead:athens|its disk lacks 3 acknowledged writes",
+        "lost-disk|1000|900:wipe:athens|nobody has read it back",
+        "lost-disk|1000|900:crash:athens|every acknowledged write is on the disk",
+        "lost-disk|2000|800:cut:athens:vault,900:wipe:athens,950:restart:athens|waiting for its backup",
+        "lost-disk|2000|900:wipe:athens,900:isolate:alice,950:restart:athens|Alice is cut off",
+        "stale-backup|1000|900:wipe:athens|a restore will lose only 3",
+        "stale-backup|3000|900:wipe:athens,1050:restart:athens|you have lost only 3",
+        "lost-write|2000|500:crash:athens,600:act:0|a follower has every acknowledged write",
+        "lost-write|900|500:partition:athens:byzantium_cyrene|neither has been promoted",
+        "lost-write|3000|500:crash:athens,500:crash:cyrene,600:act:0|the operator is still asking",
+        "lost-write|2000|350:partition:athens_alice:byzantium_cyrene,850:act:0|Alice is cut off",
+        "lost-write|2000|350:partition:athens_alice:byzantium_cyrene_operator,850:act:0|old leader still answers",
+        "stalled-writes|3000|500:crash:athens|no leader is working",
+        "stalled-writes|1200|500:pause:cyrene|Keep her waiting for 1 s",
+        "stalled-writes|3000|500:pause:cyrene,500:pause:byzantium|no majority",
+        "stalled-writes|3000|500:pause:cyrene,1200:heal|does not wait",
+        "stalled-writes|3000|400:manual,600:pause:cyrene|Send one",
+        "false-alarm|900|500:pause:cyrene,550:heal|has heard a heartbeat",
+        "false-alarm|750|500:pause:cyrene|an election has begun",
+        "false-alarm|3000|500:pause:cyrene|no hiccup",
+        "false-alarm|3000|500:pause:cyrene,1020:heal|no hiccup",
+        "two-coordinators|3000|500:crash:ephesus|only delphi leads",
+        "two-coordinators|550|500:crash:ephesus|nobody leads",
+        "double-vote|2000|600:crash:athens,700:restart:athens|remember term 1",
+        "double-vote|2000|600:crash:athens,600:crash:cyrene|Crashed nodes do not vote",
+        "stale-leader|2000|500:ahead:athens|every node has every",
+        "stale-leader|2000|500:isolate:athens|athens is behind, but the leader is byzantium",
+        "stale-leader|2000|500:isolate:athens,1000:crash:byzantium|has not won an election",
+        "stuck-failover|3000|600:crash:athens|the power switch has answered",
+        "stuck-failover|3000|600:crash:power|no suspicion",
+        "stuck-failover|2000|400:crash:power,600:crash:athens|has waited 0.9 s",
+        "split-brain|3000|600:cut:athens:observer|has promoted it again",
+        "split-brain|3000|600:crash:athens|the old leader is down",
+        "split-brain|3000|600:isolate:athens|cannot reach the storage",
+        "split-brain|3000|600:pause:athens|until you resume it",
+        "split-brain|3000|600:partition:athens:observer_orchestrator|has stepped down",
+        "split-brain|3000|600:cut:athens:cyrene|no suspicion",
+        "defeat-lease|3000|1000:partition:athens:byzantium_cyrene_observer_orchestrator_lock|lease has ended",
+        "fast-clock|3000|500:crash:athens|all clocks agree",
+        "fast-clock|3000|400:manual,500:ahead:athens|alice has stopped",
+        "lost-item|3000|200:act:0,600:act:4|both baskets are the same",
+        "lost-item|3000|100:cut:athens:byzantium,200:act:0,600:act:4|have not merged"
+      })
+  @DisplayName("A near miss does not win, and one line says why")
+  void nearMiss(String name, int at, String moves, String reason) {
+    Scene scene = table.scene(link(Mission.named(name).orElseThrow(), at, moves));
+    assertThat(scene.verdict()).isNull();
+    assertThat(scene.whyNot()).contains(reason);
+  }
+
+  @ParameterizedTest
+  @MethodSource("missions")
+  @DisplayName("Whatever the moves, a mission is won or says why not, and says nothing before the first")
+  void alwaysExplains(String name) {
+    Mission mission = Mission.named(name).orElseThrow();
+    Scene opening = table.scene(link(mission, 500, ""));
+    assertThat(opening.whyNot()).isEmpty();
+    List<String> nodes = opening.actors().stream().map(Scene.Actor::name).toList();
+    List<String> machines = opening.actors().stream()
+        .filter(actor -> actor.view() != null)
+        .map(Scene.Actor::name)
+        .toList();
+    List<String> kinds = Stream.of(
+            "crash:A", "wipe:A", "restart:A", "pause:A", "isolate:B", "slow:A", "timeout:A:election", "write", "automatic", "heal", "act:0")
+        .filter(kind -> mission.forbidden().stream().noneMatch(kind::startsWith))
+        .toList();
+    RandomStream random = new RandomStream(1, name);
+    for (int run = 0; run < Integer.getInteger("understudy.players", 3); run++) {
+      String moves = "";
+      for (int at = 0; at < 2000; at += random.nextInt(200)) {
+        moves += at + ":" + random.pick(kinds).replace("A", random.pick(machines)).replace("B", random.pick(nodes)) + ",";
+        Scene scene = table.scene(link(mission, at + random.nextInt(2), moves));
+        assertThat(scene.whyNot().isEmpty()).as(moves).isEqualTo(scene.verdict() != null);
+        assertThat(scene.verdict() != null && scene.verdict().isError()).as("%s %s", moves, scene.verdict()).isFalse();
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
       delimiter = ' ',
       value = {
-        "stale-backup 900:wipe:athens,1050:restart:athens",
-        "stalled-writes 500:crash:athens",
-        "stalled-writes 500:pause:cyrene,1200:heal",
-        "false-alarm 500:pause:cyrene",
-        "false-alarm 500:pause:cyrene,790:heal",
-        "two-coordinators 500:crash:ephesus",
-        "stuck-failover 600:crash:athens",
-        "defeat-lease 1000:partition:athens:byzantium_cyrene_observer_orchestrator_lock",
-        "lost-item 200:act:0,600:act:5"
+        "two-coordinators 600:partition:athens_byzantium_cyrene:delphi_ephesus",
+        "double-vote 600:partition:byzantium:athens_cyrene,620:crash:athens,640:crash:cyrene,700:restart:athens,720:restart:cyrene",
+        "stale-leader " + STALE_LEADER,
+        "defeat-lease 800:slow:athens,850:slow:athens,1000:partition:athens:byzantium_cyrene_observer_orchestrator_lock"
       })
-  @DisplayName("A near miss does not win")
-  void nearMiss(String name, String moves) {
-    Mission mission = Mission.named(name).orElseThrow();
-    assertThat(play(mission, mission.game(), mission.seed(), moves).verdict()).isNull();
+  @DisplayName("The solutions in released links still win")
+  void released(String name, String moves) {
+    assertThat(table.scene(link(Mission.named(name).orElseThrow(), 4000, moves)).verdict())
+        .isNotNull()
+        .returns(false, Verdict::isError);
+  }
+
+  private static String link(Mission mission, int at, String moves) {
+    return "mission=%s&game=%s&nodes=%s&seed=%s&at=%s&moves=%s"
+        .formatted(mission.name(), mission.game(), mission.nodes(), mission.seed(), at, moves);
   }
 }

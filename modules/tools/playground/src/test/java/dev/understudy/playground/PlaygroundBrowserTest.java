@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.editor.Chromium;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -118,6 +119,74 @@ class PlaygroundBrowserTest {
       if (pictures != null) {
         browser.photograph(Path.of(pictures, mission.name() + ".png"));
       }
+    }
+  }
+
+  @Test
+  @DisplayName("The buttons that a hint names are on the page, and make the moves that HintsTest plays")
+  void hints() throws Exception {
+    try (Table table = new Table()) {
+      for (Mission mission : Mission.ALL) {
+        open("mission=" + mission.name() + "&at=700");
+        see("title", mission.title());
+        int made = 0;
+        for (Instructions.Step step : new Instructions(table, mission, mission.hint()).steps) {
+          if (step instanceof Instructions.Clicks clicks) {
+            for (String selector : clicks.selectors()) {
+              browser.until("document.querySelector('" + selector + "')");
+              browser.click(selector);
+            }
+            browser.until("document.querySelectorAll('#lines .yours').length === " + ++made);
+            String link = (String) browser.evaluate("location.hash");
+            assertThat(link.substring(link.lastIndexOf("700:") + 4).split("[:_]", -1))
+                .containsExactlyInAnyOrder(clicks.move().split("[:_]", -1));
+          }
+        }
+      }
+    }
+  }
+
+  @Test
+  @DisplayName("A hint comes in three steps and stays after Start over; a lecturer writes and times out")
+  void explains() throws Exception {
+    open("mission=double-vote&at=600");
+    see("legend", "t1 marks term 1");
+    for (String text : List.of("Which term", "hold one of them back", "Half speed")) {
+      click("hint");
+      see("hint", text);
+    }
+    click("athens", "time out");
+    see("actors", "pre-candidate");
+    see("why", "Not yet: all nodes remember term 1");
+    click("send one write");
+    see("acts", "let alice write");
+    browser.click("#again");
+    see("acts", "stop alice");
+    see("hint", "Half speed");
+  }
+
+  @Test
+  @DisplayName("Without a guest the page opens on the first mission, and a recording plays from a disk")
+  void otherPages() throws Exception {
+    Mission mission = Mission.named("lost-write").orElseThrow();
+    for (var file : RecordedMissions.files(List.of(mission)).entrySet()) {
+      Files.writeString(folder.resolve(file.getKey()), file.getValue());
+    }
+    try (PlaygroundServer plain = new PlaygroundServer(Guest.none(), 0, Table.PATIENCE)) {
+      browser.open(plain.address());
+      see("standing", "Mission 1 of");
+      browser.open(URI.create(folder.resolve("index.html").toUri() + "#mission=lost-write"));
+      see("title", mission.title());
+      browser.press("ArrowRight");
+      see("clock", "0.010");
+      click("real time");
+      browser.type(" ");
+      see("standing", "Mission accomplished");
+      browser.press("End");
+      browser.until("twin.shadowRoot.getElementById('standing').textContent.includes('repair holds')");
+    } finally {
+      browser.open(server.address());
+      see("title", "Mine");
     }
   }
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PlaygroundTest {
   static final String EVERY_MOVE =
@@ -96,6 +97,60 @@ class PlaygroundTest {
     assertThat(Table.actor(table.scene(link + "410:ahead:athens,410:slow:athens"), "athens")
             .clock())
         .isEqualTo(" +1.0 s ×0.50");
+  }
+
+  @Test
+  @DisplayName("A node that is made to time out campaigns at once, and so wins the first election")
+  void timesOut() {
+    for (String node : List.of("athens", "cyrene")) {
+      String link = "game=raft&moves=20:timeout:" + node + ":election&at=";
+      assertThat(Table.actor(table.scene(link + 20), node).view().role()).isEqualTo("pre-candidate");
+      assertThat(Table.actor(table.scene(link + 140), node).leads()).isTrue();
+    }
+    assertThat(table.scene("game=raft&at=20&moves=20:timeout:athens:tea").lines())
+        .anyMatch(line -> line.text().contains("no effect"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"backup", "replication", "raft", "failover", "clocks-hybrid"})
+  @DisplayName("A stopped alice sends exactly the writes that are asked for, until she may write again")
+  void writesByHand(String game) {
+    String link = "game=" + game + "&moves=600:manual,1500:write,2000:write,2000:write,3000:automatic&at=";
+    int before = table.scene(link + 1000).writes().acknowledged().size();
+    assertThat(table.scene(link + 1499).writes().acknowledged()).hasSize(before);
+    assertThat(table.scene(link + 1500).flights()).anyMatch(flight -> flight.from().equals("alice"));
+    assertThat(table.scene(link + 1999).writes().acknowledged()).hasSize(before + 1);
+    Scene stopped = table.scene(link + 2999);
+    assertThat(stopped.writes().acknowledged()).hasSize(before + 3);
+    assertThat(stopped.writes().outages()).noneMatch(outage -> outage.to() > 1000);
+    assertThat(stopped.writer()).isEqualTo("manual");
+    assertThat(table.scene(link + 4000).writes().acknowledged()).hasSizeGreaterThan(before + 6);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "replication, 3, 350:partition:athens_alice:byzantium_cyrene",
+    "replication-quorum, 3, 350:oneway:athens:byzantium",
+    "replication-sync, 5, 350:partition:athens:byzantium_cyrene_delphi_ephesus",
+    "replication, 3, 350:heal"
+  })
+  @DisplayName("The operator is there from the start, and replaces a leader that still answers")
+  void promotes(String game, int nodes, String moves) {
+    String link = "game=%s&nodes=%s&moves=%s,850:act:0&at=".formatted(game, nodes, moves);
+    assertThat(table.scene(link + 0).actors()).anyMatch(actor -> actor.name().equals("operator"));
+    assertThat(table.scene(link + 1500).actors())
+        .filteredOn(Scene.Actor::leads)
+        .singleElement()
+        .matches(leader -> !leader.name().equals("athens"));
+  }
+
+  @Test
+  @DisplayName("The operator keeps a leader without which it cannot know what was committed")
+  void keepsLeader() {
+    Scene scene = table.scene(
+        "game=replication-quorum&at=4000&moves=300:cut:athens:cyrene,900:crash:byzantium,950:act:0,1600:heal");
+    assertThat(scene.verdict()).isNull();
+    assertThat(Table.actor(scene, "athens").leads()).isTrue();
   }
 
   @Test
