@@ -1,5 +1,7 @@
 package dev.understudy.lab.notebooks;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Folders;
@@ -7,9 +9,11 @@ import dev.understudy.lab.cli.Interruption;
 import dev.understudy.lab.cli.Jobs;
 import dev.understudy.lab.cli.Project;
 import dev.understudy.lab.cli.WrongInput;
+import dev.understudy.notebook.Notebook;
 import dev.understudy.notebook.site.Site;
 import dev.understudy.notebook.site.SiteFolder;
 import dev.understudy.notebook.site.SiteJavadoc;
+import dev.understudy.playground.RecordedMissions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -78,6 +82,11 @@ public final class SiteCommand implements Callable<Integer> {
       if (!skipsJavadoc) {
         attached.putAll(javadoc());
       }
+      List<Path> notebooks = filesIn(project.notebooks(), ".*\\.ipynb");
+      if (notebooks.stream().anyMatch(SiteCommand::namesMission)) {
+        RecordedMissions.files()
+            .forEach((name, text) -> attached.put("play/" + name, text.getBytes(UTF_8)));
+      }
       return Site.of(project.root(), attached, "");
     } catch (UncheckedIOException failure) {
       throw new WrongInput("cannot read the course: " + failure.getMessage());
@@ -87,14 +96,21 @@ public final class SiteCommand implements Callable<Integer> {
   private Map<String, byte[]> javadoc() throws IOException {
     Path archived = project.root().resolve("lib");
     Path folder = Files.isDirectory(archived) ? archived : project.privateFolder().resolve("lib");
-    if (!Files.isDirectory(folder)) {
+    List<Path> jars = filesIn(folder, LIBRARY);
+    if (jars.isEmpty()) {
       return new TreeMap<>();
-    }
-    List<Path> jars;
-    try (Stream<Path> files = Files.list(folder)) {
-      jars = files.filter(jar -> jar.getFileName().toString().matches(LIBRARY)).sorted().toList();
     }
     console.tell("writing the Javadoc of " + jars.size() + " modules; --no-javadoc skips it");
     return SiteJavadoc.of(jars);
+  }
+
+  private static boolean namesMission(Path notebook) {
+    return !RecordedMissions.namedIn(Notebook.read(notebook).toJson()).isEmpty();
+  }
+
+  private static List<Path> filesIn(Path folder, String name) throws IOException {
+    try (Stream<Path> files = Files.isDirectory(folder) ? Files.list(folder) : Stream.of()) {
+      return files.filter(file -> file.getFileName().toString().matches(name)).sorted().toList();
+    }
   }
 }
