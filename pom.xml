@@ -53,6 +53,7 @@
     <module>modules/systems/postgres</module>
     <module>modules/engine/distributed</module>
     <module>modules/engine/managers</module>
+    <module>modules/tools/exam</module>
     <module>modules/tools/metrics</module>
     <module>modules/tools/store</module>
     <module>modules/tools/embedded</module>

@@ -15,6 +15,7 @@ import dev.understudy.lab.drill.StandbyCommand;
 import dev.understudy.lab.drill.SystemsCommand;
 import dev.understudy.lab.exercises.ExerciseDesk;
 import dev.understudy.lab.exercises.ExercisesCommand;
+import dev.understudy.lab.notebooks.ExamCommand;
 import dev.understudy.lab.notebooks.JshellCommand;
 import dev.understudy.lab.notebooks.KernelspecCommand;
 import dev.understudy.lab.notebooks.NotebooksCommand;
@@ -201,6 +202,10 @@ record Commands(
                 "site",
                 "write the course as web pages",
                 () -> new SiteCommand(project, console, interruption)),
+            new Entry(
+                "exam",
+                "write an exam paper for each student",
+                () -> new ExamCommand(project, console, interruption)),
             new Entry(
                 "kernelspec",
                 "install our Java kernel, or set up IJava or JJava",

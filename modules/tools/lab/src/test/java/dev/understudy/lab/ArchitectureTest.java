@@ -64,6 +64,7 @@ class ArchitectureTest {
       "zoo",
       "suites",
       "notebook",
+      "exam",
       "metrics",
       "editor",
       "playground",
@@ -324,7 +325,8 @@ class ArchitectureTest {
 
   private static boolean isRuledByTheSeed(JavaClass type) {
     boolean isProtocol = isLesson(topPackage(type))
-        || List.of("testkit", "suites", "chaos", "cluster", "storage").contains(topPackage(type));
+        || List.of("testkit", "suites", "exam", "chaos", "cluster", "storage")
+            .contains(topPackage(type));
     return isProtocol && !REAL.contains(outermost(type));
   }
 

@@ -1,0 +1,113 @@
+package dev.understudy.exam;
+
+import dev.understudy.display.Display;
+import dev.understudy.exam.ExamQuestion.Part;
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Papers and keys as pages to print. */
+final class Pages {
+  private static final String PAGE = """
+      <!doctype html>
+      <html lang="en"><head><meta charset="utf-8"><title>%s</title>
+      <meta name="viewport" content="width=device-width, initial-scale=1"><style>
+      @page { margin: 12mm 15mm }
+      body { font: 9.5pt/1.3 sans-serif; color: #000; background: #fff; max-width: 180mm; margin: auto }
+      @media screen { body { font-size: 11pt; padding: 1em } article { margin-bottom: 4em } }
+      article + article { break-before: page }
+      section { break-inside: avoid }
+      h1 { font-size: 1.4em; margin: 0 }
+      h2 { font-size: 1.1em; margin: 1em 0 0; padding-top: .4em; border-top: 1px solid }
+      small { float: right; font-weight: normal }
+      p, ol, table { margin: .4em 0 }
+      li { margin: .35em 0 }
+      li span { display: inline-block; margin-left: 1em }
+      li span::before { content: ""; display: inline-block; width: .8em; height: .8em;
+        border: 1px solid; margin-right: .3em; vertical-align: -.1em }
+      </style></head><body>
+      %s</body></html>
+      """;
+
+  private Pages() {}
+
+  static Map<String, String> files(String exam, Map<String, List<ExamQuestion>> papers) {
+    Map<String, String> files = new LinkedHashMap<>();
+    List<String> sheets = new ArrayList<>();
+    List<String> keys = new ArrayList<>();
+    List<String> tables = new ArrayList<>();
+    papers.forEach((student, questions) -> {
+      boolean isNumber = student.matches("\\d+");
+      String label = escape(exam + ", " + (isNumber ? "paper " : "") + student);
+      String rules = "<p>%s%s points, one for each part. Tick exactly one box in each part.</p>\n"
+          .formatted(isNumber ? "Name: " + "_".repeat(36) + " " : "", 5 * questions.size());
+      String sheet = article(label, label, rules, questions, Pages::boxes);
+      String key = article("Key: " + label, label, table(questions), questions, part -> escape(part.prompt()) + "<br>" + solution(part));
+      sheets.add(sheet);
+      keys.add(key);
+      tables.add("<section><h2>" + label + "</h2>" + table(questions) + "</section>\n");
+      if (papers.size() > 1) {
+        files.put("papers/" + fileName(sheets.size(), student), PAGE.formatted(label, sheet));
+        files.put("keys/" + fileName(sheets.size(), student), PAGE.formatted("Key: " + label, key));
+      }
+    });
+    files.put("paper.html", PAGE.formatted(exam, String.join("", sheets)));
+    files.put("key.html", PAGE.formatted("Key: " + exam, String.join("", keys)));
+    files.put("marking.html", PAGE.formatted("Answers: " + exam, String.join("", tables)));
+    return files;
+  }
+
+  private static String article(String title, String label, String top, List<ExamQuestion> questions, Function<Part, String> form) {
+    return "<article><h1>" + title + "</h1>\n" + top
+        + each(questions, question -> "<section><h2>%s. %s <small>%s</small></h2>\n%s%s</section>\n"
+            .formatted(questions.indexOf(question) + 1, escape(question.title()), label, question.html(), list(question, form)))
+        + "</article>\n";
+  }
+
+  private static String boxes(Part part) {
+    return escape(part.prompt()) + (part.choices().size() > 4 && part.choices().toString().length() > 50 ? "<br>" : " ")
+        + each(part.choices(), choice -> "<span>" + escape(choice) + "</span>");
+  }
+
+  private static String table(List<ExamQuestion> questions) {
+    List<List<String>> rows = questions.stream()
+        .map(question -> Stream.concat(Stream.of((questions.indexOf(question) + 1) + ". " + question.kind()), question.parts().stream().map(Part::answer)).toList())
+        .toList();
+    return Display.table(List.of("question", "a", "b", "c", "d", "e"), rows).html();
+  }
+
+  static String practice(ExamQuestion question, String id) {
+    return question.html() + list(question, part -> escape(part.prompt()) + "<br>"
+        + each(part.choices(), choice -> "<label><input type=\"radio\" name=\"%s-%s\"> %s</label> ".formatted(escape(id), question.parts().indexOf(part), escape(choice)))
+        + "<details><summary>Answer</summary>" + solution(part) + "</details>");
+  }
+
+  static String solution(Part part) {
+    return "<strong>" + escape(part.answer()) + ".</strong> " + escape(part.reason());
+  }
+
+  static String list(ExamQuestion question, Function<Part, String> form) {
+    return "<ol type=\"a\">\n" + each(question.parts(), part -> "<li>" + form.apply(part) + "</li>\n") + "</ol>\n";
+  }
+
+  private static <T> String each(List<T> all, Function<T, String> form) {
+    return all.stream().map(form).collect(Collectors.joining());
+  }
+
+  /** The place in the class list, and what every file system can take of the name. */
+  private static String fileName(int number, String student) {
+    String letters = Normalizer.normalize(student, Normalizer.Form.NFD).replaceAll("\\p{M}", "");
+    String name = String.format(Locale.ROOT, "%03d-%.40s", number, letters.equals("" + number) ? "" : letters).toLowerCase(Locale.ROOT);
+    return name.replaceAll("[^a-z0-9]+", "-").replaceFirst("-$", "") + ".html";
+  }
+
+  static String escape(String text) {
+    return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("\"", "&quot;");
+  }
+}

@@ -1,0 +1,7 @@
+/**
+ * Exam papers that differ for each student. Start here: {@link dev.understudy.exam.Exam}.
+ *
+ * <p>Each kind of question is one class. It draws a situation, rejects it if it is too easy, and
+ * gets the answers by running the classes of its lesson.
+ */
+package dev.understudy.exam;

@@ -1,0 +1,158 @@
+package dev.understudy.lab.notebooks;
+
+import dev.understudy.exam.Exam;
+import dev.understudy.lab.cli.Choices;
+import dev.understudy.lab.cli.Console;
+import dev.understudy.lab.cli.Exit;
+import dev.understudy.lab.cli.Folders;
+import dev.understudy.lab.cli.Interruption;
+import dev.understudy.lab.cli.Jobs;
+import dev.understudy.lab.cli.Progress;
+import dev.understudy.lab.cli.Project;
+import dev.understudy.lab.cli.SeedConverter;
+import dev.understudy.lab.cli.WrongInput;
+import dev.understudy.notebook.site.SiteFolder;
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.text.Normalizer;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Writes exam papers and their keys. */
+@Command(
+    name = "exam",
+    description = {
+      "Writes an exam paper for each student, the keys, and the same questions for Moodle.",
+      "",
+      "The kinds of question, each with its notebook: restore 03, history 04b, failover 05,"
+          + " quorum 05, election 09b, fence 13, versions 14, merge 15."
+    },
+    footer = {"", "Exit code: 0 written, 2 wrong usage or input, 130 interrupted."})
+public final class ExamCommand implements Callable<Integer> {
+  private static final int MAX_PAPERS = 1000;
+  private static final String SEED_FILE = "seed.txt";
+
+  @Option(names = "--seed", paramLabel = "S", converter = SeedConverter.class,
+      description = "decides the questions, so keep it secret; a random one unless given")
+  private Long seed;
+
+  @Option(names = "--papers", paramLabel = "N", description = "how many numbered papers; 1 unless given")
+  private Integer papers;
+
+  @Option(names = "--class", paramLabel = "FILE", description = "a paper for each name in this file, one name per line")
+  private Path classList;
+
+  @Option(names = "--kinds", paramLabel = "KIND", split = ",", description = "only these kinds of question")
+  private List<String> kinds = List.of();
+
+  @Option(names = "--through", paramLabel = "NN", description = "only what the notebooks up to this one teach, such as 09b")
+  private String through = "99";
+
+  @Option(names = "--out", paramLabel = "DIR", description = "a new or an empty folder; .lab/exams/SEED unless given")
+  private Path out;
+
+  private final Project project;
+  private final Console console;
+  private final Interruption interruption;
+
+  public ExamCommand(Project project, Console console, Interruption interruption) {
+    this.project = project;
+    this.console = console;
+    this.interruption = interruption;
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    Exam exam = new Exam(seed == null ? new SecureRandom().nextLong() >>> 1 : seed, kinds());
+    List<String> students = students();
+    Path place = out == null ? project.privateFolder("exams").resolve("" + exam.seed()) : out;
+    Progress progress = new Progress(console);
+    Map<String, byte[]> files = new TreeMap<>();
+    exam.files(students, done -> progress.count("exam", done, students.size(), "papers"))
+        .forEach((name, text) -> files.put(name, text.getBytes(StandardCharsets.UTF_8)));
+    files.put(SEED_FILE, (exam.seed() + "\n").getBytes(StandardCharsets.UTF_8));
+    Path written = new Jobs(interruption).run(() -> Folders.replace(place, part -> {
+      SiteFolder.refuseFilesOfOthers(Files.exists(place) ? place.toRealPath() : place);
+      refuseOtherExam(place, exam.seed());
+      SiteFolder.write(files, part);
+    }));
+    console.answer("""
+        wrote %s of %s points with seed %s to %s
+          paper.html    for the students
+          key.html      the answers, explained
+          marking.html  the answers alone
+          moodle.xml    for Moodle's question bank"""
+        .formatted(students.size() == 1 ? "a paper" : students.size() + " papers", 5 * exam.kinds().size(), exam.seed(), written));
+    if (Math.abs((double) exam.seed()) < 1e12) {
+      console.tell("students can find a short seed by trying, and with it the keys: for a real exam leave out --seed");
+    }
+    return Exit.HOLDS;
+  }
+
+  /** The keys of an exam that is already printed must not be lost. */
+  private static void refuseOtherExam(Path place, long seed) throws IOException {
+    String[] names = place.toFile().list();
+    Path file = place.resolve(SEED_FILE);
+    if (names != null && names.length > 0 && !(Files.exists(file) && Files.readString(file).equals(seed + "\n"))) {
+      throw new WrongInput(place + " is not empty, and holds no exam of this seed: give a new or an empty folder");
+    }
+  }
+
+  private List<String> kinds() {
+    if (!through.matches("[Nn]?\\d\\d?b?")) {
+      throw new WrongInput("--through " + through + ": give the number of a notebook, such as 09b");
+    }
+    String last = through.replaceFirst("[Nn]", "").replaceFirst("^\\db?$", "0$0");
+    Map<String, String> notebooks = Exam.notebooks();
+    List<String> taught = new Choices<>("kind", "./lab exam --help", List.copyOf(notebooks.keySet()), kind -> kind)
+        .select(kinds).stream()
+        .filter(kind -> notebooks.get(kind).compareTo(last) <= 0)
+        .toList();
+    if (taught.isEmpty() || !taught.containsAll(kinds)) {
+      throw new WrongInput("--through " + through + " is too early: the notebooks of the kinds are " + notebooks);
+    }
+    return taught;
+  }
+
+  private List<String> students() {
+    WrongInput.checkRange("--papers", papers, 1, MAX_PAPERS);
+    if (classList == null) {
+      return IntStream.rangeClosed(1, papers == null ? 1 : papers).mapToObj(String::valueOf).toList();
+    }
+    if (papers != null) {
+      throw new WrongInput("--papers numbers the papers and --class names them: give one of them");
+    }
+    List<String> names = Normalizer.normalize(readClassList(), Normalizer.Form.NFC).lines()
+        .map(line -> line.replaceAll("[\\p{Cntrl}\\p{Z}\\uFEFF]+", " ").strip())
+        .filter(name -> !name.isEmpty())
+        .toList();
+    if (names.isEmpty() || names.size() > MAX_PAPERS) {
+      throw new WrongInput(classList + " has " + names.size() + " names: give 1 to " + MAX_PAPERS + ", one per line");
+    }
+    for (String name : names) {
+      if (names.indexOf(name) != names.lastIndexOf(name)) {
+        throw new WrongInput(classList + " has '" + name + "' twice: add a student number to each");
+      }
+    }
+    return names;
+  }
+
+  private String readClassList() {
+    try {
+      return Files.readString(classList);
+    } catch (CharacterCodingException otherEncoding) {
+      throw new WrongInput(classList + " is not text in UTF-8: save it so, one name per line");
+    } catch (IOException failure) {
+      throw new WrongInput("cannot read " + classList + ": give a text file, one name per line");
+    }
+  }
+}

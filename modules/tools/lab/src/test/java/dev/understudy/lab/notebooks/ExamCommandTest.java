@@ -1,0 +1,91 @@
+package dev.understudy.lab.notebooks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.understudy.exam.Exam;
+import dev.understudy.lab.CommandLineOnTrial;
+import dev.understudy.lab.cli.Exit;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ExamCommandTest {
+  @TempDir
+  private Path folder;
+
+  private Path out(String file) {
+    return folder.resolve("out").resolve(file);
+  }
+
+  private CommandLineOnTrial.Result exam(String... options) {
+    return new CommandLineOnTrial(folder)
+        .call(Stream.concat(Stream.of("exam", "--out", out("").toString()), Stream.of(options)).toArray(String[]::new));
+  }
+
+  private CommandLineOnTrial.Result forClass(byte[] list) throws IOException {
+    return exam("--seed=7", "--through=3", "--class", Files.write(folder.resolve("class.txt"), list).toString());
+  }
+
+  @Test
+  @DisplayName("Without a seed it draws one, from which the same exam can be written again")
+  void randomSeed() throws IOException {
+    assertThat(exam("--through", "N04b").out()).contains("a paper of 10 points");
+    String paper = Files.readString(out("paper.html"));
+    assertThat(exam("--through", "4b", "--seed", Files.readString(out("seed.txt")).strip()).status()).isEqualTo(Exit.HOLDS);
+    assertThat(Files.readString(out("paper.html"))).isEqualTo(paper);
+  }
+
+  @Test
+  @DisplayName("Neither the keys of another exam nor an edited paper are overwritten")
+  void nothingIsLost() throws IOException {
+    assertThat(exam("--seed=1", "--kinds=restore").err()).contains("short seed");
+    assertThat(exam("--seed=2", "--kinds=restore").err()).contains("no exam of this seed");
+    Files.writeString(out("paper.html"), "edited");
+    assertThat(exam("--seed=1", "--kinds=restore").status()).isEqualTo(Exit.WRONG_INPUT);
+    assertThat(out("paper.html")).hasContent("edited");
+  }
+
+  @Test
+  @DisplayName("A student's paper does not depend on the others, nor on how the list was saved")
+  void classList() throws IOException {
+    assertThat(forClass("bob\nZoë\n".getBytes(StandardCharsets.UTF_8)).status()).isEqualTo(Exit.HOLDS);
+    String paper = Files.readString(out("papers/002-zoe.html"));
+    forClass("\uFEFFZoe\u0308 \r\n\r\nalice\r\nbob".getBytes(StandardCharsets.UTF_8));
+    assertThat(Files.readString(out("papers/001-zoe.html"))).isEqualTo(paper);
+    assertThat(forClass("bob\nbob".getBytes(StandardCharsets.UTF_8)).err()).contains("'bob' twice");
+    assertThat(forClass("bob".getBytes(StandardCharsets.UTF_16)).err()).contains("UTF-8");
+    assertThat(forClass(new byte[0]).err()).contains("0 names");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--papers=0, give 1 to 1000",
+    "--kinds=fenze, did you mean fence",
+    "--through=02, too early",
+    "--through=05 --kinds=quorum --kinds=fence, too early",
+    "--through=raft, number of a notebook",
+    "--class=missing.txt, cannot read",
+    "--class=missing.txt --papers=2, give one of them"
+  })
+  @DisplayName("Wrong options are named, and nothing is written")
+  void wrongOptions(String options, String message) {
+    CommandLineOnTrial.Result result = exam(options.split(" ", -1));
+    assertThat(result.err()).contains(message);
+    assertThat(result.status()).isEqualTo(Exit.WRONG_INPUT);
+    assertThat(out("")).doesNotExist();
+  }
+
+  @Test
+  @DisplayName("The help names every kind with its notebook")
+  void help() {
+    String help = exam("--help").out().replaceAll("\\s+", " ");
+    Exam.notebooks().forEach((kind, notebook) -> assertThat(help).contains(kind + " " + notebook));
+  }
+}
