@@ -21,8 +21,8 @@ function guide({ actors, termWord }) {
   const hasTerms = views.some(view => view.term >= 0);
   const hasArcs = actors.some(actor => 'election' in actor.timers);
   return [
-    `A circle is a server, filled while it leads${hasArcs ? ', and its arc is the time left until it calls an election' : '; a box is a client, such as alice, or a helper'}.`,
-    'The dots are messages, slowed down so that you can follow them; click a node or a link to break it.',
+    `A circle is a server, filled while it leads, and a box is a client or a helper${hasArcs ? '; an arc is the time left until an election' : ''}.`,
+    `The dots are messages, slowed down so that you can follow them; click a node or a link to ${isRecorded ? 'look inside' : 'break it'}.`,
     views.some(view => view.commitIndex >= 0)
       ? `Each cell of a log is a write, hollow until it is ${hasTerms ? `committed; ${termWord[0]}1 marks ${termWord} 1, the time of the first leader` : 'on disk'}.`
       : 'The timeline shows what has happened to each server; drag it to go back.',
@@ -65,7 +65,7 @@ function drawMission(page) {
   const task = run.isRepair ? mission.moral : mission?.task ?? label.about;
   show('verdict', isReplay && found ? `${task}\n${found}` : found ?? task);
   show('why', scene.whyNot && `Not yet: ${scene.whyNot}`);
-  show('hint', [mission, given], () => given && hintText(mission, given));
+  show('hint', [mission, given], () => given > 0 && hintText(mission, given));
   show('legend', guide(scene));
   show('offers', [mission, label, outcome, given], () => mission && !isRecorded ? missionButtons(page, outcome) : []);
 }

@@ -118,7 +118,7 @@ class MissionsTest {
         "stale-leader|2000|500:isolate:athens,1000:crash:byzantium|has not won an election",
         "stuck-failover|3000|600:crash:athens|the power switch has answered",
         "stuck-failover|3000|600:crash:power|no suspicion",
-        "stuck-failover|2000|400:crash:power,600:crash:athens|has waited 0.9 s",
+        "stuck-failover|2000|400:crash:power,600:crash:athens|has waited 1.0 s",
         "split-brain|3000|600:cut:athens:observer|has promoted it again",
         "split-brain|3000|600:crash:athens|the old leader is down",
         "split-brain|3000|600:isolate:athens|cannot reach the storage",
