@@ -2,6 +2,8 @@ package dev.understudy.lab.notebooks;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.understudy.exam.Exam;
+import dev.understudy.exam.ExamQuestion;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Folders;
@@ -39,6 +41,8 @@ import picocli.CommandLine.Parameters;
     },
     footer = {"", "Exit code: 0 written, 2 wrong usage or input, 130 interrupted."})
 public final class SiteCommand implements Callable<Integer> {
+  private static final int PRACTICE_PER_KIND = 3;
+
   /** The jars of the library, without those that only make up this program. */
   private static final String LIBRARY = "understudy-(?!lab|benchmarks|coach|drills|editor|exam|http"
       + "|launch|notebook|playground|suites|zoo).*\\.jar";
@@ -87,7 +91,7 @@ public final class SiteCommand implements Callable<Integer> {
         RecordedMissions.files()
             .forEach((name, text) -> attached.put("play/" + name, text.getBytes(UTF_8)));
       }
-      return Site.of(project.root(), attached, "");
+      return Site.of(project.root(), attached, practice(notebooks));
     } catch (UncheckedIOException failure) {
       throw new WrongInput("cannot read the course: " + failure.getMessage());
     }
@@ -102,6 +106,29 @@ public final class SiteCommand implements Callable<Integer> {
     }
     console.tell("writing the Javadoc of " + jars.size() + " modules; --no-javadoc skips it");
     return SiteJavadoc.of(jars);
+  }
+
+  /** The practice page; "" for a course without the notebooks that the exam asks about. */
+  private static String practice(List<Path> notebooks) {
+    if (notebooks.stream()
+        .map(file -> file.getFileName().toString().replaceFirst("-.*", ""))
+        .noneMatch(Exam.notebooks()::containsValue)) {
+      return "";
+    }
+    StringBuilder html = new StringBuilder("<h1>Practice</h1><p>An exam asks questions of these"
+        + " kinds, about other runs. Choose an answer to see whether it is right, and why.</p>");
+    int number = 0;
+    for (ExamQuestion question : Exam.practice(PRACTICE_PER_KIND)) {
+      int example = (number++ % PRACTICE_PER_KIND) + 1;
+      if (example == 1) {
+        html.append("<h2>N" + question.notebook() + " · " + question.title() + "</h2>");
+      }
+      html.append("<h3>Example " + example + "</h3>").append(question.html());
+      for (ExamQuestion.Part part : question.parts()) {
+        html.append(Site.question(part.prompt(), part.choices(), part.answer(), part.reason()));
+      }
+    }
+    return html.toString();
   }
 
   private static boolean namesMission(Path notebook) {
