@@ -67,7 +67,9 @@ public final class Site {
     Page search = Search.of(pages, attached.keySet());
     notes.ifPresent(pages::add);
     if (!practice.isEmpty()) {
-      pages.add(Page.of(PRACTICE, practice));
+      Page page = Page.of(PRACTICE, practice);
+      page.body().select("[style]").removeAttr("style"); // the policy refuses them
+      pages.add(page);
     }
     pages.add(search);
     links = new Links(course.root(), pages, attached.keySet());

@@ -172,6 +172,26 @@ class SiteTest {
     assertThat(pages.get("notes.html").select(".screen:has(ol)")).hasSameSizeAs(notebooks);
   }
 
+  @Test
+  @DisplayName("Recorded missions, practice questions and slides are shown where they belong")
+  void attached() throws IOException {
+    write("README.md", "# Toys\n\nA course.\n");
+    write("notebooks/a.ipynb", """
+        {"nbformat": 4, "metadata": {"kernelspec": {"language": "java"}}, "cells": [{"metadata": {},
+         "cell_type": "markdown", "source": "* `./lab play bear` or `./lab play unknown`"}]}
+        """);
+    Map<String, byte[]> attached = new TreeMap<>();
+    List.of("play/bear.js", "slides/a.html").forEach(file -> attached.put(file, new byte[0]));
+    String practice = Site.question("<b>?", List.of("1", "2"), "2", "Two.");
+    Map<String, Document> toys = parsed(Site.of(project, attached, practice));
+    Document page = toys.get("notebooks/a.html");
+    assertThat(page.select("iframe").eachAttr("src"))
+        .containsExactly("../play/index.html#mission=bear");
+    assertThat(page.select("nav a").eachText()).contains("Practice", "Slides");
+    assertThat(toys.get("practice.html").select("legend, label:has([data-is-right])").eachText())
+        .containsExactly("<b>?", "2");
+  }
+
   private void write(String file, String text) throws IOException {
     Path path = project.resolve(file);
     Files.createDirectories(path.getParent());
