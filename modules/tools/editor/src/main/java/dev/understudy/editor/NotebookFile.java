@@ -33,9 +33,8 @@ final class NotebookFile {
     Notebook notebook = Notebook.read(path);
     CellHtml html = HtmlPage.cellsOf(path);
     List<String> cells = notebook.cells().stream()
-        .map(cell -> cell.isMarkdown()
-            ? html.markdown().apply(cell.source())
-            : html.ofOutputs(cell))
+        .map(
+            cell -> cell.isMarkdown() ? html.markdown().apply(cell.source()) : html.ofOutputs(cell))
         .toList();
     return JsonObject.of("text", notebook.toJson(), "version", versionOf(notebook), "html", cells);
   }

@@ -53,7 +53,9 @@ public final class SiteCommand implements Callable<Integer> {
       description = "a new or an empty folder, or one that this command has written")
   private Path place;
 
-  @Option(names = "--no-javadoc", description = "leave out the Javadoc, which takes most of the time")
+  @Option(
+      names = "--no-javadoc",
+      description = "leave out the Javadoc, which takes most of the time")
   private boolean skipsJavadoc;
 
   private final Project project;
@@ -99,7 +101,8 @@ public final class SiteCommand implements Callable<Integer> {
 
   private Map<String, byte[]> javadoc() throws IOException {
     Path archived = project.root().resolve("lib");
-    Path folder = Files.isDirectory(archived) ? archived : project.privateFolder().resolve("lib");
+    Path folder =
+        Files.isDirectory(archived) ? archived : project.privateFolder().resolve("lib");
     List<Path> jars = filesIn(folder, LIBRARY);
     if (jars.isEmpty()) {
       return new TreeMap<>();
@@ -137,7 +140,10 @@ public final class SiteCommand implements Callable<Integer> {
 
   private static List<Path> filesIn(Path folder, String name) throws IOException {
     try (Stream<Path> files = Files.isDirectory(folder) ? Files.list(folder) : Stream.of()) {
-      return files.filter(file -> file.getFileName().toString().matches(name)).sorted().toList();
+      return files
+          .filter(file -> file.getFileName().toString().matches(name))
+          .sorted()
+          .toList();
     }
   }
 }

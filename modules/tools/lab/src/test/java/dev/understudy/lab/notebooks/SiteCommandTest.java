@@ -58,13 +58,15 @@ class SiteCommandTest {
     assertThat(result.out()).contains("open " + site.resolve("index.html"));
     assertThat(result.status()).isEqualTo(Exit.HOLDS);
     assertThat(filesIn(site))
-        .containsExactly("index.html", "notebooks/00-toy.html", "search.html", "understudy-site.sha256");
+        .containsExactly(
+            "index.html", "notebooks/00-toy.html", "search.html", "understudy-site.sha256");
     String hashes = Files.readString(site.resolve("understudy-site.sha256"));
     assertThat(write(site).status()).isEqualTo(Exit.HOLDS);
     assertThat(site.resolve("understudy-site.sha256")).hasContent(hashes);
     Files.delete(project.resolve("notebooks/00-toy.ipynb"));
     assertThat(write(site).status()).isEqualTo(Exit.HOLDS);
-    assertThat(filesIn(site)).containsExactly("index.html", "search.html", "understudy-site.sha256");
+    assertThat(filesIn(site))
+        .containsExactly("index.html", "search.html", "understudy-site.sha256");
     assertThat(folder).isDirectoryNotContaining("glob:**/.*");
   }
 
@@ -92,7 +94,9 @@ class SiteCommandTest {
   @DisplayName("A question without an answer in its file is refused")
   void questionWithoutAnswer() throws IOException {
     lab.notebook("01-quiz", "Quiz.check(\\\"01\\\", 2, 0)");
-    assertThat(write(site).err()).contains("01-quiz.ipynb asks question 2 of 01.json").hasLineCount(1);
+    assertThat(write(site).err())
+        .contains("01-quiz.ipynb asks question 2 of 01.json")
+        .hasLineCount(1);
     Path questions = Files.createDirectory(project.resolve("notebooks/questions"));
     Files.writeString(questions.resolve("01.json"), "{\"1\": {\"right\": 3}}");
     assertThat(write(site).err()).contains("add the answer there").hasLineCount(1);

@@ -85,7 +85,8 @@ final class Links {
       });
     }
     String part = place.get().getFragment();
-    boolean isThere = part != null && !part.isEmpty() && other.get().body().getElementById(part) != null;
+    boolean isThere =
+        part != null && !part.isEmpty() && other.get().body().getElementById(part) != null;
     return Optional.of(address(page, other.get().target()) + (isThere ? "#" + part : ""));
   }
 

@@ -37,7 +37,8 @@ final class Predictions {
    */
   private static boolean moveExplanation(Element prose, Element fold) {
     for (Element block : prose.children()) {
-      if (block.is("h1, h2, h3, h4, h5, h6, .question, :has(strong:matches(^(Predict|Question)\\b))")) {
+      if (block.is(
+          "h1, h2, h3, h4, h5, h6, .question, :has(strong:matches(^(Predict|Question)\\b))")) {
         return false;
       }
       fold.appendChild(block);

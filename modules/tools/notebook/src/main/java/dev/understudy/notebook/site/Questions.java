@@ -12,8 +12,8 @@ import org.jsoup.nodes.Element;
 
 /** Turns the cells that call {@code Quiz.check} into forms, which the script of the site checks. */
 final class Questions {
-  private static final Pattern CHECK = Pattern.compile(
-      "Quiz\\.check\\(\\s*\"([^\"]+)\"\\s*,\\s*(\\d+)\\s*,[^\\n]*?\\);?"
+  private static final Pattern CHECK =
+      Pattern.compile("Quiz\\.check\\(\\s*\"([^\"]+)\"\\s*,\\s*(\\d+)\\s*,[^\\n]*?\\);?"
           + "(?: *// *(?:your answer( for [^\\n]*))?[^\\n]*)?");
 
   private Questions() {}
@@ -78,7 +78,8 @@ final class Questions {
     group.appendElement("legend").text(prompt);
     for (String choice : choices) {
       Element label = group.appendElement("label");
-      label.appendElement("input")
+      label
+          .appendElement("input")
           .attr("type", "radio")
           .attr("name", "choice")
           .attr("data-is-right", choice.equals(answer));

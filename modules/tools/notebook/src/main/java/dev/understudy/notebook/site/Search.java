@@ -40,7 +40,8 @@ final class Search {
       if (block.is("h2, h3")) {
         text = add(address + "#" + block.id(), block.text(), source.title());
       } else if (block.is(".answer")) {
-        Element answer = add(address + "#" + block.id(), "The answer to a prediction", source.title());
+        Element answer =
+            add(address + "#" + block.id(), "The answer to a prediction", source.title());
         answer.text(block.text()).parent().addClass("spoiler").attr("hidden", true);
       } else if (!block.is("h1, .number, .question")) {
         text.appendText(block.text() + " ");

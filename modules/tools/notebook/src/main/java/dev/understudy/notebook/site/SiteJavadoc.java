@@ -68,10 +68,12 @@ public final class SiteJavadoc {
         tool.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8)) {
       files.setLocationFromPaths(DocumentationTool.Location.DOCUMENTATION_OUTPUT, List.of(folder));
       List<String> options = List.of(OPTIONS.split(" ", -1));
-      var task = tool.getTask(said, files, null, null, options, files.getJavaFileObjectsFromPaths(sources));
+      var task = tool.getTask(
+          said, files, null, null, options, files.getJavaFileObjectsFromPaths(sources));
       task.setLocale(Locale.ROOT);
       if (!task.call()) {
-        throw new NotebookException("javadoc failed; --no-javadoc leaves it out. It said:\n" + said);
+        throw new NotebookException(
+            "javadoc failed; --no-javadoc leaves it out. It said:\n" + said);
       }
     }
   }

@@ -188,7 +188,9 @@ class SiteTest {
     assertThat(page.select("iframe").eachAttr("src"))
         .containsExactly("../play/index.html#mission=bear");
     assertThat(page.select("nav a").eachText()).contains("Practice", "Slides");
-    assertThat(toys.get("practice.html").select("legend, label:has([data-is-right])").eachText())
+    assertThat(toys.get("practice.html")
+            .select("legend, label:has([data-is-right])")
+            .eachText())
         .containsExactly("<b>?", "2");
   }
 
