@@ -11,7 +11,6 @@ import dev.understudy.lab.cli.Interruption;
 import dev.understudy.lab.cli.Jobs;
 import dev.understudy.lab.cli.Project;
 import dev.understudy.lab.cli.WrongInput;
-import dev.understudy.notebook.Notebook;
 import dev.understudy.notebook.site.Site;
 import dev.understudy.notebook.site.SiteFolder;
 import dev.understudy.notebook.site.SiteJavadoc;
@@ -89,7 +88,7 @@ public final class SiteCommand implements Callable<Integer> {
         attached.putAll(javadoc());
       }
       List<Path> notebooks = filesIn(project.notebooks(), ".*\\.ipynb");
-      if (notebooks.stream().anyMatch(SiteCommand::namesMission)) {
+      if (hasMission(notebooks)) {
         RecordedMissions.files()
             .forEach((name, text) -> attached.put("play/" + name, text.getBytes(UTF_8)));
       }
@@ -134,8 +133,14 @@ public final class SiteCommand implements Callable<Integer> {
     return html.toString();
   }
 
-  private static boolean namesMission(Path notebook) {
-    return !RecordedMissions.namedIn(Notebook.read(notebook).toJson()).isEmpty();
+  private static boolean hasMission(List<Path> notebooks) throws IOException {
+    for (Path notebook : notebooks) {
+      String text = new String(Files.readAllBytes(notebook), UTF_8);
+      if (!RecordedMissions.namedIn(text).isEmpty()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static List<Path> filesIn(Path folder, String name) throws IOException {
