@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Collectors;
 
 /** A notebook that pages open and save. Its version is a hash of its content. */
 final class NotebookFile {
@@ -34,9 +33,8 @@ final class NotebookFile {
     Notebook notebook = Notebook.read(path);
     CellHtml html = HtmlPage.cellsOf(path);
     List<String> cells = notebook.cells().stream()
-        .map(cell -> cell.isMarkdown()
-            ? html.markdown().apply(cell.source())
-            : cell.outputs().stream().map(html::ofOutput).collect(Collectors.joining()))
+        .map(
+            cell -> cell.isMarkdown() ? html.markdown().apply(cell.source()) : html.ofOutputs(cell))
         .toList();
     return JsonObject.of("text", notebook.toJson(), "version", versionOf(notebook), "html", cells);
   }

@@ -1,5 +1,9 @@
 package dev.understudy.lab.notebooks;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.understudy.exam.Exam;
+import dev.understudy.exam.ExamQuestion;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Folders;
@@ -9,32 +13,49 @@ import dev.understudy.lab.cli.Project;
 import dev.understudy.lab.cli.WrongInput;
 import dev.understudy.notebook.site.Site;
 import dev.understudy.notebook.site.SiteFolder;
+import dev.understudy.notebook.site.SiteJavadoc;
+import dev.understudy.playground.RecordedMissions;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Writes the course as pages for a web server. */
 @Command(
     name = "site",
     description = {
-      "Writes the course as pages: notebooks with their outputs, exercises and documents.",
+      "Writes the course as pages: notebooks, exercises, documents, notes and the Javadoc.",
       "",
-      "Put the folder on any web server, or open its index.html from the disk. The pages have no"
-          + " scripts and load nothing from elsewhere. Solutions, hints and the notes for"
-          + " instructors are left out."
+      "Put the folder on any web server, or open its index.html from the disk. The pages load"
+          + " nothing from elsewhere, and can be read without scripts. Solutions, hints and the"
+          + " notes for instructors are left out."
     },
     footer = {"", "Exit code: 0 written, 2 wrong usage or input, 130 interrupted."})
 public final class SiteCommand implements Callable<Integer> {
+  private static final int PRACTICE_PER_KIND = 3;
+
+  /** The jars of the library, without those that only make up this program. */
+  private static final String LIBRARY = "understudy-(?!lab|benchmarks|coach|drills|editor|exam|http"
+      + "|launch|notebook|playground|suites|zoo).*\\.jar";
 
   @Parameters(
       arity = "0..1",
       paramLabel = "DIR",
       description = "a new or an empty folder, or one that this command has written")
   private Path place;
+
+  @Option(
+      names = "--no-javadoc",
+      description = "leave out the Javadoc, which takes most of the time")
+  private boolean skipsJavadoc;
 
   private final Project project;
   private final Console console;
@@ -60,11 +81,74 @@ public final class SiteCommand implements Callable<Integer> {
     return Exit.HOLDS;
   }
 
-  private Map<String, byte[]> read() {
+  private Map<String, byte[]> read() throws IOException {
     try {
-      return Site.of(project.root());
+      Map<String, byte[]> attached = new TreeMap<>();
+      if (!skipsJavadoc) {
+        attached.putAll(javadoc());
+      }
+      List<Path> notebooks = filesIn(project.notebooks(), ".*\\.ipynb");
+      if (hasMission(notebooks)) {
+        RecordedMissions.files()
+            .forEach((name, text) -> attached.put("play/" + name, text.getBytes(UTF_8)));
+      }
+      return Site.of(project.root(), attached, practice(notebooks));
     } catch (UncheckedIOException failure) {
       throw new WrongInput("cannot read the course: " + failure.getMessage());
+    }
+  }
+
+  private Map<String, byte[]> javadoc() throws IOException {
+    Path archived = project.root().resolve("lib");
+    Path folder =
+        Files.isDirectory(archived) ? archived : project.privateFolder().resolve("lib");
+    List<Path> jars = filesIn(folder, LIBRARY);
+    if (jars.isEmpty()) {
+      return new TreeMap<>();
+    }
+    console.tell("writing the Javadoc of " + jars.size() + " modules; --no-javadoc skips it");
+    return SiteJavadoc.of(jars);
+  }
+
+  /** The practice page; "" for a course without the notebooks that the exam asks about. */
+  private static String practice(List<Path> notebooks) {
+    if (notebooks.stream()
+        .map(file -> file.getFileName().toString().replaceFirst("-.*", ""))
+        .noneMatch(Exam.notebooks()::containsValue)) {
+      return "";
+    }
+    StringBuilder html = new StringBuilder("<h1>Practice</h1><p>An exam asks questions of these"
+        + " kinds, about other runs. Choose an answer to see whether it is right, and why.</p>");
+    int number = 0;
+    for (ExamQuestion question : Exam.practice(PRACTICE_PER_KIND)) {
+      int example = (number++ % PRACTICE_PER_KIND) + 1;
+      if (example == 1) {
+        html.append("<h2>N" + question.notebook() + " · " + question.title() + "</h2>");
+      }
+      html.append("<h3>Example " + example + "</h3>").append(question.html());
+      for (ExamQuestion.Part part : question.parts()) {
+        html.append(Site.question(part.prompt(), part.choices(), part.answer(), part.reason()));
+      }
+    }
+    return html.toString();
+  }
+
+  private static boolean hasMission(List<Path> notebooks) throws IOException {
+    for (Path notebook : notebooks) {
+      String text = new String(Files.readAllBytes(notebook), UTF_8);
+      if (!RecordedMissions.namedIn(text).isEmpty()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static List<Path> filesIn(Path folder, String name) throws IOException {
+    try (Stream<Path> files = Files.isDirectory(folder) ? Files.list(folder) : Stream.of()) {
+      return files
+          .filter(file -> file.getFileName().toString().matches(name))
+          .sorted()
+          .toList();
     }
   }
 }
