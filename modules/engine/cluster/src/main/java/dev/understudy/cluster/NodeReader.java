@@ -136,14 +136,15 @@ final class NodeReader {
 
   /** Like {@code toString}, but a learner's class without one shows its fields, as a record does. */
   private static String spelledOut(Object value, int depth) {
+    if (value instanceof Map.Entry<?, ?> entry) {
+      return spelledOut(entry.getKey(), depth) + "=" + spelledOut(entry.getValue(), depth);
+    }
     String inBrackets = Arrays.deepToString(new Object[] {value});
     String text = inBrackets.substring(1, inBrackets.length() - 1);
     if (depth == 0 || !text.contains("@")) {
       return text;
     } else if (value instanceof Map<?, ?> map) {
       return "{" + spelledOut(map.entrySet().stream(), depth) + "}";
-    } else if (value instanceof Map.Entry<?, ?> entry) {
-      return spelledOut(entry.getKey(), depth) + "=" + spelledOut(entry.getValue(), depth);
     } else if (value instanceof Collection<?> items) {
       return "[" + spelledOut(items.stream(), depth) + "]";
     } else if (value instanceof Object[] items) {

@@ -69,7 +69,7 @@ final class WhyNot {
       boolean isWiped = new ClusterProbe(cluster).faults().containsValue(new Fault.DiskLost("athens"));
       long gone = lost + lacksOnDisk(isWiped ? "vault" : "athens");
       return gone >= needed
-          ? "athens has lost %s, but nobody has read it back. Restart athens.".formatted(writes(gone))
+          ? "the log has lost %s, but nobody has read it back. Restart athens.".formatted(writes(gone))
           : gone > 0
               ? "a restore will lose only %s, not ten.".formatted(writes(gone))
               : "every acknowledged write is " + (isWiped ? "in the vault." : "on the disk of athens.");
@@ -223,9 +223,9 @@ final class WhyNot {
     String reason = leaders.size() > 1
         ? "The old leader still answers alice."
         : cluster.network().isCut("alice", leader) || cluster.network().isCut(leader, "alice")
-            ? "Alice is cut off from it."
-            : isPaused(leader) ? "It is paused." : "Alice will notice with her next write.";
-    return "%s lacks %s, but nobody has read it back. %s".formatted(leader, writes(lacks(leader)), reason);
+            ? "Alice is cut off from that leader."
+            : isPaused(leader) ? "That leader is paused." : "Alice will notice with her next write.";
+    return "the log of %s lacks %s, but nobody has read it back. %s".formatted(leader, writes(lacks(leader)), reason);
   }
 
   /** How many acknowledged writes that nobody has missed yet are later than all in this node's log. */

@@ -1,5 +1,6 @@
 package dev.understudy.playground;
 
+import dev.understudy.cluster.NodeView;
 import dev.understudy.sim.RandomStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -148,7 +149,7 @@ final class Instructions {
 
   private static long cells(Scene scene, String node) {
     return Table.actor(scene, node).view().log().stream()
-        .mapToLong(entry -> entry.index())
+        .mapToLong(NodeView.Entry::index)
         .max()
         .orElse(0);
   }
