@@ -59,7 +59,7 @@ final class FailoverQuestion {
       String leader = cluster.await(operator.promoteAfter(Duration.ZERO));
       int kept = (int) cluster.state(leader, LogReplica.State.class).log().stream().filter(entry -> entry.request() != null).count();
       return new Part(
-          "%s; it reaches %s.".formatted(NAMES.get(mode), Draft.words(reached)),
+          "%s mode. The operator reaches %s.".formatted(NAMES.get(mode), Draft.words(reached)),
           choices(),
           lost(kept, acknowledged),
           "A write needs %s of the 5 disks, counting the leader's, so athens has acknowledged up to write %s. The operator promotes %s, whose log ends with write %s."

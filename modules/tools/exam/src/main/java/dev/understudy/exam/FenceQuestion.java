@@ -41,7 +41,7 @@ final class FenceQuestion {
     length = percent * dice.between(3, percent == 50 ? 7 : 5);
     ordered = dice.pick(List.of(250, 350));
     delay = 100 * dice.between(1, 3);
-    sent = dice.shuffled(Dice.range(3, 9)).stream().limit(5).sorted().map(at -> 100 * at).toList();
+    sent = dice.shuffled(Dice.range(3, 8)).stream().limit(5).map(at -> 100 * at).toList();
     sent.forEach(at -> arrives.add(at + 100 * dice.between(0, Math.min(5, 12 - at / 100))));
     arrives.add(100 * dice.between(7, 9));
   }
@@ -51,15 +51,13 @@ final class FenceQuestion {
     return question.isFair() ? question.draft() : Draft.REJECTED;
   }
 
-  /** Each fence stops some writes and misses others, and some write is sent before N but late. */
+  /** At least four answers differ, and one write is so late that only the epoch stops it. */
   private boolean isFair() {
-    int first = arrives.get(5);
-    return arrives.stream().distinct().count() == 6
-        && leaseEnd() != ordered + delay
-        && Math.min(leaseEnd(), ordered + delay) > sent.get(0)
-        && Math.max(leaseEnd(), ordered + delay) < sent.get(4)
-        && arrives.stream().filter(at -> at < first).count() == 2
-        && Dice.range(0, 4).stream().anyMatch(at -> sent.get(at) < first && arrives.get(at) > first);
+    List<List<Boolean>> stops = Dice.range(0, 4).stream()
+        .map(at -> List.of(sent.get(at) > leaseEnd(), sent.get(at) > ordered + delay, arrives.get(at) > arrives.get(5)))
+        .distinct()
+        .toList();
+    return arrives.stream().distinct().count() == 6 && stops.size() >= 4 && stops.contains(List.of(false, false, true));
   }
 
   private int leaseEnd() {
@@ -83,13 +81,13 @@ final class FenceQuestion {
       cluster.attach(FencedStorage::new, "storage");
       cluster.attach(() -> new PowerSwitch(Duration.ofMillis(delay), cluster::crash), "switch");
       cluster.join("network", new Puppet(StorageMessage.class, Fence.class));
-      List<Boolean> isOff = new ArrayList<>();
+      List<Integer> unsent = new ArrayList<>();
       for (int now = 0; now <= 1200; now += 50) {
         if (now == ordered) {
           cluster.tell("network", "switch", new Fence.Stop("athens", 2));
         }
-        if (sent.contains(now)) {
-          isOff.add(!cluster.isRunning("athens"));
+        if (!cluster.isRunning("athens")) {
+          unsent.add(sent.indexOf(now));
         }
         int write = arrives.indexOf(now);
         if (write >= 0) {
@@ -98,7 +96,7 @@ final class FenceQuestion {
         cluster.runFor(Duration.ofMillis(50));
       }
       List<Write> accepted = cluster.state("storage", FencedStorage.State.class).accepted();
-      return Dice.range(0, 4).stream().map(write -> part(write, isOff.get(write), !accepted.contains(new Write(1, write)))).toList();
+      return Dice.range(0, 4).stream().map(write -> part(write, unsent.contains(write), !accepted.contains(new Write(1, write)))).toList();
     }
   }
 

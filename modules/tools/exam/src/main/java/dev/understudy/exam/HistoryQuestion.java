@@ -47,12 +47,17 @@ final class HistoryQuestion {
   static Draft draw(Dice dice) {
     List<Call> calls = calls(dice);
     List<Call> writes = calls.stream().filter(call -> !call.isRead()).toList();
+    if (writes.get(0).to() < writes.get(1).from()) {
+      return Draft.REJECTED; // then there is only one order of the writes to try
+    }
     List<List<Call>> cases = List.of(writes);
     for (Call read : calls.stream().filter(Call::isRead).toList()) {
       // Only results that are possible by themselves, so that reads have to be compared.
       List<Call> results = VALUES.stream().map(read::returning).filter(result -> isLinearizable(with(writes, result))).toList();
       cases = cases.stream().flatMap(start -> results.stream().map(result -> with(start, result))).toList();
     }
+    // Three equal results would give the answer away.
+    cases = cases.stream().filter(all -> all.stream().skip(2).map(Call::value).distinct().count() > 1).toList();
     List<Part> parts = dice.balanced(cases, HistoryQuestion::isLinearizable).stream().map(HistoryQuestion::part).toList();
     if (parts.isEmpty()) {
       return Draft.REJECTED;

@@ -23,6 +23,7 @@ final class Pages {
       @media screen { body { font-size: 11pt; padding: 1em } article { margin-bottom: 4em } }
       article + article { break-before: page }
       section { break-inside: avoid }
+      article section:nth-of-type(2n + 3) { break-before: page }
       h1 { font-size: 1.4em; margin: 0 }
       h2 { font-size: 1.1em; margin: 1em 0 0; padding-top: .4em; border-top: 1px solid }
       small { float: right; font-weight: normal }
@@ -71,7 +72,7 @@ final class Pages {
   }
 
   private static String boxes(Part part) {
-    return escape(part.prompt()) + (part.choices().size() > 4 && part.choices().toString().length() > 50 ? "<br>" : " ")
+    return escape(part.prompt()) + (part.choices().toString().length() > 50 ? "<br>" : " ")
         + each(part.choices(), choice -> "<span>" + escape(choice) + "</span>");
   }
 

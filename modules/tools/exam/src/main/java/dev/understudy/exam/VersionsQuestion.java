@@ -17,7 +17,7 @@ final class VersionsQuestion {
   private record Version(String name, String node, VersionVector vector) {
     @Override
     public String toString() {
-      return name + " has " + Gossip.NODES.stream().map(vector::last).toList();
+      return name + " has " + Gossip.NODES.stream().map(one -> one + " " + vector.last(one)).toList();
     }
   }
 
