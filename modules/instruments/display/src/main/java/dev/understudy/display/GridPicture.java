@@ -30,13 +30,16 @@ public final class GridPicture implements Picture {
     List<List<String>> all =
         Stream.concat(Stream.of(table.header()), table.rows().stream()).toList();
     left = Plot.widest(all.stream().map(row -> row.get(0)).toList(), FONT) + 16;
-    step = Math.max(24, Plot.widest(all.stream().flatMap(row -> row.stream().skip(1)).toList(), FONT)) + 14;
+    step = Math.max(
+            24, Plot.widest(all.stream().flatMap(row -> row.stream().skip(1)).toList(), FONT))
+        + 14;
   }
 
   /** A copy with an arrow between cells of two rows. Rows and columns of cells count from 0. */
   public GridPicture arrow(int fromRow, int fromColumn, int toRow, int toColumn) {
     Arrow added = new Arrow(fromRow, fromColumn, toRow, toColumn);
-    return new GridPicture(table, Stream.concat(arrows.stream(), Stream.of(added)).toList());
+    return new GridPicture(
+        table, Stream.concat(arrows.stream(), Stream.of(added)).toList());
   }
 
   @Override
@@ -75,7 +78,8 @@ public final class GridPicture implements Picture {
   private void paintArrow(Svg svg, Arrow arrow) {
     double down = Math.signum((double) arrow.toRow() - arrow.fromRow()) * HALF_BOX;
     double x = x(arrow.fromColumn());
-    double y = y(arrow.fromRow()) + (cell(arrow.fromRow(), arrow.fromColumn()).isEmpty() ? 0 : down);
+    double y =
+        y(arrow.fromRow()) + (cell(arrow.fromRow(), arrow.fromColumn()).isEmpty() ? 0 : down);
     double tipX = x(arrow.toColumn());
     double tipY = y(arrow.toRow()) - (cell(arrow.toRow(), arrow.toColumn()).isEmpty() ? 0 : down);
     double length = StrictMath.hypot(tipX - x, tipY - y);

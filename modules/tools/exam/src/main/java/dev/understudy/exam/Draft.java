@@ -30,7 +30,9 @@ record Draft(String text, String svg, String description, List<Part> parts) {
     return new GridPicture(Display.table(
         row(heading, columns.stream()),
         Dice.range(0, rows.size() - 1).stream()
-            .map(row -> row(rows.get(row), Dice.range(0, columns.size() - 1).stream().map(column -> cell.apply(row, column))))
+            .map(row -> row(
+                rows.get(row),
+                Dice.range(0, columns.size() - 1).stream().map(column -> cell.apply(row, column))))
             .toList()));
   }
 
@@ -47,7 +49,8 @@ record Draft(String text, String svg, String description, List<Part> parts) {
   /** All eight selections from three things, in words. */
   static List<String> selections(List<String> three) {
     return Stream.of("", "0", "1", "2", "01", "02", "12", "012")
-        .map(some -> words(some.chars().mapToObj(digit -> three.get(digit - '0')).toList()))
+        .map(
+            some -> words(some.chars().mapToObj(digit -> three.get(digit - '0')).toList()))
         .toList();
   }
 }

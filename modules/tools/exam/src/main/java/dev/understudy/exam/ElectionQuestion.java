@@ -20,7 +20,8 @@ final class ElectionQuestion {
   private static final List<String> NODES = Draft.NODES.subList(0, 5);
   private static final int TERMS = 4;
   private static final Duration WAIT = Duration.ofMillis(100);
-  private static final Comparator<List<Integer>> BY_TERM = Comparator.comparing(ElectionQuestion::lastTerm);
+  private static final Comparator<List<Integer>> BY_TERM =
+      Comparator.comparing(ElectionQuestion::lastTerm);
   private static final Comparator<List<Integer>> BY_LENGTH = Comparator.comparing(List::size);
   private static final Comparator<List<Integer>> UP_TO_DATE = BY_TERM.thenComparing(BY_LENGTH);
   private static final String TEXT = """
@@ -35,7 +36,9 @@ final class ElectionQuestion {
   /** Plays four terms, so that the logs are ones that Raft can produce. */
   private ElectionQuestion(Dice dice) {
     for (int term = 1; term <= TERMS; term++) {
-      int leader = dice.pick(Dice.range(0, 4).stream().filter(node -> wins(new Bid(node, -1), UP_TO_DATE)).toList());
+      int leader = dice.pick(Dice.range(0, 4).stream()
+          .filter(node -> wins(new Bid(node, -1), UP_TO_DATE))
+          .toList());
       List<Integer> log = new ArrayList<>(logs.get(leader));
       int before = log.size();
       log.addAll(Collections.nCopies(dice.between(1, 3), term));
@@ -48,9 +51,13 @@ final class ElectionQuestion {
 
   static Draft draw(Dice dice) {
     ElectionQuestion question = new ElectionQuestion(dice);
-    List<Bid> bids = Dice.range(0, 4).stream().map(node -> new Bid(node, (node + dice.between(1, 4)) % 5)).toList();
+    List<Bid> bids = Dice.range(0, 4).stream()
+        .map(node -> new Bid(node, (node + dice.between(1, 4)) % 5))
+        .toList();
     long winners = bids.stream().filter(bid -> question.wins(bid, UP_TO_DATE)).count();
-    boolean isFair = (winners == 2 || winners == 3) && question.mistakes(bids, BY_LENGTH) >= 2 && question.mistakes(bids, BY_TERM) >= 1;
+    boolean isFair = (winners == 2 || winners == 3)
+        && question.mistakes(bids, BY_LENGTH) >= 2
+        && question.mistakes(bids, BY_TERM) >= 1;
     return isFair ? question.draft(bids) : Draft.REJECTED;
   }
 
@@ -61,8 +68,10 @@ final class ElectionQuestion {
 
   private boolean wins(Bid bid, Comparator<List<Integer>> rule) {
     return Dice.range(0, 4).stream()
-        .filter(voter -> voter != bid.down() && rule.compare(logs.get(bid.candidate()), logs.get(voter)) >= 0)
-        .count() >= 3;
+            .filter(voter -> voter != bid.down()
+                && rule.compare(logs.get(bid.candidate()), logs.get(voter)) >= 0)
+            .count()
+        >= 3;
   }
 
   private Draft draft(List<Bid> bids) {
@@ -71,12 +80,17 @@ final class ElectionQuestion {
       cluster.start(() -> new RaftNode(Duration.ofHours(1)), NODES.toArray(String[]::new));
       Puppet puppet = cluster.join("puppet", new Puppet(RaftMessage.class));
       for (int node = 0; node < 5; node++) {
-        List<Entry> entries = logs.get(node).stream().map(term -> new Entry(term, null)).toList();
+        List<Entry> entries =
+            logs.get(node).stream().map(term -> new Entry(term, null)).toList();
         puppet.exchange(cluster, NODES.get(node), WAIT, new AppendEntries(TERMS, 0, 0, entries, 0));
       }
       return new Draft(
           TEXT,
-          Draft.grid("index", indexes, NODES, (node, at) -> at < logs.get(node).size() ? logs.get(node).get(at) : ""),
+          Draft.grid(
+              "index",
+              indexes,
+              NODES,
+              (node, at) -> at < logs.get(node).size() ? logs.get(node).get(at) : ""),
           bids.stream().map(bid -> part(cluster, puppet, bid)).toList());
     }
   }
@@ -86,10 +100,13 @@ final class ElectionQuestion {
     long term = TERMS + 1L + bid.candidate(); // each part needs voters that have not voted
     List<String> votes = new ArrayList<>();
     List<String> refusals = new ArrayList<>();
-    for (int voter : Dice.range(0, 4).stream().filter(node -> node != bid.down()).toList()) {
+    for (int voter :
+        Dice.range(0, 4).stream().filter(node -> node != bid.down()).toList()) {
       String name = NODES.get(voter);
       RequestVote request = new RequestVote(term, log.size(), lastTerm(log));
-      if (puppet.exchange(cluster, name, WAIT, request).contains(new RequestVoteReply(term, true))) {
+      if (puppet
+          .exchange(cluster, name, WAIT, request)
+          .contains(new RequestVoteReply(term, true))) {
         votes.add(voter == bid.candidate() ? "itself" : name);
       } else {
         boolean isLater = lastTerm(logs.get(voter)) > lastTerm(log);
@@ -97,10 +114,16 @@ final class ElectionQuestion {
       }
     }
     return Part.yesOrNo(
-        "Does %s win while %s is down?".formatted(NODES.get(bid.candidate()), NODES.get(bid.down())),
+        "Does %s win while %s is down?"
+            .formatted(NODES.get(bid.candidate()), NODES.get(bid.down())),
         votes.size() >= 3,
         "Its log ends at index %s with term %s. It needs 3 votes and gets %s, from %s. Refusals: %s."
-            .formatted(log.size(), lastTerm(log), votes.size(), Draft.words(votes), Draft.words(refusals)));
+            .formatted(
+                log.size(),
+                lastTerm(log),
+                votes.size(),
+                Draft.words(votes),
+                Draft.words(refusals)));
   }
 
   private static int lastTerm(List<Integer> log) {

@@ -19,12 +19,17 @@ public record Exam(long seed, List<String> kinds) {
   private record Kind(String name, String notebook, String title, Function<Dice, Draft> draw) {
     ExamQuestion question(String source) {
       Dice dice = new Dice(name + "\n" + source);
-      Draft draft = Stream.generate(() -> draw.apply(dice)).limit(MAX_DRAFTS).filter(one -> one.parts().size() == 5).findFirst().orElseThrow();
-      String html = "<p>%s</p>\n<p><img style=\"max-width:100%%\" alt=\"%s\" src=\"data:image/svg+xml;base64,%s\"></p>\n"
-          .formatted(
-              Pages.escape(draft.text()),
-              Pages.escape(draft.description().replace("\n", "; ")),
-              Base64.getEncoder().encodeToString(draft.svg().getBytes(StandardCharsets.UTF_8)));
+      Draft draft = Stream.generate(() -> draw.apply(dice))
+          .limit(MAX_DRAFTS)
+          .filter(one -> one.parts().size() == 5)
+          .findFirst()
+          .orElseThrow();
+      String html =
+          "<p>%s</p>\n<p><img style=\"max-width:100%%\" alt=\"%s\" src=\"data:image/svg+xml;base64,%s\"></p>\n"
+              .formatted(
+                  Pages.escape(draft.text()),
+                  Pages.escape(draft.description().replace("\n", "; ")),
+                  Base64.getEncoder().encodeToString(draft.svg().getBytes(StandardCharsets.UTF_8)));
       return new ExamQuestion(name, notebook, title, html, draft.parts());
     }
   }
@@ -43,7 +48,8 @@ public record Exam(long seed, List<String> kinds) {
   public Exam {
     kinds = List.copyOf(kinds);
     if (kinds.isEmpty() || !notebooks().keySet().containsAll(kinds)) {
-      throw new IllegalArgumentException("the kinds are " + kinds + ": give some of " + notebooks().keySet());
+      throw new IllegalArgumentException(
+          "the kinds are " + kinds + ": give some of " + notebooks().keySet());
     }
   }
 

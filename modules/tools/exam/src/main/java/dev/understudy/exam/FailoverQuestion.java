@@ -37,13 +37,18 @@ final class FailoverQuestion {
         ? Draft.REJECTED
         : new Draft(
             TEXT,
-            Draft.grid("write", Dice.range(1, WRITES), NODES, (node, at) -> at < question.lengths.get(node) ? at + 1 : ""),
+            Draft.grid(
+                "write",
+                Dice.range(1, WRITES),
+                NODES,
+                (node, at) -> at < question.lengths.get(node) ? at + 1 : ""),
             cases.stream().map(one -> question.part(dice, one % 3, 1 + one / 3)).toList());
   }
 
   private Part part(Dice dice, int mode, int best) {
     List<String> reached = Dice.range(1, 4).stream()
-        .filter(node -> node == best || (lengths.get(node) < lengths.get(best) && dice.between(0, 2) > 0))
+        .filter(node ->
+            node == best || (lengths.get(node) < lengths.get(best) && dice.between(0, 2) > 0))
         .map(NODES::get)
         .toList();
     try (Cluster cluster = Cluster.simulated(1)) {
@@ -57,7 +62,9 @@ final class FailoverQuestion {
         }
       });
       String leader = cluster.await(operator.promoteAfter(Duration.ZERO));
-      int kept = (int) cluster.state(leader, LogReplica.State.class).log().stream().filter(entry -> entry.request() != null).count();
+      int kept = (int) cluster.state(leader, LogReplica.State.class).log().stream()
+          .filter(entry -> entry.request() != null)
+          .count();
       return new Part(
           "%s mode. The operator reaches %s.".formatted(NAMES.get(mode), Draft.words(reached)),
           choices(),
@@ -83,7 +90,11 @@ final class FailoverQuestion {
   /** The answers for all modes and all new leaders. */
   private List<String> choices() {
     List<Integer> ends = lengths.stream().sorted().toList();
-    return ends.stream().flatMap(kept -> ends.stream().skip(2).map(last -> lost(kept, last))).distinct().sorted().toList();
+    return ends.stream()
+        .flatMap(kept -> ends.stream().skip(2).map(last -> lost(kept, last)))
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   private static String lost(int kept, int last) {

@@ -54,10 +54,15 @@ final class FenceQuestion {
   /** At least four answers differ, and one write is so late that only the epoch stops it. */
   private boolean isFair() {
     List<List<Boolean>> stops = Dice.range(0, 4).stream()
-        .map(at -> List.of(sent.get(at) > leaseEnd(), sent.get(at) > ordered + delay, arrives.get(at) > arrives.get(5)))
+        .map(at -> List.of(
+            sent.get(at) > leaseEnd(),
+            sent.get(at) > ordered + delay,
+            arrives.get(at) > arrives.get(5)))
         .distinct()
         .toList();
-    return arrives.stream().distinct().count() == 6 && stops.size() >= 4 && stops.contains(List.of(false, false, true));
+    return arrives.stream().distinct().count() == 6
+        && stops.size() >= 4
+        && stops.contains(List.of(false, false, true));
   }
 
   private int leaseEnd() {
@@ -67,12 +72,18 @@ final class FenceQuestion {
   private Draft draft() {
     List<Integer> times = Dice.range(2, 12).stream().map(at -> 100 * at).toList();
     List<List<Integer>> lanes = List.of(sent, arrives, List.of(-1, -1, -1, -1, -1, arrives.get(5)));
-    GridPicture picture = Draft.grid("ms", times, List.of("athens", "storage", "byzantium"), (lane, at) -> name(lanes.get(lane).indexOf(times.get(at))));
+    GridPicture picture = Draft.grid(
+        "ms",
+        times,
+        List.of("athens", "storage", "byzantium"),
+        (lane, at) -> name(lanes.get(lane).indexOf(times.get(at))));
     for (int write = 0; write < 6; write++) {
       int lane = write < 5 ? 0 : 2;
-      picture = picture.arrow(lane, times.indexOf(lanes.get(lane).get(write)), 1, times.indexOf(arrives.get(write)));
+      picture = picture.arrow(
+          lane, times.indexOf(lanes.get(lane).get(write)), 1, times.indexOf(arrives.get(write)));
     }
-    return new Draft(TEXT.formatted(asked, asked + 60, length, percent, ordered, delay), picture, play());
+    return new Draft(
+        TEXT.formatted(asked, asked + 60, length, percent, ordered, delay), picture, play());
   }
 
   private List<Part> play() {
@@ -96,7 +107,10 @@ final class FenceQuestion {
         cluster.runFor(Duration.ofMillis(50));
       }
       List<Write> accepted = cluster.state("storage", FencedStorage.State.class).accepted();
-      return Dice.range(0, 4).stream().map(write -> part(write, unsent.contains(write), !accepted.contains(new Write(1, write)))).toList();
+      return Dice.range(0, 4).stream()
+          .map(
+              write -> part(write, unsent.contains(write), !accepted.contains(new Write(1, write))))
+          .toList();
     }
   }
 
@@ -107,9 +121,20 @@ final class FenceQuestion {
     return new Part(
         "Write " + name(write),
         Draft.selections(FENCES),
-        Draft.words(Dice.range(0, 2).stream().filter(stops::get).map(FENCES::get).toList()),
+        Draft.words(
+            Dice.range(0, 2).stream().filter(stops::get).map(FENCES::get).toList()),
         "It would leave at %s ms: %s the lease ends (%s + %s / %s = %s ms), and %s the power is off (%s ms). It would arrive %s N, so the storage %s it."
-            .formatted(sent.get(write), when(stops.get(0)), asked, length, percent / 100.0, leaseEnd(), when(isOff), ordered + delay, when(isRefused), isRefused ? "refuses" : "accepts"));
+            .formatted(
+                sent.get(write),
+                when(stops.get(0)),
+                asked,
+                length,
+                percent / 100.0,
+                leaseEnd(),
+                when(isOff),
+                ordered + delay,
+                when(isRefused),
+                isRefused ? "refuses" : "accepts"));
   }
 
   private Duration clock(int millis) {

@@ -30,12 +30,18 @@ record Gossip(List<Step> steps) {
   /** Whether each replica changes something at least twice, and no message goes the same way twice. */
   private boolean isLively() {
     return steps.stream().filter(step -> !step.isChange()).distinct().count() == 4
-        && Dice.range(0, 2).stream().allMatch(node -> steps.stream().filter(new Step(node, node)::equals).count() >= 2);
+        && Dice.range(0, 2).stream()
+            .allMatch(
+                node -> steps.stream().filter(new Step(node, node)::equals).count() >= 2);
   }
 
   /** The picture, with a label for each step; that of a message is empty. */
   GridPicture picture(List<String> labels) {
-    GridPicture picture = Draft.grid("step", Dice.range(1, steps.size()), NODES, (node, at) -> steps.get(at).from() == node ? labels.get(at) : "");
+    GridPicture picture = Draft.grid(
+        "step",
+        Dice.range(1, steps.size()),
+        NODES,
+        (node, at) -> steps.get(at).from() == node ? labels.get(at) : "");
     for (int at = 0; at < steps.size(); at++) {
       Step step = steps.get(at);
       picture = step.isChange() ? picture : picture.arrow(step.from(), at, step.to(), at);

@@ -38,7 +38,13 @@ final class HistoryQuestion {
     Operation<Command, String> operation() {
       Command command = isRead() ? new Command.Get("toy") : new Command.Put("toy", value);
       String result = isRead() && !value.equals("nothing") ? value : null;
-      return new Operation<>(client, from, command, new Outcome.Ok<>(result), Duration.ofSeconds(from), Duration.ofSeconds(to));
+      return new Operation<>(
+          client,
+          from,
+          command,
+          new Outcome.Ok<>(result),
+          Duration.ofSeconds(from),
+          Duration.ofSeconds(to));
     }
   }
 
@@ -53,17 +59,27 @@ final class HistoryQuestion {
     List<List<Call>> cases = List.of(writes);
     for (Call read : calls.stream().filter(Call::isRead).toList()) {
       // Only results that are possible by themselves, so that reads have to be compared.
-      List<Call> results = VALUES.stream().map(read::returning).filter(result -> isLinearizable(with(writes, result))).toList();
-      cases = cases.stream().flatMap(start -> results.stream().map(result -> with(start, result))).toList();
+      List<Call> results = VALUES.stream()
+          .map(read::returning)
+          .filter(result -> isLinearizable(with(writes, result)))
+          .toList();
+      cases = cases.stream()
+          .flatMap(start -> results.stream().map(result -> with(start, result)))
+          .toList();
     }
     // Three equal results would give the answer away.
-    cases = cases.stream().filter(all -> all.stream().skip(2).map(Call::value).distinct().count() > 1).toList();
-    List<Part> parts = dice.balanced(cases, HistoryQuestion::isLinearizable).stream().map(HistoryQuestion::part).toList();
+    cases = cases.stream()
+        .filter(all -> all.stream().skip(2).map(Call::value).distinct().count() > 1)
+        .toList();
+    List<Part> parts = dice.balanced(cases, HistoryQuestion::isLinearizable).stream()
+        .map(HistoryQuestion::part)
+        .toList();
     if (parts.isEmpty()) {
       return Draft.REJECTED;
     }
     String description = calls.stream()
-        .map(call -> "%s, from %s to %s: %s".formatted(call.client(), call.from(), call.to(), call.name()))
+        .map(call ->
+            "%s, from %s to %s: %s".formatted(call.client(), call.from(), call.to(), call.name()))
         .collect(Collectors.joining("\n"));
     return new Draft(TEXT, Display.history(history(calls), "").svg(), description, parts);
   }
@@ -89,7 +105,10 @@ final class HistoryQuestion {
   }
 
   private static Part part(List<Call> calls) {
-    String prompt = calls.stream().filter(Call::isRead).map(read -> read.name() + " = " + read.value()).collect(Collectors.joining(", "));
+    String prompt = calls.stream()
+        .filter(Call::isRead)
+        .map(read -> read.name() + " = " + read.value())
+        .collect(Collectors.joining(", "));
     return Part.yesOrNo(prompt, isLinearizable(calls), reason(calls));
   }
 
@@ -98,17 +117,20 @@ final class HistoryQuestion {
     List<String> obstacles = new ArrayList<>();
     for (List<String> values : List.of(VALUES, List.of("nothing", "rabbit", "bear"))) {
       List<Call> order = calls.stream()
-          .sorted(Comparator.comparingInt((Call call) -> values.indexOf(call.value())).thenComparing(Call::isRead))
+          .sorted(Comparator.comparingInt((Call call) -> values.indexOf(call.value()))
+              .thenComparing(Call::isRead))
           .toList();
       List<String> found = order.stream()
           .flatMap(early -> order.stream()
               .skip(order.indexOf(early))
               .filter(late -> late.to() < early.from())
-              .map(late -> "If %s is written first, %s must come before %s, but is called only after that has ended."
-                  .formatted(values.get(1), early.name(), late.name())))
+              .map(late ->
+                  "If %s is written first, %s must come before %s, but is called only after that has ended."
+                      .formatted(values.get(1), early.name(), late.name())))
           .toList();
       if (found.isEmpty()) {
-        return "This order explains all reads and keeps real time: " + String.join(", ", order.stream().map(Call::name).toList()) + ".";
+        return "This order explains all reads and keeps real time: "
+            + String.join(", ", order.stream().map(Call::name).toList()) + ".";
       }
       obstacles.add(found.get(0));
     }
@@ -116,7 +138,8 @@ final class HistoryQuestion {
   }
 
   private static boolean isLinearizable(List<Call> calls) {
-    return Linearizability.check(history(calls), new RegisterModel(), Linearizability.MOST_STEPS) instanceof Verdict.Linearizable;
+    return Linearizability.check(history(calls), new RegisterModel(), Linearizability.MOST_STEPS)
+        instanceof Verdict.Linearizable;
   }
 
   private static History<Command, String> history(List<Call> calls) {

@@ -33,8 +33,14 @@ final class MergeQuestion {
     }
 
     Part part(String prompt) {
-      List<String> additions = tags.entrySet().stream().map(tag -> tag.getValue() + " " + tag.getKey()).toList();
-      return answer(prompt, set.elements(), "Additions, with their steps as tags: %s. Tombstones: %s.".formatted(Draft.words(additions), Draft.words(tombstones)));
+      List<String> additions = tags.entrySet().stream()
+          .map(tag -> tag.getValue() + " " + tag.getKey())
+          .toList();
+      return answer(
+          prompt,
+          set.elements(),
+          "Additions, with their steps as tags: %s. Tombstones: %s."
+              .formatted(Draft.words(additions), Draft.words(tombstones)));
     }
   }
 
@@ -50,7 +56,8 @@ final class MergeQuestion {
     List<String> labels = new ArrayList<>();
     for (Gossip.Step step : gossip.steps()) {
       question.replicas.get(step.to()).merge(question.replicas.get(step.from()));
-      labels.add(step.isChange() ? question.change(step.to(), dice.pick(ITEMS), labels.size() + 1) : "");
+      labels.add(
+          step.isChange() ? question.change(step.to(), dice.pick(ITEMS), labels.size() + 1) : "");
     }
     List<Part> parts = question.parts();
     return parts.isEmpty() ? Draft.REJECTED : new Draft(TEXT, gossip.picture(labels), parts);
@@ -61,7 +68,9 @@ final class MergeQuestion {
     Replica replica = replicas.get(node);
     if (replica.set.elements().contains(item)) {
       replica.set = replica.set.merge(replica.set.remove(item));
-      replica.tags.keySet().stream().filter(tag -> replica.tags.get(tag).equals(item)).forEach(replica.tombstones::add);
+      replica.tags.keySet().stream()
+          .filter(tag -> replica.tags.get(tag).equals(item))
+          .forEach(replica.tombstones::add);
       twoPhase = twoPhase.merge(twoPhase.remove(item));
       lastWins.remove(item);
       return "−" + item;

@@ -31,8 +31,10 @@ final class Moodle {
         ExamQuestion question = papers.get(paper).get(kind);
         Matcher picture = PICTURE.matcher(question.html());
         String data = picture.results().findFirst().orElseThrow().group(1);
-        String text = picture.replaceFirst("@@PLUGINFILE@@/picture.svg") + Pages.list(question, Moodle::menu);
-        xml.append(QUESTION.formatted(question.kind(), paper + 1, text, data, Pages.list(question, Pages::solution)));
+        String text =
+            picture.replaceFirst("@@PLUGINFILE@@/picture.svg") + Pages.list(question, Moodle::menu);
+        xml.append(QUESTION.formatted(
+            question.kind(), paper + 1, text, data, Pages.list(question, Pages::solution)));
       }
     }
     return xml.append("</quiz>\n").toString();

@@ -49,7 +49,12 @@ final class Pages {
       String rules = "<p>%s%s points, one for each part. Tick exactly one box in each part.</p>\n"
           .formatted(isNumber ? "Name: " + "_".repeat(36) + " " : "", 5 * questions.size());
       String sheet = article(label, label, rules, questions, Pages::boxes);
-      String key = article("Key: " + label, label, table(questions), questions, part -> escape(part.prompt()) + "<br>" + solution(part));
+      String key = article(
+          "Key: " + label,
+          label,
+          table(questions),
+          questions,
+          part -> escape(part.prompt()) + "<br>" + solution(part));
       sheets.add(sheet);
       keys.add(key);
       tables.add("<section><h2>" + label + "</h2>" + table(questions) + "</section>\n");
@@ -64,29 +69,51 @@ final class Pages {
     return files;
   }
 
-  private static String article(String title, String label, String top, List<ExamQuestion> questions, Function<Part, String> form) {
+  private static String article(
+      String title,
+      String label,
+      String top,
+      List<ExamQuestion> questions,
+      Function<Part, String> form) {
     return "<article><h1>" + title + "</h1>\n" + top
-        + each(questions, question -> "<section><h2>%s. %s <small>%s</small></h2>\n%s%s</section>\n"
-            .formatted(questions.indexOf(question) + 1, escape(question.title()), label, question.html(), list(question, form)))
+        + each(
+            questions,
+            question -> "<section><h2>%s. %s <small>%s</small></h2>\n%s%s</section>\n"
+                .formatted(
+                    questions.indexOf(question) + 1,
+                    escape(question.title()),
+                    label,
+                    question.html(),
+                    list(question, form)))
         + "</article>\n";
   }
 
   private static String boxes(Part part) {
-    return escape(part.prompt()) + (part.choices().toString().length() > 50 ? "<br>" : " ")
+    return escape(part.prompt())
+        + (part.choices().toString().length() > 50 ? "<br>" : " ")
         + each(part.choices(), choice -> "<span>" + escape(choice) + "</span>");
   }
 
   private static String table(List<ExamQuestion> questions) {
     List<List<String>> rows = questions.stream()
-        .map(question -> Stream.concat(Stream.of((questions.indexOf(question) + 1) + ". " + question.kind()), question.parts().stream().map(Part::answer)).toList())
+        .map(question -> Stream.concat(
+                Stream.of((questions.indexOf(question) + 1) + ". " + question.kind()),
+                question.parts().stream().map(Part::answer))
+            .toList())
         .toList();
     return Display.table(List.of("question", "a", "b", "c", "d", "e"), rows).html();
   }
 
   static String practice(ExamQuestion question, String id) {
-    return question.html() + list(question, part -> escape(part.prompt()) + "<br>"
-        + each(part.choices(), choice -> "<label><input type=\"radio\" name=\"%s-%s\"> %s</label> ".formatted(escape(id), question.parts().indexOf(part), escape(choice)))
-        + "<details><summary>Answer</summary>" + solution(part) + "</details>");
+    return question.html()
+        + list(
+            question,
+            part -> escape(part.prompt()) + "<br>"
+                + each(
+                    part.choices(),
+                    choice -> "<label><input type=\"radio\" name=\"%s-%s\"> %s</label> "
+                        .formatted(escape(id), question.parts().indexOf(part), escape(choice)))
+                + "<details><summary>Answer</summary>" + solution(part) + "</details>");
   }
 
   static String solution(Part part) {
@@ -94,7 +121,8 @@ final class Pages {
   }
 
   static String list(ExamQuestion question, Function<Part, String> form) {
-    return "<ol type=\"a\">\n" + each(question.parts(), part -> "<li>" + form.apply(part) + "</li>\n") + "</ol>\n";
+    return "<ol type=\"a\">\n"
+        + each(question.parts(), part -> "<li>" + form.apply(part) + "</li>\n") + "</ol>\n";
   }
 
   private static <T> String each(List<T> all, Function<T, String> form) {
@@ -104,11 +132,16 @@ final class Pages {
   /** The place in the class list, and what every file system can take of the name. */
   private static String fileName(int number, String student) {
     String letters = Normalizer.normalize(student, Normalizer.Form.NFD).replaceAll("\\p{M}", "");
-    String name = String.format(Locale.ROOT, "%03d-%.40s", number, letters.equals("" + number) ? "" : letters).toLowerCase(Locale.ROOT);
+    String name = String.format(
+            Locale.ROOT, "%03d-%.40s", number, letters.equals("" + number) ? "" : letters)
+        .toLowerCase(Locale.ROOT);
     return name.replaceAll("[^a-z0-9]+", "-").replaceFirst("-$", "") + ".html";
   }
 
   static String escape(String text) {
-    return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("\"", "&quot;");
+    return text.replace("&", "&amp;")
+        .replace("<", "&lt;")
+        .replace(">", "&gt;")
+        .replace("\"", "&quot;");
   }
 }

@@ -14,7 +14,8 @@ import java.util.List;
 
 /** Which R and W are safe? {@link QuorumNode}s play the worst case. */
 final class QuorumQuestion {
-  private static final List<String> CHOICES = List.of("both", "only safe", "only available", "neither");
+  private static final List<String> CHOICES =
+      List.of("both", "only safe", "only available", "neither");
   private static final String TEXT = """
       Each of these nodes has a copy of a key, and there is no leader. A write first reads R \
       versions, and then stores a higher one on W nodes. A read takes the highest version among R \
@@ -38,21 +39,31 @@ final class QuorumQuestion {
     List<String> nodes = question.nodes;
     int n = nodes.size();
     List<Sizes> all = dice.shuffled(Dice.range(1, n).stream()
-        .flatMap(r -> Dice.range(Math.max(1, n - 1 - r), Math.min(n, n + 2 - r)).stream().map(w -> new Sizes(r, w)))
+        .flatMap(r -> Dice.range(Math.max(1, n - 1 - r), Math.min(n, n + 2 - r)).stream()
+            .map(w -> new Sizes(r, w)))
         .toList());
     // Each answer once, and any one again.
     List<Sizes> chosen = dice.shuffled(List.of(0, 1, 2, 3, dice.between(0, 3))).stream()
-        .flatMap(wanted -> all.stream().filter(sizes -> question.expected(sizes) == wanted).findFirst().filter(all::remove).stream())
+        .flatMap(wanted -> all.stream()
+            .filter(sizes -> question.expected(sizes) == wanted)
+            .findFirst()
+            .filter(all::remove)
+            .stream())
         .toList();
     return new Draft(
         TEXT,
-        Draft.grid("", Collections.nCopies(n, ""), List.of("alice's side", "other side"),
-            (side, node) -> question.near.contains(nodes.get(node)) == (side == 0) ? nodes.get(node) : ""),
+        Draft.grid(
+            "",
+            Collections.nCopies(n, ""),
+            List.of("alice's side", "other side"),
+            (side, node) ->
+                question.near.contains(nodes.get(node)) == (side == 0) ? nodes.get(node) : ""),
         chosen.stream().map(question::part).toList());
   }
 
   private int expected(Sizes sizes) {
-    return choice(sizes.r() + sizes.w() > nodes.size(), Math.max(sizes.r(), sizes.w()) <= near.size());
+    return choice(
+        sizes.r() + sizes.w() > nodes.size(), Math.max(sizes.r(), sizes.w()) <= near.size());
   }
 
   private static int choice(boolean isSafe, boolean isAvailable) {
@@ -66,27 +77,37 @@ final class QuorumQuestion {
     try (Cluster cluster = Cluster.simulated(1)) {
       cluster.start(() -> new QuorumNode(sizes.r(), sizes.w()), nodes.toArray(String[]::new));
       ask(cluster, "bob", writers, "Store", new Command.Put("toy", "bear"));
-      boolean isSafe = ask(cluster, "carol", readers, "Read", new Command.Get("toy")).stream().anyMatch(done -> "bear".equals(((Done) done).result()));
-      boolean isAvailable = !ask(cluster, "alice", near, "", new Command.Put("toy", "rabbit")).isEmpty();
+      boolean isSafe = ask(cluster, "carol", readers, "Read", new Command.Get("toy")).stream()
+          .anyMatch(done -> "bear".equals(((Done) done).result()));
+      boolean isAvailable =
+          !ask(cluster, "alice", near, "", new Command.Put("toy", "rabbit")).isEmpty();
       String safety = isSafe
           ? "is more than N = " + n + ", so every read meets every finished write"
-          : "is not more than N = %s: a write on %s is missed by a read of %s".formatted(n, Draft.words(writers), Draft.words(readers));
+          : "is not more than N = %s: a write on %s is missed by a read of %s"
+              .formatted(n, Draft.words(writers), Draft.words(readers));
       return new Part(
           "R = " + sizes.r() + ", W = " + sizes.w(),
           CHOICES,
           CHOICES.get(choice(isSafe, isAvailable)),
           "R + W = %s %s. The larger step of a write needs %s nodes, and alice reaches %s."
-              .formatted(sizes.r() + sizes.w(), safety, Math.max(sizes.r(), sizes.w()), near.size()));
+              .formatted(
+                  sizes.r() + sizes.w(), safety, Math.max(sizes.r(), sizes.w()), near.size()));
     }
   }
 
   /** Asks the first node of a group, whose messages of this type ("" for all) stay in the group. */
-  private List<Object> ask(Cluster cluster, String client, List<String> group, String type, Command command) {
+  private List<Object> ask(
+      Cluster cluster, String client, List<String> group, String type, Command command) {
     cluster.heal();
     nodes.stream()
         .filter(node -> !group.contains(node))
         .forEach(node -> cluster.begin(new Fault.Loss(new Fault.Traffic("", node, type), 1)));
-    return cluster.join(client, new Puppet(ClientMessage.class))
-        .exchange(cluster, group.get(0), Duration.ofSeconds(2), new ClientMessage.Request(client, 1, command));
+    return cluster
+        .join(client, new Puppet(ClientMessage.class))
+        .exchange(
+            cluster,
+            group.get(0),
+            Duration.ofSeconds(2),
+            new ClientMessage.Request(client, 1, command));
   }
 }

@@ -40,7 +40,10 @@ final class RestoreQuestion {
       Kind kind = isFull ? Kind.FULL : Kind.INCREMENTAL;
       String parent = isFull ? null : (night - 1) + "-link";
       if (!lost.contains(night)) {
-        links.add(new Link(new Manifest(night + "-link", kind, "bank", parent, "", from, to, Instant.EPOCH, List.of()), ""));
+        links.add(new Link(
+            new Manifest(
+                night + "-link", kind, "bank", parent, "", from, to, Instant.EPOCH, List.of()),
+            ""));
       }
     }
   }
@@ -52,8 +55,11 @@ final class RestoreQuestion {
         .toList();
     return new Draft(
         TEXT,
-        Draft.grid("night", Dice.range(0, NIGHTS - 1), List.of("full", "incremental"), question::cell),
-        dice.balanced(mistakes, mistake -> !question.chain(mistake - 1).isEmpty()).stream().map(question::part).toList());
+        Draft.grid(
+            "night", Dice.range(0, NIGHTS - 1), List.of("full", "incremental"), question::cell),
+        dice.balanced(mistakes, mistake -> !question.chain(mistake - 1).isEmpty()).stream()
+            .map(question::part)
+            .toList());
   }
 
   private String cell(int row, int night) {
@@ -69,16 +75,26 @@ final class RestoreQuestion {
     while (chain(commit).isEmpty()) {
       commit--;
     }
-    List<String> nights = chain(commit).stream().map(link -> link.id().replace("-link", "")).toList();
+    List<String> nights =
+        chain(commit).stream().map(link -> link.id().replace("-link", "")).toList();
     String reason = "Load the full backup of night " + nights.get(0)
-        + (nights.size() == 1 ? "." : " and replay up to commit %s, which is in night %s.".formatted(commit, nights.get(nights.size() - 1)));
+        + (nights.size() == 1
+            ? "."
+            : " and replay up to commit %s, which is in night %s."
+                .formatted(commit, nights.get(nights.size() - 1)));
     if (commit < mistake - 1) {
       int next = ends.indexOf(commit) + 1;
-      reason += " Commit %s cannot be replayed, because the backup of night %s is %s. No later full backup that is left is older than the mistake."
-          .formatted(commit + 1, next, lost.contains(next) ? "lost" : "a full one");
+      reason +=
+          " Commit %s cannot be replayed, because the backup of night %s is %s. No later full backup that is left is older than the mistake."
+              .formatted(commit + 1, next, lost.contains(next) ? "lost" : "a full one");
     }
-    Stream<Integer> choices = Stream.concat(ends.stream().filter(end -> end < mistake), Stream.of(mistake - 1));
-    return new Part("The mistake is commit " + mistake + ".", choices.map(String::valueOf).toList(), String.valueOf(commit), reason);
+    Stream<Integer> choices =
+        Stream.concat(ends.stream().filter(end -> end < mistake), Stream.of(mistake - 1));
+    return new Part(
+        "The mistake is commit " + mistake + ".",
+        choices.map(String::valueOf).toList(),
+        String.valueOf(commit),
+        reason);
   }
 
   /** The links that restore this commit; none if that is refused. */

@@ -17,7 +17,8 @@ final class VersionsQuestion {
   private record Version(String name, String node, VersionVector vector) {
     @Override
     public String toString() {
-      return name + " has " + Gossip.NODES.stream().map(one -> one + " " + vector.last(one)).toList();
+      return name + " has "
+          + Gossip.NODES.stream().map(one -> one + " " + vector.last(one)).toList();
     }
   }
 
@@ -58,6 +59,7 @@ final class VersionsQuestion {
     return Part.yesOrNo(
         "Are %s and %s concurrent?".formatted(early.name(), late.name()),
         isConcurrent,
-        early + " and " + late + ". " + comparison.formatted(early.name(), late.name(), early.node(), late.node()));
+        early + " and " + late + ". "
+            + comparison.formatted(early.name(), late.name(), early.node(), late.node()));
   }
 }

@@ -15,7 +15,8 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
 class ExamTest {
-  private static final Exam EXAM = new Exam(918273645546372819L, List.copyOf(Exam.notebooks().keySet()));
+  private static final Exam EXAM =
+      new Exam(918273645546372819L, List.copyOf(Exam.notebooks().keySet()));
   private static final List<String> CLASS = List.of("Zoë <b>&", "../alice");
   private static final Map<String, String> FILES = EXAM.files(CLASS, done -> {});
 
@@ -28,7 +29,9 @@ class ExamTest {
   @Test
   @DisplayName("A question stays the same when other kinds are left out")
   void independent() {
-    assertThat(new Exam(EXAM.seed(), List.of("fence")).paper("bob")).hasSize(1).isSubsetOf(EXAM.paper("bob"));
+    assertThat(new Exam(EXAM.seed(), List.of("fence")).paper("bob"))
+        .hasSize(1)
+        .isSubsetOf(EXAM.paper("bob"));
   }
 
   @Test
@@ -36,7 +39,9 @@ class ExamTest {
   void noTraceOfTheKey() {
     String paper = FILES.get("papers/002-alice.html");
     assertThat(paper).doesNotContain("" + EXAM.seed(), "<strong>", "<!--", "<span ", "Zoë");
-    for (Part part : EXAM.paper("../alice").stream().flatMap(question -> question.parts().stream()).toList()) {
+    for (Part part : EXAM.paper("../alice").stream()
+        .flatMap(question -> question.parts().stream())
+        .toList()) {
       assertThat(paper).contains(part.prompt()).doesNotContain(part.reason());
       assertThat(FILES.get("keys/002-alice.html")).contains(part.reason());
     }
@@ -45,27 +50,34 @@ class ExamTest {
   @Test
   @DisplayName("A name stays text on the page, and is harmless in the name of a file")
   void names() {
-    assertThat(FILES.get("papers/001-zoe-b.html")).contains("Zoë &lt;b&gt;&amp;").doesNotContain("<b>");
+    assertThat(FILES.get("papers/001-zoe-b.html"))
+        .contains("Zoë &lt;b&gt;&amp;")
+        .doesNotContain("<b>");
   }
 
   @Test
-  @DisplayName("Moodle gets a category for each kind, the picture, five graded menus and the reasons")
+  @DisplayName(
+      "Moodle gets a category for each kind, the picture, five graded menus and the reasons")
   void moodle() throws Exception {
-    NodeList all = parse(FILES.get("moodle.xml").getBytes(StandardCharsets.UTF_8)).getElementsByTagName("question");
+    NodeList all = parse(FILES.get("moodle.xml").getBytes(StandardCharsets.UTF_8))
+        .getElementsByTagName("question");
     assertThat(all.getLength()).isEqualTo(8 * 3);
     List<ExamQuestion> questions = EXAM.paper(CLASS.get(1));
     for (int kind = 0; kind < 8; kind++) {
       ExamQuestion question = questions.get(kind);
-      assertThat(all.item(3 * kind).getTextContent()).matches("\\$course\\$/top/Exam \\d+/" + question.kind());
+      assertThat(all.item(3 * kind).getTextContent())
+          .matches("\\$course\\$/top/Exam \\d+/" + question.kind());
       Element cloze = (Element) all.item(3 * kind + 2);
       String text = cloze.getElementsByTagName("text").item(1).getTextContent();
       assertThat(text).contains("src=\"@@PLUGINFILE@@/picture.svg\"");
-      assertThat(parse(Base64.getDecoder().decode(child(cloze, "file"))).getTagName()).isEqualTo("svg");
+      assertThat(parse(Base64.getDecoder().decode(child(cloze, "file"))).getTagName())
+          .isEqualTo("svg");
       assertThat(Student.all("[{]", text)).hasSize(5);
       assertThat(Student.all("\\{1:MULTICHOICE:([\\w ,]+~)*=([\\w ,]+)(~[\\w ,]+)*}", text))
           .extracting(menu -> menu.group(2))
           .isEqualTo(question.parts().stream().map(Part::answer).toList());
-      assertThat(child(cloze, "generalfeedback")).contains(question.parts().get(4).reason());
+      assertThat(child(cloze, "generalfeedback"))
+          .contains(question.parts().get(4).reason());
     }
   }
 
@@ -74,6 +86,9 @@ class ExamTest {
   }
 
   private static Element parse(byte[] xml) throws Exception {
-    return DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(new ByteArrayInputStream(xml)).getDocumentElement();
+    return DocumentBuilderFactory.newInstance()
+        .newDocumentBuilder()
+        .parse(new ByteArrayInputStream(xml))
+        .getDocumentElement();
   }
 }

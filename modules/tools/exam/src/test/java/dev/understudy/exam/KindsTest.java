@@ -39,7 +39,8 @@ class KindsTest {
   /** The share of the points that this way of answering earns. */
   private static double score(String kind, BiFunction<ExamQuestion, Part, String> guess) {
     long points = questions(kind).stream()
-        .flatMap(question -> question.parts().stream().filter(part -> part.answer().equals(guess.apply(question, part))))
+        .flatMap(question -> question.parts().stream()
+            .filter(part -> part.answer().equals(guess.apply(question, part))))
         .count();
     return points / (5.0 * SEEDS);
   }
@@ -53,8 +54,14 @@ class KindsTest {
       assertThat(question.parts()).hasSize(5).extracting(Part::prompt).doesNotHaveDuplicates();
       for (Part part : question.parts()) {
         String where = "seed " + (questions.indexOf(question) + 1) + ", " + part;
-        assertThat(part.answer()).as(where).isEqualTo(student(question).answer(kind, part.prompt()));
-        assertThat(part.choices()).as(where).doesNotHaveDuplicates().contains(part.answer()).hasSizeGreaterThan(1);
+        assertThat(part.answer())
+            .as(where)
+            .isEqualTo(student(question).answer(kind, part.prompt()));
+        assertThat(part.choices())
+            .as(where)
+            .doesNotHaveDuplicates()
+            .contains(part.answer())
+            .hasSizeGreaterThan(1);
       }
     }
   }
@@ -65,13 +72,25 @@ class KindsTest {
   void guessingFails(String kind) {
     List<ExamQuestion> questions = questions(kind);
     assertThat(questions).doesNotHaveDuplicates();
-    assertThat(questions).allSatisfy(question -> assertThat(question.parts().stream().map(Part::answer).distinct()).hasSizeGreaterThan(1));
+    assertThat(questions)
+        .allSatisfy(
+            question -> assertThat(question.parts().stream().map(Part::answer).distinct())
+                .hasSizeGreaterThan(1));
     assertThat(score(kind, (question, part) -> part.choices().get(0))).isLessThan(0.6);
-    assertThat(score(kind, (question, part) -> part.choices().get(part.choices().size() - 1))).isLessThan(0.6);
-    assertThat(score(kind, (question, part) -> questions.get((questions.indexOf(question) + 1) % SEEDS).parts().get(question.parts().indexOf(part)).answer())).isLessThan(0.6);
+    assertThat(score(kind, (question, part) -> part.choices().get(part.choices().size() - 1)))
+        .isLessThan(0.6);
+    assertThat(score(
+            kind,
+            (question, part) -> questions
+                .get((questions.indexOf(question) + 1) % SEEDS)
+                .parts()
+                .get(question.parts().indexOf(part))
+                .answer()))
+        .isLessThan(0.6);
     for (int place = 0; place < 5; place++) {
       int at = place;
-      List<String> answers = questions.stream().map(question -> question.parts().get(at).answer()).toList();
+      List<String> answers =
+          questions.stream().map(question -> question.parts().get(at).answer()).toList();
       assertThat(answers).allMatch(answer -> Collections.frequency(answers, answer) < 0.7 * SEEDS);
     }
   }
@@ -81,15 +100,22 @@ class KindsTest {
   void elections() {
     Comparator<List<Integer>> byLength = Comparator.comparing(List::size);
     Comparator<List<Integer>> byTerm = Comparator.comparing(log -> log.get(log.size() - 1));
-    assertThat(score("election", (question, part) -> student(question).election(part.prompt(), byLength))).isLessThanOrEqualTo(0.6);
-    assertThat(score("election", (question, part) -> student(question).election(part.prompt(), byTerm))).isLessThanOrEqualTo(0.8);
+    assertThat(score(
+            "election", (question, part) -> student(question).election(part.prompt(), byLength)))
+        .isLessThanOrEqualTo(0.6);
+    assertThat(score(
+            "election", (question, part) -> student(question).election(part.prompt(), byTerm)))
+        .isLessThanOrEqualTo(0.8);
   }
 
   @Test
   @DisplayName("A student who learns the best answer for each look of a prompt still fails often")
   void promptsTellLittle() {
-    assertThat(bestScore("versions", prompt -> "" + (prompt.charAt(10) - prompt.charAt(4)))).isLessThan(0.7);
-    assertThat(bestScore("history", prompt -> "" + Student.all("nothing", prompt).size())).isLessThan(0.7);
+    assertThat(bestScore("versions", prompt -> "" + (prompt.charAt(10) - prompt.charAt(4))))
+        .isLessThan(0.7);
+    assertThat(
+            bestScore("history", prompt -> "" + Student.all("nothing", prompt).size()))
+        .isLessThan(0.7);
     assertThat(bestScore("failover", prompt -> prompt.substring(0, 4))).isLessThan(0.5);
     assertThat(bestScore("fence", prompt -> prompt)).isLessThan(0.7);
   }
@@ -98,10 +124,17 @@ class KindsTest {
     Map<String, List<String>> answers = new TreeMap<>();
     questions(kind).stream()
         .flatMap(question -> question.parts().stream())
-        .forEach(part -> answers.merge(look.apply(part.prompt()), List.of(part.answer()), (a, b) -> Stream.concat(a.stream(), b.stream()).toList()));
+        .forEach(part -> answers.merge(
+            look.apply(part.prompt()),
+            List.of(part.answer()),
+            (a, b) -> Stream.concat(a.stream(), b.stream()).toList()));
     return answers.values().stream()
-        .mapToInt(some -> some.stream().mapToInt(one -> Collections.frequency(some, one)).max().orElseThrow())
-        .sum() / (5.0 * SEEDS);
+            .mapToInt(some -> some.stream()
+                .mapToInt(one -> Collections.frequency(some, one))
+                .max()
+                .orElseThrow())
+            .sum()
+        / (5.0 * SEEDS);
   }
 
   @Test

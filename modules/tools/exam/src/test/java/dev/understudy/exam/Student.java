@@ -16,15 +16,21 @@ import java.util.stream.Stream;
  * our classes, and sees no answer.
  */
 record Student(String page) {
-  private static final List<String> NODES = List.of("athens", "byzantium", "cyrene", "delphi", "ephesus");
+  private static final List<String> NODES =
+      List.of("athens", "byzantium", "cyrene", "delphi", "ephesus");
 
   String answer(String kind, String prompt) {
     return switch (kind) {
       case "restore" -> restore(numbers(prompt).get(0));
-      case "history" -> yes(canOrder(all("from (\\d+) to (\\d+): (write )?(\\w+)", page), "nothing", prompt));
+      case "history" ->
+        yes(canOrder(all("from (\\d+) to (\\d+): (write )?(\\w+)", page), "nothing", prompt));
       case "failover" -> failover(prompt);
       case "quorum" -> quorum(numbers(prompt).get(0), numbers(prompt).get(1));
-      case "election" -> election(prompt, Comparator.<List<Integer>, Integer>comparing(log -> log.get(log.size() - 1)).thenComparing(List::size));
+      case "election" ->
+        election(
+            prompt,
+            Comparator.<List<Integer>, Integer>comparing(log -> log.get(log.size() - 1))
+                .thenComparing(List::size));
       case "fence" -> fence(prompt.substring("Write ".length()));
       case "versions" -> yes(!knows(change(prompt.charAt(10)), change(prompt.charAt(4))));
       case "merge" -> merge(prompt);
@@ -46,21 +52,29 @@ record Student(String page) {
 
   /** Tries every order that keeps real time. */
   private static boolean canOrder(List<MatchResult> left, String value, String results) {
-    return left.isEmpty() || left.stream().anyMatch(next -> {
-      boolean isWrite = next.group(3) != null;
-      return left.stream().noneMatch(other -> number(other, 2) < number(next, 1))
-          && (isWrite || results.contains(next.group(4) + " = " + value))
-          && canOrder(left.stream().filter(other -> !other.equals(next)).toList(), isWrite ? next.group(4) : value, results);
-    });
+    return left.isEmpty()
+        || left.stream().anyMatch(next -> {
+          boolean isWrite = next.group(3) != null;
+          return left.stream().noneMatch(other -> number(other, 2) < number(next, 1))
+              && (isWrite || results.contains(next.group(4) + " = " + value))
+              && canOrder(
+                  left.stream().filter(other -> !other.equals(next)).toList(),
+                  isWrite ? next.group(4) : value,
+                  results);
+        });
   }
 
   private String failover(String prompt) {
     int copies = prompt.startsWith("Async") ? 1 : prompt.startsWith("Semi") ? 2 : 3;
     List<Integer> lost = lane("athens").stream()
-        .filter(write -> NODES.stream().filter(node -> lane(node).contains(write)).count() >= copies)
-        .filter(write -> NODES.stream().filter(prompt::contains).noneMatch(node -> lane(node).contains(write)))
+        .filter(
+            write -> NODES.stream().filter(node -> lane(node).contains(write)).count() >= copies)
+        .filter(write ->
+            NODES.stream().filter(prompt::contains).noneMatch(node -> lane(node).contains(write)))
         .toList();
-    return lost.isEmpty() ? "none" : lost.size() == 1 ? "only " + lost.get(0) : lost.get(0) + " to " + Collections.max(lost);
+    return lost.isEmpty()
+        ? "none"
+        : lost.size() == 1 ? "only " + lost.get(0) : lost.get(0) + " to " + Collections.max(lost);
   }
 
   /** Tries all pairs of quorums, as sets of bits. */
@@ -69,7 +83,8 @@ record Student(String page) {
     int sets = 1 << (near + all("other side: ", page).size());
     boolean isSafe = IntStream.range(0, sets)
         .filter(read -> Integer.bitCount(read) == r)
-        .allMatch(read -> IntStream.range(0, sets).noneMatch(write -> Integer.bitCount(write) == w && (read & write) == 0));
+        .allMatch(read -> IntStream.range(0, sets)
+            .noneMatch(write -> Integer.bitCount(write) == w && (read & write) == 0));
     if (r <= near && w <= near) {
       return isSafe ? "both" : "only available";
     }
@@ -78,11 +93,16 @@ record Student(String page) {
 
   String election(String prompt, Comparator<List<Integer>> rule) {
     MatchResult bid = all("Does (\\w+) win while (\\w+)", prompt).get(0);
-    return yes(NODES.stream().filter(node -> !node.equals(bid.group(2)) && rule.compare(lane(bid.group(1)), lane(node)) >= 0).count() > 2);
+    return yes(NODES.stream()
+            .filter(node ->
+                !node.equals(bid.group(2)) && rule.compare(lane(bid.group(1)), lane(node)) >= 0)
+            .count()
+        > 2);
   }
 
   private String fence(String write) {
-    List<Integer> given = all("(\\d+)( ms|% of)", page).stream().map(found -> number(found, 1)).toList();
+    List<Integer> given =
+        all("(\\d+)( ms|% of)", page).stream().map(found -> number(found, 1)).toList();
     int sent = first("athens, ms (\\d+): " + write);
     return words(Stream.of(
         (sent - given.get(0)) * given.get(3) >= 100 * given.get(2) ? "lease" : "",
@@ -93,18 +113,25 @@ record Student(String page) {
   private record Event(String node, int step, String label) {}
 
   private List<Event> changes() {
-    return all("(\\w+), step (\\d+): ([^;\"]+)", page).stream().map(found -> new Event(found.group(1), number(found, 2), found.group(3))).toList();
+    return all("(\\w+), step (\\d+): ([^;\"]+)", page).stream()
+        .map(found -> new Event(found.group(1), number(found, 2), found.group(3)))
+        .toList();
   }
 
   private Event change(char label) {
-    return changes().stream().filter(event -> event.label().equals("" + label)).findFirst().orElseThrow();
+    return changes().stream()
+        .filter(event -> event.label().equals("" + label))
+        .findFirst()
+        .orElseThrow();
   }
 
   /** Whether a path of lanes and arrows leads from the early event to the late one. */
   private boolean knows(Event late, Event early) {
     Set<String> informed = new TreeSet<>(List.of(early.node()));
     for (MatchResult arrow : all("arrow from (\\w+), step (\\d+) to (\\w+)", page)) {
-      if (informed.contains(arrow.group(1)) && number(arrow, 2) > early.step() && number(arrow, 2) < late.step()) {
+      if (informed.contains(arrow.group(1))
+          && number(arrow, 2) > early.step()
+          && number(arrow, 2) < late.step()) {
         informed.add(arrow.group(3));
       }
     }
@@ -113,17 +140,23 @@ record Student(String page) {
 
   private String merge(String prompt) {
     List<Event> seen = new ArrayList<>(changes());
-    NODES.stream().filter(prompt::contains).forEach(node -> seen.removeIf(event -> !knows(new Event(node, 13, ""), event)));
+    NODES.stream()
+        .filter(prompt::contains)
+        .forEach(node -> seen.removeIf(event -> !knows(new Event(node, 13, ""), event)));
     return words(seen.stream()
         .filter(add -> add.label().startsWith("+"))
-        .filter(add -> seen.stream().noneMatch(removal -> removal.label().equals(add.label().replace('+', '−')) && (prompt.contains("two-phase") || knows(removal, add))))
+        .filter(add -> seen.stream()
+            .noneMatch(removal -> removal.label().equals(add.label().replace('+', '−'))
+                && (prompt.contains("two-phase") || knows(removal, add))))
         .map(add -> add.label().substring(1))
         .distinct()
         .sorted());
   }
 
   private List<Integer> lane(String node) {
-    return all(node + ", \\w+ \\d+: (\\d+)", page).stream().map(found -> number(found, 1)).toList();
+    return all(node + ", \\w+ \\d+: (\\d+)", page).stream()
+        .map(found -> number(found, 1))
+        .toList();
   }
 
   private int first(String pattern) {
@@ -132,7 +165,9 @@ record Student(String page) {
 
   private static String words(Stream<String> items) {
     List<String> some = items.filter(item -> !item.isEmpty()).toList();
-    return List.of("none", "%s", "%s and %s", "%s, %s and %s").get(some.size()).formatted(some.toArray());
+    return List.of("none", "%s", "%s and %s", "%s, %s and %s")
+        .get(some.size())
+        .formatted(some.toArray());
   }
 
   private static String yes(boolean isYes) {

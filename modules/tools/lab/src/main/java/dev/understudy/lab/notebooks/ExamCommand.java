@@ -41,23 +41,42 @@ public final class ExamCommand implements Callable<Integer> {
   private static final int MAX_PAPERS = 1000;
   private static final String SEED_FILE = "seed.txt";
 
-  @Option(names = "--seed", paramLabel = "S", converter = SeedConverter.class,
+  @Option(
+      names = "--seed",
+      paramLabel = "S",
+      converter = SeedConverter.class,
       description = "decides the questions, so keep it secret; a random one unless given")
   private Long seed;
 
-  @Option(names = "--papers", paramLabel = "N", description = "how many numbered papers; 1 unless given")
+  @Option(
+      names = "--papers",
+      paramLabel = "N",
+      description = "how many numbered papers; 1 unless given")
   private Integer papers;
 
-  @Option(names = "--class", paramLabel = "FILE", description = "a paper for each name in this file, one name per line")
+  @Option(
+      names = "--class",
+      paramLabel = "FILE",
+      description = "a paper for each name in this file, one name per line")
   private Path classList;
 
-  @Option(names = "--kinds", paramLabel = "KIND", split = ",", description = "only these kinds of question")
+  @Option(
+      names = "--kinds",
+      paramLabel = "KIND",
+      split = ",",
+      description = "only these kinds of question")
   private List<String> kinds = List.of();
 
-  @Option(names = "--through", paramLabel = "NN", description = "only what the notebooks up to this one teach, such as 09b")
+  @Option(
+      names = "--through",
+      paramLabel = "NN",
+      description = "only what the notebooks up to this one teach, such as 09b")
   private String through = "99";
 
-  @Option(names = "--out", paramLabel = "DIR", description = "a new or an empty folder; .lab/exams/SEED unless given")
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      description = "a new or an empty folder; .lab/exams/SEED unless given")
   private Path out;
 
   private final Project project;
@@ -80,20 +99,25 @@ public final class ExamCommand implements Callable<Integer> {
     exam.files(students, done -> progress.count("exam", done, students.size(), "papers"))
         .forEach((name, text) -> files.put(name, text.getBytes(StandardCharsets.UTF_8)));
     files.put(SEED_FILE, (exam.seed() + "\n").getBytes(StandardCharsets.UTF_8));
-    Path written = new Jobs(interruption).run(() -> Folders.replace(place, part -> {
-      SiteFolder.refuseFilesOfOthers(Files.exists(place) ? place.toRealPath() : place);
-      refuseOtherExam(place, exam.seed());
-      SiteFolder.write(files, part);
-    }));
+    Path written = new Jobs(interruption)
+        .run(() -> Folders.replace(place, part -> {
+          SiteFolder.refuseFilesOfOthers(Files.exists(place) ? place.toRealPath() : place);
+          refuseOtherExam(place, exam.seed());
+          SiteFolder.write(files, part);
+        }));
     console.answer("""
         wrote %s of %s points with seed %s to %s
           paper.html    for the students
           key.html      the answers, explained
           marking.html  the answers alone
-          moodle.xml    for Moodle's question bank"""
-        .formatted(students.size() == 1 ? "a paper" : students.size() + " papers", 5 * exam.kinds().size(), exam.seed(), written));
+          moodle.xml    for Moodle's question bank""".formatted(
+            students.size() == 1 ? "a paper" : students.size() + " papers",
+            5 * exam.kinds().size(),
+            exam.seed(),
+            written));
     if (Math.abs((double) exam.seed()) < 1e12) {
-      console.tell("students can find a short seed by trying, and with it the keys: for a real exam leave out --seed");
+      console.tell(
+          "students can find a short seed by trying, and with it the keys: for a real exam leave out --seed");
     }
     return Exit.HOLDS;
   }
@@ -102,8 +126,11 @@ public final class ExamCommand implements Callable<Integer> {
   private static void refuseOtherExam(Path place, long seed) throws IOException {
     String[] names = place.toFile().list();
     Path file = place.resolve(SEED_FILE);
-    if (names != null && names.length > 0 && !(Files.exists(file) && Files.readString(file).equals(seed + "\n"))) {
-      throw new WrongInput(place + " is not empty, and holds no exam of this seed: give a new or an empty folder");
+    if (names != null
+        && names.length > 0
+        && !(Files.exists(file) && Files.readString(file).equals(seed + "\n"))) {
+      throw new WrongInput(
+          place + " is not empty, and holds no exam of this seed: give a new or an empty folder");
     }
   }
 
@@ -113,12 +140,14 @@ public final class ExamCommand implements Callable<Integer> {
     }
     String last = through.replaceFirst("[Nn]", "").replaceFirst("^\\db?$", "0$0");
     Map<String, String> notebooks = Exam.notebooks();
-    List<String> taught = new Choices<>("kind", "./lab exam --help", List.copyOf(notebooks.keySet()), kind -> kind)
+    List<String> taught = new Choices<>(
+            "kind", "./lab exam --help", List.copyOf(notebooks.keySet()), kind -> kind)
         .select(kinds).stream()
-        .filter(kind -> notebooks.get(kind).compareTo(last) <= 0)
-        .toList();
+            .filter(kind -> notebooks.get(kind).compareTo(last) <= 0)
+            .toList();
     if (taught.isEmpty() || !taught.containsAll(kinds)) {
-      throw new WrongInput("--through " + through + " is too early: the notebooks of the kinds are " + notebooks);
+      throw new WrongInput(
+          "--through " + through + " is too early: the notebooks of the kinds are " + notebooks);
     }
     return taught;
   }
@@ -126,17 +155,21 @@ public final class ExamCommand implements Callable<Integer> {
   private List<String> students() {
     WrongInput.checkRange("--papers", papers, 1, MAX_PAPERS);
     if (classList == null) {
-      return IntStream.rangeClosed(1, papers == null ? 1 : papers).mapToObj(String::valueOf).toList();
+      return IntStream.rangeClosed(1, papers == null ? 1 : papers)
+          .mapToObj(String::valueOf)
+          .toList();
     }
     if (papers != null) {
       throw new WrongInput("--papers numbers the papers and --class names them: give one of them");
     }
-    List<String> names = Normalizer.normalize(readClassList(), Normalizer.Form.NFC).lines()
+    List<String> names = Normalizer.normalize(readClassList(), Normalizer.Form.NFC)
+        .lines()
         .map(line -> line.replaceAll("[\\p{Cntrl}\\p{Z}\\uFEFF]+", " ").strip())
         .filter(name -> !name.isEmpty())
         .toList();
     if (names.isEmpty() || names.size() > MAX_PAPERS) {
-      throw new WrongInput(classList + " has " + names.size() + " names: give 1 to " + MAX_PAPERS + ", one per line");
+      throw new WrongInput(classList + " has " + names.size() + " names: give 1 to " + MAX_PAPERS
+          + ", one per line");
     }
     for (String name : names) {
       if (names.indexOf(name) != names.lastIndexOf(name)) {

@@ -26,11 +26,16 @@ class ExamCommandTest {
 
   private CommandLineOnTrial.Result exam(String... options) {
     return new CommandLineOnTrial(folder)
-        .call(Stream.concat(Stream.of("exam", "--out", out("").toString()), Stream.of(options)).toArray(String[]::new));
+        .call(Stream.concat(Stream.of("exam", "--out", out("").toString()), Stream.of(options))
+            .toArray(String[]::new));
   }
 
   private CommandLineOnTrial.Result forClass(byte[] list) throws IOException {
-    return exam("--seed=7", "--through=3", "--class", Files.write(folder.resolve("class.txt"), list).toString());
+    return exam(
+        "--seed=7",
+        "--through=3",
+        "--class",
+        Files.write(folder.resolve("class.txt"), list).toString());
   }
 
   @Test
@@ -38,7 +43,10 @@ class ExamCommandTest {
   void randomSeed() throws IOException {
     assertThat(exam("--through", "N04b").out()).contains("a paper of 10 points");
     String paper = Files.readString(out("paper.html"));
-    assertThat(exam("--through", "4b", "--seed", Files.readString(out("seed.txt")).strip()).status()).isEqualTo(Exit.HOLDS);
+    assertThat(
+            exam("--through", "4b", "--seed", Files.readString(out("seed.txt")).strip())
+                .status())
+        .isEqualTo(Exit.HOLDS);
     assertThat(Files.readString(out("paper.html"))).isEqualTo(paper);
   }
 
@@ -55,7 +63,8 @@ class ExamCommandTest {
   @Test
   @DisplayName("A student's paper does not depend on the others, nor on how the list was saved")
   void classList() throws IOException {
-    assertThat(forClass("bob\nZoë\n".getBytes(StandardCharsets.UTF_8)).status()).isEqualTo(Exit.HOLDS);
+    assertThat(forClass("bob\nZoë\n".getBytes(StandardCharsets.UTF_8)).status())
+        .isEqualTo(Exit.HOLDS);
     String paper = Files.readString(out("papers/002-zoe.html"));
     forClass("\uFEFFZoe\u0308 \r\n\r\nalice\r\nbob".getBytes(StandardCharsets.UTF_8));
     assertThat(Files.readString(out("papers/001-zoe.html"))).isEqualTo(paper);
