@@ -46,6 +46,7 @@ public final class GuardedServer {
   private final HttpServerOptions options = new HttpServerOptions().setHttp2ClearTextEnabled(false);
   private final Map<String, Map<String, Handler<Exchange>>> routes = new LinkedHashMap<>();
   private Token token; // null if none is required
+  private ReverseProxy proxy; // null if there is none
   private int mostBytes = 64 << 10;
 
   private GuardedServer(String host, int port) {
@@ -76,6 +77,15 @@ public final class GuardedServer {
   /** Answers 401 to requests without this token. */
   public GuardedServer requiring(Token required) {
     token = required;
+    return this;
+  }
+
+  /**
+   * Also serves browsers behind this proxy, under any host name. Every request then needs the
+   * proxy's token, because a forwarded one may look like one from this machine.
+   */
+  public GuardedServer behind(ReverseProxy front) {
+    proxy = front;
     return this;
   }
 
@@ -140,8 +150,10 @@ public final class GuardedServer {
     request.response().putHeader("Cache-Control", "no-store");
     request.response().putHeader("X-Content-Type-Options", "nosniff");
     request.response().putHeader("Date", DATE.format(Instant.now()));
-    if (!hasOurHost(request) || !hasOurOrigin(exchange)) {
+    if ((proxy == null && !hasOurHost(request)) || !hasOurOrigin(exchange)) {
       turnAway(exchange, 403, "Host or Origin names another site: use the address of this server");
+    } else if (proxy != null && !proxy.admits(request)) {
+      turnAway(exchange, 403, "the token is missing or wrong: open the whole address that lab printed");
     } else if (token != null && !token.isIn(request)) {
       request.response().putHeader("WWW-Authenticate", "Bearer");
       turnAway(exchange, 401, "the token is missing or wrong: send Authorization: Bearer TOKEN");
@@ -181,10 +193,12 @@ public final class GuardedServer {
   }
 
   /** A browser names the site of the page with every write and every WebSocket. */
-  private static boolean hasOurOrigin(Exchange exchange) {
+  private boolean hasOurOrigin(Exchange exchange) {
     String origin = exchange.request().getHeader("Origin");
     String own = exchange.request().scheme() + "://" + exchange.request().getHeader("Host");
-    return origin == null ? !exchange.isWebSocket() : origin.equals(own);
+    return origin == null
+        ? !exchange.isWebSocket()
+        : origin.equals(own) || (proxy != null && proxy.isOrigin(origin, exchange.request()));
   }
 
   private Map<String, Handler<Exchange>> methodsAt(String path) {

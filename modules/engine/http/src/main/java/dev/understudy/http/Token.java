@@ -26,6 +26,10 @@ public record Token(String text) {
     return MessageDigest.isEqual(given.getBytes(UTF_8), ("Bearer " + text).getBytes(UTF_8));
   }
 
+  boolean is(String given) {
+    return MessageDigest.isEqual(given.getBytes(UTF_8), text.getBytes(UTF_8));
+  }
+
   /** Replaces a file in one step. Only its owner can read it, as with every temporary file. */
   public static void writeSecretFile(Path file, String content) throws IOException {
     Path part = Files.createTempFile(file.toAbsolutePath().getParent(), ".secret", ".tmp");
