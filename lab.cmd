@@ -1,7 +1,7 @@
 @echo off
 rem The command line of Understudy for Windows: what the script lab does, without its lock; Jupyter is fetched after the build.
-rem It has not been tried on a Windows machine yet.
-setlocal EnableExtensions
+rem .ci/windows tries it under Wine, whose cmd ignores the conditions of the operators "and" and "or": use "if errorlevel".
+setlocal EnableExtensions DisableDelayedExpansion
 set "root=%~dp0"
 set "root=%root:~0,-1%"
 set "private=%root%\.lab"
@@ -10,7 +10,7 @@ set "need=Understudy needs a JDK 17 or later (https://adoptium.net); point JAVA_
 if not defined JAVA_HOME goto :on_path
 set "java=%JAVA_HOME%\bin\java.exe"
 if exist "%java%" goto :found
-echo lab: JAVA_HOME is %JAVA_HOME%, where there is no bin\java.exe. %need%>&2
+echo lab: JAVA_HOME is "%JAVA_HOME%", where there is no bin\java.exe. %need%>&2
 exit /b 2
 :on_path
 set "java="
@@ -25,37 +25,57 @@ for /f "tokens=2,3" %%u in ('call "%java%" -version 2^>^&1') do if "%%u"=="versi
 if not defined version set "version=0"
 for /f "tokens=1 delims=.-+" %%v in ("%version%") do set "feature=%%v"
 if %feature% GEQ 17 goto :prepare
+rem The launcher of Java opens a file only if the code page of the system has all characters of its path.
+"%java%" -fullversion "@%~f0" >nul 2>&1
+if not errorlevel 1 goto :reachable
+echo lab: Java cannot open this folder, because its path has characters of another language than the system's. Move it, for example to %SystemDrive%\understudy.>&2
+exit /b 2
+:reachable
 echo lab: the Java in %java% is version %version%. %need%>&2
 exit /b 2
 
 :prepare
+rem The launcher of Java opens a file only if the code page of the system has all characters of its path.
+"%java%" -fullversion "@%~f0" >nul 2>&1
+if not errorlevel 1 goto :reachable
+echo lab: Java cannot open this folder, because its path has characters of another language than the system's. Move it, for example to %SystemDrive%\understudy.>&2
+exit /b 2
+:reachable
 mkdir "%private%\tmp" 2>nul
 if not exist "%root%\lib" goto :clone
 rem An archive: all is built, and there are no sources. If it is read-only, commands write to a folder of this user.
-copy /y nul "%private%\tmp\writable" >nul 2>&1 || set "private=%LOCALAPPDATA%\understudy"
+copy /y nul "%private%\tmp\writable" >nul 2>&1
+if errorlevel 1 set "private=%LOCALAPPDATA%\understudy"
 mkdir "%private%\tmp" 2>nul
 set "class_path=%root%\lib\*"
 goto :run
 
 :clone
 set "class_path="
-call :bring_up_to_date modules\tools\lab lib built || exit /b 2
+call :bring_up_to_date modules\tools\lab lib built
+if errorlevel 1 exit /b 2
 set "extra="
 if "%~1"=="bench" set "extra=benchmarks"
-for %%a in (%*) do if "%%~a"=="--processes" where /q etcd && set "extra=benchmarks"
 for %%a in (%*) do for %%o in (--manager --vertx-ha) do if "%%~a"=="%%o" set "extra=managers"
 for %%a in (%*) do for %%o in (--help -h) do if "%%~a"=="%%o" set "extra="
-if "%extra%"=="benchmarks" call :bring_up_to_date benchmarks benchmarks built-benchmarks || exit /b 2
-if "%extra%"=="managers" call :bring_up_to_date modules\engine\managers managers built-managers || exit /b 2
+if "%extra%"=="benchmarks" call :bring_up_to_date benchmarks benchmarks built-benchmarks
+if "%extra%"=="managers" call :bring_up_to_date modules\engine\managers managers built-managers
+if errorlevel 1 exit /b 2
 
 :run
 set "compiler=-XX:TieredStopAtLevel=1"
-if "%~1"=="store" set "compiler=-XX:+TieredCompilation"
-if "%~1"=="backup" set "compiler=-XX:+TieredCompilation"
-if "%~1"=="explore" set "compiler=-XX:+TieredCompilation"
-if "%~1"=="node" set "compiler=-XX:Tier3DelayOn=1 -XX:Tier3DelayOff=0 -XX:MaxInlineLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=600 -Dvertx.disableFileCPResolving=true"
-"%java%" %compiler% -XX:+UseSerialGC -XX:-UsePerfData -Xshare:auto "-Djava.io.tmpdir=%private%\tmp" -cp "%class_path%" "-Dunderstudy.home=%root%" "-Dunderstudy.private=%private%" dev.understudy.lab.Lab %*
-exit /b %errorlevel%
+for %%c in (store backup explore play) do if "%~1"=="%%c" set "compiler=-XX:+TieredCompilation"
+if "%~1"=="node" set "compiler=-XX:Tier3DelayOn=1 -XX:Tier3DelayOff=0 -XX:MaxInlineLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=600 -Dvertx.disableFileCPResolving=true -XX:+ExitOnOutOfMemoryError"
+rem A variable keeps the characters that the launcher would replace: see WindowsArguments.
+set UNDERSTUDY_ARGUMENTS=%*
+rem The output is UTF-8. The console gets its own code page back afterwards.
+set "page="
+for /f "tokens=2 delims=:." %%p in ('chcp ^<nul') do set "page=%%p"
+chcp 65001 <nul >nul 2>&1
+"%java%" %compiler% -XX:+UseSerialGC -XX:-UsePerfData -Xshare:auto "-Djava.io.tmpdir=%private%\tmp" -cp "%class_path%" "-Dunderstudy.home=%root%" "-Dunderstudy.private=%private%" -Dunderstudy.arguments=UNDERSTUDY_ARGUMENTS dev.understudy.lab.Lab %*
+set "status=%errorlevel%"
+if defined page chcp %page% <nul >nul 2>&1
+exit /b %status%
 
 rem Takes a module, and the names of its folder of jars and of its stamp.
 :bring_up_to_date
@@ -66,7 +86,7 @@ if defined class_path set "class_path=%class_path%;"
 set "class_path=%class_path%%jars%\*"
 if not exist "%stamp%" goto :build
 powershell -NoProfile -Command "$built = (Get-Item -LiteralPath $env:stamp).LastWriteTime; $sources = @(Get-Item $env:root\pom.xml, $env:root\modules\*\pom.xml, $env:root\modules\*\*\pom.xml, $env:module\pom.xml) + @(Get-Item $env:root\modules\*\*\src\main, $env:module\src\main | Get-ChildItem -Recurse); if ($sources | Where-Object { $_.LastWriteTime -gt $built } | Select-Object -First 1) { exit 1 } else { exit 0 }"
-if not errorlevel 1 exit /b 0
+if not errorlevel 1 goto :install
 
 :build
 echo building...>&2
@@ -81,9 +101,25 @@ if errorlevel 1 (
   exit /b 2
 )
 popd
-mkdir "%jars%" 2>nul
-del /q "%jars%\*.jar" 2>nul
-copy /y "%module%\target\lab\lib\*.jar" "%jars%" >nul
-copy /y "%module%\target\lab\understudy-*.jar" "%jars%" >nul
+if exist "%jars%.new" rmdir /s /q "%jars%.new"
+mkdir "%jars%.part" 2>nul
+del /q "%jars%.part\*.jar" 2>nul
+copy /y "%module%\target\lab\lib\*.jar" "%jars%.part" >nul
+if not errorlevel 1 copy /y "%module%\target\lab\understudy-*.jar" "%jars%.part" >nul
+if not errorlevel 1 move "%jars%.part" "%jars%.new" >nul
+if errorlevel 1 goto :unwritable
 move /y "%private%\begun" "%stamp%" >nul
+
+rem Windows renames no folder in which a jar is open. So all jars are replaced or none, and the next command tries again.
+:install
+if not exist "%jars%.new" exit /b 0
+if exist "%jars%.old" rmdir /s /q "%jars%.old" 2>nul
+if exist "%jars%" ren "%jars%" %2.old 2>nul
+if not exist "%jars%" ren "%jars%.new" %2
+if not exist "%jars%" goto :unwritable
+if exist "%jars%.new" echo lab: a kernel or a cluster still uses the previous build, so this command does too. End them to get the new one.>&2
 exit /b 0
+
+:unwritable
+echo lab: cannot write to "%jars%".>&2
+exit /b 2

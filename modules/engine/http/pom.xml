@@ -15,6 +15,11 @@
 
   <dependencies>
     <dependency>
+      <groupId>dev.understudy</groupId>
+      <artifactId>understudy-launch</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
     </dependency>

@@ -2,6 +2,7 @@ package dev.understudy.distributed;
 
 import dev.understudy.cluster.RecordCodec;
 import dev.understudy.distributed.ClusterIdentity.Seat;
+import dev.understudy.launch.TemporaryFiles;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
@@ -13,7 +14,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Collections;
@@ -239,7 +239,8 @@ public record ClusterFile(
 
   private static ClusterFile read(Path file, Path data) throws IOException {
     try {
-      JsonObject json = new JsonObject(Buffer.buffer(Files.readAllBytes(file)));
+      byte[] bytes = TemporaryFiles.whenFree(() -> Files.readAllBytes(file));
+      JsonObject json = new JsonObject(Buffer.buffer(bytes));
       if (!json.containsKey("identity")) {
         json.put("identity", new JsonObject(CODEC.encode(ClusterIdentity.NONE)));
       }
@@ -271,7 +272,7 @@ public record ClusterFile(
   public static synchronized void end(Path data) {
     try (FileChannel turn = openLock(data)) {
       turn.lock();
-      Files.move(data.resolve(NAME), data.resolve(ENDED), StandardCopyOption.REPLACE_EXISTING);
+      TemporaryFiles.rename(data.resolve(NAME), data.resolve(ENDED));
     } catch (NoSuchFileException ended) {
       return;
     } catch (IOException failed) {

@@ -1,8 +1,12 @@
 package dev.understudy.distributed;
 
 import dev.understudy.launch.Program;
+import dev.understudy.launch.TemporaryFiles;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -14,7 +18,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The folder of a cluster on this machine: its {@link ClusterFile}, and a subfolder for each member.
@@ -244,7 +247,7 @@ public final class ClusterFolder {
       number++;
     }
     try {
-      return Optional.of(Files.move(data.resolve(name), data.resolve(name + ".old-" + number)));
+      return Optional.of(TemporaryFiles.rename(data.resolve(name), data.resolve(name + ".old-" + number)));
     } catch (NoSuchFileException wiped) {
       return Optional.empty();
     } catch (IOException failed) {
@@ -254,8 +257,9 @@ public final class ClusterFolder {
 
   /** The last line in the log of a member that a {@link ProcessCluster} has started. */
   public Optional<String> lastWords(String name) {
-    try (Stream<String> lines = Files.lines(data.resolve(name).resolve("log"))) {
-      return lines
+    // Unlike Files.lines, this reader accepts what the JVM has logged in a code page of Windows.
+    try (BufferedReader log = new BufferedReader(new InputStreamReader(Files.newInputStream(data.resolve(name).resolve("log")), StandardCharsets.UTF_8))) {
+      return log.lines()
           .filter(line -> !line.isBlank() && !line.startsWith("\t")) // without stack traces
           .reduce((earlier, later) -> later)
           .map(line -> line.replaceFirst("^lab: ", ""));

@@ -1,15 +1,12 @@
 package dev.understudy.distributed;
 
 import dev.understudy.cluster.RecordCodec;
+import dev.understudy.http.Token;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -59,27 +56,11 @@ record Endpoint(long pid, String started, long parent, int port, String token, S
    */
   void write(Path folder) {
     try {
-      Path part = folder.resolve(NAME + ".part");
-      Files.deleteIfExists(part); // left by a process that was killed
-      Files.createFile(part, ownerOnly());
-      Files.write(
-          part,
-          CODEC
-              .encode(new Endpoint(pid, started, parent, port, token, realPath(folder)))
-              .getBytes());
-      Files.move(part, folder.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
+      Endpoint placed = new Endpoint(pid, started, parent, port, token, realPath(folder));
+      Token.writeSecretFile(folder.resolve(NAME), CODEC.encode(placed).toString());
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
-  }
-
-  private static FileAttribute<?>[] ownerOnly() {
-    boolean isPosix = FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
-    return isPosix
-        ? new FileAttribute<?>[] {
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
-        }
-        : new FileAttribute<?>[0];
   }
 
   /** Reads the endpoint from the folder of a member; empty if it has none, or only a copied one. */

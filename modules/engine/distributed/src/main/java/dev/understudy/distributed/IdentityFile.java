@@ -1,6 +1,7 @@
 package dev.understudy.distributed;
 
 import dev.understudy.cluster.RecordCodec;
+import dev.understudy.launch.TemporaryFiles;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
@@ -88,7 +89,8 @@ final class IdentityFile {
 
   private static Optional<FolderIdentity> read(Path folder) {
     try {
-      JsonObject json = new JsonObject(Buffer.buffer(Files.readAllBytes(folder.resolve(NAME))));
+      byte[] bytes = TemporaryFiles.whenFree(() -> Files.readAllBytes(folder.resolve(NAME)));
+      JsonObject json = new JsonObject(Buffer.buffer(bytes));
       if (!json.containsKey("vote")) { // it is older than votes
         json.put("vote", new JsonObject(CODEC.encode(Agreement.Vote.NONE)));
       }

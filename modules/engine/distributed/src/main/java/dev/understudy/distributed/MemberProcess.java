@@ -218,6 +218,7 @@ public final class MemberProcess {
     }
     recordList();
     AdminServer admin = new AdminServer(joined.vertx())
+        .pausing(() -> cluster.pause(options.name()), () -> cluster.resume(options.name()))
         .on("/status", none -> now())
         .on("/cut", to -> {
           cluster.cut(options.name(), to);

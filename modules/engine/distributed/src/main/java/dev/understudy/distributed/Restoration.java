@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.understudy.cluster.StoredJournal;
 import dev.understudy.distributed.FolderIdentity.Mark;
+import dev.understudy.launch.TemporaryFiles;
 import dev.understudy.storage.CorruptJournalException;
 import dev.understudy.storage.CorruptStoreException;
 import dev.understudy.storage.Disk;
@@ -19,7 +20,6 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
@@ -115,7 +115,7 @@ final class Restoration {
         IdentityFile.claimJournal(part, identity);
         IdentityFile.write(part, identity);
         Files.deleteIfExists(folder); // fails unless it is empty
-        Files.move(part, folder, StandardCopyOption.ATOMIC_MOVE);
+        TemporaryFiles.rename(part, folder);
         on(folder.getParent(), Disk::syncDirectory);
       } finally {
         deleteIfThere(part);

@@ -3,6 +3,7 @@ package dev.understudy.distributed;
 import dev.understudy.cluster.RecordCodec;
 import dev.understudy.launch.Program;
 import io.vertx.core.buffer.Buffer;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -67,24 +68,36 @@ public final class RunningMember {
     process.onExit().join();
   }
 
-  /** Pauses the process (SIGSTOP). The process does not notice. */
+  /**
+   * Pauses the process (SIGSTOP), which does not notice. On a system without signals the process
+   * pauses its node instead.
+   */
   public void pause() {
-    signal("STOP");
+    if (!signal("STOP")) {
+      order("/pause");
+    }
   }
 
   /** Resumes a paused process (SIGCONT). */
   public void resume() {
-    signal("CONT");
+    if (!signal("CONT")) {
+      order("/resume");
+    }
   }
 
-  private void signal(String signal) {
+  /** False if this system has no signals, or no program that sends them. */
+  private boolean signal(String signal) {
+    if (File.separatorChar == '\\') {
+      return false; // the kill of Git or Cygwin numbers processes in its own way
+    }
     try {
       Process kill = Program.of("kill", "-" + signal, Long.toString(pid())).start();
       if (kill.waitFor() != 0) {
         throw new IllegalStateException(name + " has ended: look at its log");
       }
+      return true;
     } catch (IOException missing) {
-      throw new IllegalStateException("this system has no command kill, which pauses", missing);
+      return false;
     } catch (InterruptedException hurry) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted", hurry);

@@ -2,11 +2,11 @@ package dev.understudy.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.understudy.launch.TemporaryFiles;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
@@ -30,11 +30,11 @@ public record Token(String text) {
     return MessageDigest.isEqual(given.getBytes(UTF_8), text.getBytes(UTF_8));
   }
 
-  /** Replaces a file in one step. Only its owner can read it, as with every temporary file. */
+  /** Replaces a file in one step. Only its owner can read it. */
   public static void writeSecretFile(Path file, String content) throws IOException {
-    Path part = Files.createTempFile(file.toAbsolutePath().getParent(), ".secret", ".tmp");
+    Path part = TemporaryFiles.secretNextTo(file);
     try {
-      Files.move(Files.writeString(part, content), file, StandardCopyOption.ATOMIC_MOVE);
+      TemporaryFiles.rename(Files.writeString(part, content), file);
     } finally {
       Files.deleteIfExists(part);
     }

@@ -104,8 +104,7 @@ public final class Program {
 
   /** A word as it is typed into a shell, for commands in messages. */
   public static String quoted(Object word) {
-    String text = word.toString();
-    return text.matches("[\\w./:-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+    return UserShell.here().quoted(word.toString());
   }
 
   /** Appends arguments. */

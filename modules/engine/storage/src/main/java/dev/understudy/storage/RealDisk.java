@@ -1,5 +1,6 @@
 package dev.understudy.storage;
 
+import dev.understudy.launch.TemporaryFiles;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -11,7 +12,6 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
@@ -70,7 +70,7 @@ public final class RealDisk implements Disk {
 
   @Override
   public void delete(String name) {
-    unchecked(() -> Files.deleteIfExists(path(name)));
+    unchecked(() -> TemporaryFiles.whenFree(() -> Files.deleteIfExists(path(name))));
   }
 
   @Override
@@ -80,8 +80,7 @@ public final class RealDisk implements Disk {
     if (!Files.exists(source)) {
       throw new IllegalArgumentException("no file " + from + " in " + folder);
     }
-    unchecked(() -> Files.move(
-        source, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING));
+    unchecked(() -> TemporaryFiles.rename(source, target));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.understudy.storage;
 
+import dev.understudy.launch.TemporaryFiles;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.EOFException;
@@ -37,8 +38,8 @@ final class RealFile implements DiskFile {
   /** Opens read-only files, too, because backups may be write-protected. */
   private static FileChannel opened(Path path) throws IOException {
     try {
-      return FileChannel.open(
-          path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+      return TemporaryFiles.whenFree(() -> FileChannel.open(
+          path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE));
     } catch (FileSystemException mayNotBeWritten) {
       if (!Files.isRegularFile(path) || !Files.isReadable(path)) {
         throw mayNotBeWritten;

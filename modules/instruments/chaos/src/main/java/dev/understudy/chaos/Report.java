@@ -4,6 +4,7 @@ import dev.understudy.chaos.Shrinking.Shrunk;
 import dev.understudy.chaos.Step.Act;
 import dev.understudy.chaos.Step.Break;
 import dev.understudy.cluster.fault.Fault;
+import dev.understudy.launch.Program;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,13 +50,9 @@ public final class Report {
     return this;
   }
 
-  /**
-   * The command that replays a schedule file, with the file name quoted for a POSIX shell if
-   * necessary.
-   */
+  /** The command that replays a schedule file, with the file name quoted if necessary. */
   public static String replayOf(String file) {
-    boolean isPlain = file.matches("[\\w./,:@%+=-]+");
-    return "./lab replay " + (isPlain ? file : "'" + file.replace("'", "'\\''") + "'");
+    return "./lab replay " + Program.quoted(file);
   }
 
   /** The report as lines, without a line break at the end. */

@@ -1,5 +1,6 @@
 package dev.understudy.backup;
 
+import dev.understudy.launch.TemporaryFiles;
 import dev.understudy.storage.DurableStore;
 import dev.understudy.storage.HeldFile;
 import java.io.IOException;
@@ -7,7 +8,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -118,8 +118,8 @@ final class RestoreFolder {
     try {
       Files.delete(hidden.resolve(DirectoryTarget.LOCK));
       Files.deleteIfExists(folder); // fails if somebody has put files there
-      Files.move(hidden, folder, StandardCopyOption.ATOMIC_MOVE);
-      lock.close();
+      lock.close(); // Windows renames no folder in which a file is open
+      TemporaryFiles.rename(hidden, folder);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

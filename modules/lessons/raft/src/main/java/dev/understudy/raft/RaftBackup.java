@@ -8,6 +8,7 @@ import dev.understudy.cluster.Position;
 import dev.understudy.cluster.RecordCodec;
 import dev.understudy.cluster.StoredJournal;
 import dev.understudy.cluster.ValueCodec;
+import dev.understudy.launch.TemporaryFiles;
 import dev.understudy.raft.Admission.Origin;
 import dev.understudy.raft.RaftMessage.Entry;
 import dev.understudy.raft.RaftNode.HardState;
@@ -18,11 +19,9 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -226,15 +225,11 @@ public final class RaftBackup {
         .map(record -> LINES.encode(record).toString())
         .toList();
     try {
-      Path part = Files.createTempFile(file.toAbsolutePath().getParent(), ".backup", ".part");
+      Path part = TemporaryFiles.secretNextTo(file);
       try {
         Files.write(part, lines);
         Files.writeString(part, sealOf(lines) + "\n", StandardOpenOption.APPEND);
-        sync(part, StandardOpenOption.WRITE);
-        Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
-        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-          sync(part.getParent(), StandardOpenOption.READ);
-        }
+        TemporaryFiles.renameDurably(part, file);
       } finally {
         Files.deleteIfExists(part);
       }
@@ -276,12 +271,6 @@ public final class RaftBackup {
 
   private static <R> List<R> decode(List<String> lines, Class<R> type) {
     return lines.stream().map(line -> LINES.decode(Buffer.buffer(line), type)).toList();
-  }
-
-  private static void sync(Path path, StandardOpenOption access) throws IOException {
-    try (FileChannel channel = FileChannel.open(path, access)) {
-      channel.force(true);
-    }
   }
 
   private Position base() {

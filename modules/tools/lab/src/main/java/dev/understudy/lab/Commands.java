@@ -41,8 +41,6 @@ import dev.understudy.lab.store.StoreCommand;
 import dev.understudy.museum.Incident;
 import dev.understudy.zoo.Lessons;
 import dev.understudy.zoo.guard.Stories;
-import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -248,8 +246,8 @@ record Commands(
     Complaints complaints = new Complaints(console);
     return AsTyped.arguments(line)
         .registerConverter(Path.class, new PathConverter())
-        .setOut(new PrintWriter(console.out(), true, StandardCharsets.UTF_8))
-        .setErr(new PrintWriter(console.err(), true, StandardCharsets.UTF_8))
+        .setOut(Console.helpTo(console.out()))
+        .setErr(Console.helpTo(console.err()))
         .setParameterExceptionHandler(complaints)
         .setExecutionExceptionHandler(complaints);
   }

@@ -5,6 +5,7 @@ import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Interruption;
 import dev.understudy.lab.cli.Project;
+import dev.understudy.lab.cli.WindowsArguments;
 import dev.understudy.lab.notebooks.OpenNotebooks;
 import dev.understudy.lab.notebooks.OpenOptions;
 import dev.understudy.zoo.Lessons;
@@ -38,7 +39,8 @@ public final class Lab implements Callable<Integer> {
   }
 
   /** Runs a command and ends the JVM, even if threads of the command are still running. */
-  public static void main(String[] arguments) throws InterruptedException {
+  public static void main(String[] given) throws InterruptedException {
+    String[] arguments = WindowsArguments.restored(given);
     Logger.getLogger("").setLevel(Level.WARNING); // Vert.x logs every start
     Thread goodbye = new Thread(() -> System.exit(Exit.INTERRUPTED), "goodbye");
     Console console = Console.ofThisProcess(goodbye::start);

@@ -330,7 +330,8 @@ class ArchitectureTest {
 
   private static boolean pointsTheWrongWay(String from, String to) {
     return switch (from) {
-      case "sim", "storage", "http", "launch" -> true;
+      case "sim", "launch" -> true;
+      case "storage", "http" -> !to.equals("launch");
       case "notebook" -> !List.of("http", "launch").contains(to);
       default -> layer(to) > layer(from);
     };

@@ -2,6 +2,7 @@ package dev.understudy.notebook;
 
 import dev.understudy.launch.Program;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,7 +44,8 @@ public record JavaCommand(Path java, String classPath, List<String> flags) {
         .map(entry -> Path.of(entry).toAbsolutePath().toString())
         .collect(Collectors.joining(separator));
     Files.writeString(
-        file, "-cp\n\"" + absolute.replace("\\", "\\\\").replace("\"", "\\\"") + "\"\n");
+        file, "-cp\n\"" + absolute.replace("\\", "\\\\").replace("\"", "\\\"") + "\"\n",
+        Charset.forName(System.getProperty("sun.jnu.encoding"))); // as the launcher reads it
   }
 
   /** The command line that starts a main class with this file of arguments. */

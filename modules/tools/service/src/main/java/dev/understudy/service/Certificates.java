@@ -4,6 +4,7 @@ import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.Tls;
 import dev.understudy.http.GuardedServer;
 import dev.understudy.http.Token;
+import dev.understudy.launch.TemporaryFiles;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.PemKeyCertOptions;
@@ -13,7 +14,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -301,7 +301,7 @@ public final class Certificates {
     Path part = file.resolveSibling("." + UUID.randomUUID());
     try {
       Files.writeString(part, content, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
-      Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+      TemporaryFiles.rename(part, file);
     } finally {
       Files.deleteIfExists(part);
     }

@@ -1,6 +1,7 @@
 package dev.understudy.service;
 
 import dev.understudy.distributed.ClusterFile;
+import dev.understudy.launch.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -60,7 +61,7 @@ public record Classroom(String teacher, List<String> students, Path handout) {
     } else if (!stored.get().members().equals(list.members()) || !Files.exists(room.handout())) {
       throw new IllegalArgumentException(
           data + " has a cluster already, of " + stored.get().members()
-              + ": continue it with ./lab node NAME --data " + data + ", or use a new folder");
+              + ": continue it with ./lab node NAME --data " + Program.quoted(data) + ", or use a new folder");
     } else if (!stored.get().timeout().equals(timeout)) {
       throw new IllegalArgumentException("the students' handouts have a timeout of "
           + stored.get().timeout().toMillis() + " ms: leave --timeout out, or use a new folder");

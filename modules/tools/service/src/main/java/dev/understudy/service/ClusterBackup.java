@@ -9,6 +9,8 @@ import dev.understudy.distributed.ClusterFolder;
 import dev.understudy.distributed.DistributedCluster;
 import dev.understudy.distributed.JoinOptions;
 import dev.understudy.distributed.Tls;
+import dev.understudy.launch.Program;
+import dev.understudy.launch.TemporaryFiles;
 import dev.understudy.raft.KeyValueMachine;
 import dev.understudy.raft.RaftBackup;
 import dev.understudy.raft.RaftMessage;
@@ -25,7 +27,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -122,7 +123,7 @@ public final class ClusterBackup {
       if (runsHere || Survivors.foldersIn(data).isEmpty()) {
         throw new IllegalStateException(
             "no backup was made, because no leader answered: look at"
-                + " ./lab cluster status --data " + data
+                + " ./lab cluster status --data " + Program.quoted(data)
                 + ". If a majority is lost for good, stop the"
                 + " other members (./lab cluster stop), and repeat this command where their folders are");
       }
@@ -260,7 +261,7 @@ public final class ClusterBackup {
         ClusterFile.end(folder);
       }
       Files.deleteIfExists(data); // fails unless it is empty
-      Files.move(folder, data, StandardCopyOption.ATOMIC_MOVE);
+      TemporaryFiles.rename(folder, data);
     }
     Session statement = source.sessions().get(STATEMENT);
     return (statement == null ? "" : "When the backup was made: " + statement.lastResult() + "\n")
@@ -278,14 +279,14 @@ public final class ClusterBackup {
           data + " has " + place.getFileName() + " already, or"
               + " belongs to another cluster: restore into a new folder, and copy the certificates there");
     }
-    Files.move(member, place, StandardCopyOption.ATOMIC_MOVE);
+    TemporaryFiles.rename(member, place);
     list.write(data);
   }
 
   private static String howToStart(ClusterFile list, List<String> names, Path data) {
     String start = names.isEmpty()
-        ? "./lab cluster start --data " + data
-        : "./lab node " + (names.size() == 1 ? names.get(0) : "NAME") + " --data " + data;
+        ? "./lab cluster start --data " + Program.quoted(data)
+        : "./lab node " + (names.size() == 1 ? names.get(0) : "NAME") + " --data " + Program.quoted(data);
     return "It is a new cluster of " + String.join(", ", list.members().keySet()) + ": "
         + (List.of("raft", "replication").contains(list.protocol())
             ? start

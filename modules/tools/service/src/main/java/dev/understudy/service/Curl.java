@@ -1,6 +1,7 @@
 package dev.understudy.service;
 
 import dev.understudy.launch.Program;
+import dev.understudy.launch.UserShell;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -17,11 +18,16 @@ public final class Curl {
     return HttpFile.read(data.resolve(member)).map(HttpFile::url);
   }
 
-  /** A line that writes a key through a member that has started in this folder. */
+  /**
+   * A line that writes a key through a member that has started in this folder. There is none for
+   * HTTPS on Windows, whose curl reads no key from a PEM file.
+   */
   public static Optional<String> put(Path data, String member) {
-    return url(data, member).map(url -> {
+    boolean isWindows = UserShell.here() == UserShell.WINDOWS;
+    String curl = isWindows ? "curl.exe " : "curl "; // in PowerShell, curl is another command
+    return url(data, member).filter(url -> !isWindows || url.startsWith("http:")).map(url -> {
       String tls = url.startsWith("https:") ? tls(data.resolve(Certificates.SHARED), url) : "";
-      return "curl " + tls + "-X PUT -d hello " + Program.quoted(url + "/kv/greeting");
+      return curl + tls + "-X PUT -d hello " + Program.quoted(url + "/kv/greeting");
     });
   }
 

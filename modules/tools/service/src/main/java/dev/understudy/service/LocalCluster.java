@@ -4,6 +4,7 @@ import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.ClusterFolder;
 import dev.understudy.distributed.ProcessCluster;
 import dev.understudy.distributed.RunningMember;
+import dev.understudy.launch.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -138,7 +139,7 @@ public final class LocalCluster {
           + "A member can only be rebuilt from a majority, not from "
           + sound + " of " + size
           + ": put the right folders back, or restore a backup (./lab backup restore). To get one"
-          + " from the folders that are left: ./lab backup create --data " + data + " --to TARGET");
+          + " from the folders that are left: ./lab backup create --data " + Program.quoted(data) + " --to TARGET");
     }
   }
 

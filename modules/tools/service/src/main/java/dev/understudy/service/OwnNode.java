@@ -2,6 +2,7 @@ package dev.understudy.service;
 
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.RecordCodec;
+import dev.understudy.launch.TemporaryFiles;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,7 +11,6 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -106,7 +106,7 @@ public final class OwnNode {
     try {
       Path part = Files.createDirectories(data).resolve(FILE + ".part");
       Files.write(part, new RecordCodec().encode(compiled).getBytes());
-      Files.move(part, data.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+      TemporaryFiles.rename(part, data.resolve(FILE));
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }

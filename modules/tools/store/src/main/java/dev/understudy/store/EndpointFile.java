@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.understudy.http.Token;
+import dev.understudy.launch.TemporaryFiles;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -52,6 +53,6 @@ record EndpointFile(int port, String token) {
 
   /** Deletes the file, if it exists. */
   static void delete(Path folder) throws IOException {
-    Files.deleteIfExists(folder.resolve(NAME));
+    TemporaryFiles.whenFree(() -> Files.deleteIfExists(folder.resolve(NAME)));
   }
 }

@@ -16,7 +16,9 @@ import java.util.Set;
 public final class StudentEdition {
   /** The parts of a project. Other files in its folder, such as submissions, are not copied. */
   public static final List<String> PARTS = List.of(
+      ".binder",
       ".ci/consumer", // the examples of the documents
+      ".devcontainer",
       ".gitattributes",
       ".gitignore",
       ".mvn",

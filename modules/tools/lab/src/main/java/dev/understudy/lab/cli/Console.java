@@ -1,12 +1,14 @@
 package dev.understudy.lab.cli;
 
+import dev.understudy.launch.UserShell;
 import java.io.BufferedOutputStream;
 import java.io.PrintStream;
+import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 
 /**
  * The output of a command. Both streams use UTF-8 and {@code \n} on every system, so the same run
- * prints the same bytes everywhere.
+ * prints the same bytes everywhere, except for the commands that it proposes.
  *
  * @param out the answer, for people and for programs
  * @param err progress and errors
@@ -26,16 +28,32 @@ public record Console(PrintStream out, PrintStream err, boolean isTerminal, bool
     return new Console(utf8(Outlet.out(audience)), utf8(Outlet.err(audience)), isTerminal, true);
   }
 
-  /** Prints a line of the answer. */
+  /** Prints a line of the answer. Unless it is JSON, its commands are fitted to the user's shell. */
   public void answer(String line) {
+    boolean isJson = line.startsWith("{") || line.startsWith("[{");
+    verbatim(isJson ? line : UserShell.here().fitted(line));
+  }
+
+  /** Prints a line of the answer that is the user's own text, such as a stored value. */
+  public void verbatim(String line) {
     out.print(line + "\n");
     out.flush();
   }
 
   /** Prints a line about the progress. */
   public void tell(String line) {
-    err.print(line + "\n");
+    err.print(UserShell.here().fitted(line) + "\n");
     err.flush();
+  }
+
+  /** A writer of help texts to one of the streams, which fits their commands too. */
+  public static PrintWriter helpTo(PrintStream stream) {
+    return new PrintWriter(stream, true, StandardCharsets.UTF_8) {
+      @Override
+      public void write(String text) {
+        super.write(UserShell.here().fitted(text));
+      }
+    };
   }
 
   /** True if the whole answer was written; false if a disk was full, for example. */

@@ -39,12 +39,12 @@ public final class Folders {
         TemporaryFiles.delete(part);
         content.writeTo(part);
         if (Files.exists(target)) {
-          Files.move(target, old);
+          TemporaryFiles.rename(target, old);
         }
-        return Files.move(part, target);
+        return TemporaryFiles.rename(part, target);
       } finally {
         if (!Files.exists(target) && Files.exists(old)) {
-          Files.move(old, target);
+          TemporaryFiles.rename(old, target);
         }
         TemporaryFiles.delete(old);
         TemporaryFiles.delete(part);

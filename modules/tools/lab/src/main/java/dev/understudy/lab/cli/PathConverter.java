@@ -1,5 +1,8 @@
 package dev.understudy.lab.cli;
 
+import dev.understudy.launch.UserShell;
+import java.net.URI;
+import java.nio.charset.Charset;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import picocli.CommandLine.ITypeConverter;
@@ -10,10 +13,17 @@ public final class PathConverter implements ITypeConverter<Path> {
   @Override
   public Path convert(String text) {
     try {
-      return Path.of(text);
-    } catch (InvalidPathException noName) {
+      return text.startsWith("file://") ? Path.of(URI.create(text)) : Path.of(text);
+    } catch (IllegalArgumentException noName) {
       throw new TypeConversionException(complaint(text));
     }
+  }
+
+  /** A path as the argument of another JVM: a URI if its launcher would lose characters. */
+  public static String forChild(Path path) {
+    String name = path.toAbsolutePath().toString();
+    Charset launcher = Charset.forName(System.getProperty("sun.jnu.encoding"));
+    return launcher.newEncoder().canEncode(name) ? name : path.toUri().toASCIIString();
   }
 
   /**
@@ -30,7 +40,7 @@ public final class PathConverter implements ITypeConverter<Path> {
   }
 
   private static String complaint(String text) {
-    return "'" + text + "' cannot be the name of a file here: give another name, or set LC_ALL to a"
-        + " locale with UTF-8";
+    return "'" + text + "' cannot be the name of a file here: give another name"
+        + (UserShell.here() == UserShell.POSIX ? ", or set LC_ALL to a locale with UTF-8" : "");
   }
 }

@@ -5,6 +5,7 @@ import dev.understudy.coach.Judge;
 import dev.understudy.coach.Judge.Question;
 import dev.understudy.coach.Verdict;
 import dev.understudy.lab.cli.Jobs;
+import dev.understudy.launch.Program;
 import dev.understudy.launch.TemporaryFiles;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,6 +45,6 @@ record Finale(ExerciseDesk desk, ExercisesCommand.Tour tour) {
     }
     desk.console()
         .answer("They are stopped now. This starts them for you, and prints a line for curl:\n"
-            + "  ./lab cluster start --node " + desk.shown(source) + " --data .lab/mine");
+            + "  ./lab cluster start --node " + Program.quoted(desk.shown(source)) + " --data .lab/mine");
   }
 }

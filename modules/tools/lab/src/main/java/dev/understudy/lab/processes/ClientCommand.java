@@ -103,7 +103,7 @@ public final class ClientCommand {
           if (text == null) {
             throw new BrokenPromise("there is no such key");
           }
-          console.answer(text);
+          console.verbatim(text);
           return Exit.HOLDS;
         }
         console.tell("lab: " + outcome);

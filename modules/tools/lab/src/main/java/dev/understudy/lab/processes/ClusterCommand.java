@@ -348,7 +348,7 @@ public final class ClusterCommand {
         here.accept(member.get());
       } else if (Files.exists(data.resolve(name))) {
         throw new WrongInput(
-            name + " does not run: ./lab node " + name + " --data " + data + " starts it");
+            name + " does not run: ./lab node " + name + " --data " + Program.quoted(data) + " starts it");
       } else if (remotely(name, elsewhere).isEmpty()) {
         throw new WrongInput(
             name + " does not run here, and does not answer from elsewhere: start it"

@@ -1,6 +1,7 @@
 package dev.understudy.lab.processes;
 
 import dev.understudy.lab.cli.BrokenPromise;
+import dev.understudy.lab.cli.PathConverter;
 import dev.understudy.lab.cli.WrongInput;
 import dev.understudy.launch.Program;
 import java.io.UncheckedIOException;
@@ -21,7 +22,7 @@ final class Processes {
             "-Xmx256m", // so that three members and a client fit on a small machine
             "-XX:+ExitOnOutOfMemoryError",
             "-XX:+DisplayVMOutputToStderr")
-        .with(name, "--data", data.toAbsolutePath().toString())
+        .with(name, "--data", PathConverter.forChild(data))
         .with("--child", "--for", lifetime.toSeconds() + "s")
         .command());
   }

@@ -17,6 +17,7 @@ import dev.understudy.lab.cli.PathConverter;
 import dev.understudy.lab.cli.Project;
 import dev.understudy.lab.cli.SeedConverter;
 import dev.understudy.lab.cli.WrongInput;
+import dev.understudy.launch.Program;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -220,7 +221,7 @@ public final class ViewCommand implements Callable<Integer> {
     }
     if (isSchedule(file)) {
       throw new WrongInput(
-          file + " is a schedule: view its run with ./lab replay " + file + " --html PAGE");
+          file + " is a schedule: view its run with ./lab replay " + Program.quoted(file) + " --html PAGE");
     }
     return read(file);
   }

@@ -8,6 +8,7 @@ import dev.understudy.lab.cli.Interruption;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.Progress;
 import dev.understudy.lab.cli.WrongInput;
+import dev.understudy.launch.Program;
 import dev.understudy.service.ClusterBackup;
 import dev.understudy.store.BackupRequest;
 import java.io.IOException;
@@ -115,8 +116,8 @@ final class BackupCreate implements Callable<Integer> {
   private void onLoss(String statement) {
     if (!acceptsLoss) {
       throw new WrongInput("no backup was made, because acknowledged writes may be missing.\n"
-          + statement + "\nIf no better folder is left: ./lab backup create --data " + where.data()
-          + " --to " + to + " --accept-loss");
+          + statement + "\nIf no better folder is left: ./lab backup create --data " + Program.quoted(where.data())
+          + " --to " + Program.quoted(to) + " --accept-loss");
     }
   }
 

@@ -41,7 +41,7 @@ final class StoreGet implements Callable<Integer> {
     } else if (answer.path("value").isNull()) {
       throw new WrongInput("there is nothing under '" + key + "' in " + where.data());
     } else {
-      console.answer(answer.path("value").asText());
+      console.verbatim(answer.path("value").asText());
     }
     return Exit.HOLDS;
   }
