@@ -30,6 +30,8 @@
       <outputDirectory>/</outputDirectory>
       <includes>
         <include>lab.cmd</include>
+        <include>.binder/**</include>
+        <include>.devcontainer/**</include>
         <include>LICENSE</include>
         <include>docs/**</include>
         <include>benchmarks/results/**</include>

@@ -6,6 +6,8 @@ import io.vertx.core.http.HttpServerRequest;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A proxy or a forwarded port through which a browser reaches a {@link GuardedServer}. The browser
@@ -17,10 +19,12 @@ import java.util.Optional;
  */
 public record ReverseProxy(String address, Token token) {
   private static final String NAME = "lab-token"; // Jupyter takes "token" for its own
+  private static final Pattern ADDRESS =
+      Pattern.compile("(https?://[\\w.-]+(:\\d+)?|(?=/))(/([\\w.~@+/-]|%\\p{XDigit}{2})*)?");
 
   /** Refuses what is no address, and a token that is easy to guess or unfit for an address. */
   public ReverseProxy {
-    if (!address.replace("{port}", "1").matches("(https?://[\\w.-]+(:\\d+)?|(?=/))(/[\\w.~@+/-]*(%\\p{XDigit}{2}[\\w.~@+/-]*)*)?")) {
+    if (!ADDRESS.matcher(address.replace("{port}", "1")).matches()) {
       throw new IllegalArgumentException("the proxy's address is '" + address
           + "': give one like https://example.org/proxy/{port}/, or only its path");
     } else if (!token.text().matches("[\\w-]{16,}")) {
@@ -52,7 +56,8 @@ public record ReverseProxy(String address, Token token) {
   /** True if the request has the token. If it is in the address, the response sets the cookie. */
   boolean admits(HttpServerRequest request) {
     String name = NAME + "-" + request.localAddress().port(); // all ports of a host share cookies
-    if (token.is(String.valueOf(request.query()).replaceFirst("^(.*&)?" + NAME + "=([^&]*).*", "$2"))) {
+    if (Stream.of(String.valueOf(request.query()).split("&", -1))
+        .anyMatch(pair -> pair.startsWith(NAME + "=") && token.is(pair.substring(NAME.length() + 1)))) {
       // Without a path of its own, the cookie applies below the address that the browser opened.
       request.response().addCookie(Cookie.cookie(name, token.text()).setHttpOnly(true)
           .setSameSite(CookieSameSite.LAX).setSecure(address.startsWith("https:")));

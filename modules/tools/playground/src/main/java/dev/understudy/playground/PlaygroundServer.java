@@ -3,6 +3,7 @@ package dev.understudy.playground;
 import dev.understudy.cluster.RecordCodec;
 import dev.understudy.http.Exchange;
 import dev.understudy.http.GuardedServer;
+import dev.understudy.http.ReverseProxy;
 import dev.understudy.zoo.Lessons;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -42,6 +44,11 @@ public final class PlaygroundServer implements AutoCloseable {
    * @throws UncheckedIOException if the port is taken
    */
   public PlaygroundServer(Guest guest, int port, Duration limit) {
+    this(guest, port, limit, Optional.empty());
+  }
+
+  /** The same, also for browsers behind a proxy if there is one. */
+  public PlaygroundServer(Guest guest, int port, Duration limit, Optional<ReverseProxy> proxy) {
     playground = new Playground(guest, limit);
     GuardedServer server = GuardedServer.loopback(port)
         .limitedTo(Link.MOST_BYTES)
@@ -61,7 +68,7 @@ public final class PlaygroundServer implements AutoCloseable {
         "/" + name + ".js",
         exchange -> sendFile(exchange, name + ".js", "text/javascript")));
     try {
-      this.port = server.open(vertx);
+      this.port = proxy.map(server::behind).orElse(server).open(vertx);
     } catch (UncheckedIOException taken) {
       close();
       throw taken;

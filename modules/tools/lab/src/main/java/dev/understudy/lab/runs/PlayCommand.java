@@ -3,6 +3,7 @@ package dev.understudy.lab.runs;
 import dev.understudy.chaos.Schedule;
 import dev.understudy.coach.Catalogue;
 import dev.understudy.coach.Exercise;
+import dev.understudy.http.ReverseProxy;
 import dev.understudy.lab.cli.Browser;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -67,6 +69,12 @@ public final class PlayCommand implements Callable<Integer> {
           "stop code that takes longer for one step or test; 10 unless given, 60 for a project")
   private Integer timeout;
 
+  @Option(
+      names = "--proxy",
+      paramLabel = "ADDRESS",
+      description = "where a proxy or a forwarded port shows the page; {port} stands for the port")
+  private String proxyAddress;
+
   @Option(names = "--no-browser", description = "only print the address")
   private boolean noBrowser;
 
@@ -93,20 +101,33 @@ public final class PlayCommand implements Callable<Integer> {
     boolean isProject = exercise != null && find(exercise).isProject(); // its tests are levels
     int timeoutSeconds = Objects.requireNonNullElse(timeout, isProject ? 60 : 10);
     WrongInput.checkRange("--timeout", timeoutSeconds, 1, 3600);
+    Optional<ReverseProxy> proxy = proxy();
     CountDownLatch ended = new CountDownLatch(1);
     try (Stoppable stoppable = new Stoppable(interruption, ended::countDown);
         PlaygroundServer server =
-            new PlaygroundServer(guest, port, Duration.ofSeconds(timeoutSeconds))) {
-      URI address = choices.containsKey(what) ? server.address(what) : server.address();
+            new PlaygroundServer(guest, port, Duration.ofSeconds(timeoutSeconds), proxy)) {
+      URI local = choices.containsKey(what) ? server.address(what) : server.address();
+      URI address = proxy.map(front -> front.addressOf(local)).orElse(local);
       console.answer(address.toString());
+      if (!address.isAbsolute()) {
+        console.tell("play: open this path on the host that your browser shows");
+      }
       console.tell("play: Ctrl-C ends it");
-      if (!noBrowser) {
+      if (!noBrowser && address.isAbsolute()) {
         Browser.open(address);
       }
       ended.await();
       return stoppable.exit(true);
     } catch (UncheckedIOException taken) {
       throw new WrongInput(taken.getMessage());
+    }
+  }
+
+  private Optional<ReverseProxy> proxy() {
+    try {
+      return ReverseProxy.of(Optional.ofNullable(proxyAddress), System.getenv());
+    } catch (IllegalArgumentException wrong) {
+      throw new WrongInput(wrong.getMessage());
     }
   }
 
