@@ -60,7 +60,7 @@ for %%a in (%*) do for %%o in (--manager --vertx-ha) do if "%%~a"=="%%o" set "ex
 for %%a in (%*) do for %%o in (--help -h) do if "%%~a"=="%%o" set "extra="
 if "%extra%"=="benchmarks" call :bring_up_to_date benchmarks benchmarks built-benchmarks
 if "%extra%"=="managers" call :bring_up_to_date modules\engine\managers managers built-managers
-if errorlevel 1 exit /b 2
+if defined extra if errorlevel 1 exit /b 2
 
 :run
 set "compiler=-XX:TieredStopAtLevel=1"
@@ -68,9 +68,10 @@ for %%c in (store backup explore play) do if "%~1"=="%%c" set "compiler=-XX:+Tie
 if "%~1"=="node" set "compiler=-XX:Tier3DelayOn=1 -XX:Tier3DelayOff=0 -XX:MaxInlineLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=600 -Dvertx.disableFileCPResolving=true -XX:+ExitOnOutOfMemoryError"
 rem A variable keeps the characters that the launcher would replace: see WindowsArguments.
 set UNDERSTUDY_ARGUMENTS=%*
-rem The output is UTF-8. The console gets its own code page back afterwards.
+rem The output is UTF-8. The console gets its own code page back afterwards, unless that may clear its screen.
 set "page="
 for /f "tokens=2 delims=:." %%p in ('chcp ^<nul') do set "page=%%p"
+for %%p in (932 936 949 950) do if "%page%"==" %%p" set "page="
 chcp 65001 <nul >nul 2>&1
 "%java%" %compiler% -XX:+UseSerialGC -XX:-UsePerfData -Xshare:auto "-Djava.io.tmpdir=%private%\tmp" -cp "%class_path%" "-Dunderstudy.home=%root%" "-Dunderstudy.private=%private%" -Dunderstudy.arguments=UNDERSTUDY_ARGUMENTS dev.understudy.lab.Lab %*
 set "status=%errorlevel%"
