@@ -247,7 +247,8 @@ public final class ClusterFolder {
       number++;
     }
     try {
-      return Optional.of(TemporaryFiles.rename(data.resolve(name), data.resolve(name + ".old-" + number)));
+      return Optional.of(
+          TemporaryFiles.rename(data.resolve(name), data.resolve(name + ".old-" + number)));
     } catch (NoSuchFileException wiped) {
       return Optional.empty();
     } catch (IOException failed) {
@@ -258,7 +259,8 @@ public final class ClusterFolder {
   /** The last line in the log of a member that a {@link ProcessCluster} has started. */
   public Optional<String> lastWords(String name) {
     // Unlike Files.lines, this reader accepts what the JVM has logged in a code page of Windows.
-    try (BufferedReader log = new BufferedReader(new InputStreamReader(Files.newInputStream(data.resolve(name).resolve("log")), StandardCharsets.UTF_8))) {
+    try (BufferedReader log = new BufferedReader(new InputStreamReader(
+        Files.newInputStream(data.resolve(name).resolve("log")), StandardCharsets.UTF_8))) {
       return log.lines()
           .filter(line -> !line.isBlank() && !line.startsWith("\t")) // without stack traces
           .reduce((earlier, later) -> later)

@@ -153,7 +153,8 @@ public final class GuardedServer {
     if ((proxy == null && !hasOurHost(request)) || !hasOurOrigin(exchange)) {
       turnAway(exchange, 403, "Host or Origin names another site: use the address of this server");
     } else if (proxy != null && !proxy.admits(request)) {
-      turnAway(exchange, 403, "the token is missing or wrong: open the whole address that lab printed");
+      turnAway(
+          exchange, 403, "the token is missing or wrong: open the whole address that lab printed");
     } else if (token != null && !token.isIn(request)) {
       request.response().putHeader("WWW-Authenticate", "Bearer");
       turnAway(exchange, 401, "the token is missing or wrong: send Authorization: Bearer TOKEN");

@@ -38,7 +38,9 @@ public record ReverseProxy(String address, Token token) {
    * there. Its token is the variable {@code UNDERSTUDY_TOKEN}, or else a new one.
    */
   public static Optional<ReverseProxy> of(Optional<String> given, Map<String, String> variables) {
-    Token token = Optional.ofNullable(variables.get("UNDERSTUDY_TOKEN")).map(Token::new).orElseGet(Token::random);
+    Token token = Optional.ofNullable(variables.get("UNDERSTUDY_TOKEN"))
+        .map(Token::new)
+        .orElseGet(Token::random);
     return given
         .or(() -> Optional.ofNullable(variables.get("GITHUB_CODESPACES_PORT_FORWARDING_DOMAIN"))
             .map(domain -> "https://" + variables.get("CODESPACE_NAME") + "-{port}." + domain))
@@ -50,20 +52,27 @@ public record ReverseProxy(String address, Token token) {
   /** What a browser opens instead of this address of the server. It includes the token. */
   public URI addressOf(URI local) {
     String fragment = local.getRawFragment() == null ? "" : "#" + local.getRawFragment();
-    return URI.create(at(local.getPort()) + local.getRawPath().substring(1) + "?" + NAME + "=" + token.text() + fragment);
+    return URI.create(at(local.getPort()) + local.getRawPath().substring(1) + "?" + NAME + "="
+        + token.text() + fragment);
   }
 
   /** True if the request has the token. If it is in the address, the response sets the cookie. */
   boolean admits(HttpServerRequest request) {
     String name = NAME + "-" + request.localAddress().port(); // all ports of a host share cookies
     if (Stream.of(String.valueOf(request.query()).split("&", -1))
-        .anyMatch(pair -> pair.startsWith(NAME + "=") && token.is(pair.substring(NAME.length() + 1)))) {
+        .anyMatch(
+            pair -> pair.startsWith(NAME + "=") && token.is(pair.substring(NAME.length() + 1)))) {
       // Without a path of its own, the cookie applies below the address that the browser opened.
-      request.response().addCookie(Cookie.cookie(name, token.text()).setHttpOnly(true)
-          .setSameSite(CookieSameSite.LAX).setSecure(address.startsWith("https:")));
+      request
+          .response()
+          .addCookie(Cookie.cookie(name, token.text())
+              .setHttpOnly(true)
+              .setSameSite(CookieSameSite.LAX)
+              .setSecure(address.startsWith("https:")));
       return true;
     }
-    return token.isIn(request) || request.cookies(name).stream().map(Cookie::getValue).anyMatch(token::is);
+    return token.isIn(request)
+        || request.cookies(name).stream().map(Cookie::getValue).anyMatch(token::is);
   }
 
   /** True if this origin is the proxy's. A proxy may end TLS, and may replace the header Host. */

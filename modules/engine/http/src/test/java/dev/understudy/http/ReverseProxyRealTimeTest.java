@@ -35,7 +35,8 @@ class ReverseProxyRealTimeTest {
   }
 
   @ParameterizedTest
-  @DisplayName("Behind a proxy a request needs the token, and a page of another site is refused with it")
+  @DisplayName(
+      "Behind a proxy a request needs the token, and a page of another site is refused with it")
   @CsvSource({
     "localhost:PORT, https://pPORT.test,    Cookie: a=b; lab-token-PORT=TOKEN, 200",
     "hub.test,       https://hub.test,      Authorization: Bearer TOKEN,       200",
@@ -56,7 +57,9 @@ class ReverseProxyRealTimeTest {
   void cookie() throws IOException {
     assertThat(answer("/?lab-token=TOKEN", "Host: hub.test"))
         .contains("played", "lab-token-" + port + "=" + TOKEN.text(), "Secure", "SameSite=Lax");
-    assertThat(answer("/?lab-token=", "Host: hub.test")).startsWith("HTTP/1.1 403").doesNotContain(TOKEN.text());
+    assertThat(answer("/?lab-token=", "Host: hub.test"))
+        .startsWith("HTTP/1.1 403")
+        .doesNotContain(TOKEN.text());
   }
 
   @Test
@@ -65,7 +68,8 @@ class ReverseProxyRealTimeTest {
     assertThat(opened(Map.of())).isEmpty();
     assertThat(opened(Map.of("JUPYTERHUB_SERVICE_PREFIX", "/user/p%C3%A4t@x/")))
         .contains("/user/p%C3%A4t@x/proxy/81/?lab-token=T#game=raft");
-    assertThat(opened(Map.of("CODESPACE_NAME", "c", "GITHUB_CODESPACES_PORT_FORWARDING_DOMAIN", "d.test")))
+    assertThat(opened(
+            Map.of("CODESPACE_NAME", "c", "GITHUB_CODESPACES_PORT_FORWARDING_DOMAIN", "d.test")))
         .contains("https://c-81.d.test/?lab-token=T#game=raft");
   }
 
@@ -85,7 +89,13 @@ class ReverseProxyRealTimeTest {
   private String answer(String path, String headers) throws IOException {
     String request = "POST " + path + " HTTP/1.1|" + headers + "|Connection: close||";
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      socket.getOutputStream().write(request.replace("PORT", "" + port).replace("TOKEN", TOKEN.text()).replace("|", "\r\n").getBytes(UTF_8));
+      socket
+          .getOutputStream()
+          .write(request
+              .replace("PORT", "" + port)
+              .replace("TOKEN", TOKEN.text())
+              .replace("|", "\r\n")
+              .getBytes(UTF_8));
       return new String(socket.getInputStream().readAllBytes(), UTF_8);
     }
   }

@@ -11,7 +11,8 @@ public enum UserShell {
   /** The forms that cmd and PowerShell both understand. */
   WINDOWS;
 
-  private static final Pattern SCRIPT = Pattern.compile("(?<![^\\s'(])\\./(lab|mvnw)(?![^\\s'),;])");
+  private static final Pattern SCRIPT =
+      Pattern.compile("(?<![^\\s'(])\\./(lab|mvnw)(?![^\\s'),;])");
 
   /** The shell of this system. */
   public static UserShell here() {

@@ -44,7 +44,8 @@ public record JavaCommand(Path java, String classPath, List<String> flags) {
         .map(entry -> Path.of(entry).toAbsolutePath().toString())
         .collect(Collectors.joining(separator));
     Files.writeString(
-        file, "-cp\n\"" + absolute.replace("\\", "\\\\").replace("\"", "\\\"") + "\"\n",
+        file,
+        "-cp\n\"" + absolute.replace("\\", "\\\\").replace("\"", "\\\"") + "\"\n",
         Charset.forName(System.getProperty("sun.jnu.encoding"))); // as the launcher reads it
   }
 

@@ -59,9 +59,9 @@ public record Classroom(String teacher, List<String> students, Path handout) {
       list.write(room.handout());
       list.write(data); // last, so that an interrupted call can be repeated
     } else if (!stored.get().members().equals(list.members()) || !Files.exists(room.handout())) {
-      throw new IllegalArgumentException(
-          data + " has a cluster already, of " + stored.get().members()
-              + ": continue it with ./lab node NAME --data " + Program.quoted(data) + ", or use a new folder");
+      throw new IllegalArgumentException(data + " has a cluster already, of "
+          + stored.get().members() + ": continue it with ./lab node NAME --data "
+          + Program.quoted(data) + ", or use a new folder");
     } else if (!stored.get().timeout().equals(timeout)) {
       throw new IllegalArgumentException("the students' handouts have a timeout of "
           + stored.get().timeout().toMillis() + " ms: leave --timeout out, or use a new folder");

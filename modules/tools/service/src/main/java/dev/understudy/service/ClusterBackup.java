@@ -286,7 +286,8 @@ public final class ClusterBackup {
   private static String howToStart(ClusterFile list, List<String> names, Path data) {
     String start = names.isEmpty()
         ? "./lab cluster start --data " + Program.quoted(data)
-        : "./lab node " + (names.size() == 1 ? names.get(0) : "NAME") + " --data " + Program.quoted(data);
+        : "./lab node " + (names.size() == 1 ? names.get(0) : "NAME") + " --data "
+            + Program.quoted(data);
     return "It is a new cluster of " + String.join(", ", list.members().keySet()) + ": "
         + (List.of("raft", "replication").contains(list.protocol())
             ? start

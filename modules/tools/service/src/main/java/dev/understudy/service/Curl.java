@@ -25,10 +25,12 @@ public final class Curl {
   public static Optional<String> put(Path data, String member) {
     boolean isWindows = UserShell.here() == UserShell.WINDOWS;
     String curl = isWindows ? "curl.exe " : "curl "; // in PowerShell, curl is another command
-    return url(data, member).filter(url -> !isWindows || url.startsWith("http:")).map(url -> {
-      String tls = url.startsWith("https:") ? tls(data.resolve(Certificates.SHARED), url) : "";
-      return curl + tls + "-X PUT -d hello " + Program.quoted(url + "/kv/greeting");
-    });
+    return url(data, member)
+        .filter(url -> !isWindows || url.startsWith("http:"))
+        .map(url -> {
+          String tls = url.startsWith("https:") ? tls(data.resolve(Certificates.SHARED), url) : "";
+          return curl + tls + "-X PUT -d hello " + Program.quoted(url + "/kv/greeting");
+        });
   }
 
   private static String tls(Path folder, String url) {

@@ -139,7 +139,8 @@ public final class LocalCluster {
           + "A member can only be rebuilt from a majority, not from "
           + sound + " of " + size
           + ": put the right folders back, or restore a backup (./lab backup restore). To get one"
-          + " from the folders that are left: ./lab backup create --data " + Program.quoted(data) + " --to TARGET");
+          + " from the folders that are left: ./lab backup create --data " + Program.quoted(data)
+          + " --to TARGET");
     }
   }
 

@@ -45,6 +45,7 @@ record Finale(ExerciseDesk desk, ExercisesCommand.Tour tour) {
     }
     desk.console()
         .answer("They are stopped now. This starts them for you, and prints a line for curl:\n"
-            + "  ./lab cluster start --node " + Program.quoted(desk.shown(source)) + " --data .lab/mine");
+            + "  ./lab cluster start --node " + Program.quoted(desk.shown(source))
+            + " --data .lab/mine");
   }
 }

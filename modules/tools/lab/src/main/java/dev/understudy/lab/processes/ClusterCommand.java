@@ -347,8 +347,8 @@ public final class ClusterCommand {
       if (member.isPresent()) {
         here.accept(member.get());
       } else if (Files.exists(data.resolve(name))) {
-        throw new WrongInput(
-            name + " does not run: ./lab node " + name + " --data " + Program.quoted(data) + " starts it");
+        throw new WrongInput(name + " does not run: ./lab node " + name + " --data "
+            + Program.quoted(data) + " starts it");
       } else if (remotely(name, elsewhere).isEmpty()) {
         throw new WrongInput(
             name + " does not run here, and does not answer from elsewhere: start it"

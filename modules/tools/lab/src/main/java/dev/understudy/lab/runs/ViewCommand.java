@@ -220,8 +220,8 @@ public final class ViewCommand implements Callable<Integer> {
       throw new WrongInput("--seed is for scenarios: the trace in " + what + " has its own");
     }
     if (isSchedule(file)) {
-      throw new WrongInput(
-          file + " is a schedule: view its run with ./lab replay " + Program.quoted(file) + " --html PAGE");
+      throw new WrongInput(file + " is a schedule: view its run with ./lab replay "
+          + Program.quoted(file) + " --html PAGE");
     }
     return read(file);
   }

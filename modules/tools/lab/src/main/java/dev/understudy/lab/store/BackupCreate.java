@@ -116,7 +116,8 @@ final class BackupCreate implements Callable<Integer> {
   private void onLoss(String statement) {
     if (!acceptsLoss) {
       throw new WrongInput("no backup was made, because acknowledged writes may be missing.\n"
-          + statement + "\nIf no better folder is left: ./lab backup create --data " + Program.quoted(where.data())
+          + statement + "\nIf no better folder is left: ./lab backup create --data "
+          + Program.quoted(where.data())
           + " --to " + Program.quoted(to) + " --accept-loss");
     }
   }
