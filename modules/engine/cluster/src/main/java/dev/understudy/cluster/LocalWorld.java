@@ -84,7 +84,7 @@ final class LocalWorld implements ClusterWorld {
   private final Placement placement; // null if all nodes are here, on the one Vertx
   private final Map<Vertx, EventBus> buses = new ConcurrentHashMap<>(); // with our codec
   private final Map<String, LocalDisk> disks = new ConcurrentHashMap<>();
-  private final RecordCodec codec = new RecordCodec();
+  private final RecordCodec codec = new RecordCodec().binary();
   private final RecentEntries recentEntries = new RecentEntries();
   private final CompletableFuture<Void> failure = new CompletableFuture<>();
   private volatile DropListener dropListener = (envelope, reason) -> {};
@@ -566,10 +566,12 @@ final class LocalWorld implements ClusterWorld {
   private void arrived(Envelope envelope) {
     String to = envelope.to();
     Node node = running.get(nodeOf(to));
-    if (node != null && (to.equals(node.self()) || to.startsWith(node.sessionName()))) {
-      busOf(node.self()).send(address(node.self()), envelope, delivery);
-    } else {
+    if (node == null || !(to.equals(node.self()) || to.startsWith(node.sessionName()))) {
       dropListener.dropped(envelope, "crashed");
+    } else if (placement != null && node.life.hasStarted()) {
+      node.arrive(envelope);
+    } else {
+      busOf(node.self()).send(address(node.self()), envelope, delivery);
     }
   }
 
