@@ -1,6 +1,7 @@
 package dev.understudy.lab.processes;
 
 import dev.understudy.lab.cli.BrokenPromise;
+import dev.understudy.lab.cli.PathConverter;
 import dev.understudy.lab.cli.WrongInput;
 import dev.understudy.launch.Program;
 import java.io.UncheckedIOException;
@@ -18,7 +19,7 @@ final class Processes {
   static List<String> command(Path data, String name, Duration lifetime) {
     return new ArrayList<>(Program.server(
             NodeCommand.class, "-XX:+ExitOnOutOfMemoryError", "-XX:+DisplayVMOutputToStderr")
-        .with(name, "--data", data.toAbsolutePath().toString())
+        .with(name, "--data", PathConverter.forChild(data))
         .with("--child", "--for", lifetime.toSeconds() + "s")
         .command());
   }
