@@ -60,6 +60,11 @@ public final class NotebookCell {
     return false;
   }
 
+  /** Jupyter's slide type: slide, subslide, fragment, notes or skip; otherwise "-". */
+  public String slideType() {
+    return json.at("/metadata/slideshow/slide_type").asText("").replaceFirst("^$", "-");
+  }
+
   /** The outputs of the last run, in order. */
   public List<CellOutput> outputs() {
     List<CellOutput> outputs = new ArrayList<>();

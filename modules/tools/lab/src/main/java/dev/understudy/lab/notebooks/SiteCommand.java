@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "site",
     description = {
-      "Writes the course as pages: notebooks, exercises, documents, notes and the Javadoc.",
+      "Writes the course as pages: notebooks, slides, exercises, documents, notes and the Javadoc.",
       "",
       "Put the folder on any web server, or open its index.html from the disk. The pages load"
           + " nothing from elsewhere, and can be read without scripts. Solutions, hints and the"
@@ -88,6 +88,9 @@ public final class SiteCommand implements Callable<Integer> {
         attached.putAll(javadoc());
       }
       List<Path> notebooks = filesIn(project.notebooks(), ".*\\.ipynb");
+      if (hasSlides(notebooks)) {
+        attached.putAll(RevealJs.files(project.privateFolder("slides"), console::tell));
+      }
       if (hasMission(notebooks)) {
         RecordedMissions.files()
             .forEach((name, text) -> attached.put("play/" + name, text.getBytes(UTF_8)));
@@ -131,6 +134,15 @@ public final class SiteCommand implements Callable<Integer> {
       }
     }
     return html.toString();
+  }
+
+  private static boolean hasSlides(List<Path> notebooks) throws IOException {
+    for (Path notebook : notebooks) {
+      if (new String(Files.readAllBytes(notebook), UTF_8).contains("\"slide_type\"")) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static boolean hasMission(List<Path> notebooks) throws IOException {

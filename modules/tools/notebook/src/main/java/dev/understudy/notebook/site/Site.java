@@ -19,7 +19,7 @@ import org.jsoup.nodes.Element;
 import org.jsoup.nodes.Entities;
 
 /**
- * Creates the pages of the course: notebooks with their outputs, exercises, documents, the notes
+ * Creates the pages of the course: notebooks with their outputs, exercises, documents, slides, the notes
  * and a search. The same project gives the same bytes.
  */
 public final class Site {
@@ -73,6 +73,7 @@ public final class Site {
     }
     pages.add(search);
     links = new Links(course.root(), pages, attached.keySet());
+    notebooks.forEach(notebook -> Slides.add(course, notebook.file(), links, files));
   }
 
   /**
@@ -89,7 +90,7 @@ public final class Site {
    *
    * @param attached files to include as they are. The pages link to {@code javadoc/index.html}, and
    *     show {@code play/index.html} where a notebook names a mission that has a {@code
-   *     play/NAME.js}.
+   *     play/NAME.js}. Slides use reveal.js if it is in {@code slides/reveal}.
    * @param practice the body of the page with practice questions, as trusted HTML; "" for none
    */
   public static Map<String, byte[]> of(
@@ -167,7 +168,7 @@ public final class Site {
     }
   }
 
-  private static String resource(String name) {
+  static String resource(String name) {
     try (InputStream file = Site.class.getResourceAsStream(name)) {
       // A browser hashes the text with its line ends normalized.
       return new String(file.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
