@@ -28,6 +28,7 @@
     <module>modules/instruments/checker</module>
     <module>modules/instruments/display</module>
     <module>modules/instruments/chaos</module>
+    <module>modules/instruments/sockets</module>
     <module>modules/instruments/explorer</module>
     <module>modules/tools/coach</module>
     <module>modules/lessons</module>
@@ -78,6 +79,9 @@
     <!-- The last part of the automatic module name. A module sets it if its folder has a hyphen. -->
     <understudy.module>${project.basedir.name}</understudy.module>
     <vertx.version>5.2.5</vertx.version>
+    <!-- The newest that can be had; it works with the core above. -->
+    <vertx-web.version>5.2.0</vertx-web.version>
+    <asm.version>9.11.1</asm.version>
     <jackson.version>2.23.1</jackson.version>
     <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -143,6 +147,41 @@
             <artifactId>*</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-web</artifactId>
+        <version>${vertx-web.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-web-client</artifactId>
+        <version>${vertx-web.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-web-common</artifactId>
+        <version>${vertx-web.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-auth-common</artifactId>
+        <version>${vertx-web.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-bridge-common</artifactId>
+        <version>${vertx-web.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-eventbus-bridge-common</artifactId>
+        <version>${vertx-web.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-uri-template</artifactId>
+        <version>${vertx-web.version}</version>
       </dependency>
       <!-- The newest that can be had; it works with the core above. -->
       <dependency>

@@ -16,7 +16,6 @@
   <properties>
     <!-- A notebook that runs owns the standard streams of the JVM. -->
     <test.classes.at.once>false</test.classes.at.once>
-    <asm.version>9.11.1</asm.version>
     <commonmark.version>0.33.0</commonmark.version>
     <jeromq.version>0.6.0</jeromq.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>

@@ -12,7 +12,7 @@ import java.util.concurrent.BlockingQueue;
  * thread that the whole JVM shares, so in a simulated world the timeout would never come.
  */
 final class RealTimers {
-  private static final ThreadLocal<Boolean> IN_A_TASK = ThreadLocal.withInitial(() -> false);
+  private static final ThreadLocal<TurnedLoop> RUNNING = new ThreadLocal<>();
 
   static {
     GlobalEventExecutor shared = GlobalEventExecutor.INSTANCE;
@@ -28,9 +28,14 @@ final class RealTimers {
 
   private RealTimers() {}
 
-  /** Sets whether this thread now runs the code of a verticle in virtual time. */
-  static void refuse(boolean inATask) {
-    IN_A_TASK.set(inATask);
+  /** Sets the loop whose task this thread now runs in virtual time; null for none. */
+  static void running(TurnedLoop loop) {
+    RUNNING.set(loop);
+  }
+
+  /** The loop whose task this thread runs, or null. */
+  static TurnedLoop running() {
+    return RUNNING.get();
   }
 
   /**
@@ -40,7 +45,7 @@ final class RealTimers {
    */
   static BlockingQueue<?> guarded(BlockingQueue<?> queue) {
     InvocationHandler guard = (guarded, method, arguments) -> {
-      if (method.getName().equals("add") && IN_A_TASK.get()) {
+      if (method.getName().equals("add") && running() != null) {
         throw Refusal.realTimer();
       }
       try {

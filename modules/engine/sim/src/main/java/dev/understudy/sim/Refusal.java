@@ -7,6 +7,10 @@ import java.util.concurrent.RejectedExecutionException;
 
 /** The exceptions for code that needs what a simulated world does not have. */
 final class Refusal {
+  private static final String MODULE = "understudy-sockets";
+  private static final String BLOCKING =
+      ". With the module " + MODULE + ", world.allowBlockingCode() runs it";
+
   private Refusal() {}
 
   /** Exports are not enough, because a world reads private fields in these packages. */
@@ -17,6 +21,7 @@ final class Refusal {
     for (String needed : List.of(
         "io.vertx.core/io.vertx.core.impl",
         "io.vertx.core/io.vertx.core.eventbus.impl",
+        "io.vertx.core/io.vertx.core.internal.resolver",
         "io.netty.common/io.netty.util.concurrent",
         "io.vertx.circuitbreaker/io.vertx.circuitbreaker.impl")) {
       String[] names = needed.split("/", 2);
@@ -35,15 +40,19 @@ final class Refusal {
 
   static UnsupportedOperationException sockets() {
     return new UnsupportedOperationException(
-        "a simulated world has no sockets, HTTP or DNS: let the nodes talk over the event bus, or"
-            + " test this part on an ordinary Vertx");
+        "a simulated world has no sockets, HTTP or DNS without the module " + MODULE
+            + ": add it as a test dependency, or let the nodes talk over the event bus");
+  }
+
+  static UnsupportedOperationException channel(String kind) {
+    return new UnsupportedOperationException("a simulated world has no " + kind
+        + ": use TCP with the module " + MODULE + ", or test this part on an ordinary Vertx");
   }
 
   static UnsupportedOperationException files(String name) {
     return new UnsupportedOperationException("a simulated world has no file system (asked for '"
-        + name
-        + "'): pass the verticle a disk that it can simulate, or test this part on an ordinary"
-        + " Vertx");
+        + name + "'): add the module " + MODULE
+        + " to read files, or pass the verticle a disk that it can simulate");
   }
 
   static UnsupportedOperationException threading(ThreadingModel model) {
@@ -51,7 +60,8 @@ final class Refusal {
         "a simulated world has no real thread for the threading"
             + " model "
             + model
-            + ": deploy the verticle with ThreadingModel.EVENT_LOOP, or test it on an ordinary Vertx");
+            + ": deploy the verticle with ThreadingModel.EVENT_LOOP, or test it on an ordinary Vertx"
+            + (model == ThreadingModel.WORKER ? BLOCKING : ""));
   }
 
   static UnsupportedOperationException realTimer() {
@@ -78,6 +88,6 @@ final class Refusal {
     return new RejectedExecutionException(
         "executeBlocking, files and worker verticles need a real thread, which a simulated world"
             + " does not have: use timers and futures of the event loop, or hand the verticle a"
-            + " stand-in for the blocking part");
+            + " stand-in for the blocking part" + BLOCKING);
   }
 }

@@ -1,5 +1,6 @@
 package dev.understudy.sim;
 
+import dev.understudy.sim.SocketLayer.NodeEvent;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
@@ -18,12 +19,13 @@ import java.util.List;
  * and pause together. A verticle that one of them deploys runs on the same node.
  */
 public final class SimulatedNode {
-  private static final Instant EPOCH = Instant.parse("2026-01-01T00:00:00Z");
+  static final Instant EPOCH = Instant.parse("2026-01-01T00:00:00Z");
 
   private final World world;
   private final String name;
   private TurnedLoop loop;
   private long skewNanos;
+  private boolean isLost;
   private final List<Resident> residents = new ArrayList<>();
 
   SimulatedNode(World world, String name, TurnedLoop loop) {
@@ -48,20 +50,27 @@ public final class SimulatedNode {
     return deploy(verticle, new DeploymentOptions());
   }
 
-  /** Like {@link #deploy(Deployable)}, with options. The threading model must be the event loop. */
+  /** Like {@link #deploy(Deployable)}, with options. */
   public String deploy(Deployable verticle, DeploymentOptions options) {
     return world.await(deploying(verticle, options));
   }
 
   /**
    * Begins to deploy a verticle on this node; it starts while the world runs. The future fails if
-   * the threading model is not the event loop.
+   * the threading model is not the event loop, or a worker after {@link World#allowBlockingCode}.
    */
   public Future<String> deploying(Deployable verticle, DeploymentOptions options) {
+    if (options.getThreadingModel() == ThreadingModel.WORKER
+        && world.sockets.allowsBlockingCode()) {
+      return deploying(
+          verticle, new DeploymentOptions(options).setThreadingModel(ThreadingModel.EVENT_LOOP));
+    }
     if (options.getThreadingModel() != ThreadingModel.EVENT_LOOP) {
       return Future.failedFuture(Refusal.threading(options.getThreadingModel()));
     }
     if (isCrashed()) {
+      world.sockets.on(this, NodeEvent.RESTARTED);
+      isLost = false;
       loop = world.replaceLoop(loop);
     }
     Resident resident = new Resident(loop, verticle);
@@ -72,26 +81,47 @@ public final class SimulatedNode {
   /**
    * Stops this node as a power failure does. Its timers and waiting tasks are gone, requests to it
    * get no answer, and none of its code runs, not even {@code stop()}. On each link, the last
-   * messages that it sent may be lost.
+   * messages that it sent may be lost. Its connections fall silent, and are reset after a restart.
    */
   public void crash() {
+    if (!isLost) {
+      world.sockets.on(this, NodeEvent.CRASHED);
+      isLost = true;
+    }
+    stop();
+  }
+
+  /**
+   * Stops this node as {@code kill -9} does. Unlike in a {@link #crash} its machine stays up, closes
+   * the node's connections and refuses new ones. On the event bus there is no difference.
+   */
+  public void kill() {
+    if (!isCrashed()) {
+      world.sockets.on(this, NodeEvent.KILLED);
+    }
+    stop();
+  }
+
+  private void stop() {
     world.crash(loop);
     residents.forEach(Resident::forget);
     residents.clear();
   }
 
-  /** True from a crash until the next verticle is deployed here. */
+  /** True from a crash or a kill until the next verticle is deployed here. */
   public boolean isCrashed() {
     return loop.isDead();
   }
 
   /** Suspends this node, as a long garbage collection does. The node does not notice. */
   public void pause() {
+    world.sockets.on(this, NodeEvent.PAUSED);
     loop.pause();
   }
 
   /** Ends a pause: the node now runs everything that became due in the meantime. */
   public void resume() {
+    world.sockets.on(this, NodeEvent.RESUMED);
     loop.resume();
   }
 
@@ -156,6 +186,10 @@ public final class SimulatedNode {
    */
   public Clock wallClock() {
     return new WallClock(this, ZoneOffset.UTC);
+  }
+
+  boolean isLost() {
+    return isLost;
   }
 
   TurnedLoop loop() {

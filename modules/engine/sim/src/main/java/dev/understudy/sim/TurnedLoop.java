@@ -14,19 +14,20 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An event loop that runs only when the world tells it to, one task at a time. It has no thread and
- * no sockets, and its timers follow its node's clock.
+ * An event loop that runs only when the world tells it to, one task at a time. It has no thread,
+ * and its timers follow its node's clock.
  */
 final class TurnedLoop extends AbstractScheduledEventExecutor
     implements EventLoop, WithoutThreads, OrderedEventExecutor {
+  final World world;
   final String name;
   final int number;
+  final int restarts;
   final LocalClock clock;
 
   /** The contexts of the verticles on this loop, as far as they are known. */
   final Set<Context> contexts = new LinkedHashSet<>();
 
-  private final World world;
   private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
   private boolean dead;
   private boolean paused;
@@ -36,10 +37,11 @@ final class TurnedLoop extends AbstractScheduledEventExecutor
 
   private long busyUntilNanos;
 
-  TurnedLoop(World world, String name, int number) {
+  TurnedLoop(World world, String name, int number, int restarts) {
     this.world = world;
     this.name = name;
     this.number = number;
+    this.restarts = restarts;
     this.clock = new LocalClock(world);
   }
 
@@ -141,7 +143,9 @@ final class TurnedLoop extends AbstractScheduledEventExecutor
 
   @Override
   public ScheduledFuture<?> schedule(Runnable timer, long delay, TimeUnit unit) {
-    CircuitBreakers.check(timer, Duration.ofNanos(world.nowNanos()));
+    if (!world.sockets.isEnabled()) { // else the breaker reads the clock of its node
+      CircuitBreakers.check(timer, Duration.ofNanos(world.nowNanos()));
+    }
     return super.schedule(timer, delay, unit);
   }
 

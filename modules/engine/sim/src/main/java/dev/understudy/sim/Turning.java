@@ -75,13 +75,13 @@ final class Turning {
     }
     fingerprint = (fingerprint ^ (nowNanos + chosen.number)) * 0x100000001B3L;
     current = chosen;
-    RealTimers.refuse(true);
+    RealTimers.running(chosen);
     try {
       chosen.turnOnce();
     } catch (Throwable failure) {
       thrown.accept(failure);
     } finally {
-      RealTimers.refuse(false);
+      RealTimers.running(null);
       current = null;
     }
   }

@@ -19,10 +19,13 @@ import io.vertx.core.impl.VertxImpl;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxBootstrap;
 import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.internal.resolver.NameResolver;
 import io.vertx.core.metrics.MetricsOptions;
+import io.vertx.core.net.TcpClientConfig;
 import io.vertx.core.spi.VertxMetricsFactory;
 import io.vertx.core.spi.file.FileResolver;
 import io.vertx.core.spi.metrics.EventBusMetrics;
+import io.vertx.core.spi.metrics.TransportMetrics;
 import io.vertx.core.spi.metrics.VertxMetrics;
 import io.vertx.core.transport.Transport;
 import java.io.File;
@@ -87,9 +90,10 @@ final class VertxInternals {
   }
 
   /**
-   * Creates a Vertx that runs on these loops, and reports who listens where and who gets a message.
+   * Creates a Vertx that runs in this world, and reports who listens where and who gets a message.
    */
-  static Vertx vertxOn(EventLoopGroup loops, AddressBook addresses, Gate gate) {
+  static Vertx vertxOn(World world, AddressBook addresses) {
+    Sockets sockets = world.sockets;
     VertxOptions options = new VertxOptions()
         .setEventLoopPoolSize(1)
         .setWorkerPoolSize(1)
@@ -98,24 +102,28 @@ final class VertxInternals {
     options.getFileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false);
     Vertx vertx = withoutDns(() -> Vertx.builder()
         .with(options)
-        .withTransport(new VirtualTransport(loops))
-        .withMetrics(new Hooks(addresses, gate))
+        .withTransport(new VirtualTransport(world.loops(), sockets))
+        .withMetrics(new Hooks(addresses, world.gate, sockets))
         .build());
     // It would start a real timer thread for each world, and watch loops that only run when the
     // world runs them.
     ((VertxInternal) vertx).blockedThreadChecker().close();
-    guardSharedData(vertx);
+    VertxInternal internal = (VertxInternal) vertx;
+    ((Pool) internal.internalWorkerPool().executor()).isInternal = true;
+    replace(VertxImpl.class, "sharedData", vertx, new SharedMaps(world).guard(vertx.sharedData()));
+    replace(VertxImpl.class, "fileSystem", vertx, sockets.guard(vertx.fileSystem()));
+    replace(NameResolver.class, "resolverGroup", internal.nameResolver(), new NodeNames(sockets));
     return vertx;
   }
 
-  private static void guardSharedData(Vertx vertx) {
+  private static void replace(Class<?> type, String name, Object owner, Object value) {
     try {
-      Field data = VertxImpl.class.getDeclaredField("sharedData");
-      data.setAccessible(true);
-      data.set(vertx, SharedMaps.guard(vertx.sharedData()));
+      Field field = type.getDeclaredField(name);
+      field.setAccessible(true);
+      field.set(owner, value);
     } catch (ReflectiveOperationException changed) {
       throw new IllegalStateException(
-          "this version of Vert.x stores shared data in another way", changed);
+          "this version of Vert.x has no " + type.getSimpleName() + "." + name, changed);
     }
   }
 
@@ -157,13 +165,13 @@ final class VertxInternals {
 
   /**
    * The public builder reaches the bootstrap through its metrics factory, and metrics are told of
-   * every registered address and of every handler that is about to get a message.
+   * every registered address, of every handler that is about to get a message, and of new clients.
    */
-  private record Hooks(AddressBook addresses, Gate gate) implements VertxMetricsFactory {
+  private record Hooks(AddressBook addresses, Gate gate, Sockets sockets) implements VertxMetricsFactory {
     @Override
     public void init(VertxBootstrap bootstrap) {
-      bootstrap.executorServiceFactory((threads, size, most) -> new RefusingExecutor());
-      bootstrap.fileResolver(new NoFiles());
+      bootstrap.executorServiceFactory((threads, size, most) -> new Pool(sockets));
+      bootstrap.fileResolver(new Files(sockets));
       // Otherwise every world would create the cluster managers on the class path.
       bootstrap.serviceProviders(List.of());
       VertxMetricsFactory.super.init(bootstrap);
@@ -172,6 +180,12 @@ final class VertxInternals {
     @Override
     public VertxMetrics metrics(VertxOptions options) {
       return new VertxMetrics() {
+        @Override
+        public TransportMetrics<?> createTcpClientMetrics(TcpClientConfig config, String protocol) {
+          sockets.onNewClient();
+          return null;
+        }
+
         @Override
         public EventBusMetrics<?> createEventBusMetrics() {
           return new EventBusMetrics<AddressBook.Listener>() {
@@ -201,23 +215,28 @@ final class VertxInternals {
     }
   }
 
-  private static final class NoFiles implements FileResolver {
+  private record Files(Sockets sockets) implements FileResolver {
     @Override
     public File resolve(String fileName) {
-      throw Refusal.files(fileName);
+      return sockets.layer(() -> Refusal.files(fileName)).resolveFile(fileName);
     }
 
     @Override
     public void close() {}
   }
 
-  private static final class RefusingExecutor extends AbstractExecutorService {
+  /** A worker pool without threads. */
+  private static final class Pool extends AbstractExecutorService {
+    private final Sockets sockets;
+    private boolean isInternal;
+
+    Pool(Sockets sockets) {
+      this.sockets = sockets;
+    }
+
     @Override
-    public void execute(Runnable command) {
-      // Vert.x looks a host name up in this pool, before it asks the transport for a socket.
-      boolean isLookUp = StackWalker.getInstance()
-          .walk(frames -> frames.anyMatch(at -> at.getClassName().startsWith("io.netty.resolver")));
-      throw isLookUp ? Refusal.sockets() : Refusal.blocking();
+    public void execute(Runnable work) {
+      sockets.layer(Refusal::blocking).execute(work, isInternal);
     }
 
     @Override
@@ -244,8 +263,8 @@ final class VertxInternals {
     }
   }
 
-  /** A transport that hands out our loops and has no channels. */
-  private record VirtualTransport(EventLoopGroup loops)
+  /** A transport that hands out our loops, and the channels of the socket layer. */
+  private record VirtualTransport(EventLoopGroup loops, Sockets sockets)
       implements Transport, io.vertx.core.spi.transport.Transport {
     @Override
     public String name() {
@@ -280,28 +299,40 @@ final class VertxInternals {
 
     @Override
     public IoHandlerFactory ioHandlerFactory() {
-      throw Refusal.sockets();
+      throw Refusal.channel("real sockets");
     }
 
     @Deprecated
     @Override
     public DatagramChannel datagramChannel(InternetProtocolFamily family) {
-      throw Refusal.sockets();
+      throw Refusal.channel("UDP sockets");
     }
 
     @Override
     public ChannelFactory<? extends DatagramChannel> datagramChannelFactory() {
-      throw Refusal.sockets();
+      throw Refusal.channel("UDP sockets");
     }
 
     @Override
     public ChannelFactory<? extends Channel> channelFactory(boolean domainSocket) {
-      throw Refusal.sockets();
+      return tcp(domainSocket)::newChannel;
     }
 
     @Override
     public ChannelFactory<? extends ServerChannel> serverChannelFactory(boolean domainSocket) {
-      throw Refusal.sockets();
+      return tcp(domainSocket)::newServerChannel;
+    }
+
+    @Override
+    public boolean supportFileRegion() {
+      return false;
+    }
+
+    private SocketLayer tcp(boolean domainSocket) {
+      if (domainSocket) {
+        throw Refusal.channel("domain sockets");
+      }
+      return sockets.enabled();
     }
   }
 }

@@ -62,6 +62,7 @@ public final class World implements AutoCloseable {
   private final AddressBook addresses;
   private final Network network;
   final NetworkInterceptor interceptor;
+  final Sockets sockets;
   private final Vertx vertx;
   private final NavigableMap<Long, Queue<Runnable>> visits = new TreeMap<>(); // by nanosecond
 
@@ -80,7 +81,8 @@ public final class World implements AutoCloseable {
     network = new Network(random("network"), this::nowNanos);
     network.latency(Duration.ofNanos(500_000), Duration.ofMillis(2));
     addresses = new AddressBook(this::placement);
-    vertx = VertxInternals.vertxOn(group, addresses, gate);
+    sockets = new Sockets(this, wire);
+    vertx = VertxInternals.vertxOn(this, addresses);
     vertx.exceptionHandler(this::fail);
     vertx.getOrCreateContext(); // Vert.x uses this first loop for all outside callers
     interceptor = new NetworkInterceptor(this, vertx, network, addresses, wire);
@@ -108,9 +110,57 @@ public final class World implements AutoCloseable {
     return nodes.computeIfAbsent(name, key -> new SimulatedNode(this, key, addLoop(key)));
   }
 
+  /** All nodes, in the order in which they were created. */
+  public List<SimulatedNode> nodes() {
+    return List.copyOf(nodes.values());
+  }
+
   /** The network between the nodes. Initially each message takes 0.5 to 2 ms and none is lost. */
   public Network network() {
     return network;
+  }
+
+  /**
+   * Turns sockets on now, and returns this world. From now on its tasks get virtual time and seeded
+   * numbers from {@code Instant.now()}, {@code UUID.randomUUID()} and their like. A world does this
+   * by itself for its first server or client, so the call is needed only for code that reads a clock
+   * or draws a number before that.
+   *
+   * @throws UnsupportedOperationException without the module {@code understudy-sockets}, or if its
+   *     agent cannot attach
+   */
+  public World withSockets() {
+    sockets.enabled();
+    return this;
+  }
+
+  /**
+   * Points a name at nodes, as a DNS record does, and replaces its earlier record. A node keeps the
+   * answer that it got for the time to live. Without nodes, the name is removed. The name of a node
+   * needs no record. It calls {@link #withSockets}.
+   *
+   * @throws IllegalArgumentException if a node does not exist, or has this name
+   */
+  public void dns(String name, Duration timeToLive, String... nodes) {
+    sockets.enabled().dns(name, timeToLive, List.of(nodes));
+  }
+
+  /**
+   * Lets {@code executeBlocking} and worker verticles run. Each piece of blocking code runs as one
+   * task of its node and takes no virtual time. It can reach the real machine, and must not wait for
+   * anything in this world. It calls {@link #withSockets}.
+   */
+  public void allowBlockingCode() {
+    sockets.allowBlockingCode();
+  }
+
+  /**
+   * The last 10,000 HTTP requests and answers up to now. It also works after {@link #close}.
+   *
+   * @throws UnsupportedOperationException without the module {@code understudy-sockets}
+   */
+  public HttpDiagram http() {
+    return sockets.layer(Refusal::sockets).diagram();
   }
 
   /** The seed of this world. */
@@ -139,11 +189,11 @@ public final class World implements AutoCloseable {
   }
 
   /**
-   * Equal in two runs if the same event loops ran at the same times. It does not cover what the
-   * tasks did, such as the bodies of their messages.
+   * Equal in two runs if the same event loops ran at the same times and wrote the same bytes to
+   * sockets. It does not cover what else the tasks did, such as the bodies of their messages.
    */
   public long fingerprint() {
-    return turning.fingerprint();
+    return turning.fingerprint() ^ sockets.fingerprint();
   }
 
   /** Calls the listener for every lost message. It replaces an earlier listener. */
@@ -317,7 +367,7 @@ public final class World implements AutoCloseable {
   /**
    * New contexts are placed on the loop of the running task, unless another place was requested.
    */
-  private TurnedLoop placement() {
+  TurnedLoop placement() {
     TurnedLoop current = turning.current();
     return target != null ? target : current != null ? current : outside;
   }
@@ -346,12 +396,24 @@ public final class World implements AutoCloseable {
       }
       loop.crash();
       interceptor.crashed(loop.name);
-      VertxInternals.silence(loop);
+      silence(loop);
     }
   }
 
+  private void silence(TurnedLoop dead) {
+    if (!sockets.isEnabled()) {
+      VertxInternals.silence(dead);
+      return;
+    }
+    // Not as its own task, or the handlers of its connections would run; but with its own tables.
+    turning.as(null, () -> placedOn(dead, () -> {
+      VertxInternals.silence(dead);
+      return null;
+    }));
+  }
+
   TurnedLoop replaceLoop(TurnedLoop dead) {
-    TurnedLoop fresh = new TurnedLoop(this, dead.name, dead.number);
+    TurnedLoop fresh = new TurnedLoop(this, dead.name, dead.number, dead.restarts + 1);
     fresh.clock.continueFrom(dead.clock);
     turning.replace(dead, fresh);
     return fresh;
@@ -384,12 +446,12 @@ public final class World implements AutoCloseable {
   }
 
   private TurnedLoop addLoop(String name) {
-    TurnedLoop loop = new TurnedLoop(this, name, turning.loops().size());
+    TurnedLoop loop = new TurnedLoop(this, name, turning.loops().size(), 0);
     turning.loops().add(loop);
     return loop;
   }
 
-  private void fail(Throwable thrown) {
+  void fail(Throwable thrown) {
     if (failure == null) {
       failure = thrown;
     }

@@ -21,7 +21,7 @@
  *   <li>A crashed node runs no code. Other nodes get no answer from it, and no error either.
  *   <li>A paused node runs nothing until it is resumed; then it handles everything that was
  *       waiting.
- *   <li>Code that needs a real thread, socket or file gets an exception that says what to do
+ *   <li>Code that needs what a world does not have gets an exception that says what to do
  *       instead.
  * </ol>
  *
@@ -43,8 +43,8 @@
  *       undeploy} of one never completes.
  * </ul>
  *
- * <p><b>Left out.</b> Real sockets and HTTP between nodes, worker verticles, and {@code
- * Future.timeout} on a future without a context: a world refuses them. It also refuses a
+ * <p><b>Left out.</b> Sockets, files and worker verticles need the module {@code
+ * understudy-sockets}. A world refuses {@code Future.timeout} on a future without a context, and a
  * virtual-thread verticle, unless another verticle deploys it: then it gets a real thread, and the
  * run fails as soon as that thread reaches into an event loop of the world.
  */

@@ -35,6 +35,9 @@ class VertxInternalsTest {
     HTTP_LISTEN(vertx -> vertx.createHttpServer().requestHandler(r -> {}).listen(0), "sockets"),
     HTTP_REQUEST(
         vertx -> vertx.createHttpClient().request(HttpMethod.GET, 80, "127.0.0.1", "/"), "sockets"),
+    HOST_NAME(
+        vertx -> vertx.createHttpClient().request(HttpMethod.GET, 80, "localhost", "/"),
+        "understudy-sockets"),
     DATAGRAM(vertx -> vertx.createDatagramSocket().listen(0, "127.0.0.1"), "sockets"),
     DNS(vertx -> vertx.createDnsClient(53, "127.0.0.1").lookup("example.org"), "sockets"),
     REAL_TIMER(vertx -> Future.future(answer -> {}).timeout(2, TimeUnit.SECONDS), "Future.timeout"),

@@ -40,6 +40,26 @@ public final class Findings implements Rendered {
     this.shrinker = shrinker;
   }
 
+  /**
+   * The findings of a search of another module.
+   *
+   * @param bounds what its runs have tried, in sentences
+   * @param violations one for each run that failed
+   * @param shrinker gives the run to show; it is called only if a run failed
+   */
+  public static Findings of(
+      int runs,
+      List<String> promises,
+      List<String> bounds,
+      List<Violation> violations,
+      Supplier<StorylineRun.Broken> shrinker) {
+    return new Findings(runs, promises, bounds, violations, () -> {
+      StorylineRun.Broken run = shrinker.get();
+      return new BrokenRun(
+          String.join("\n", run.story()), run.violation(), run.trace(), run.end(), true);
+    });
+  }
+
   /** The number of seeds that were played. */
   public int runs() {
     return runs;
@@ -115,6 +135,9 @@ public final class Findings implements Rendered {
   }
 
   private Rendered rendered() {
+    if (!violations.isEmpty() && shrunk().end().nodes().isEmpty()) {
+      return Display.all(report(), diagram());
+    }
     return violations.isEmpty()
         ? Display.all(summary())
         : Display.all(

@@ -29,7 +29,7 @@ public record Violation(String invariant, String words, Duration at) {
    * Creates a violation from an exception of a run. Code of a notebook that no longer compiles
    * breaks no promise: its exception is thrown on, so that the notebook explains it.
    */
-  static Violation of(Throwable thrown, Duration at) {
+  public static Violation of(Throwable thrown, Duration at) {
     for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
       if (cause instanceof InvariantBroken broken) {
         return new Violation(nameOf(broken.invariant()), broken.getMessage(), at);

@@ -48,7 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ArchitectureTest {
   /** Stands before the concepts and knows none of them. */
   private static final List<String> INFRASTRUCTURE = List.of(
-      "sim", "storage", "http", "launch", "cluster", "display", "checker", "chaos", "explorer");
+      "sim", "storage", "http", "launch", "cluster", "display", "checker", "chaos", "sockets", "explorer");
 
   /** Uses all the others, or shows them. */
   private static final List<String> FRONT = List.of(
@@ -141,8 +141,8 @@ class ArchitectureTest {
 
   private static final ArchRule NETTY = classes()
       .that(describe(
-          "are outside sim, and not FrameLimit or HostNames",
-          type -> !module(type).equals("sim")
+          "are outside sim and sockets, and not FrameLimit or HostNames",
+          type -> !List.of("sim", "sockets").contains(module(type))
               && !outermost(type).equals("dev.understudy.distributed.FrameLimit")
               && !outermost(type).equals(HOST_NAMES)))
       .should(never(depend("on Netty", Pattern.compile("io\\.netty\\..*"))))
@@ -172,7 +172,7 @@ class ArchitectureTest {
   }
 
   @Test
-  @DisplayName("Two classes know the inside of Vert.x, one module and two classes know Netty")
+  @DisplayName("Two classes know the inside of Vert.x, two modules and two classes know Netty")
   void internals() {
     INTERNALS.check(MAIN);
     NETTY.check(MAIN);

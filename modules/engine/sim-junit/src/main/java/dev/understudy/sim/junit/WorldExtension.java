@@ -1,7 +1,11 @@
 package dev.understudy.sim.junit;
 
+import dev.understudy.sim.HttpDiagram;
 import dev.understudy.sim.World;
 import io.vertx.core.eventbus.DeliveryContext;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -23,6 +27,7 @@ import org.opentest4j.TestAbortedException;
 /** Gives each run of a {@link WorldTest} its world, and adds the seed to its failure. */
 final class WorldExtension implements TestTemplateInvocationContextProvider {
   private static final String PROPERTY = "understudy.seed";
+  private static final String DIAGRAMS = "understudy.diagrams";
   private static final int MOST_MESSAGES = 12;
 
   @Override
@@ -107,6 +112,7 @@ final class WorldExtension implements TestTemplateInvocationContextProvider {
     private final Fingerprint fingerprint;
     private final Deque<String> lastMessages = new ArrayDeque<>();
     private World world;
+    private boolean hasSockets;
 
     OneWorld(long seed, Fingerprint fingerprint) {
       this.seed = seed;
@@ -122,9 +128,39 @@ final class WorldExtension implements TestTemplateInvocationContextProvider {
     public World resolveParameter(ParameterContext parameter, ExtensionContext context) {
       if (world == null) {
         world = World.fromSeed(seed);
+        hasSockets = enableSockets(world);
         world.vertx().eventBus().addInboundInterceptor(this::remember);
       }
       return world;
+    }
+
+    /** From the start, so that the first line of a verticle already sees virtual time. */
+    private static boolean enableSockets(World world) {
+      try {
+        world.withSockets();
+        return true;
+      } catch (UnsupportedOperationException refused) {
+        return false; // the first socket repeats the refusal
+      }
+    }
+
+    /** The last requests and answers, and the file in which they are drawn. */
+    private String http(ExtensionContext context) {
+      HttpDiagram diagram = hasSockets ? world.http() : null;
+      if (diagram == null || diagram.isEmpty()) {
+        return "";
+      }
+      String name = context.getRequiredTestClass().getSimpleName() + "."
+          + context.getRequiredTestMethod().getName() + "-seed-" + seed + ".svg";
+      Path file = Path.of(context.getConfigurationParameter(DIAGRAMS).orElse("target/diagrams"), name)
+          .toAbsolutePath();
+      String text = "\nthe last HTTP events:\n" + diagram.last(MOST_MESSAGES);
+      try {
+        Files.createDirectories(file.getParent());
+        return text + "\ndiagram: " + Files.writeString(file, diagram.svg()).toUri();
+      } catch (IOException failed) {
+        return text + "\nno diagram (" + failed + "): name another folder with -D" + DIAGRAMS;
+      }
     }
 
     private void remember(DeliveryContext<Object> delivery) {
@@ -156,7 +192,7 @@ final class WorldExtension implements TestTemplateInvocationContextProvider {
       String last = lastMessages.isEmpty()
           ? ""
           : "\nthe last messages that arrived:\n" + String.join("\n", lastMessages);
-      throw new AssertionError(failure.getMessage() + replay + last, failure);
+      throw new AssertionError(failure.getMessage() + replay + last + http(context), failure);
     }
 
     @Override

@@ -17,6 +17,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * as the test. It is closed after them.
  *
  * <p>A failure names its seed; {@code -Dunderstudy.seed=17} runs only seed 17.
+ *
+ * <p>With the module {@code understudy-sockets}, the world has sockets from its start, and a failure
+ * draws its HTTP requests and answers into {@code target/diagrams}. {@code -Dunderstudy.diagrams}
+ * names another folder.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)

@@ -15,6 +15,7 @@ public final class LabJava {
     JavaCommand own = JavaCommand.ofThisJvm();
     List<String> flags = new ArrayList<>(own.flags());
     flags.add("-XX:-UsePerfData"); // would be a file outside the project
+    flags.add("-XX:+EnableDynamicAgentLoading"); // or a world with sockets causes a warning
     flags.add("-Djava.io.tmpdir=" + project.privateFolder("tmp"));
     return new JavaCommand(own.java(), own.classPath(), flags);
   }

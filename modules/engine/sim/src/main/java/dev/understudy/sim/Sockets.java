@@ -1,0 +1,134 @@
+package dev.understudy.sim;
+
+import io.netty.channel.EventLoop;
+import io.vertx.core.file.FileSystem;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.function.Supplier;
+
+/** A world's side of its {@link SocketLayer}: it creates the layer on first use, or refuses. */
+final class Sockets implements SocketLayer.Platform {
+  private static final Optional<SocketLayer.Provider> PROVIDER =
+      ServiceLoader.load(SocketLayer.Provider.class, Sockets.class.getClassLoader())
+          .findFirst();
+
+  private final World world;
+  private final TurnedLoop wire;
+  private SocketLayer layer; // null until it is needed
+  private boolean isEnabled;
+  private boolean allowsBlockingCode;
+
+  Sockets(World world, TurnedLoop wire) {
+    this.world = world;
+    this.wire = wire;
+  }
+
+  /** The layer, for what needs no agent. Without the module it throws the refusal. */
+  SocketLayer layer(Supplier<RuntimeException> refusal) {
+    if (layer == null) {
+      layer = PROVIDER.orElseThrow(refusal).create(this);
+    }
+    return layer;
+  }
+
+  /** The layer, with the agent attached. From now on tasks see virtual clocks and seeded chance. */
+  SocketLayer enabled() {
+    if (!isEnabled) {
+      PROVIDER.orElseThrow(Refusal::sockets).attachAgent();
+      layer(Refusal::sockets);
+      isEnabled = true;
+    }
+    return layer;
+  }
+
+  /** Like {@link #enabled}, but leaves a refusal to the first socket. */
+  boolean enableIfPossible() {
+    try {
+      return PROVIDER.isPresent() && enabled() != null;
+    } catch (UnsupportedOperationException noAgent) {
+      return false;
+    }
+  }
+
+  /** The layer if it is enabled, else null. */
+  SocketLayer ifEnabled() {
+    return isEnabled ? layer : null;
+  }
+
+  boolean isEnabled() {
+    return isEnabled;
+  }
+
+  void onNewClient() {
+    if (enableIfPossible()) {
+      layer.onNewClient();
+    }
+  }
+
+  void on(SimulatedNode node, SocketLayer.NodeEvent event) {
+    if (isEnabled) {
+      layer.on(node, event);
+    }
+  }
+
+  void allowBlockingCode() {
+    enabled();
+    allowsBlockingCode = true;
+  }
+
+  /** Without the module, the file resolver and the worker pools refuse. */
+  FileSystem guard(FileSystem files) {
+    return PROVIDER.map(module -> module.readOnly(files)).orElse(files);
+  }
+
+  long fingerprint() {
+    return isEnabled ? layer.fingerprint() : 0;
+  }
+
+  @Override
+  public World world() {
+    return world;
+  }
+
+  @Override
+  public Instant wallTime() {
+    TurnedLoop loop = world.placement();
+    return world.isNode(loop)
+        ? world.node(loop.name).wallClock().instant()
+        : SimulatedNode.EPOCH.plus(world.now());
+  }
+
+  @Override
+  public boolean isLost(SimulatedNode node) {
+    return node.isLost();
+  }
+
+  @Override
+  public EventLoop caller() {
+    return world.placement();
+  }
+
+  @Override
+  public String nameOf(EventLoop loop) {
+    return ((TurnedLoop) loop).name;
+  }
+
+  @Override
+  public Runnable later(long delayNanos, Runnable action) {
+    world.checkThread(wire);
+    World.Timer timer = world.later(wire, delayNanos, () -> {
+      try {
+        action.run();
+      } catch (RuntimeException | Error thrown) {
+        world.fail(thrown); // Netty would keep it in the timer's future, which nobody reads
+      }
+    });
+    return timer::cancel;
+  }
+
+  @Override
+  public boolean allowsBlockingCode() {
+    return allowsBlockingCode;
+  }
+}

@@ -1,0 +1,132 @@
+package dev.understudy.sockets;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.instrument.ClassFileTransformer;
+import java.lang.instrument.Instrumentation;
+import java.lang.instrument.UnmodifiableClassException;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.security.ProtectionDomain;
+import java.util.List;
+import net.bytebuddy.agent.ByteBuddyAgent;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Type;
+
+/**
+ * Applies the {@link Redirection} to the classes of this JVM, loaded and future ones. It leaves the
+ * JDK alone, and the tools that run a test: they need the real clock even in a task of a world.
+ */
+final class Agent implements ClassFileTransformer {
+  private static final List<String> TOOLS = List.of(
+      "dev/understudy/",
+      "org/objectweb/asm/",
+      "net/bytebuddy/",
+      "org/junit/",
+      "org/mockito/",
+      "org/jacoco/",
+      "org/apache/maven/",
+      "org/gradle/",
+      "com/intellij/",
+      "org/slf4j/",
+      "ch/qos/logback/",
+      "org/apache/logging/",
+      "zmq/",
+      "org/zeromq/",
+      "io/github/spencerpark/",
+      "org/dflib/jjava/",
+      "jdk/",
+      "com/sun/");
+
+  /** A JVM has one agent, which attaches when this class is first used. */
+  private static final class Once {
+    static final RuntimeException FAILURE = tryToAttach(); // null if it has attached
+  }
+
+  private Agent() {}
+
+  /**
+   * Attaches the agent, unless that has been done.
+   *
+   * @throws UnsupportedOperationException if the JVM does not allow it
+   */
+  static void attach() {
+    if (Once.FAILURE != null) {
+      throw new UnsupportedOperationException(
+          "a simulated world has no sockets in this JVM, because the agent that makes their runs"
+              + " repeatable cannot attach. Add this option to the JVM (in Maven, to the argLine of"
+              + " Surefire):\n  -javaagent:" + agentJar(),
+          Once.FAILURE);
+    }
+  }
+
+  private static RuntimeException tryToAttach() {
+    Instrumentation jvm;
+    try {
+      jvm = ByteBuddyAgent.install();
+    } catch (IllegalStateException refused) {
+      return refused;
+    }
+    jvm.addTransformer(new Agent(), true);
+    for (Class<?> type : jvm.getAllLoadedClasses()) {
+      if (jvm.isModifiableClass(type) && mayChange(type)) {
+        retransform(jvm, type);
+      }
+    }
+    return null;
+  }
+
+  /** Reading a class file is much cheaper than letting the JVM redefine the class. */
+  private static boolean mayChange(Class<?> type) {
+    String name = Type.getInternalName(type);
+    if (!covers(type.getClassLoader(), name)) {
+      return false;
+    }
+    try (InputStream file = type.getResourceAsStream("/" + name + ".class")) {
+      return file == null || Redirection.appliesTo(new ClassReader(file));
+    } catch (IOException | IllegalArgumentException unreadable) {
+      return true;
+    }
+  }
+
+  private static void retransform(Instrumentation jvm, Class<?> type) {
+    try {
+      jvm.retransformClasses(type);
+    } catch (UnmodifiableClassException | LinkageError | InternalError unlinkable) {
+      System.getLogger(Agent.class.getName())
+          .log(System.Logger.Level.WARNING, type + " keeps the machine's clock: " + unlinkable);
+    }
+  }
+
+  @Override
+  public byte[] transform(
+      ClassLoader loader, String name, Class<?> redefined, ProtectionDomain domain, byte[] bytes) {
+    if (name == null || !covers(loader, name)) {
+      return null;
+    }
+    ClassReader reader = new ClassReader(bytes);
+    return Redirection.appliesTo(reader) ? Redirection.apply(reader) : null;
+  }
+
+  /** A class can call {@link Ambient} only if its loader descends from ours. */
+  private static boolean covers(ClassLoader loader, String name) {
+    ClassLoader ancestor = loader;
+    while (ancestor != null && ancestor != Agent.class.getClassLoader()) {
+      ancestor = ancestor.getParent();
+    }
+    return ancestor != null && TOOLS.stream().noneMatch(name::startsWith);
+  }
+
+  private static String agentJar() {
+    try {
+      return Path.of(ByteBuddyAgent.class
+              .getProtectionDomain()
+              .getCodeSource()
+              .getLocation()
+              .toURI())
+          .toString();
+    } catch (URISyntaxException malformed) {
+      return "<the path of byte-buddy-agent.jar>";
+    }
+  }
+}

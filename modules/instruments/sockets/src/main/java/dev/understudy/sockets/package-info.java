@@ -1,0 +1,28 @@
+/**
+ * Start here: {@link Socket}, {@link Sender} and {@link Host}. They are the TCP of a simulated
+ * world, on which unchanged Vert.x servers and clients run in virtual time.
+ *
+ * <p>With this module on the class path a {@link dev.understudy.sim.World} has sockets; a test
+ * needs no class of this package. {@link WorldChaos} searches for faults that break a promise.
+ *
+ * <p><b>Idea.</b> Each node is a host whose kernel keeps working while its process is paused or
+ * killed. The network decides the fate of each segment. A lost segment stalls its stream until a
+ * retransmission gets through, so a partition delays a request and does not lose it. {@link
+ * StreamChannel} presents a socket to Netty, and everything above it is the real Vert.x.
+ *
+ * <p>Vert.x reads the machine's clock for keep-alive, and draws random numbers for WebSockets.
+ * {@link Agent} redirects such calls to {@link Ambient}, which answers for the running node.
+ *
+ * <p><b>Promises.</b>
+ *
+ * <ol>
+ *   <li>Bytes arrive once and in order, or the connection breaks.
+ *   <li>A killed process refuses connections, a lost machine is silent, and a partition stalls.
+ *   <li>The same seed gives the same bytes at the same times. Under TLS that holds for the plain text.
+ *   <li>Outside the tasks of a world, clocks and random numbers are those of the JDK.
+ * </ol>
+ *
+ * <p><b>Left out.</b> UDP, domain sockets, half-close, TCP keep-alive, bandwidth, the accept backlog,
+ * and writing files.
+ */
+package dev.understudy.sockets;

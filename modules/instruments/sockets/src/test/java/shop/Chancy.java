@@ -1,0 +1,68 @@
+package shop;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.Date;
+import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
+
+/** A user's code that asks the machine. It has its own package, because the agent leaves ours alone. */
+public final class Chancy {
+  private static final SecureRandom SECRETS = new SecureRandom();
+
+  private Chancy() {}
+
+  /** The time, read in several ways. */
+  @SuppressWarnings({"JavaUtilDate", "JavaTimeDefaultTimeZone"})
+  public static List<Instant> times() {
+    Supplier<Instant> reference = Instant::now;
+    return List.of(
+        Instant.now(),
+        reference.get(),
+        Clock.system(ZoneOffset.UTC).instant(),
+        OffsetDateTime.now().toInstant(),
+        OffsetDateTime.now(ZoneOffset.UTC).toInstant(),
+        new Date().toInstant());
+  }
+
+  /** Random values, drawn in several ways. */
+  public static List<Object> draws() {
+    Random local = ThreadLocalRandom.current();
+    return List.of(
+        UUID.randomUUID(),
+        Math.random(),
+        new Random().nextLong(),
+        local.nextLong(),
+        ThreadLocalRandom.current().nextDouble(1, 2),
+        SECRETS.nextLong());
+  }
+
+  /** The first number of a generator with a seed of its own. */
+  public static long seeded() {
+    return new Random(7).nextLong();
+  }
+
+  /** The address of a name, looked up in two ways. */
+  public static List<String> lookUp(String name) throws IOException {
+    return List.of(
+        InetAddress.getByName(name).getHostAddress(),
+        new InetSocketAddress(name, 80).getAddress().getHostAddress());
+  }
+
+  /** Opens a real port on loopback, and closes it. */
+  public static boolean listen() throws IOException {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return socket.isBound();
+    }
+  }
+}
