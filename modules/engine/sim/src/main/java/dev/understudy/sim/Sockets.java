@@ -9,9 +9,9 @@ import java.util.function.Supplier;
 
 /** A world's side of its {@link SocketLayer}: it creates the layer on first use, or refuses. */
 final class Sockets implements SocketLayer.Platform {
-  private static final Optional<SocketLayer.Provider> PROVIDER =
-      ServiceLoader.load(SocketLayer.Provider.class, Sockets.class.getClassLoader())
-          .findFirst();
+  private static final Optional<SocketLayer.Provider> PROVIDER = ServiceLoader.load(
+          SocketLayer.Provider.class, Sockets.class.getClassLoader())
+      .findFirst();
 
   private final World world;
   private final TurnedLoop wire;

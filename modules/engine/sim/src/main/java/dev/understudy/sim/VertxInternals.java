@@ -167,7 +167,8 @@ final class VertxInternals {
    * The public builder reaches the bootstrap through its metrics factory, and metrics are told of
    * every registered address, of every handler that is about to get a message, and of new clients.
    */
-  private record Hooks(AddressBook addresses, Gate gate, Sockets sockets) implements VertxMetricsFactory {
+  private record Hooks(AddressBook addresses, Gate gate, Sockets sockets)
+      implements VertxMetricsFactory {
     @Override
     public void init(VertxBootstrap bootstrap) {
       bootstrap.executorServiceFactory((threads, size, most) -> new Pool(sockets));

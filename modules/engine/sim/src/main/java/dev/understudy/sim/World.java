@@ -406,10 +406,12 @@ public final class World implements AutoCloseable {
       return;
     }
     // Not as its own task, or the handlers of its connections would run; but with its own tables.
-    turning.as(null, () -> placedOn(dead, () -> {
-      VertxInternals.silence(dead);
-      return null;
-    }));
+    turning.as(
+        null,
+        () -> placedOn(dead, () -> {
+          VertxInternals.silence(dead);
+          return null;
+        }));
   }
 
   TurnedLoop replaceLoop(TurnedLoop dead) {

@@ -77,7 +77,8 @@ final class Drawing implements HttpDiagram, Rendered {
   }
 
   private SpaceTimeDiagram diagram() {
-    DiagramOptions options = DiagramOptions.titled("HTTP requests and answers, seed " + trace.seed());
+    DiagramOptions options =
+        DiagramOptions.titled("HTTP requests and answers, seed " + trace.seed());
     if (choice != null) {
       return choice.apply(Display.diagram(trace, options));
     }

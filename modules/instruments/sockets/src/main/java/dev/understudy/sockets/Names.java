@@ -38,7 +38,8 @@ final class Names {
           + " of a node, localhost or an address, such as shop.example");
     }
     List<Host> targets = nodes.stream()
-        .map(node -> hosts.named(node).orElseThrow(() -> new IllegalArgumentException(noNode(node))))
+        .map(
+            node -> hosts.named(node).orElseThrow(() -> new IllegalArgumentException(noNode(node))))
         .toList();
     if (targets.isEmpty()) {
       records.remove(key(name));

@@ -62,13 +62,12 @@ record Outage(Mishap mishap, Target target, long atMillis, long lastingMillis) {
   }
 
   String words() {
-    String verb =
-        switch (mishap) {
-          case KILL -> " is killed, and restarts after ";
-          case CRASH -> " loses power, and restarts after ";
-          case PAUSE -> " pauses for ";
-          case PARTITION -> " is cut off for ";
-        };
+    String verb = switch (mishap) {
+      case KILL -> " is killed, and restarts after ";
+      case CRASH -> " loses power, and restarts after ";
+      case PAUSE -> " pauses for ";
+      case PARTITION -> " is cut off for ";
+    };
     return target.node() + verb + lastingMillis + " ms";
   }
 }

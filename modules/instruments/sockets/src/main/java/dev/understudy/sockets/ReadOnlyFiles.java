@@ -62,7 +62,8 @@ final class ReadOnlyFiles {
     if (options.isDeleteOnClose()) {
       return false;
     }
-    boolean changesFile = options.isTruncateExisting() || options.isCreateNew() || options.isAppend();
+    boolean changesFile =
+        options.isTruncateExisting() || options.isCreateNew() || options.isAppend();
     return !options.isWrite()
         || (options.isRead() && !changesFile && files.existsBlocking((String) arguments[0]));
   }

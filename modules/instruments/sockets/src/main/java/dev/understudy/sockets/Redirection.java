@@ -44,9 +44,8 @@ final class Redirection extends MethodVisitor {
         "java/lang/ref/Cleaner.register\\(.*",
         "io/netty/util/concurrent/Ticker.systemTicker\\(.*",
         "io/vertx/core/DeploymentOptions.getThreadingModel\\(.*"),
-    DRAW(
-        "java/(util/Random|util/concurrent/ThreadLocalRandom|security/SecureRandom)"
-            + ".(next[A-Z]\\w+|ints|longs|doubles)\\([^L)]*\\).*"),
+    DRAW("java/(util/Random|util/concurrent/ThreadLocalRandom|security/SecureRandom)"
+        + ".(next[A-Z]\\w+|ints|longs|doubles)\\([^L)]*\\).*"),
     ADD_CLOCK("java/time/(Local|Zoned|Offset)\\w+.now\\(\\).*"),
     ZONE_TO_CLOCK("java/time/(Local|Zoned|Offset)\\w+.now\\(Ljava/time/ZoneId;\\).*"),
     ADD_SEED("java/util/(Random|SplittableRandom).<init>\\(\\)V"),
@@ -76,7 +75,8 @@ final class Redirection extends MethodVisitor {
         return null;
       }
       // Netty's pools and leak detector draw by the state of the whole JVM, and not of one world.
-      boolean keepsChance = caller.startsWith("io/netty/") && !caller.startsWith("io/netty/handler/");
+      boolean keepsChance =
+          caller.startsWith("io/netty/") && !caller.startsWith("io/netty/handler/");
       String call = owner + "." + name + type;
       for (Rule rule : keepsChance ? EnumSet.range(RESOLVE, REFUSE) : EnumSet.allOf(Rule.class)) {
         if (rule.calls.matcher(call).matches()) {
@@ -102,7 +102,8 @@ final class Redirection extends MethodVisitor {
     char[] buffer = new char[file.getMaxStringLength()];
     for (int i = 1; i < file.getItemCount(); i++) {
       int item = file.getItem(i);
-      if (item > 0 && (file.readByte(item - 1) & ~1) == METHOD_REFERENCE) { // or 11, of an interface
+      if (item > 0
+          && (file.readByte(item - 1) & ~1) == METHOD_REFERENCE) { // or 11, of an interface
         int signature = file.getItem(file.readUnsignedShort(item + 2));
         String name = file.readUTF8(signature, buffer);
         String type = file.readUTF8(signature + 2, buffer);
@@ -135,7 +136,8 @@ final class Redirection extends MethodVisitor {
   }
 
   @Override
-  public void visitMethodInsn(int code, String owner, String name, String type, boolean onInterface) {
+  public void visitMethodInsn(
+      int code, String owner, String name, String type, boolean onInterface) {
     Rule rule = Rule.of(caller, owner, name, type);
     boolean isSuperCall = code == Opcodes.INVOKESPECIAL && !name.equals("<init>");
     if (name.equals("newKeySet") && HASH_ORDERED.contains(caller)) {
@@ -206,7 +208,9 @@ final class Redirection extends MethodVisitor {
   }
 
   private String ordered(String type) {
-    return HASH_ORDERED.contains(caller) ? type.replace("java/util/Hash", "java/util/LinkedHash") : type;
+    return HASH_ORDERED.contains(caller)
+        ? type.replace("java/util/Hash", "java/util/LinkedHash")
+        : type;
   }
 
   private void ambient(String name, String type) {

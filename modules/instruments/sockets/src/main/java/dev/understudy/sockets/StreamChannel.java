@@ -91,7 +91,8 @@ final class StreamChannel extends AbstractChannel {
   private void failConnect(IOException cause) {
     if (socket != null) {
       String reason = cause.getMessage().contains("refused") ? "refused" : "timed out";
-      hosts.log.failedToConnect(connectBeganNanos, socket.host.name, socket.peerHost().name, reason);
+      hosts.log.failedToConnect(
+          connectBeganNanos, socket.host.name, socket.peerHost().name, reason);
     }
     connecting.tryFailure(cause);
     unsafe().close(voidPromise());

@@ -12,7 +12,8 @@ import java.util.Queue;
  * head of a request or answer is written, and when it is read or lost.
  */
 final class Tap {
-  private static final int TLS_HANDSHAKE = 0x1603; // the first bytes of such a record (RFC 8446 §5.1)
+  private static final int TLS_HANDSHAKE =
+      0x1603; // the first bytes of such a record (RFC 8446 §5.1)
 
   private record Head(Sent sent, long offset) {}
 

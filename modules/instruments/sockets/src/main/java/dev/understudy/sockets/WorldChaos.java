@@ -143,7 +143,8 @@ public final class WorldChaos<S> {
     record Failed(long seed, Violation violation) {}
     List<Failed> failed = LongStream.rangeClosed(1, seeds)
         .boxed()
-        .flatMap(seed -> play(seed, draw(seed)).map(run -> new Failed(seed, run.violation())).stream())
+        .flatMap(
+            seed -> play(seed, draw(seed)).map(run -> new Failed(seed, run.violation())).stream())
         .toList();
     return Findings.of(
         seeds,
@@ -164,7 +165,10 @@ public final class WorldChaos<S> {
       long atMillis = random.nextLong(length.toMillis());
       long longest = (length.toMillis() - atMillis) / (random.nextBoolean() ? 1 : 20);
       Outage next = new Outage(
-          random.pick(mishaps), random.pick(targets), atMillis, 1 + random.nextLong(Math.max(1, longest)));
+          random.pick(mishaps),
+          random.pick(targets),
+          atMillis,
+          1 + random.nextLong(Math.max(1, longest)));
       if (outages.stream().noneMatch(next::overlaps)) {
         outages.add(next);
       }
@@ -182,13 +186,15 @@ public final class WorldChaos<S> {
     Violation broken = play(seed, all).orElseThrow(WorldChaos::notRepeatable).violation();
     List<Outage> few = new Shrinker<Outage>(
             Outage::shorter,
-            fewer -> play(seed, fewer).filter(run -> run.violation().isLike(broken)).isPresent(),
+            fewer ->
+                play(seed, fewer).filter(run -> run.violation().isLike(broken)).isPresent(),
             MAX_SHRINKING_RUNS)
         .shrink(all);
     Broken run = play(seed, few).orElseThrow(WorldChaos::notRepeatable);
     List<String> story = new ArrayList<>(run.story());
-    String shrunk =
-        few.size() < all.size() ? ", shrunk to " + few.size() + " of its " + all.size() + " faults" : "";
+    String shrunk = few.size() < all.size()
+        ? ", shrunk to " + few.size() + " of its " + all.size() + " faults"
+        : "";
     story.add(0, "Seed " + seed + (few.isEmpty() ? " needs no fault." : shrunk + ":"));
     return new Broken(run.violation(), story, run.trace(), run.end(), run.thrown());
   }

@@ -51,8 +51,8 @@ final class WorldRun<S> {
 
   private void checkExists(String node) {
     if (world.nodes().stream().noneMatch(each -> each.name().equals(node))) {
-      throw new IllegalArgumentException("the set-up has no node '" + node
-          + "': give faults(...) some of " + world.nodes());
+      throw new IllegalArgumentException(
+          "the set-up has no node '" + node + "': give faults(...) some of " + world.nodes());
     }
   }
 

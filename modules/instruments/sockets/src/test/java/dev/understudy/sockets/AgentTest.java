@@ -36,7 +36,8 @@ class AgentTest {
     world.node("rome").skew(ofSeconds(5));
     List<Instant> times = in(world, "rome", vertx -> Chancy.times());
     assertThat(times).containsOnly(EPOCH.plusSeconds(3605));
-    assertThat(Chancy.times()).allMatch(time -> Duration.between(time, Instant.now()).abs().toHours() == 0);
+    assertThat(Chancy.times())
+        .allMatch(time -> Duration.between(time, Instant.now()).abs().toHours() == 0);
   }
 
   @Test
@@ -48,13 +49,15 @@ class AgentTest {
 
   private static List<Object> draws(long seed) {
     try (World world = World.fromSeed(seed).withSockets()) {
-      assertThat(Stage.<Long>in(world, "rome", vertx -> Chancy.seeded())).isEqualTo(Chancy.seeded());
+      assertThat(Stage.<Long>in(world, "rome", vertx -> Chancy.seeded()))
+          .isEqualTo(Chancy.seeded());
       return in(world, "rome", vertx -> Chancy.draws());
     }
   }
 
   @Test
-  @DisplayName("A world that wants no sockets keeps the JDK's chance, even if the agent is attached")
+  @DisplayName(
+      "A world that wants no sockets keeps the JDK's chance, even if the agent is attached")
   void otherWorlds() {
     List<Object> seeded = draws(1);
     try (World world = World.fromSeed(1)) {
@@ -72,21 +75,25 @@ class AgentTest {
       return Future.succeededFuture();
     });
     world.allowBlockingCode();
-    assertThat(Stage.<Boolean>on(world, "rome", vertx -> vertx.executeBlocking(Chancy::listen))).isTrue();
+    assertThat(Stage.<Boolean>on(world, "rome", vertx -> vertx.executeBlocking(Chancy::listen)))
+        .isTrue();
   }
 
   @WorldTest(seeds = 5)
-  @DisplayName("An undeploy stops child verticles and closes their clients in the order of their start")
+  @DisplayName(
+      "An undeploy stops child verticles and closes their clients in the order of their start")
   void order(World world) {
     List<Integer> stopped = new ArrayList<>();
-    String id = world.node("rome").deploy(context -> Future.all(Stream.of(1, 2, 3, 4, 5, 6)
-        .map(number -> context.owner().deployVerticle(new VerticleBase() {
-          @Override
-          public Future<?> stop() {
-            return Future.succeededFuture(stopped.add(number));
-          }
-        }))
-        .toList()));
+    String id = world
+        .node("rome")
+        .deploy(context -> Future.all(Stream.of(1, 2, 3, 4, 5, 6)
+            .map(number -> context.owner().deployVerticle(new VerticleBase() {
+              @Override
+              public Future<?> stop() {
+                return Future.succeededFuture(stopped.add(number));
+              }
+            }))
+            .toList()));
     world.await(world.vertx().undeploy(id));
     assertThat(stopped).containsExactly(1, 2, 3, 4, 5, 6);
   }
@@ -110,7 +117,10 @@ class AgentTest {
     List<String> command = new ArrayList<>(List.of(options));
     command.add(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of(
-        "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), AgentTest.class.getName()));
+        "-XX:TieredStopAtLevel=1",
+        "-cp",
+        System.getProperty("java.class.path"),
+        AgentTest.class.getName()));
     Process jvm = new ProcessBuilder(command).redirectErrorStream(true).start();
     return String.join("\n", jvm.inputReader().lines().toList());
   }

@@ -45,13 +45,17 @@ class FilesAndWorkersTest {
   void resources(World world) {
     on(world, "rome", vertx -> {
       Router router = Router.router(vertx);
-      router.post().handler(BodyHandler.create()).handler(call -> call.end(call.request().getParam("toy")));
+      router
+          .post()
+          .handler(BodyHandler.create())
+          .handler(call -> call.end(call.request().getParam("toy")));
       router.get().handler(StaticHandler.create());
       return vertx.createHttpServer().requestHandler(router).listen(80);
     });
     assertThat(ask(world, "rome")).contains("<h1>Toys</h1>");
     MultiMap form = MultiMap.caseInsensitiveMultiMap().add("toy", "bear");
-    HttpResponse<Buffer> answer = on(world, "paris", vertx -> WebClient.create(vertx).post("rome", "/").sendForm(form));
+    HttpResponse<Buffer> answer =
+        on(world, "paris", vertx -> WebClient.create(vertx).post("rome", "/").sendForm(form));
     assertThat(answer.bodyAsString()).isEqualTo("bear");
     assertThat(Path.of("file-uploads")).doesNotExist();
   }
@@ -61,9 +65,13 @@ class FilesAndWorkersTest {
   void readOnly(World world) throws IOException {
     String old = Files.writeString(folder.resolve("old"), "bear").toString();
     String fresh = folder.resolve("new").toString();
-    Buffer read = on(world, "rome", vertx -> vertx.fileSystem()
-        .open(old, new OpenOptions())
-        .compose(file -> file.read(Buffer.buffer(), 0, 0, 4).eventually(file::close)));
+    Buffer read = on(
+        world,
+        "rome",
+        vertx -> vertx
+            .fileSystem()
+            .open(old, new OpenOptions())
+            .compose(file -> file.read(Buffer.buffer(), 0, 0, 4).eventually(file::close)));
     assertThat(read.toString()).isEqualTo("bear");
     List<Function<FileSystem, Future<?>>> writes = List.of(
         files -> files.writeFile(fresh, read),
@@ -74,7 +82,9 @@ class FilesAndWorkersTest {
         files -> files.open(fresh, new OpenOptions()),
         files -> files.open(old, new OpenOptions().setTruncateExisting(true)),
         files -> files.open(old, new OpenOptions().setWrite(false).setDeleteOnClose(true)),
-        files -> files.open(old, new OpenOptions()).compose(file -> file.write(read).eventually(file::close)));
+        files -> files
+            .open(old, new OpenOptions())
+            .compose(file -> file.write(read).eventually(file::close)));
     for (Function<FileSystem, Future<?>> write : writes) {
       assertThat(failure(world, "rome", vertx -> write.apply(vertx.fileSystem()).mapEmpty()))
           .contains("only reads files");
@@ -86,10 +96,13 @@ class FilesAndWorkersTest {
   @WorldTest(seeds = 1)
   @DisplayName("Blocking code is refused until the test allows it")
   void refused(World world) {
-    assertThat(failure(world, "rome", vertx -> vertx.executeBlocking(() -> 1))).contains("allowBlockingCode");
+    assertThat(failure(world, "rome", vertx -> vertx.executeBlocking(() -> 1)))
+        .contains("allowBlockingCode");
     Deployable worker = context -> Future.succeededFuture();
-    assertThat(failure(world, "rome", vertx -> vertx.deployVerticle(worker, WORKER))).contains("allowBlockingCode");
-    assertThatThrownBy(() -> world.node("rome").deploy(worker, WORKER)).hasMessageContaining("allowBlockingCode");
+    assertThat(failure(world, "rome", vertx -> vertx.deployVerticle(worker, WORKER)))
+        .contains("allowBlockingCode");
+    assertThatThrownBy(() -> world.node("rome").deploy(worker, WORKER))
+        .hasMessageContaining("allowBlockingCode");
   }
 
   @WorldTest(seeds = 3)
@@ -97,8 +110,11 @@ class FilesAndWorkersTest {
   void blocking(World world) {
     world.allowBlockingCode();
     List<Integer> order = new ArrayList<>();
-    on(world, "rome", vertx -> Future.all(
-        vertx.executeBlocking(() -> order.add(1)), vertx.executeBlocking(() -> order.add(2))));
+    on(
+        world,
+        "rome",
+        vertx -> Future.all(
+            vertx.executeBlocking(() -> order.add(1)), vertx.executeBlocking(() -> order.add(2))));
     in(world, "rome", vertx -> vertx.executeBlocking(() -> order.add(3)));
     world.node("rome").crash();
     world.runUntilIdle();
@@ -110,8 +126,11 @@ class FilesAndWorkersTest {
   void worker(World world) {
     world.allowBlockingCode();
     List<Object> heard = new ArrayList<>();
-    Deployable listener = context ->
-        context.owner().eventBus().consumer("news", news -> heard.add(news.body())).completion();
+    Deployable listener = context -> context
+        .owner()
+        .eventBus()
+        .consumer("news", news -> heard.add(news.body()))
+        .completion();
     on(world, "rome", vertx -> vertx.deployVerticle(listener, WORKER));
     world.node("rome").deploy(context -> answering(context.owner(), "worker").listen(80), WORKER);
     assertThat(ask(world, "rome")).isEqualTo("worker");

@@ -24,12 +24,15 @@ class HostsTest {
     assertThat(ask(world, "oslo")).isEqualTo("oslo");
     assertThat(ask(world, "10.0.0.1")).isEqualTo("oslo");
     assertThat(ask(world, "rome")).contains("refused");
-    assertThat(Stage.<String>on(world, "rome", vertx -> get(vertx, "localhost"))).isEqualTo("rome");
-    assertThat(Stage.<String>on(world, "oslo", vertx -> get(vertx, "127.0.0.1"))).isEqualTo("oslo");
+    assertThat(Stage.<String>on(world, "rome", vertx -> get(vertx, "localhost")))
+        .isEqualTo("rome");
+    assertThat(Stage.<String>on(world, "oslo", vertx -> get(vertx, "127.0.0.1")))
+        .isEqualTo("oslo");
   }
 
   @WorldTest(seeds = 2)
-  @DisplayName("The servers of one node share a port until the last one is closed, even by the test")
+  @DisplayName(
+      "The servers of one node share a port until the last one is closed, even by the test")
   void instances(World world) {
     HttpServer first = on(world, "rome", vertx -> answering(vertx, "a").listen(80));
     HttpServer second = on(world, "rome", vertx -> answering(vertx, "b").listen(80));
@@ -46,7 +49,8 @@ class HostsTest {
   @DisplayName("An undeploy frees the port of its node only")
   void undeploy(World world) {
     serveName(world, "oslo");
-    String id = world.node("rome").deploy(context -> answering(context.owner(), "old").listen(80));
+    String id =
+        world.node("rome").deploy(context -> answering(context.owner(), "old").listen(80));
     world.await(world.vertx().undeploy(id));
     assertThat(ask(world, "rome")).contains("refused");
     assertThat(ask(world, "oslo")).isEqualTo("oslo");
@@ -69,7 +73,8 @@ class HostsTest {
     world.dns("shop.example", ofSeconds(30), "oslo");
     world.runFor(ofSeconds(29));
     assertThat(ask(world, "SHOP.example")).isEqualTo("rome");
-    assertThat(Stage.<String>on(world, "lima", vertx -> get(vertx, "shop.example"))).isEqualTo("oslo");
+    assertThat(Stage.<String>on(world, "lima", vertx -> get(vertx, "shop.example")))
+        .isEqualTo("oslo");
     world.runFor(ofSeconds(1));
     assertThat(ask(world, "shop.example")).isEqualTo("oslo");
     world.dns("shop.example", ofSeconds(30));
@@ -81,9 +86,12 @@ class HostsTest {
   @DisplayName("A record for a missing node, or with a node's own name, is refused")
   void wrongRecords(World world) {
     world.node("rome");
-    assertThatThrownBy(() -> world.dns("shop", ofSeconds(1), "lima")).hasMessageContaining("no node 'lima'");
-    assertThatThrownBy(() -> world.dns("rome", ofSeconds(1), "rome")).hasMessageContaining("cannot move");
-    assertThatThrownBy(() -> world.dns("shop", ofSeconds(-1), "rome")).hasMessageContaining("from 0 up");
+    assertThatThrownBy(() -> world.dns("shop", ofSeconds(1), "lima"))
+        .hasMessageContaining("no node 'lima'");
+    assertThatThrownBy(() -> world.dns("rome", ofSeconds(1), "rome"))
+        .hasMessageContaining("cannot move");
+    assertThatThrownBy(() -> world.dns("shop", ofSeconds(-1), "rome"))
+        .hasMessageContaining("from 0 up");
   }
 
   @WorldTest(seeds = 2)

@@ -48,8 +48,11 @@ class HttpTest {
   @BeforeAll
   static void createKeyStore() throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(
-        Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-keystore", keyStore()));
-    command.addAll(List.of("-genkeypair -keyalg EC -storepass secret -dname CN=rome".split(" ", -1)));
+        Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+        "-keystore",
+        keyStore()));
+    command.addAll(
+        List.of("-genkeypair -keyalg EC -storepass secret -dname CN=rome".split(" ", -1)));
     Process keytool = new ProcessBuilder(command).start();
     assertThat(keytool.waitFor()).isZero();
   }
@@ -64,14 +67,21 @@ class HttpTest {
     Buffer body = noise(world, 1 << 20);
     on(world, "rome", vertx -> {
       Router router = Router.router(vertx);
-      router.post("/echo").handler(BodyHandler.create()).handler(it -> it.end(it.body().buffer()));
+      router
+          .post("/echo")
+          .handler(BodyHandler.create())
+          .handler(it -> it.end(it.body().buffer()));
       return vertx.createHttpServer().requestHandler(router).listen(80);
     });
-    on(world, "oslo", vertx -> vertx.createHttpServer()
-        .requestHandler(HttpProxy.reverseProxy(vertx.createHttpClient()).origin(80, "rome"))
-        .listen(80));
-    HttpResponse<Buffer> answer =
-        on(world, "paris", vertx -> WebClient.create(vertx).post("oslo", "/echo").sendBuffer(body));
+    on(
+        world,
+        "oslo",
+        vertx -> vertx
+            .createHttpServer()
+            .requestHandler(HttpProxy.reverseProxy(vertx.createHttpClient()).origin(80, "rome"))
+            .listen(80));
+    HttpResponse<Buffer> answer = on(
+        world, "paris", vertx -> WebClient.create(vertx).post("oslo", "/echo").sendBuffer(body));
     assertThat(answer.body().getBytes()).isEqualTo(body.getBytes());
   }
 
@@ -82,7 +92,13 @@ class HttpTest {
         .setSsl(true)
         .setUseAlpn(true)
         .setKeyCertOptions(new PfxOptions().setPath(keyStore()).setPassword("secret"));
-    on(world, "rome", vertx -> vertx.createHttpServer(secure).requestHandler(it -> it.response().end("rome")).listen(443));
+    on(
+        world,
+        "rome",
+        vertx -> vertx
+            .createHttpServer(secure)
+            .requestHandler(it -> it.response().end("rome"))
+            .listen(443));
     serveName(world, "rome");
     for (String path : List.of("/1", "/1/tls", "/2", "/2/upgrade", "/2/tls")) {
       HttpVersion version = path.startsWith("/1") ? HttpVersion.HTTP_1_1 : HttpVersion.HTTP_2;
@@ -93,8 +109,12 @@ class HttpTest {
           .setSsl(isSecure)
           .setUseAlpn(isSecure)
           .setTrustAll(true);
-      HttpResponse<Buffer> answer = on(world, "paris", vertx ->
-          WebClient.create(vertx, options).get(isSecure ? 443 : 80, "rome", path).send());
+      HttpResponse<Buffer> answer = on(
+          world,
+          "paris",
+          vertx -> WebClient.create(vertx, options)
+              .get(isSecure ? 443 : 80, "rome", path)
+              .send());
       assertThat(answer.version()).isEqualTo(version);
       assertThat(answer.bodyAsString()).isEqualTo("rome");
       assertThat(world.http().last(6))
@@ -106,12 +126,21 @@ class HttpTest {
   @WorldTest(seeds = 3)
   @DisplayName("The keys and masks of a WebSocket come from the seed")
   void webSocket(World world) {
-    on(world, "rome", vertx -> vertx.createHttpServer()
-        .webSocketHandler(it -> it.textMessageHandler(text -> it.writeTextMessage(text + "!")))
-        .listen(80));
+    on(
+        world,
+        "rome",
+        vertx -> vertx
+            .createHttpServer()
+            .webSocketHandler(it -> it.textMessageHandler(text -> it.writeTextMessage(text + "!")))
+            .listen(80));
     List<String> heard = new ArrayList<>();
-    on(world, "paris", vertx -> vertx.createWebSocketClient().connect(80, "rome", "/")
-        .compose(it -> it.textMessageHandler(heard::add).writeTextMessage("hello")));
+    on(
+        world,
+        "paris",
+        vertx -> vertx
+            .createWebSocketClient()
+            .connect(80, "rome", "/")
+            .compose(it -> it.textMessageHandler(heard::add).writeTextMessage("hello")));
     world.runFor(ofSeconds(1));
     assertThat(heard).containsExactly("hello!");
   }
@@ -138,7 +167,8 @@ class HttpTest {
   }
 
   @WorldTest(seeds = 1)
-  @DisplayName("An idle connection leaves the pool after its keep-alive time, and not by the garbage collector")
+  @DisplayName(
+      "An idle connection leaves the pool after its keep-alive time, and not by the garbage collector")
   void keepAlive(World world) {
     List<Long> closedAt = new ArrayList<>();
     serve(world, "rome", request -> {
@@ -146,7 +176,10 @@ class HttpTest {
       request.response().end();
     });
     WebClientOptions options = new WebClientOptions().setKeepAliveTimeout(20);
-    on(world, "paris", vertx -> WebClient.create(vertx, options).get("rome", "/").send());
+    on(
+        world,
+        "paris",
+        vertx -> WebClient.create(vertx, options).get("rome", "/").send());
     world.await(WebClient.create(world.vertx(), options).get("rome", "/").send());
     System.gc();
     world.runFor(ofMinutes(10));
@@ -158,7 +191,8 @@ class HttpTest {
   void circuitBreaker(World world) {
     CircuitBreakerOptions options =
         new CircuitBreakerOptions().setMaxFailures(3).setFailuresRollingWindow(10_000);
-    CircuitBreaker breaker = in(world, "paris", vertx -> CircuitBreaker.create("toys", vertx, options));
+    CircuitBreaker breaker =
+        in(world, "paris", vertx -> CircuitBreaker.create("toys", vertx, options));
     for (int seconds : List.of(6, 6, 6, 6, 6, 20, 1, 1, 1)) {
       assertThat(breaker.state()).isEqualTo(CircuitBreakerState.CLOSED);
       failure(world, "paris", vertx -> breaker.execute(() -> Future.failedFuture("no answer")));
@@ -172,7 +206,10 @@ class HttpTest {
   void diagram(World world) {
     serveName(world, "rome");
     world.node("rome").pause();
-    failure(world, "paris", vertx -> WebClient.create(vertx).post("rome", "/pay").timeout(500).send());
+    failure(
+        world,
+        "paris",
+        vertx -> WebClient.create(vertx).post("rome", "/pay").timeout(500).send());
     world.runFor(ofSeconds(1));
     world.node("rome").resume();
     world.runFor(ofSeconds(1));

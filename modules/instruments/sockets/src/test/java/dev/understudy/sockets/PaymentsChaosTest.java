@@ -70,9 +70,12 @@ class PaymentsChaosTest {
 
     private void pay(WebClient web, int order) {
       if (order <= 20) {
-        web.post(8080, "shop", "/charges/" + order).timeout(500).send()
+        web.post(8080, "shop", "/charges/" + order)
+            .timeout(500)
+            .send()
             .expecting(HttpResponseExpectation.SC_OK)
-            .onComplete(paid -> vertx.setTimer(100, next -> pay(web, paid.failed() ? order : order + 1)));
+            .onComplete(paid ->
+                vertx.setTimer(100, next -> pay(web, paid.failed() ? order : order + 1)));
       }
     }
   }
@@ -83,7 +86,7 @@ class PaymentsChaosTest {
     world.node("bank").deploy(bank);
     world.node("shop").deploy(new Shop());
     world.node("alice").deploy(new Customer());
-    world.runFor(ofMillis(30));   // the bank is booking the first payment
+    world.runFor(ofMillis(30)); // the bank is booking the first payment
     world.node("shop").kill();
     world.node("shop").deploy(new Shop());
     world.runFor(ofSeconds(1));
@@ -105,11 +108,13 @@ class PaymentsChaosTest {
 
   @ParameterizedTest
   @EnumSource(Mishap.class)
-  @DisplayName("Each kind of fault makes a retry charge twice, and the run shrinks to that one fault")
+  @DisplayName(
+      "Each kind of fault makes a retry charge twice, and the run shrinks to that one fault")
   void found(Mishap mishap) {
     Findings findings = payments(false).only(mishap).search(8);
     assertThat(findings.summary()).contains("broke the promise: no card is charged twice");
-    assertThat(findings.report().lines().filter(line -> line.contains(" s  shop "))).hasSize(1);
+    assertThat(findings.report().lines().filter(line -> line.contains(" s  shop ")))
+        .hasSize(1);
     assertThat(findings.diagram().svg()).contains("POST /charges/");
     assertThatThrownBy(findings::assertKept).hasMessageContaining("POST /charges/");
   }

@@ -48,12 +48,15 @@ class TcpTest {
     AtomicReference<NetSocket> reader = new AtomicReference<>();
     AtomicLong written = new AtomicLong();
     NetSocket socket = connected(world, accepted -> reader.set(accepted.pause()));
-    in(world, "paris", vertx -> vertx.setPeriodic(1, tick -> {
-      if (!socket.writeQueueFull()) {
-        socket.write(Buffer.buffer(new byte[8192]));
-        written.addAndGet(8192);
-      }
-    }));
+    in(
+        world,
+        "paris",
+        vertx -> vertx.setPeriodic(1, tick -> {
+          if (!socket.writeQueueFull()) {
+            socket.write(Buffer.buffer(new byte[8192]));
+            written.addAndGet(8192);
+          }
+        }));
     world.runFor(ofSeconds(1));
     assertThat(written.get()).isLessThan(1 << 20);
     reader.get().handler(bytes -> {}).resume();
@@ -146,7 +149,10 @@ class TcpTest {
     Buffer got = Buffer.buffer();
     connected(world, accepted -> accepted.handler(got::appendBuffer));
     world.node("rome").pause();
-    on(world, "paris", vertx -> vertx.createNetClient().connect(80, "rome").compose(it -> it.write("hello")));
+    on(
+        world,
+        "paris",
+        vertx -> vertx.createNetClient().connect(80, "rome").compose(it -> it.write("hello")));
     world.runFor(ofSeconds(1));
     assertThat(got.toString()).isEmpty();
     world.node("rome").resume();
@@ -161,7 +167,9 @@ class TcpTest {
     serve(world, "oslo", request -> {});
     in(world, "rome", vertx -> get(vertx, "oslo").onComplete(answer -> ran.add("answer")));
     NetSocket socket = connected(world, accepted -> {
-      accepted.closeHandler(closed -> ran.add("closed")).shutdownHandler(soon -> ran.add("shutdown"));
+      accepted
+          .closeHandler(closed -> ran.add("closed"))
+          .shutdownHandler(soon -> ran.add("shutdown"));
       accepted.handler(poison -> {
         world.node("rome").crash();
         accepted.write("from the grave");
@@ -178,7 +186,10 @@ class TcpTest {
   @DisplayName("The idle timeout of a connection follows virtual time")
   void idleTimeout(World world) {
     NetServerOptions options = new NetServerOptions().setIdleTimeout(30);
-    on(world, "rome", vertx -> vertx.createNetServer(options).connectHandler(accepted -> {}).listen(80));
+    on(
+        world,
+        "rome",
+        vertx -> vertx.createNetServer(options).connectHandler(accepted -> {}).listen(80));
     NetSocket socket = on(world, "paris", vertx -> vertx.createNetClient().connect(80, "rome"));
     world.runFor(ofSeconds(20));
     socket.write("still here");

@@ -50,7 +50,10 @@ class WorldTestTest {
   @Test
   @DisplayName("Bytes that no seed decides are noticed")
   void notices() {
-    assertThat(failuresOf(Differs.class)).singleElement().asString().contains("two runs of seed 1 differ");
+    assertThat(failuresOf(Differs.class))
+        .singleElement()
+        .asString()
+        .contains("two runs of seed 1 differ");
   }
 
   private List<String> failuresOf(Class<?> tests) {

@@ -48,7 +48,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ArchitectureTest {
   /** Stands before the concepts and knows none of them. */
   private static final List<String> INFRASTRUCTURE = List.of(
-      "sim", "storage", "http", "launch", "cluster", "display", "checker", "chaos", "sockets", "explorer");
+      "sim",
+      "storage",
+      "http",
+      "launch",
+      "cluster",
+      "display",
+      "checker",
+      "chaos",
+      "sockets",
+      "explorer");
 
   /** Uses all the others, or shows them. */
   private static final List<String> FRONT = List.of(

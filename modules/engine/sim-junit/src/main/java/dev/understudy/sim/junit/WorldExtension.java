@@ -152,7 +152,8 @@ final class WorldExtension implements TestTemplateInvocationContextProvider {
       }
       String name = context.getRequiredTestClass().getSimpleName() + "."
           + context.getRequiredTestMethod().getName() + "-seed-" + seed + ".svg";
-      Path file = Path.of(context.getConfigurationParameter(DIAGRAMS).orElse("target/diagrams"), name)
+      Path file = Path.of(
+              context.getConfigurationParameter(DIAGRAMS).orElse("target/diagrams"), name)
           .toAbsolutePath();
       String text = "\nthe last HTTP events:\n" + diagram.last(MOST_MESSAGES);
       try {
