@@ -140,14 +140,15 @@ public final class Ambient {
 
   /** The next {@link #register} on this thread is for a client of a world, even outside a task. */
   static void expectClient() {
-    EXPECTS_CLIENT.set(true);
+    EXPECTS_CLIENT.set(running() == null);
   }
 
   /** Vert.x closes a client when the garbage collector finds it, at a time that no seed decides. */
   public static Cleaner.Cleanable register(Cleaner real, Object watched, Runnable action) {
     boolean isExpected = EXPECTS_CLIENT.get();
     EXPECTS_CLIENT.remove();
-    if (!isExpected && running() == null) {
+    boolean isOfVertx = watched.getClass().getName().startsWith("io.vertx.");
+    if (!isOfVertx || (!isExpected && running() == null)) {
       return real.register(watched, action);
     }
     AtomicBoolean isDone = new AtomicBoolean();

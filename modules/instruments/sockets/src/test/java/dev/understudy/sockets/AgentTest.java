@@ -14,6 +14,8 @@ import dev.understudy.sim.World;
 import dev.understudy.sim.junit.WorldTest;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
+import io.vertx.core.net.NetClientOptions;
+import io.vertx.core.net.NetSocket;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,6 +79,15 @@ class AgentTest {
     world.allowBlockingCode();
     assertThat(Stage.<Boolean>on(world, "rome", vertx -> vertx.executeBlocking(Chancy::listen)))
         .isTrue();
+  }
+
+  @WorldTest(seeds = 1)
+  @DisplayName("A client's local address is looked up in the world")
+  void localAddress(World world) {
+    serveName(world, "rome");
+    NetClientOptions options = new NetClientOptions().setLocalAddress("paris");
+    NetSocket socket = on(world, "paris", vertx -> vertx.createNetClient(options).connect(80, "rome"));
+    assertThat(socket.localAddress().hostAddress()).isEqualTo("10.0.0.2");
   }
 
   @WorldTest(seeds = 5)
