@@ -8,7 +8,6 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.IdentityHashMap;
-import java.util.Map;
 
 /**
  * The shared data of a world. Its maps refuse a time to live while Vert.x measures it by the
@@ -22,7 +21,7 @@ final class SharedMaps {
   private final World world;
 
   /** Vert.x closes a server with the very string that opened it, but perhaps from the test. */
-  private final Map<Object, TurnedLoop> servers = new IdentityHashMap<>();
+  private final IdentityHashMap<Object, TurnedLoop> servers = new IdentityHashMap<>();
 
   SharedMaps(World world) {
     this.world = world;

@@ -11,6 +11,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,6 +26,9 @@ final class ReadOnlyFiles {
   /** Vert.x Web creates this folder for every form, even for one without a file. */
   private static final String UPLOADS = "file-uploads";
 
+  private static final long COPIED_AT_MILLIS =
+      Instant.parse("2025-01-01T00:00:00Z").toEpochMilli();
+
   /** Vert.x copies resources into a temporary folder, which it deletes when the JVM ends. */
   private static final class Resources {
     static final FileResolver RESOLVER = FileResolver.fileResolver(
@@ -35,7 +39,11 @@ final class ReadOnlyFiles {
 
   /** The file with this name, or else a copy of the resource. */
   static File resolve(String name) {
-    return Resources.RESOLVER.resolve(name);
+    File file = Resources.RESOLVER.resolve(name);
+    if (!new File(name).exists()) {
+      file.setLastModified(COPIED_AT_MILLIS); // or Last-Modified would differ from JVM to JVM
+    }
+    return file;
   }
 
   /** Wraps a file system. */

@@ -86,7 +86,8 @@ class AgentTest {
   void localAddress(World world) {
     serveName(world, "rome");
     NetClientOptions options = new NetClientOptions().setLocalAddress("paris");
-    NetSocket socket = on(world, "paris", vertx -> vertx.createNetClient(options).connect(80, "rome"));
+    NetSocket socket =
+        on(world, "paris", vertx -> vertx.createNetClient(options).connect(80, "rome"));
     assertThat(socket.localAddress().hostAddress()).isEqualTo("10.0.0.2");
   }
 

@@ -53,6 +53,9 @@ class FilesAndWorkersTest {
       return vertx.createHttpServer().requestHandler(router).listen(80);
     });
     assertThat(ask(world, "rome")).contains("<h1>Toys</h1>");
+    HttpResponse<Buffer> page =
+        on(world, "paris", vertx -> WebClient.create(vertx).get("rome", "/").send());
+    assertThat(page.getHeader("Last-Modified")).contains("Jan 2025");
     MultiMap form = MultiMap.caseInsensitiveMultiMap().add("toy", "bear");
     HttpResponse<Buffer> answer =
         on(world, "paris", vertx -> WebClient.create(vertx).post("rome", "/").sendForm(form));
