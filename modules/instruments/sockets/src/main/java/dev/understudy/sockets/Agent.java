@@ -40,7 +40,7 @@ final class Agent implements ClassFileTransformer {
 
   /** A JVM has one agent, which attaches when this class is first used. */
   private static final class Once {
-    static final RuntimeException FAILURE = tryToAttach(); // null if it has attached
+    static final String FAILURE = tryToAttach(); // null if it has attached
   }
 
   private Agent() {}
@@ -54,18 +54,17 @@ final class Agent implements ClassFileTransformer {
     if (Once.FAILURE != null) {
       throw new UnsupportedOperationException(
           "a simulated world has no sockets in this JVM, because the agent that makes their runs"
-              + " repeatable cannot attach. Add this option to the JVM (in Maven, to the argLine of"
-              + " Surefire):\n  -javaagent:" + agentJar(),
-          Once.FAILURE);
+              + " repeatable cannot attach (" + Once.FAILURE + "). Add this option to the JVM (in"
+              + " Maven, to the argLine of Surefire):\n  -javaagent:" + agentJar());
     }
   }
 
-  private static RuntimeException tryToAttach() {
+  private static String tryToAttach() {
     Instrumentation jvm;
     try {
       jvm = ByteBuddyAgent.install();
     } catch (IllegalStateException refused) {
-      return refused;
+      return String.valueOf(refused.getMessage());
     }
     jvm.addTransformer(new Agent(), true);
     for (Class<?> type : jvm.getAllLoadedClasses()) {

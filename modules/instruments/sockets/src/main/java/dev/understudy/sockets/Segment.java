@@ -11,6 +11,7 @@ sealed interface Segment {
   }
 
   /** A fragment of the stream. */
+  @SuppressWarnings("ArrayRecordComponent") // segments are never compared
   record Data(byte[] bytes) implements Segment {}
 
   /** The receiver has read this many bytes, so the sender may send as many more. */
