@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
       "",
       "  modes        p50 and p99 of a write in each replication mode (4 min)",
       "  load         the same against the rate of writes, up to the knee (3 min)",
-      "  replication  writes, against bare loops, bare files and MicroRaft (12 min)",
+      "  replication  writes, against bare loops, bare files and MicroRaft (14 min)",
       "  replication-disk   only its rows on disk with 256 writes in flight (3 min)",
       "  failover     the wait of a client when the leader crashes",
       "  storage      durable records and backups, against plain files",
@@ -42,9 +42,9 @@ import picocli.CommandLine.Parameters;
       "  crdt         data types, against Pekko and diamond-types",
       "  checker      the time to check a history",
       "  etcd         real processes, against the etcd on the PATH (7 min)",
-      "  postgres     real processes in each mode, against PostgreSQL and etcd (6 min)",
-      "  endurance    heap, disk and restart time of members in a long run (10 min)",
-      "  snapshot     the longest wait while processes take snapshots of 200 MB (3 min)",
+      "  postgres     real processes in each mode, against PostgreSQL and etcd (11 min)",
+      "  endurance    heap, disk and restart time of members in a long run (8 min)",
+      "  snapshot     the longest wait while processes take snapshots of 200 MB (6 min)",
       "",
       "The checker judges the histories in docs/histories, and those of porcupine/verdicts.csv in"
           + " the folder that UNDERSTUDY_DATA names; crdt replays traces/automerge-paper.json.gz"
