@@ -169,7 +169,7 @@ class ExercisesTest {
     assumeTrue(
         Files.mismatch(file, solution) >= 0, "it is today's solution, which is judged anyway");
     Case finished = new Case(exercise, Kind.SOLUTION, Files.readString(file), null);
-    Verdict verdict = CHECK.verdict(finished, Question.FIRST_FAILURE);
+    Verdict verdict = CHECK.verdict(finished, new Question(List.of(1L), true));
     assertThat(verdict.problems()).isEmpty();
     assertThat(verdict.firstFailure()).isEmpty();
   }

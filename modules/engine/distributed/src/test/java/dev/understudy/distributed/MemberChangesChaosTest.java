@@ -29,6 +29,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -52,6 +53,7 @@ class MemberChangesChaosTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("thorough")
   @DisplayName("No overlap or interruption of changes leaves sound folders unusable")
   void survives(Kind kind) {
     int changes = LongStream.rangeClosed(1, SEEDS)

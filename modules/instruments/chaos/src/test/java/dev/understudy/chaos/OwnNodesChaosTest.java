@@ -12,6 +12,7 @@ import dev.understudy.storage.KeyValueStore;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class OwnNodesChaosTest {
@@ -98,6 +99,7 @@ class OwnNodesChaosTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A fault that the healing cuts short is not shown with its full length")
   void cutShort() {
     Chaos paused = Chaos.of(Counter::new, "a")

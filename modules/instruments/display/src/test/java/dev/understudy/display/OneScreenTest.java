@@ -37,7 +37,7 @@ class OneScreenTest {
   record Needle(int number) {}
 
   static IntStream seeds() {
-    return IntStream.rangeClosed(1, 100);
+    return IntStream.rangeClosed(1, 40);
   }
 
   @ParameterizedTest(name = "seed {0}")

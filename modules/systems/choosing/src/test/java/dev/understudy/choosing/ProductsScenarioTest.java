@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class ProductsScenarioTest {
   @ParameterizedTest(name = "{0}")
+  @Tag("thorough")
   @DisplayName("A real layout survives what its product's documentation says, and no more")
   @CsvSource(delimiter = '|', textBlock = """
       Patroni, 2 and 3 etcd on three sites  | P / S / W           | in-sync majority lease   | site    | met         |
@@ -130,6 +132,7 @@ class ProductsScenarioTest {
   }
 
   @ParameterizedTest(name = "{3}")
+  @Tag("thorough")
   @DisplayName("A cure says all that is needed to pass the review")
   @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
       P / S     | in-sync majority stonith | site    | at least three of the places | P / S / W | in-sync majority lease

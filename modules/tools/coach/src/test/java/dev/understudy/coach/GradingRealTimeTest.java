@@ -35,6 +35,7 @@ class GradingRealTimeTest {
   }
 
   @Test
+  @Tag("thorough")
   void aSecretSeedRunsAfterTheThreeUsualOnesAndIsNotTold() throws InterruptedException {
     Verdict verdict = grade(
         TinyExercise.in(folder),

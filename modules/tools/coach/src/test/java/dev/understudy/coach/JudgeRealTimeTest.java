@@ -296,6 +296,7 @@ class JudgeRealTimeTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("The two-way check accepts the expected verdicts, and no others")
   void twoWays() throws InterruptedException {
     Exercise tiny = TinyExercise.in(folder);

@@ -30,6 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -162,6 +163,7 @@ class EmbeddedMemberRealTimeTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("The commands of a restored member never reach old members at the same addresses")
   void oldMembersReturn() throws InterruptedException {
     MemberBuilder second = member("byzantium", "athens", "cyrene");

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -87,6 +88,7 @@ class StatelessBrokenTwinTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("X4 Where nothing is sent to another node, clients wait until they ask again")
   void neverRetries() {
     Duration asksAgain = Duration.ofMillis(200);

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -78,6 +79,7 @@ class StoreSearchBrokenTwinTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName(
       "A failure shows its faults, two answers with their nodes, and the wrong one's arrow")
   void failureIsShort() {

@@ -30,6 +30,11 @@ class NotebooksTest {
   private static final Path COURSE =
       Path.of("../../../notebooks").toAbsolutePath().normalize();
 
+  /** Each release takes minutes, so all run only on request, and otherwise this sample of the latest. */
+  private static final boolean RUNS_ALL = Boolean.getBoolean("understudy.released.all");
+
+  private static final String SAMPLE = "(00|05|09|13|15)-.*";
+
   @TempDir
   private Path folder;
 
@@ -53,11 +58,8 @@ class NotebooksTest {
         .matches(notebooks().size() + " notebooks, [1-9][0-9]* cells, 0 errors");
   }
 
-  /** Each release takes minutes, so the earlier ones run only on request, as before a release. */
   static List<String> releases() {
-    return Boolean.getBoolean("understudy.released.all")
-        ? List.of("version-1", "0.3")
-        : List.of("0.3");
+    return RUNS_ALL ? List.of("version-1", "0.3") : List.of("0.3");
   }
 
   @ParameterizedTest
@@ -70,8 +72,10 @@ class NotebooksTest {
     copy(Path.of("src/test/resources/released", release, "notebooks"), copies);
     copy(Path.of("../../../benchmarks/results"), folder.resolve("benchmarks/results"));
     List<List<String>> today = notebooks().stream().map(NotebooksTest::code).toList();
-    List<Path> released =
-        in(copies).stream().filter(file -> !today.contains(code(file))).toList();
+    List<Path> released = in(copies).stream()
+        .filter(file -> RUNS_ALL || file.getFileName().toString().matches(SAMPLE))
+        .filter(file -> !today.contains(code(file)))
+        .toList();
     assumeFalse(released.isEmpty(), "their code is that of today's notebooks, which run anyway");
     assertThat(NotebooksJvm.run(RunMode.RUN, released))
         .matches(released.size() + " notebooks, [1-9][0-9]* cells, 0 errors");
