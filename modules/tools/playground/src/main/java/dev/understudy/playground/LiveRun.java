@@ -72,8 +72,8 @@ final class LiveRun {
     return Mission.named(reached.setup().mission())
         .filter(mission -> mission.game().equals(game.name()))
         .filter(mission -> verdict == null && !reached.moves().isEmpty())
-        .map(mission -> new WhyNot(cluster, match, spans, cluster.now().minus(goalMissedAt))
-            .of(mission.name()))
+        .map(mission ->
+            new WhyNot(cluster, match, spans, cluster.now().minus(goalMissedAt)).of(mission.name()))
         .orElse("");
   }
 
@@ -95,7 +95,8 @@ final class LiveRun {
       cell.add("match.act(game.buttons().get(" + button + ")); // " + game.words(act));
       player.note(game.words(act));
       match.act(act);
-    } else if (move.kind() == Move.Kind.PAUSE && match.pauseBeforeWrite(move.nodes().get(0))) {
+    } else if (move.kind() == Move.Kind.PAUSE
+        && match.pauseBeforeWrite(move.nodes().get(0))) {
       cell.add("match.pauseBeforeWrite(" + JavaCell.source(move.nodes().get(0)) + ");");
       player.note(move.words() + ", just before its next checkpoint leaves");
     } else if (match.hasWriter() && move.kind() == Move.Kind.WRITE) {

@@ -78,16 +78,25 @@ public final class RecordedMissions {
     RecordCodec codec = new RecordCodec();
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
     try (OutputStream lines = new GZIPOutputStream(packed)) {
-      lines.write(codec.encode(new Playground.Menu(offers, List.of(mission), "", "", "")).getBytes());
+      lines.write(codec
+          .encode(new Playground.Menu(offers, List.of(mission), "", "", ""))
+          .getBytes());
       long endMillis = LiveRun.LONGEST.toMillis();
       for (String game : games) {
         Link whole = Link.parse("mission=%s&game=%s&nodes=%s&seed=%s&at=%s&moves=%s"
-            .formatted(mission.name(), game, mission.nodes(), mission.seed(), endMillis, mission.solution()));
+            .formatted(
+                mission.name(),
+                game,
+                mission.nodes(),
+                mission.seed(),
+                endMillis,
+                mission.solution()));
         LiveRun run = new LiveRun(Lessons.game(game), mission.goal(), whole.setup());
         for (long at = 0; at <= endMillis; at += LiveRun.CHECK_MILLIS) {
           run.playTo(whole.until(Duration.ofMillis(at)));
           Scene scene = run.scene();
-          endMillis = scene.verdict() == null ? endMillis : Math.min(endMillis, at + AFTERMATH_MILLIS);
+          endMillis =
+              scene.verdict() == null ? endMillis : Math.min(endMillis, at + AFTERMATH_MILLIS);
           lines.write('\n');
           lines.write(codec.encode(scene).getBytes());
         }
@@ -95,6 +104,7 @@ public final class RecordedMissions {
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
-    return "window.recording = '" + Base64.getEncoder().encodeToString(packed.toByteArray()) + "';\n";
+    return "window.recording = '" + Base64.getEncoder().encodeToString(packed.toByteArray())
+        + "';\n";
   }
 }

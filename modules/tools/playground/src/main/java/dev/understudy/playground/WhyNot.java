@@ -66,18 +66,24 @@ final class WhyNot {
     if (views.get("athens").role().equals("restoring") && !isDown("athens")) {
       return "nobody can read yet: athens is waiting for its backup from the vault.";
     } else if (isDown("athens")) {
-      boolean isWiped = new ClusterProbe(cluster).faults().containsValue(new Fault.DiskLost("athens"));
+      boolean isWiped =
+          new ClusterProbe(cluster).faults().containsValue(new Fault.DiskLost("athens"));
       long gone = lost + lacksOnDisk(isWiped ? "vault" : "athens");
       return gone >= needed
-          ? "the log has lost %s, but nobody has read it back. Restart athens.".formatted(writes(gone))
+          ? "the log has lost %s, but nobody has read it back. Restart athens."
+              .formatted(writes(gone))
           : gone > 0
               ? "a restore will lose only %s, not ten.".formatted(writes(gone))
-              : "every acknowledged write is " + (isWiped ? "in the vault." : "on the disk of athens.");
+              : "every acknowledged write is "
+                  + (isWiped ? "in the vault." : "on the disk of athens.");
     } else if (lacks("athens") > 0) {
       return unread("athens");
     }
-    return (lost > 0 ? "you have lost only " + writes(lost) + ", and " : "athens still has every write, and ")
-        + (safe.equals("vault") ? "the vault" : "its disk") + " lacks " + writes(lacksOnDisk(safe)) + ".";
+    return (lost > 0
+            ? "you have lost only " + writes(lost) + ", and "
+            : "athens still has every write, and ")
+        + (safe.equals("vault") ? "the vault" : "its disk") + " lacks " + writes(lacksOnDisk(safe))
+        + ".";
   }
 
   private String lostWrite() {
@@ -94,7 +100,8 @@ final class WhyNot {
 
   private String stalledWrites() {
     if (held.toMillis() > 50) { // a working follower answers sooner
-      return "a majority has had alice's write for " + seconds(held) + ". Keep her waiting for 1 s.";
+      return "a majority has had alice's write for " + seconds(held)
+          + ". Keep her waiting for 1 s.";
     } else if (leaders.stream().allMatch(this::isPaused)) {
       return "no leader is working. That stops every design, not only this one.";
     }
@@ -130,12 +137,14 @@ final class WhyNot {
 
   private String doubleVote() {
     long term = reigns().stream().mapToLong(Scene.Span::term).max().orElse(0);
-    List<String> remember =
-        members.stream().filter(node -> !isDown(node) && views.get(node).term() >= term).toList();
+    List<String> remember = members.stream()
+        .filter(node -> !isDown(node) && views.get(node).term() >= term)
+        .toList();
     if (term == 0) {
       return "nobody has won a term yet, so none can be won twice.";
     } else if (remember.size() > members.size() / 2) {
-      return "%s remember term %s, so the next election is for a new one.".formatted(names(remember), term);
+      return "%s remember term %s, so the next election is for a new one."
+          .formatted(names(remember), term);
     }
     return "a majority has forgotten term %s, but has not elected anybody. ".formatted(term)
         + (members.stream().anyMatch(this::isDown)
@@ -153,14 +162,16 @@ final class WhyNot {
     }
     return behind.contains(leaders.get(0))
         ? unread(leaders.get(0))
-        : "%s is behind, but the leader is %s, which has every entry.".formatted(behind.get(0), leaders.get(0));
+        : "%s is behind, but the leader is %s, which has every entry."
+            .formatted(behind.get(0), leaders.get(0));
   }
 
   private String stuckFailover() {
     if (!cluster.isRunning("orchestrator")) {
       return "the orchestrator is down, so it waits for nothing.";
     } else if (orchestrator().phase() == Orchestrator.Phase.FENCE) {
-      return "the orchestrator has waited " + seconds(held) + " for the power switch. It takes 2 s.";
+      return "the orchestrator has waited " + seconds(held)
+          + " for the power switch. It takes 2 s.";
     }
     return orchestrator().epoch() > 1
         ? "the power switch has answered, so the failover went past the fence."
@@ -168,17 +179,22 @@ final class WhyNot {
   }
 
   private String overwrite() {
-    if (!cluster.isRunning("storage") || isPaused("storage") || !cluster.isRunning("orchestrator")) {
+    if (!cluster.isRunning("storage")
+        || isPaused("storage")
+        || !cluster.isRunning("orchestrator")) {
       return "it takes a working storage, and an orchestrator that promotes a successor.";
     }
     String successor = orchestrator().leader();
-    List<Scene.Span> former = reigns().stream().filter(span -> !span.node().equals(successor)).toList();
+    List<Scene.Span> former =
+        reigns().stream().filter(span -> !span.node().equals(successor)).toList();
     if (former.isEmpty()) {
       return reigns().stream().anyMatch(span -> span.term() > 1)
-          ? "the orchestrator still reaches %s and has promoted it again, so it has no successor.".formatted(successor)
+          ? "the orchestrator still reaches %s and has promoted it again, so it has no successor."
+              .formatted(successor)
           : orchestrator().epoch() > 1
               ? "the failover has not promoted a successor yet."
-              : "the orchestrator has heard of no suspicion, so " + successor + " has no successor.";
+              : "the orchestrator has heard of no suspicion, so " + successor
+                  + " has no successor.";
     }
     Scene.Span old = former.get(former.size() - 1);
     if (isDown(old.node())) {
@@ -224,8 +240,11 @@ final class WhyNot {
         ? "The old leader still answers alice."
         : cluster.network().isCut("alice", leader) || cluster.network().isCut(leader, "alice")
             ? "Alice is cut off from that leader."
-            : isPaused(leader) ? "That leader is paused." : "Alice will notice with her next write.";
-    return "the log of %s lacks %s, but nobody has read it back. %s".formatted(leader, writes(lacks(leader)), reason);
+            : isPaused(leader)
+                ? "That leader is paused."
+                : "Alice will notice with her next write.";
+    return "the log of %s lacks %s, but nobody has read it back. %s"
+        .formatted(leader, writes(lacks(leader)), reason);
   }
 
   /** How many acknowledged writes that nobody has missed yet are later than all in this node's log. */

@@ -28,7 +28,8 @@ class HintsTest {
 
   @ParameterizedTest
   @MethodSource("dev.understudy.playground.MissionsTest#missions")
-  @DisplayName("The last step of a hint wins as written, paused or playing, and Show me makes its moves")
+  @DisplayName(
+      "The last step of a hint wins as written, paused or playing, and Show me makes its moves")
   void hint(String name) {
     Mission mission = Mission.named(name).orElseThrow();
     Instructions hint = new Instructions(table, mission, mission.hint());

@@ -86,12 +86,19 @@ final class Instructions {
 
   private String link(long at, List<String> moves) {
     return "mission=%s&game=%s&nodes=%s&seed=%s&at=%s&moves=%s"
-        .formatted(mission.name(), mission.game(), mission.nodes(), mission.seed(), at, String.join(",", moves));
+        .formatted(
+            mission.name(),
+            mission.game(),
+            mission.nodes(),
+            mission.seed(),
+            at,
+            String.join(",", moves));
   }
 
   private void read(String sentence) {
     Matcher found = Pattern.compile("").matcher(sentence);
-    Predicate<String> is = form -> found.usePattern(Pattern.compile(form + "\\.")).matches();
+    Predicate<String> is =
+        form -> found.usePattern(Pattern.compile(form + "\\.")).matches();
     if (is.test("(Press “Start over”|Let it run)")) {
       return; // every run here begins at 0, and goes on after its last move
     } else if (is.test("Let at least (\\S+) s pass")) {
@@ -105,17 +112,23 @@ final class Instructions {
       steps.add(new PauseWhile(
           scene -> List.of(2L, 3L).contains(cells(scene, "athens") - cells(scene, "vault"))));
     } else if (is.test("Click the link between (\\w+) and (\\w+), then “Cut both ways”")) {
-      String wire = "[data-name=\"%s ↔ %s\"],[data-name=\"%2$s ↔ %1$s\"]".formatted(found.group(1), found.group(2));
-      steps.add(new Clicks(List.of(wire, named("Cut both ways")), "cut:" + found.group(1) + ":" + found.group(2)));
+      String wire = "[data-name=\"%s ↔ %s\"],[data-name=\"%2$s ↔ %1$s\"]"
+          .formatted(found.group(1), found.group(2));
+      steps.add(new Clicks(
+          List.of(wire, named("Cut both ways")), "cut:" + found.group(1) + ":" + found.group(2)));
     } else if (is.test("Click (\\w+), then “(.+)”(, twice)?")) {
       Clicks clicks = new Clicks(
-          List.of(named(found.group(1)), named(found.group(2))), onNode(found.group(1), found.group(2)));
+          List.of(named(found.group(1)), named(found.group(2))),
+          onNode(found.group(1), found.group(2)));
       steps.addAll(found.group(3) == null ? List.of(clicks) : List.of(clicks, clicks));
-    } else if (is.test("Press “Partition”, put (.+) on the left and (.+) on the right, then “(.+)”")) {
+    } else if (is.test(
+        "Press “Partition”, put (.+) on the left and (.+) on the right, then “(.+)”")) {
       steps.add(partition(names(found.group(1)), names(found.group(2)), found.group(3)));
     } else if (is.test("Press “(.+)”")) {
       String label = found.group(1).toLowerCase(Locale.ROOT);
-      steps.add(new Clicks(List.of(named(label)), label.equals("heal all") ? "heal" : "act:" + buttons.indexOf(label)));
+      steps.add(new Clicks(
+          List.of(named(label)),
+          label.equals("heal all") ? "heal" : "act:" + buttons.indexOf(label)));
     } else {
       throw new AssertionError("no test knows how to follow '" + sentence + "'");
     }
@@ -131,10 +144,12 @@ final class Instructions {
       case "1 s ahead" -> "ahead:" + node;
       case "Cut from its peers" ->
         "partition:" + node + ":"
-            + String.join("_", opening.actors().stream()
-                .filter(actor -> actor.isMember() && !actor.name().equals(node))
-                .map(Scene.Actor::name)
-                .toList());
+            + String.join(
+                "_",
+                opening.actors().stream()
+                    .filter(actor -> actor.isMember() && !actor.name().equals(node))
+                    .map(Scene.Actor::name)
+                    .toList());
       default -> throw new AssertionError("no test knows the button '" + label + "'");
     };
   }
@@ -144,7 +159,8 @@ final class Instructions {
     left.forEach(node -> selectors.add("[name=" + node + "][value=left]"));
     right.forEach(node -> selectors.add("[name=" + node + "][value=right]"));
     selectors.add(named(button));
-    return new Clicks(selectors, "partition:" + String.join("_", left) + ":" + String.join("_", right));
+    return new Clicks(
+        selectors, "partition:" + String.join("_", left) + ":" + String.join("_", right));
   }
 
   private static long cells(Scene scene, String node) {

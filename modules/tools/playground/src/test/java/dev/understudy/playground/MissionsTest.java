@@ -140,7 +140,8 @@ class MissionsTest {
 
   @ParameterizedTest
   @MethodSource("missions")
-  @DisplayName("Whatever the moves, a mission is won or says why not, and says nothing before the first")
+  @DisplayName(
+      "Whatever the moves, a mission is won or says why not, and says nothing before the first")
   void alwaysExplains(String name) {
     Mission mission = Mission.named(name).orElseThrow();
     Scene opening = table.scene(link(mission, 500, ""));
@@ -151,17 +152,34 @@ class MissionsTest {
         .map(Scene.Actor::name)
         .toList();
     List<String> kinds = Stream.of(
-            "crash:A", "wipe:A", "restart:A", "pause:A", "isolate:B", "slow:A", "timeout:A:election", "write", "automatic", "heal", "act:0")
+            "crash:A",
+            "wipe:A",
+            "restart:A",
+            "pause:A",
+            "isolate:B",
+            "slow:A",
+            "timeout:A:election",
+            "write",
+            "automatic",
+            "heal",
+            "act:0")
         .filter(kind -> mission.forbidden().stream().noneMatch(kind::startsWith))
         .toList();
     RandomStream random = new RandomStream(1, name);
     for (int run = 0; run < Integer.getInteger("understudy.players", 3); run++) {
       String moves = "";
       for (int at = 0; at < 2000; at += random.nextInt(200)) {
-        moves += at + ":" + random.pick(kinds).replace("A", random.pick(machines)).replace("B", random.pick(nodes)) + ",";
+        moves += at + ":"
+            + random
+                .pick(kinds)
+                .replace("A", random.pick(machines))
+                .replace("B", random.pick(nodes))
+            + ",";
         Scene scene = table.scene(link(mission, at + random.nextInt(2), moves));
         assertThat(scene.whyNot().isEmpty()).as(moves).isEqualTo(scene.verdict() != null);
-        assertThat(scene.verdict() != null && scene.verdict().isError()).as("%s %s", moves, scene.verdict()).isFalse();
+        assertThat(scene.verdict() != null && scene.verdict().isError())
+            .as("%s %s", moves, scene.verdict())
+            .isFalse();
       }
     }
   }

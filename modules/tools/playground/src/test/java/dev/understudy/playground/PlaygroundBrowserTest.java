@@ -123,7 +123,8 @@ class PlaygroundBrowserTest {
   }
 
   @Test
-  @DisplayName("The buttons that a hint names are on the page, and make the moves that HintsTest plays")
+  @DisplayName(
+      "The buttons that a hint names are on the page, and make the moves that HintsTest plays")
   void hints() throws Exception {
     try (Table table = new Table()) {
       for (Mission mission : Mission.ALL) {
@@ -147,7 +148,8 @@ class PlaygroundBrowserTest {
   }
 
   @Test
-  @DisplayName("A hint comes in three steps and stays after Start over; a lecturer writes and times out")
+  @DisplayName(
+      "A hint comes in three steps and stays after Start over; a lecturer writes and times out")
   void explains() throws Exception {
     open("mission=double-vote&at=600");
     see("legend", "t1 marks term 1");
@@ -166,7 +168,8 @@ class PlaygroundBrowserTest {
   }
 
   @Test
-  @DisplayName("Without a guest the page opens on the first mission, and a recording plays from a disk")
+  @DisplayName(
+      "Without a guest the page opens on the first mission, and a recording plays from a disk")
   void otherPages() throws Exception {
     Mission mission = Mission.named("lost-write").orElseThrow();
     for (var file : RecordedMissions.files(List.of(mission)).entrySet()) {
@@ -183,7 +186,8 @@ class PlaygroundBrowserTest {
       browser.type(" ");
       see("standing", "Mission accomplished");
       browser.press("End");
-      browser.until("twin.shadowRoot.getElementById('standing').textContent.includes('repair holds')");
+      browser.until(
+          "twin.shadowRoot.getElementById('standing').textContent.includes('repair holds')");
     } finally {
       browser.open(server.address());
       see("title", "Mine");

@@ -104,7 +104,8 @@ class PlaygroundTest {
   void timesOut() {
     for (String node : List.of("athens", "cyrene")) {
       String link = "game=raft&moves=20:timeout:" + node + ":election&at=";
-      assertThat(Table.actor(table.scene(link + 20), node).view().role()).isEqualTo("pre-candidate");
+      assertThat(Table.actor(table.scene(link + 20), node).view().role())
+          .isEqualTo("pre-candidate");
       assertThat(Table.actor(table.scene(link + 140), node).leads()).isTrue();
     }
     assertThat(table.scene("game=raft&at=20&moves=20:timeout:athens:tea").lines())
@@ -113,12 +114,15 @@ class PlaygroundTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"backup", "replication", "raft", "failover", "clocks-hybrid"})
-  @DisplayName("A stopped alice sends exactly the writes that are asked for, until she may write again")
+  @DisplayName(
+      "A stopped alice sends exactly the writes that are asked for, until she may write again")
   void writesByHand(String game) {
-    String link = "game=" + game + "&moves=600:manual,1500:write,2000:write,2000:write,3000:automatic&at=";
+    String link =
+        "game=" + game + "&moves=600:manual,1500:write,2000:write,2000:write,3000:automatic&at=";
     int before = table.scene(link + 1000).writes().acknowledged().size();
     assertThat(table.scene(link + 1499).writes().acknowledged()).hasSize(before);
-    assertThat(table.scene(link + 1500).flights()).anyMatch(flight -> flight.from().equals("alice"));
+    assertThat(table.scene(link + 1500).flights())
+        .anyMatch(flight -> flight.from().equals("alice"));
     assertThat(table.scene(link + 1999).writes().acknowledged()).hasSize(before + 1);
     Scene stopped = table.scene(link + 2999);
     assertThat(stopped.writes().acknowledged()).hasSize(before + 3);

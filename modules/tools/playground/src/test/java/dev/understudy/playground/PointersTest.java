@@ -34,7 +34,8 @@ class PointersTest {
   @Test
   @DisplayName("A site finds the missions that a text points to, each once, and no games")
   void named() {
-    String text = "`./lab play raft`, `./lab play lost-item`, ./lab play fast-clock, ./lab play lost-item";
+    String text =
+        "`./lab play raft`, `./lab play lost-item`, ./lab play fast-clock, ./lab play lost-item";
     assertThat(RecordedMissions.namedIn(text).keySet()).containsExactly("lost-item", "fast-clock");
   }
 

@@ -21,7 +21,8 @@ final class RevealJs {
   private RevealJs() {}
 
   /** By their path in the site. If they cannot be had, there are none, and the user is told. */
-  static Map<String, byte[]> files(Path cache, Consumer<String> tell) throws InterruptedIOException {
+  static Map<String, byte[]> files(Path cache, Consumer<String> tell)
+      throws InterruptedIOException {
     Path folder = cache.resolve(PACKAGE);
     Map<String, byte[]> files = new TreeMap<>();
     try {
@@ -35,8 +36,10 @@ final class RevealJs {
       }
       return files;
     } catch (IOException failure) {
-      tell.accept("the slides are plain pages, without the speaker view of reveal.js: install Node.js"
-          + " and run this again (" + failure.getMessage().lines().findFirst().orElse("") + ")");
+      tell.accept(
+          "the slides are plain pages, without the speaker view of reveal.js: install Node.js"
+              + " and run this again ("
+              + failure.getMessage().lines().findFirst().orElse("") + ")");
       return new TreeMap<>();
     } catch (InterruptedException hurry) {
       Thread.currentThread().interrupt();

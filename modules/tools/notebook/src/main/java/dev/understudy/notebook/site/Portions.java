@@ -19,10 +19,17 @@ final class Portions {
 
   /** The whole source of a cell, or only the classes that it declares, cut at empty lines. */
   static List<Element> ofSource(Element cell, boolean isWhole) {
-    String source = cell.select(".source > pre").stream().map(Element::wholeText).findFirst().orElse("");
+    String source = cell.select(".source > pre").stream()
+        .map(Element::wholeText)
+        .findFirst()
+        .orElse("");
     String code = isWhole
         ? source
-        : CLASS.matcher(source).results().map(MatchResult::group).collect(Collectors.joining("\n\n"));
+        : CLASS
+            .matcher(source)
+            .results()
+            .map(MatchResult::group)
+            .collect(Collectors.joining("\n\n"));
     List<String> portions = new ArrayList<>();
     for (String paragraph : code.split("\n\n+", -1)) {
       int end = portions.size() - 1;
@@ -41,7 +48,9 @@ final class Portions {
   static List<List<Element>> ofOutputs(Element cell) {
     List<List<Element>> portions = new ArrayList<>();
     boolean isFull = false;
-    for (Element part : cell.select(".output, .question > details").stream().flatMap(Portions::parts).toList()) {
+    for (Element part : cell.select(".output, .question > details").stream()
+        .flatMap(Portions::parts)
+        .toList()) {
       boolean isLarge = part.is("img, table");
       if (portions.isEmpty() || (isLarge && isFull)) {
         portions.add(new ArrayList<>());

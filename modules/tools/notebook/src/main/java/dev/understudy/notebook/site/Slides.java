@@ -66,6 +66,7 @@ final class Slides {
         page.body().html(),
         files.containsKey(REVEAL + "reveal.js") ? SCRIPTS : "",
         Site.resource("slides.js"));
-    files.put(page.target().replaceFirst("notebooks/", FOLDER), html.getBytes(StandardCharsets.UTF_8));
+    files.put(
+        page.target().replaceFirst("notebooks/", FOLDER), html.getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -62,11 +62,16 @@ class SlidesTest {
     code("fragment", "class Voter {\n  int term;\n}\nelect()", "athens");
     text("notes", "Its log is the longest. " + "It has more. ".repeat(130));
     Elements slides = slides();
-    assertThat(slides.select(".stage").eachText()).hasSize(3).startsWith("Votes One at most.", "class Voter { int term; }");
-    assertThat(slides.get(1).select("header, .notes p:not(.minutes)").eachText()).containsExactly("Asking", "Each node asks.");
+    assertThat(slides.select(".stage").eachText())
+        .hasSize(3)
+        .startsWith("Votes One at most.", "class Voter { int term; }");
+    assertThat(slides.get(1).select("header, .notes p:not(.minutes)").eachText())
+        .containsExactly("Asking", "Each node asks.");
     assertThat(slides.get(2).select(".said").text()).isEqualTo("Predict. Who wins?");
     assertThat(slides.get(2).select(".answer:not([open]) pre").text()).isEqualTo("athens");
-    assertThat(slides.get(2).select(".finding").text()).startsWith("Its log is the longest.").hasSizeLessThan(100);
+    assertThat(slides.get(2).select(".finding").text())
+        .startsWith("Its log is the longest.")
+        .hasSizeLessThan(100);
     assertThat(slides.select(".minutes").eachText()).endsWith("4.5 min, until minute 6 of 6");
     assertThat(slides.text()).doesNotContain("import", "elect()");
   }
@@ -77,7 +82,8 @@ class SlidesTest {
     text("slide", "## Quorums\n\nTwo majorities overlap.");
     text("", "Always.");
     text("fragment", "<script>x()</script>");
-    assertThat(slides().select(".stage").eachText()).containsExactly("Two majorities overlap. Always. Show the answer <script>x()</script>");
+    assertThat(slides().select(".stage").eachText())
+        .containsExactly("Two majorities overlap. Always. Show the answer <script>x()</script>");
   }
 
   @Test
@@ -85,17 +91,22 @@ class SlidesTest {
   void portions() throws IOException {
     code("slide", ("int a;\n".repeat(9) + "\n").repeat(3), "");
     text("slide", "| mode |\n|---|\n" + "| async |\n".repeat(11));
-    assertThat(slides()).extracting(slide -> slide.select("pre .keyword, td").size()).containsExactly(18, 9, 5, 6);
+    assertThat(slides())
+        .extracting(slide -> slide.select("pre .keyword, td").size())
+        .containsExactly(18, 9, 5, 6);
   }
 
   @Test
-  @DisplayName("Only a notebook with slide types has slides, and they load reveal.js if it is there")
+  @DisplayName(
+      "Only a notebook with slide types has slides, and they load reveal.js if it is there")
   void optional() throws IOException {
     text("", "# Votes");
     assertThat(site(Map.of())).doesNotContainKey("slides/a.html");
     text("slide", "- one");
     assertThat(deck(Map.of()).select("script[src]")).isEmpty();
-    assertThat(deck(Map.of("slides/reveal/reveal.js", new byte[0])).select("script[src]").eachAttr("src"))
+    assertThat(deck(Map.of("slides/reveal/reveal.js", new byte[0]))
+            .select("script[src]")
+            .eachAttr("src"))
         .containsExactly("reveal/reveal.js", "reveal/notes.js");
   }
 }
