@@ -22,9 +22,4 @@ public record ExamQuestion(
       return answer.equals("yes");
     }
   }
-
-  /** HTML with radio buttons, whose names begin with {@code id}, and folded answers. */
-  public String practiceHtml(String id) {
-    return Pages.practice(this, id);
-  }
 }

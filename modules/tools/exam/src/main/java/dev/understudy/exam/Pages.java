@@ -104,18 +104,6 @@ final class Pages {
     return Display.table(List.of("question", "a", "b", "c", "d", "e"), rows).html();
   }
 
-  static String practice(ExamQuestion question, String id) {
-    return question.html()
-        + list(
-            question,
-            part -> escape(part.prompt()) + "<br>"
-                + each(
-                    part.choices(),
-                    choice -> "<label><input type=\"radio\" name=\"%s-%s\"> %s</label> "
-                        .formatted(escape(id), question.parts().indexOf(part), escape(choice)))
-                + "<details><summary>Answer</summary>" + solution(part) + "</details>");
-  }
-
   static String solution(Part part) {
     return "<strong>" + escape(part.answer()) + ".</strong> " + escape(part.reason());
   }

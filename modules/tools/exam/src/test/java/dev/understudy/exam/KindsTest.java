@@ -149,6 +149,5 @@ class KindsTest {
   void practiceIsApart() {
     List<ExamQuestion> practice = Exam.practice(3);
     assertThat(practice).hasSize(24).doesNotHaveDuplicates().doesNotContainAnyElementsOf(ALL);
-    assertThat(practice.get(0).practiceHtml("p")).contains("name=\"p-4\"", "<details>");
   }
 }

@@ -205,7 +205,7 @@ class TidyTest {
   // ----------------------------------------------------------------------------------
 
   @Test
-  @DisplayName("Each example on the pages about testing and nodes is a piece of a test that runs")
+  @DisplayName("Each example in the README and on testing and nodes is a piece of a test that runs")
   void examples() {
     String test = "class A {\n  int x;\n\n    x++;\n}\n";
     assertThat(unindented(test)).contains(unindented("int x;\n\n  x++;\n"));
@@ -214,7 +214,7 @@ class TidyTest {
     List<String> tests = only("(modules|\\.ci)/.*/src/test/java/.*").values().stream()
         .map(TidyTest::unindented)
         .toList();
-    for (String page : List.of("docs/TESTING.md", "docs/NODES.md")) {
+    for (String page : List.of("README.md", "docs/TESTING.md", "docs/NODES.md")) {
       assertThat(javaIn(page).map(TidyTest::unindented))
           .isNotEmpty()
           .allMatch(example -> tests.stream().anyMatch(source -> source.contains(example)));
