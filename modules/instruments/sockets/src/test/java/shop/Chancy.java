@@ -1,9 +1,12 @@
 package shop;
 
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;
@@ -13,6 +16,9 @@ import java.util.Date;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 
@@ -57,6 +63,24 @@ public final class Chancy {
     return List.of(
         InetAddress.getByName(name).getHostAddress(),
         new InetSocketAddress(name, 80).getAddress().getHostAddress());
+  }
+
+  /** Ways out of a task: to another thread, or to this file. */
+  public static List<Callable<?>> escapes(Path file) {
+    return List.of(
+        () -> CompletableFuture.supplyAsync(() -> 1).join(),
+        () -> ForkJoinPool.commonPool().submit(() -> 1).get(),
+        () -> {
+          Thread thread = new Thread(() -> {});
+          thread.start();
+          thread.join();
+          return thread;
+        },
+        () -> Files.writeString(file, "bear"),
+        () -> {
+          new FileOutputStream(file.toFile()).close();
+          return file;
+        });
   }
 
   /** Opens a real port on loopback, and closes it. */

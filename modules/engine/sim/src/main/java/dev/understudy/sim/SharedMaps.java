@@ -8,6 +8,8 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The shared data of a world. Its maps refuse a time to live while Vert.x measures it by the
@@ -19,6 +21,7 @@ final class SharedMaps {
   private static final String SERVERS = TABLES + "tcpServers";
 
   private final World world;
+  private final Map<String, String> latest = new TreeMap<>(); // see localName
 
   /** Vert.x closes a server with the very string that opened it, but perhaps from the test. */
   private final IdentityHashMap<Object, TurnedLoop> servers = new IdentityHashMap<>();
@@ -30,6 +33,9 @@ final class SharedMaps {
   /** Wraps the shared data of a Vertx. */
   SharedData guard(SharedData data) {
     return proxy(SharedData.class, (method, arguments) -> {
+      if (method.getName().startsWith("getLocal") && !((String) arguments[0]).startsWith(TABLES)) {
+        arguments[0] = localName((String) arguments[0]);
+      }
       Object result = method.invoke(data, arguments);
       if (result instanceof LocalMap<?, ?> table && ((String) arguments[0]).startsWith(TABLES)) {
         return perProcess(table, arguments[0].equals(SERVERS));
@@ -38,6 +44,22 @@ final class SharedMaps {
           ? future.map(this::withoutTimeToLive)
           : result;
     });
+  }
+
+  /**
+   * In a world with sockets, local maps, counters and locks belong to one process and end with it.
+   * The test sees those of the process that asked last; if the test asks first, all share them.
+   */
+  private String localName(String name) {
+    TurnedLoop caller = world.placement();
+    if (world.sockets.isEnabled() && world.isNode(caller) && !name.equals(latest.get(name))) {
+      latest.put(name, ofProcess(name, caller));
+    }
+    return latest.computeIfAbsent(name, shared -> name);
+  }
+
+  private static String ofProcess(Object name, TurnedLoop owner) {
+    return name + "@" + owner.number + "." + owner.restarts;
   }
 
   private Object withoutTimeToLive(Object map) {
@@ -55,7 +77,7 @@ final class SharedMaps {
         Object name = arguments[0];
         TurnedLoop caller = world.placement();
         TurnedLoop owner = hasServers ? servers.computeIfAbsent(name, first -> caller) : caller;
-        arguments[0] = name + "@" + owner.number + "." + owner.restarts;
+        arguments[0] = ofProcess(name, owner);
       }
       return method.invoke(table, arguments);
     });

@@ -180,7 +180,7 @@ public final class Ambient {
     return new CopyOnWriteArraySet<>();
   }
 
-  // The real network
+  // The real machine
 
   /** The running layer, unless its task is blocking code that may reach the real machine. */
   private static Layer confined() {
@@ -191,10 +191,27 @@ public final class Ambient {
   /** Precedes a call of this class that would open a real socket. */
   public static void refuse(String type) {
     if (confined() != null) {
-      throw new UnsupportedOperationException(type + " would open a real socket in a simulated"
-          + " world: use a client or server of Vert.x, or call world.allowBlockingCode() and"
-          + " move this call into executeBlocking");
+      throw confined()
+          .noted(new UnsupportedOperationException(type + " would open a real socket in a simulated"
+              + " world: use a client or server of Vert.x, or call world.allowBlockingCode() and"
+              + " move this call into executeBlocking"));
     }
+  }
+
+  /** Precedes a call that hands work to another thread, or changes a real file. */
+  public static void permit(String call) {
+    Layer layer = running();
+    if (layer != null && !layer.platform.allowsBlockingCode() && !isInitializingClass()) {
+      throw layer.noted(new UnsupportedOperationException(call + " would leave the simulated world"
+          + " for a real thread or file: hand the verticle a stand-in, or call"
+          + " world.allowBlockingCode(). No seed decides what another thread does"));
+    }
+  }
+
+  /** A class whose initializer has failed is lost for the whole JVM. */
+  private static boolean isInitializingClass() {
+    return StackWalker.getInstance()
+        .walk(frames -> frames.anyMatch(frame -> frame.getMethodName().equals("<clinit>")));
   }
 
   /** Precedes the opening of a URL. */

@@ -36,6 +36,12 @@ final class Layer implements SocketLayer {
     return hosts.of(platform.caller());
   }
 
+  /** Keeps a refusal among the HTTP events, because a router turns it into a bare status 500. */
+  <E extends RuntimeException> E noted(E refusal) {
+    hosts.log.note(caller().name, refusal.getMessage());
+    return refusal;
+  }
+
   /** True while blocking code runs that the test has allowed. */
   boolean isInBlockingCode() {
     return isInBlockingCode;
@@ -77,9 +83,9 @@ final class Layer implements SocketLayer {
     // The JDK reads an open file in the application's pool.
     boolean isBlockingCode = !isInternal && !work.getClass().getPackageName().equals("sun.nio.ch");
     if (isBlockingCode && !platform.allowsBlockingCode()) {
-      throw new RejectedExecutionException("a simulated world runs executeBlocking and worker"
+      throw noted(new RejectedExecutionException("a simulated world runs executeBlocking and worker"
           + " verticles only on request, because they can reach the real machine: call"
-          + " world.allowBlockingCode(), or hand the verticle a stand-in for the blocking part");
+          + " world.allowBlockingCode(), or hand the verticle a stand-in for the blocking part"));
     }
     EventLoop home = platform.caller();
     platform.later(

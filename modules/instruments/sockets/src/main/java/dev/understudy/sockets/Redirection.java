@@ -61,7 +61,15 @@ final class Redirection extends MethodVisitor {
         "java/nio/channels/\\w*(Socket|Datagram)Channel.open\\(.*",
         "java/nio/channels/spi/SelectorProvider.open\\w+Channel\\(.*",
         "javax/net/(ssl/)?\\w*SocketFactory.create\\w*Socket\\(.*",
-        "java/net/http/HttpClient.send.*");
+        "java/net/http/HttpClient.send.*"),
+    /** A hand-off to a thread, or a change of a file. Vert.x's own are confined in other ways. */
+    PERMIT(
+        "java/lang/Thread.start\\(.*",
+        "java/util/concurrent/CompletableFuture.(run|supply)Async\\([^;]*;\\).*",
+        "java/util/concurrent/\\w*(ExecutorService|Pool\\w*).(execute|submit|invoke|schedule).*",
+        "java/util/Timer.schedule.*",
+        "java/nio/file/Files.(write|create|delete|move|newOutputStream|newBufferedWriter).*",
+        "java/io/File(OutputStream|Writer).<init>\\(Ljava/(lang/String|io/File);.*");
 
     private final Pattern calls;
 
@@ -80,7 +88,7 @@ final class Redirection extends MethodVisitor {
       String call = owner + "." + name + type;
       for (Rule rule : keepsChance ? EnumSet.range(RESOLVE, REFUSE) : EnumSet.allOf(Rule.class)) {
         if (rule.calls.matcher(call).matches()) {
-          return rule;
+          return rule == PERMIT && caller.matches("io/(vertx|netty)/.*") ? null : rule;
         }
       }
       return null;
@@ -151,12 +159,12 @@ final class Redirection extends MethodVisitor {
     } else if (rule == Rule.DRAW) {
       super.visitInvokeDynamicInsn(name, withReceiver(owner, type), DRAW);
     } else {
-      super.visitMethodInsn(code, owner, name, prepare(rule, owner, type), onInterface);
+      super.visitMethodInsn(code, owner, name, prepare(rule, owner, name, type), onInterface);
     }
   }
 
   /** Adds what precedes the call, and returns the type of the method to call then. */
-  private String prepare(Rule rule, String owner, String type) {
+  private String prepare(Rule rule, String owner, String name, String type) {
     switch (rule) {
       case ADD_CLOCK -> {
         ambient("systemDefaultZone", "()Ljava/time/Clock;");
@@ -176,6 +184,10 @@ final class Redirection extends MethodVisitor {
         super.visitInsn(Opcodes.SWAP);
       }
       case CHECK_URL -> ambient("check", "(Ljava/net/URL;)Ljava/net/URL;");
+      case PERMIT -> {
+        super.visitLdcInsn(owner.replace('/', '.') + (name.equals("<init>") ? "" : "." + name));
+        ambient("permit", "(Ljava/lang/String;)V");
+      }
       default -> {
         super.visitLdcInsn(owner.replace('/', '.'));
         ambient("refuse", "(Ljava/lang/String;)V");

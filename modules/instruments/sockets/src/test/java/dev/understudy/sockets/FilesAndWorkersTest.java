@@ -29,9 +29,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.function.Function;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.io.TempDir;
+import shop.Chancy;
 
 class FilesAndWorkersTest {
   private static final DeploymentOptions WORKER =
@@ -106,6 +108,36 @@ class FilesAndWorkersTest {
         .contains("allowBlockingCode");
     assertThatThrownBy(() -> world.node("rome").deploy(worker, WORKER))
         .hasMessageContaining("allowBlockingCode");
+  }
+
+  @WorldTest(seeds = 1)
+  @DisplayName("The JDK's threads and writes are refused until the test allows blocking code")
+  void escapes(World world) {
+    Path file = folder.resolve("toy");
+    for (Callable<?> escape : Chancy.escapes(file)) {
+      assertThatThrownBy(() -> world.node("rome").deploy(calling(escape)))
+          .hasStackTraceContaining("would leave the simulated world");
+    }
+    assertThat(file).doesNotExist();
+    world.allowBlockingCode();
+    Chancy.escapes(file).forEach(escape -> world.node("rome").deploy(calling(escape)));
+    assertThat(file).exists();
+  }
+
+  private static Deployable calling(Callable<?> code) {
+    return context -> Future.succeededFuture(code.call());
+  }
+
+  @WorldTest(seeds = 1)
+  @DisplayName("A refusal that a router turns into a status is among the HTTP events")
+  void swallowed(World world) {
+    on(world, "rome", vertx -> {
+      Router router = Router.router(vertx);
+      router.get().blockingHandler(call -> call.end("bear")).failureHandler(call -> call.end("no"));
+      return vertx.createHttpServer().requestHandler(router).listen(80);
+    });
+    assertThat(ask(world, "rome")).isEqualTo("no");
+    assertThat(world.http().last(5)).contains("world.allowBlockingCode()");
   }
 
   @WorldTest(seeds = 3)

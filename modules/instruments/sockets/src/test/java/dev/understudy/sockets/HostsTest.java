@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.understudy.sim.World;
 import dev.understudy.sim.junit.WorldTest;
 import io.vertx.core.http.HttpServer;
+import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 
 class HostsTest {
@@ -106,5 +107,30 @@ class HostsTest {
   void udp(World world) {
     assertThat(failure(world, "rome", vertx -> vertx.createDatagramSocket().listen(0, "localhost")))
         .contains("no UDP sockets");
+  }
+
+  @WorldTest(seeds = 1)
+  @DisplayName("A local map belongs to one process and ends with it, unless the test made it")
+  void localMaps(World world) {
+    world.vertx().sharedData().getLocalMap("settings").put("visits", 10);
+    assertThat(List.of(visit(world, "rome"), visit(world, "rome"), visit(world, "paris")))
+        .containsExactly(1, 2, 1);
+    world.node("rome").kill();
+    assertThat(visit(world, "rome")).isEqualTo(1);
+    assertThat(world.vertx().sharedData().getLocalMap("sessions").get("visits")).isEqualTo(1);
+    assertThat(count(world, "rome", "settings")).isEqualTo(11);
+    assertThat(count(world, "paris", "settings")).isEqualTo(12);
+  }
+
+  private static int visit(World world, String node) {
+    return count(world, node, "sessions");
+  }
+
+  private static int count(World world, String node, String map) {
+    return Stage.<Integer>in(
+        world,
+        node,
+        vertx ->
+            vertx.sharedData().<String, Integer>getLocalMap(map).merge("visits", 1, Integer::sum));
   }
 }
