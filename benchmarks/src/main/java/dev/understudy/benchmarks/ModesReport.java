@@ -12,6 +12,8 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -126,22 +128,24 @@ record ModesReport(
 
   /** With three replicas, SEMI_SYNC and QUORUM wait for the same acknowledgement. */
   static String checkSameWork(List<Row> rows) {
-    Map<String, Double> quotients = new TreeMap<>();
+    Map<String, Figure> quotients = new TreeMap<>();
     rows.stream()
         .filter(row -> row.mode() == Mode.SEMI_SYNC)
-        .forEach(row -> quotients.put(row.name(), row.overQuorum().median()));
+        .forEach(row -> quotients.put(row.name(), row.overQuorum()));
     return check("semi-synchronous and quorum, which do the same work", quotients);
   }
 
   /** Compares each ratio with the same one in the report of an earlier run. */
   static String checkRepetition(List<Row> rows, File earlier) {
-    Map<String, Double> quotients = new TreeMap<>();
+    Map<String, Figure> quotients = new TreeMap<>();
     try {
       for (Row before : new ObjectMapper().readValue(earlier, ModesReport.class).rows()) {
         rows.stream()
             .filter(row -> before.overQuorum() != null && row.name().equals(before.name()))
             .forEach(row -> quotients.put(
-                row.name(), row.overQuorum().median() / before.overQuorum().median()));
+                row.name(),
+                Figure.of(
+                    List.of(row.overQuorum().median() / before.overQuorum().median()))));
       }
     } catch (IOException none) {
       quotients.clear();
@@ -151,17 +155,24 @@ record ModesReport(
         : check("the ratios of this run and of the earlier one in its folder", quotients);
   }
 
-  private static String check(String what, Map<String, Double> quotients) {
-    quotients.replaceAll((name, quotient) -> Math.max(quotient, 1 / quotient));
-    Map.Entry<String, Double> worst =
-        quotients.entrySet().stream().max(Map.Entry.comparingByValue()).orElseThrow();
+  /** A quotient beyond the tolerance is unclear as long as its interval reaches into it. */
+  private static String check(String what, Map<String, Figure> quotients) {
+    String worst = Collections.max(
+        quotients.keySet(), Comparator.comparing(name -> factor(quotients.get(name))));
+    double factor = factor(quotients.get(worst));
+    boolean isBeyond = quotients.values().stream()
+        .anyMatch(quotient -> quotient.low() > TOLERANCE || quotient.high() < 1 / TOLERANCE);
     return String.format(
         Locale.ROOT,
         "Within 15 %%: %s? %s: they differ by up to %.0f %% (%s).",
         what,
-        worst.getValue() <= TOLERANCE ? "Yes" : "No",
-        100 * (worst.getValue() - 1),
-        worst.getKey());
+        factor <= TOLERANCE ? "Yes" : isBeyond ? "No" : "Unclear",
+        100 * (factor - 1),
+        worst);
+  }
+
+  private static double factor(Figure quotient) {
+    return Math.max(quotient.median(), 1 / quotient.median());
   }
 
   Table table() {
