@@ -56,6 +56,15 @@ public final class GridPicture implements Picture {
       svg.text(2, y(row) + 4, table.rows().get(row).get(0));
       svg.line(left, y(row), left + columns * step, y(row), "stroke", Palette.MUTED);
     }
+    for (Arrow arrow :
+        arrows) { // a gap where it crosses a lane, so that it seems not to begin there
+      int first = Math.min(arrow.fromRow(), arrow.toRow());
+      for (int row = first + 1; row < Math.max(arrow.fromRow(), arrow.toRow()); row++) {
+        double share = (double) (row - arrow.fromRow()) / (arrow.toRow() - arrow.fromRow());
+        double x = x(arrow.fromColumn()) + share * (x(arrow.toColumn()) - x(arrow.fromColumn()));
+        svg.rect(x - HALF_BOX, y(row) - 2, 2 * HALF_BOX, 4, "fill", "#ffffff");
+      }
+    }
     svg.group("text-anchor", "middle");
     for (int column = 0; column < columns; column++) {
       svg.text(x(column), 14, table.header().get(column + 1), "font-style", "italic");
@@ -96,7 +105,7 @@ public final class GridPicture implements Picture {
   }
 
   private double y(int row) {
-    return 32 + row * (arrows.isEmpty() ? 24.0 : 42.0);
+    return 32 + row * (arrows.isEmpty() ? 24.0 : 50.0);
   }
 
   private String cell(int row, int column) {

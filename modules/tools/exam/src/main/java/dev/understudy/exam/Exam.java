@@ -27,7 +27,7 @@ public record Exam(long seed, List<String> kinds) {
       String html =
           "<p>%s</p>\n<p><img style=\"max-width:100%%\" alt=\"%s\" src=\"data:image/svg+xml;base64,%s\"></p>\n"
               .formatted(
-                  Pages.escape(draft.text()),
+                  Pages.escape(draft.text()).replace("\n", "<br>\n"),
                   Pages.escape(draft.description().replace("\n", "; ")),
                   Base64.getEncoder().encodeToString(draft.svg().getBytes(StandardCharsets.UTF_8)));
       return new ExamQuestion(name, notebook, title, html, draft.parts());

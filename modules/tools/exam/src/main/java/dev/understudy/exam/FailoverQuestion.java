@@ -11,6 +11,7 @@ import dev.understudy.storage.Command;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Which acknowledged writes does this failover lose? {@link LogReplica}s play it. */
 final class FailoverQuestion {
@@ -90,10 +91,10 @@ final class FailoverQuestion {
   /** The answers for all modes and all new leaders. */
   private List<String> choices() {
     List<Integer> ends = lengths.stream().sorted().toList();
-    return ends.stream()
-        .flatMap(kept -> ends.stream().skip(2).map(last -> lost(kept, last)))
+    return Stream.concat(
+            Stream.of("none"),
+            ends.stream().flatMap(kept -> ends.stream().skip(2).map(last -> lost(kept, last))))
         .distinct()
-        .sorted()
         .toList();
   }
 

@@ -21,10 +21,12 @@ final class FenceQuestion {
   private static final String TEXT = """
       Without a fence, the old leader athens would send the writes A to E, and they would arrive \
       as drawn. N is the first write of the new leader, and the first that the storage hears of \
-      the new epoch. Lease: athens asked for its last one at %s ms, and it was granted at %s ms, \
-      for %s ms. The clock of athens runs at %s%% of the true speed. STONITH: the switch gets its \
-      order at %s ms, and takes %s ms to cut the power. Epoch: the storage checks it. Which \
-      fences, each by itself, keep this write from being sent or from being accepted?""";
+      the new epoch.
+      Lease: athens asked for its last one at %s ms, and it was granted at %s ms, for %s ms. The \
+      clock of athens runs at %s%% of the true speed.
+      STONITH: the switch gets its order at %s ms, and takes %s ms to cut the power.
+      Epoch: the storage checks it.
+      Which fences, each by itself, keep this write from being sent or from being accepted?""";
 
   // In ms. Writes are at multiples of 100 and all limits between them, so that there are no ties.
   private final int asked;

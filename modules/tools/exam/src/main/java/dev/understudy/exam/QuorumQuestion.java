@@ -21,7 +21,7 @@ final class QuorumQuestion {
       versions, and then stores a higher one on W nodes. A read takes the highest version among R \
       copies. Quorums are not sloppy. Call R and W safe if every read sees every finished write, \
       whichever nodes answer. Call them available if alice can finish a write during the \
-      partition in the picture. What are these?""";
+      partition in the picture. Are these sizes safe, and are they available?""";
 
   private record Sizes(int r, int w) {}
 

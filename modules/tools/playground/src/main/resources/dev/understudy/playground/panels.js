@@ -11,7 +11,8 @@ const HINT_BUTTONS = ['hint', 'second hint', 'last hint: the moves', 'hide the h
 
 /** The hint stays on the card, to be read while it is followed. */
 function hintText({ clues, hint }, given) {
-  return given > clues.length ? html('ol', {}, hint.split(/(?<=\.) /).map(step => html('li', {}, step)))
+  return given > clues.length ? [html('ol', {}, hint.split(/(?<=\.) /).map(step => html('li', {}, step))),
+    html('small', {}, 'Times are those of the clock below, which runs slower than yours.')]
     : clues.slice(0, given).map(clue => html('p', {}, clue));
 }
 

@@ -21,8 +21,12 @@ import java.security.SecureRandom;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -40,6 +44,8 @@ import picocli.CommandLine.Option;
 public final class ExamCommand implements Callable<Integer> {
   private static final int MAX_PAPERS = 1000;
   private static final String SEED_FILE = "seed.txt";
+  private static final String PAPERS = "paper.html";
+  private static final Pattern PAPER = Pattern.compile("(?s)<article>.*?</article>");
 
   @Option(
       names = "--seed",
@@ -102,7 +108,7 @@ public final class ExamCommand implements Callable<Integer> {
     Path written = new Jobs(interruption)
         .run(() -> Folders.replace(place, part -> {
           SiteFolder.refuseFilesOfOthers(Files.exists(place) ? place.toRealPath() : place);
-          refuseOtherExam(place, exam.seed());
+          refuseLoss(place, exam.seed(), new String(files.get(PAPERS), StandardCharsets.UTF_8));
           SiteFolder.write(files, part);
         }));
     console.answer("""
@@ -122,8 +128,8 @@ public final class ExamCommand implements Callable<Integer> {
     return Exit.HOLDS;
   }
 
-  /** The keys of an exam that is already printed must not be lost. */
-  private static void refuseOtherExam(Path place, long seed) throws IOException {
+  /** The keys of an exam that is already printed must not be lost. So papers can only be added. */
+  private static void refuseLoss(Path place, long seed, String papers) throws IOException {
     String[] names = place.toFile().list();
     Path file = place.resolve(SEED_FILE);
     if (names != null
@@ -132,6 +138,18 @@ public final class ExamCommand implements Callable<Integer> {
       throw new WrongInput(
           place + " is not empty, and holds no exam of this seed: give a new or an empty folder");
     }
+    Path earlier = place.resolve(PAPERS);
+    long lost = articles(Files.exists(earlier) ? Files.readString(earlier) : "").stream()
+        .filter(Predicate.not(Set.copyOf(articles(papers))::contains))
+        .count();
+    if (lost > 0) {
+      throw new WrongInput(place + " has papers that this command would remove or change (" + lost
+          + "): repeat its students and options and add the new ones, or give another --out");
+    }
+  }
+
+  private static List<String> articles(String page) {
+    return PAPER.matcher(page).results().map(MatchResult::group).toList();
   }
 
   private List<String> kinds() {
@@ -140,14 +158,15 @@ public final class ExamCommand implements Callable<Integer> {
     }
     String last = through.replaceFirst("[Nn]", "").replaceFirst("^\\db?$", "0$0");
     Map<String, String> notebooks = Exam.notebooks();
-    List<String> taught = new Choices<>(
+    List<String> wanted = new Choices<>(
             "kind", "./lab exam --help", List.copyOf(notebooks.keySet()), kind -> kind)
-        .select(kinds).stream()
-            .filter(kind -> notebooks.get(kind).compareTo(last) <= 0)
-            .toList();
+        .select(kinds);
+    Predicate<String> isTaught = kind -> notebooks.get(kind).compareTo(last) <= 0;
+    List<String> taught = wanted.stream().filter(isTaught).toList();
     if (taught.isEmpty() || !taught.containsAll(kinds)) {
-      throw new WrongInput(
-          "--through " + through + " is too early: the notebooks of the kinds are " + notebooks);
+      String kind = wanted.stream().filter(isTaught.negate()).findFirst().orElseThrow();
+      throw new WrongInput("--through " + through + " is too early: the kind " + kind + " needs N"
+          + notebooks.get(kind));
     }
     return taught;
   }

@@ -55,6 +55,10 @@ class ExamCommandTest {
   void nothingIsLost() throws IOException {
     assertThat(exam("--seed=1", "--kinds=restore").err()).contains("short seed");
     assertThat(exam("--seed=2", "--kinds=restore").err()).contains("no exam of this seed");
+    assertThat(exam("--seed=1", "--kinds=restore", "--papers=3").status()).isEqualTo(Exit.HOLDS);
+    assertThat(exam("--seed=1", "--kinds=restore", "--papers=2").err()).contains("change (1)");
+    assertThat(exam("--seed=1", "--kinds=history", "--papers=3").err()).contains("change (3)");
+    assertThat(out("keys/003.html")).exists();
     Files.writeString(out("paper.html"), "edited");
     assertThat(exam("--seed=1", "--kinds=restore").status()).isEqualTo(Exit.WRONG_INPUT);
     assertThat(out("paper.html")).hasContent("edited");
@@ -77,8 +81,8 @@ class ExamCommandTest {
   @CsvSource({
     "--papers=0, give 1 to 1000",
     "--kinds=fenze, did you mean fence",
-    "--through=02, too early",
-    "--through=05 --kinds=quorum --kinds=fence, too early",
+    "--through=02, restore needs N03",
+    "--through=05 --kinds=quorum --kinds=fence, fence needs N13",
     "--through=raft, number of a notebook",
     "--class=missing.txt, cannot read",
     "--class=missing.txt --papers=2, give one of them"
