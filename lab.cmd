@@ -25,12 +25,6 @@ for /f "tokens=2,3" %%u in ('call "%java%" -version 2^>^&1') do if "%%u"=="versi
 if not defined version set "version=0"
 for /f "tokens=1 delims=.-+" %%v in ("%version%") do set "feature=%%v"
 if %feature% GEQ 17 goto :prepare
-rem The launcher of Java opens a file only if the code page of the system has all characters of its path.
-"%java%" -fullversion "@%~f0" >nul 2>&1
-if not errorlevel 1 goto :reachable
-echo lab: Java cannot open this folder, because its path has characters of another language than the system's. Move it, for example to %SystemDrive%\understudy.>&2
-exit /b 2
-:reachable
 echo lab: the Java in %java% is version %version%. %need%>&2
 exit /b 2
 
