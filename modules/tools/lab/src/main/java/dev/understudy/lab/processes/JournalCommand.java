@@ -37,7 +37,7 @@ public final class JournalCommand implements Callable<Integer> {
           + folder.resolve(cluster.members().firstKey()));
     });
     StoredJournal journal = Processes.told(() -> DistributedCluster.journalIn(folder));
-    journal.lines().forEach(console::answer);
+    journal.lines().forEach(console::verbatim);
     journal.flaws().forEach(flaw -> console.tell("lab: " + flaw));
     return Exit.HOLDS;
   }
