@@ -1,37 +1,46 @@
 package dev.understudy.notebook.site;
 
 import dev.understudy.notebook.JavaColors;
+import dev.understudy.notebook.NotebookCell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jsoup.nodes.Element;
+import org.jsoup.select.Elements;
 
-/** Divides code, outputs and tables into portions that fit on a slide. */
+/** Divides code, outputs and text into portions that fit on a slide. */
 final class Portions {
   private static final int MAX_LINES = 22;
-  private static final int MAX_ROWS = 9;
-  private static final Pattern CLASS = Pattern.compile("(?ms)^(?:\\w+ )*class [^\\n]*\\{$.*?^}");
+  private static final int MAX_LEAD = 300; // characters
+  private static final Pattern DECLARED =
+      Pattern.compile("(?<=class )\\w+|\\w+(?=\\([^()]*\\) \\{)");
+  private static final String FULL_STOP = "(?<=[.!?][)\"]?|[.!?]</em>|[.!?]</strong>)\\s+";
+  private static final String ANNOUNCEMENT =
+      "(?i)(Now|Here's|Here are|The next|You can|.*\\b(let's|we'll)) .*|.*[^.!?)\"]";
 
   private Portions() {}
 
-  /** The whole source of a cell, or only the classes that it declares, cut at empty lines. */
-  static List<Element> ofSource(Element cell, boolean isWhole) {
-    String source = cell.select(".source > pre").stream()
-        .map(Element::wholeText)
-        .findFirst()
-        .orElse("");
-    String code = isWhole
-        ? source
-        : CLASS
-            .matcher(source)
-            .results()
-            .map(MatchResult::group)
-            .collect(Collectors.joining("\n\n"));
+  /** The blocks between empty lines that tags name (slide:Drive, slide:Drive.onSync), or all. */
+  static List<Element> ofSource(NotebookCell cell, boolean isWholeByDefault) {
+    List<String> all = List.of(cell.source().split("\n\n+", -1));
+    List<String> chosen = new ArrayList<>();
+    String outer = "";
+    for (String block : all) {
+      List<String> names = DECLARED.matcher(block).results().map(MatchResult::group).toList();
+      outer = block.startsWith(" ") ? outer : names.stream().findFirst().orElse("");
+      String tag = "slide:" + outer;
+      if (cell.hasTag(tag)) {
+        chosen.add(block);
+      } else if (names.stream().anyMatch(name -> cell.hasTag(tag + "." + name))) {
+        String place = "// in " + outer + "\n";
+        boolean isFirst = chosen.stream().noneMatch(it -> it.startsWith(place));
+        chosen.add((isFirst ? place : "") + block.replaceFirst("\n}\\s*$", "").stripIndent());
+      }
+    }
     List<String> portions = new ArrayList<>();
-    for (String paragraph : code.split("\n\n+", -1)) {
+    for (String paragraph : chosen.isEmpty() && isWholeByDefault ? all : chosen) {
       int end = portions.size() - 1;
       if (end >= 0 && portions.get(end).lines().count() + paragraph.lines().count() < MAX_LINES) {
         portions.set(end, portions.get(end) + "\n\n" + paragraph);
@@ -44,21 +53,22 @@ final class Portions {
         .toList();
   }
 
-  /** The outputs of a cell with one picture or table in each portion, or the answer to its question. */
-  static List<List<Element>> ofOutputs(Element cell) {
-    List<List<Element>> portions = new ArrayList<>();
-    boolean isFull = false;
-    for (Element part : cell.select(".output, .question > details").stream()
-        .flatMap(Portions::parts)
-        .toList()) {
-      boolean isLarge = part.is("img, table");
-      if (portions.isEmpty() || (isLarge && isFull)) {
-        portions.add(new ArrayList<>());
+  /** The outputs, or a question's answer. Two pictures or tables stay together, more may part. */
+  static List<List<Element>> ofOutputs(Element cell, boolean isTogether) {
+    Elements outputs = cell.select(".output, .question > details");
+    List<Element> parts = outputs.stream().flatMap(Portions::parts).toList();
+    long large = parts.stream().filter(part -> part.is("img, table")).count();
+    Element row = new Element("div").addClass("parts");
+    Element column = row.appendElement("div");
+    for (Element part : parts) {
+      column.appendChild(part);
+      if (part.is("img, table") && row.childrenSize() < large) {
+        column = row.appendElement("div");
       }
-      portions.get(portions.size() - 1).add(part);
-      isFull |= isLarge;
     }
-    return portions;
+    return large == 2 || (large > 2 && isTogether)
+        ? List.of(List.of(row))
+        : row.select("> :has(*)").stream().<List<Element>>map(Element::children).toList();
   }
 
   private static Stream<Element> parts(Element output) {
@@ -71,18 +81,24 @@ final class Portions {
         : Stream.of(output);
   }
 
-  /** Even portions of a long table, each with its head. Any other block stays as it is. */
-  static List<Element> ofTable(Element block) {
-    int rows = block.select("tbody > tr").size();
-    int count = Math.max(1, (rows + MAX_ROWS - 1) / MAX_ROWS);
-    List<Element> portions = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      Element portion = block.clone();
-      List<Element> all = portion.select("tbody > tr").asList();
-      all.subList((i + 1) * rows / count, rows).forEach(Element::remove);
-      all.subList(0, i * rows / count).forEach(Element::remove);
-      portions.add(portion);
+  /** The sentences of a paragraph, with their emphasis. */
+  static Elements ofText(Element paragraph) {
+    Stream<String> sentences = Stream.of(paragraph.html().split(FULL_STOP, -1));
+    return new Elements(sentences.map(html -> new Element("p").html(html)).toList());
+  }
+
+  static boolean announces(Element sentence) {
+    return sentence.text().matches(ANNOUNCEMENT);
+  }
+
+  /** A short paragraph, or else its longest short end that begins with an announcement. */
+  static Elements lead(Element paragraph, boolean isExplanation) {
+    Elements end = paragraph.is("p") ? ofText(paragraph) : new Elements();
+    boolean isLead = !isExplanation;
+    while (!end.isEmpty() && !(isLead && end.text().length() <= MAX_LEAD)) {
+      end.remove(0);
+      isLead = !end.isEmpty() && announces(end.get(0));
     }
-    return portions;
+    return new Element("div").html("<p>" + end.html()).select("p:not(:empty)");
   }
 }

@@ -1,19 +1,20 @@
 package dev.understudy.notebook.site;
 
-import java.text.BreakIterator;
 import java.util.List;
 import java.util.Locale;
 import org.jsoup.nodes.Element;
+import org.jsoup.select.Elements;
 
 /** One slide: what is said about it, what it shows, and the notes of its speaker. */
 final class Slide {
   private static final double WORDS_PER_MINUTE = 130;
   private static final double MINUTES_TO_LOOK = 0.5;
   private static final double MINUTES_TO_THINK = 1;
-  private static final int MIN_FINDING = 60; // characters
-  private static final int MAX_FINDING = 240;
+  private static final int MIN_FINDING = 130; // characters
+  private static final int MAX_FINDING = 260;
 
   private final Element section = new Element("section");
+  private final Element setUp;
   private final Element said;
   private final Element shown;
   private final Element notes = new Element("aside").addClass("notes");
@@ -21,6 +22,7 @@ final class Slide {
   Slide(String heading) {
     section.appendElement("header").text(heading);
     Element stage = section.appendElement("div").addClass("stage");
+    setUp = stage.appendElement("div").addClass("set-up");
     said = stage.appendElement("div").addClass("said");
     shown = stage.appendElement("div").addClass("shown");
   }
@@ -30,7 +32,21 @@ final class Slide {
     said.appendChild(block);
   }
 
-  /** Adds code or output. */
+  Elements said() {
+    return said.children();
+  }
+
+  /** What the slide says so far becomes part of the set-up, which gives way to the answer. */
+  void ask(List<Element> paragraphs, Element prompt) {
+    setUp.appendChildren(said()).appendChildren(paragraphs);
+    say(prompt);
+  }
+
+  void showCode(Element code, boolean isSetUp) {
+    (isSetUp ? setUp : shown).appendChild(code);
+  }
+
+  /** Adds output. */
   void show(List<Element> parts) {
     shown.appendChildren(parts);
   }
@@ -46,35 +62,32 @@ final class Slide {
     notes.appendChildren(blocks);
   }
 
-  /** Removes the notes, and returns them. */
-  List<Element> takeNotes() {
-    return notes.children().remove();
+  /** Ends the slide with the first sentences of the paragraph that explains its output. */
+  void conclude(Element explanation) {
+    Element finding = new Element("p").addClass("finding");
+    for (Element sentence : Portions.ofText(explanation)) {
+      String text = sentence.text();
+      int length = finding.text().length();
+      boolean isOver = length >= MIN_FINDING || length + text.length() > MAX_FINDING;
+      if (isOver || (Portions.announces(sentence) && (length > 0 || !text.startsWith("Now ")))) {
+        break;
+      } else if (!text.matches("\\(.*|[^(]*\\)")) { // not an aside
+        finding.append(sentence.html() + " ");
+      }
+    }
+    if (finding.hasText()) {
+      (hasPicture() ? said : shown).appendChild(finding);
+    }
   }
 
   private boolean hasPicture() {
-    return shown.selectFirst("img") != null;
-  }
-
-  /** Ends the slide with the first sentences of the paragraph that explains its output. */
-  void conclude(Element explanation) {
-    String text = explanation.text();
-    BreakIterator sentences = BreakIterator.getSentenceInstance(Locale.ENGLISH);
-    sentences.setText(text);
-    int end = 0;
-    for (int next = sentences.next();
-        next != BreakIterator.DONE && next <= MAX_FINDING && end < MIN_FINDING;
-        next = sentences.next()) {
-      end = next;
-    }
-    String finding = text.substring(0, end).strip();
-    if (!finding.isEmpty() && !finding.endsWith(":")) {
-      (hasPicture() ? said : shown).appendElement("p").addClass("finding").text(finding);
-    }
+    return shown.select("img").size() == 1 && shown.selectFirst(".parts") == null;
   }
 
   /** The time to say the notes and the text, to the nearest half minute. */
   double minutes() {
-    int words = (notes.text() + " " + said.text()).split("\\s+", -1).length;
+    String spoken = notes.text() + " " + said.text() + " " + setUp.select("li, blockquote").text();
+    int words = spoken.split("\\s+", -1).length;
     double minutes = words / WORDS_PER_MINUTE
         + (shown.childrenSize() > 0 ? MINUTES_TO_LOOK : 0)
         + (shown.selectFirst(".answer") != null ? MINUTES_TO_THINK : 0);

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
@@ -30,10 +31,21 @@ class SlidesTest {
     return cell;
   }
 
-  private void code(String slideType, String source, String printed) {
-    ArrayNode outputs = text(slideType, source).put("cell_type", "code").putArray("outputs");
+  private ObjectNode code(String slideType, String source, String printed, String... tags) {
+    ObjectNode cell = text(slideType, source).put("cell_type", "code");
+    List.of(tags).forEach(((ObjectNode) cell.get("metadata")).putArray("tags")::add);
+    ArrayNode outputs = cell.putArray("outputs");
     if (!printed.isEmpty()) {
       outputs.addObject().put("output_type", "stream").put("name", "stdout").put("text", printed);
+    }
+    return cell;
+  }
+
+  private void tables(String slideType, String... contents) {
+    ArrayNode outputs = code(slideType, "draw()", "").putArray("outputs");
+    for (String content : contents) {
+      ObjectNode output = outputs.addObject().put("output_type", "display_data");
+      output.putObject("data").put("text/html", "<table><tr><td>" + content + "</table>");
     }
   }
 
@@ -54,26 +66,65 @@ class SlidesTest {
   }
 
   @Test
-  @DisplayName("A prediction comes after its code and before its answer, and prose is spoken")
+  @DisplayName("A prediction comes with its set-up and before its answer, and prose is spoken")
   void prediction() throws IOException {
-    text("slide", "# Votes\n\nWe need a leader.\n\n> One at most.");
+    text("slide", "# Votes\n\nGuess at each **Predict**.\n\n> One at most.");
     code("skip", "import java.util.*;", "");
     text("slide", "## Asking\n\nEach node asks.\n\n**Predict.** Who wins?");
-    code("fragment", "class Voter {\n  int term;\n}\nelect()", "athens");
-    text("notes", "Its log is the longest. " + "It has more. ".repeat(130));
+    code("fragment", "class Voter {\n  int term;\n}\n\nelect()", "athens", "slide:Voter");
+    text("notes", "It does. (See N09.) `athens` is ahead. Let's go on. " + "On. ".repeat(380));
     Elements slides = slides();
-    assertThat(slides.select(".stage").eachText())
-        .hasSize(3)
-        .startsWith("Votes One at most.", "class Voter { int term; }");
+    assertThat(slides.select(".stage").eachText()).hasSize(2).startsWith("Votes One at most.");
     assertThat(slides.get(1).select("header, .notes p:not(.minutes)").eachText())
-        .containsExactly("Asking", "Each node asks.");
-    assertThat(slides.get(2).select(".said").text()).isEqualTo("Predict. Who wins?");
-    assertThat(slides.get(2).select(".answer:not([open]) pre").text()).isEqualTo("athens");
-    assertThat(slides.get(2).select(".finding").text())
-        .startsWith("Its log is the longest.")
-        .hasSizeLessThan(100);
-    assertThat(slides.select(".minutes").eachText()).endsWith("4.5 min, until minute 6 of 6");
+        .startsWith("Asking", "Each node asks.");
+    assertThat(slides.select(".set-up > *").eachText())
+        .containsExactly("Each node asks.", "class Voter { int term; }");
+    assertThat(slides.get(1).select(".said").text()).isEqualTo("Predict. Who wins?");
+    assertThat(slides.select(".answer:not([open]) pre").text()).isEqualTo("athens");
+    assertThat(slides.select(".finding").html()).isEqualTo("It does. <code>athens</code> is ahead.");
+    assertThat(slides.select(".minutes").eachText()).endsWith("4.5 min, until minute 5 of 5");
     assertThat(slides.text()).doesNotContain("import", "elect()");
+  }
+
+  @Test
+  @DisplayName("Rules stay with the prediction about them, and so do all parts of its answer")
+  void together() throws IOException {
+    text("slide", "Two rules:\n\n1. Ask.\n2. Wait.\n\n**Predict.** Who wins?");
+    tables("fragment", "before", "during", "after");
+    assertThat(slides()).hasSize(1);
+    assertThat(slides().select(".set-up").text()).isEqualTo("Two rules: Ask. Wait.");
+    assertThat(slides().select(".answer .parts > div").eachText())
+        .containsExactly("before", "during", "after");
+  }
+
+  @Test
+  @DisplayName("Each output of a series gets its own answer, or its item of the list after it")
+  void series() throws IOException {
+    Files.writeString(
+        Files.createDirectories(project.resolve("notebooks/questions")).resolve("a.json"),
+        "{\"1\": {\"right\": false, \"because\": \"Stale.\"}}");
+    text("notes", "Look. Is it safe? Think.");
+    tables("slide", "a", "b", "c");
+    code("fragment", "Quiz.check(\"a\", 1, \"?\")", "");
+    tables("slide", "d", "e", "f");
+    text("slide", "1. One.\n2. Two.\n3. Three.");
+    assertThat(slides().select(".stage").eachText())
+        .containsExactly(
+            "Is it safe? a Show the answer no. Stale.", "b", "c", "d One.", "e Two.", "f Three.");
+  }
+
+  @Test
+  @DisplayName("Markup in a notebook stays text in the heading, set-up, code, answer and finding")
+  void markup() throws IOException {
+    String tag = "<img src=x title='A. b'>";
+    text("slide", "## A " + tag + "\n\nA " + tag + ".\n\n**Predict.** A " + tag + "?");
+    code("fragment", "class A {} // " + tag, tag, "slide:A");
+    text("notes", "A " + tag + ". Here's a " + tag + ".");
+    code("slide", "next()", tag);
+    assertThat(slides().select("img")).isEmpty();
+    assertThat(slides().select("header, .set-up > *, .said, .shown pre, .finding").eachText())
+        .hasSize(9)
+        .allSatisfy(shown -> assertThat(shown).contains(tag));
   }
 
   @Test
@@ -87,13 +138,15 @@ class SlidesTest {
   }
 
   @Test
-  @DisplayName("Long code and long tables go on over several slides, and nothing is lost")
+  @DisplayName("Long code goes on over several slides, unless tags choose a part of it")
   void portions() throws IOException {
     code("slide", ("int a;\n".repeat(9) + "\n").repeat(3), "");
-    text("slide", "| mode |\n|---|\n" + "| async |\n".repeat(11));
+    String drive = "class Drive {\n  int b;\n\n  void write() {}\n\n  void sync() {}\n}";
+    code("slide", drive, "", "slide:Drive.sync");
     assertThat(slides())
-        .extracting(slide -> slide.select("pre .keyword, td").size())
-        .containsExactly(18, 9, 5, 6);
+        .extracting(slide -> slide.select("pre .keyword").size())
+        .containsExactly(18, 9, 1);
+    assertThat(slides().select("pre").last().wholeText()).isEqualTo("// in Drive\nvoid sync() {}");
   }
 
   @Test
