@@ -109,7 +109,7 @@ final class Deck {
     List<Element> setUp = all.subList(Math.max(0, all.size() - 2), all.size());
     setUp = setUp.isEmpty() ? lead() : setUp;
     boolean isAboutRules = last == Last.STATEMENT
-        && current().said().is("ul, ol, blockquote")
+        && (prose.isEmpty() || current().said().is("ul, ol, blockquote"))
         && (current().said().text() + new Elements(prose).text()).length() <= MAX_RULES;
     (isAboutRules ? current() : begin(Last.PROMPT)).ask(setUp, prompt);
     flushProse();

@@ -28,7 +28,8 @@ final class Portions {
     List<String> chosen = new ArrayList<>();
     String outer = "";
     for (String block : all) {
-      List<String> names = DECLARED.matcher(block).results().map(MatchResult::group).toList();
+      List<String> names =
+          DECLARED.matcher(block).results().map(MatchResult::group).toList();
       outer = block.startsWith(" ") ? outer : names.stream().findFirst().orElse("");
       String tag = "slide:" + outer;
       if (cell.hasTag(tag)) {

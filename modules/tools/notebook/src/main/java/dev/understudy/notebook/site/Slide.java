@@ -86,7 +86,8 @@ final class Slide {
 
   /** The time to say the notes and the text, to the nearest half minute. */
   double minutes() {
-    String spoken = notes.text() + " " + said.text() + " " + setUp.select("li, blockquote").text();
+    String spoken =
+        notes.text() + " " + said.text() + " " + setUp.select("li, blockquote").text();
     int words = spoken.split("\\s+", -1).length;
     double minutes = words / WORDS_PER_MINUTE
         + (shown.childrenSize() > 0 ? MINUTES_TO_LOOK : 0)

@@ -1,7 +1,7 @@
 // Makes each slide's text as large as fits, and hands the slides to reveal.js if the site has it.
 const SIZES = Array.from({ length: 21 }, (_, i) => 34 - i); // pixels, on a slide of 1280 x 720
 const TALL = 250000, WIDE = 800; // the area and the width of a picture that needs room
-const FLAT = 230, LONG = 200; // the height of a picture that needs little; the characters of a long output
+const FLAT = 230, LONG = 130; // the height of a picture that needs little; the characters of a long output
 
 function overflows(slide) {
   return [...slide.querySelectorAll('.stage, .said, .shown, pre')]

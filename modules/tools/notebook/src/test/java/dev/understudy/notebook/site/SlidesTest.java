@@ -78,10 +78,11 @@ class SlidesTest {
     assertThat(slides.get(1).select("header, .notes p:not(.minutes)").eachText())
         .startsWith("Asking", "Each node asks.");
     assertThat(slides.select(".set-up > *").eachText())
-        .containsExactly("Each node asks.", "class Voter { int term; }");
+        .containsExactly("Each node asks.", "class Voter {\n  int term;\n}");
     assertThat(slides.get(1).select(".said").text()).isEqualTo("Predict. Who wins?");
     assertThat(slides.select(".answer:not([open]) pre").text()).isEqualTo("athens");
-    assertThat(slides.select(".finding").html()).isEqualTo("It does. <code>athens</code> is ahead.");
+    assertThat(slides.select(".finding").html())
+        .isEqualTo("It does. <code>athens</code> is ahead.");
     assertThat(slides.select(".minutes").eachText()).endsWith("4.5 min, until minute 5 of 5");
     assertThat(slides.text()).doesNotContain("import", "elect()");
   }
@@ -122,7 +123,8 @@ class SlidesTest {
     text("notes", "A " + tag + ". Here's a " + tag + ".");
     code("slide", "next()", tag);
     assertThat(slides().select("img")).isEmpty();
-    assertThat(slides().select("header, .set-up > *, .said, .shown pre, .finding").eachText())
+    assertThat(
+            slides().select("header, .set-up > *, .said, .shown pre, .finding").eachText())
         .hasSize(9)
         .allSatisfy(shown -> assertThat(shown).contains(tag));
   }
