@@ -271,6 +271,7 @@ abstract class BinaryForm {
 
   /** A record: a map from the names of its components to their values. */
   private static final class Components extends BinaryForm {
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Component(byte[] name, Field field, Slot slot) {}
 
     private final Component[] components;
@@ -312,6 +313,7 @@ abstract class BinaryForm {
 
   /** A sealed interface: a map from the name of one of its records to that record. */
   private static final class Cases extends BinaryForm {
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Case(byte[] name, Class<?> type, BinaryForm form) {}
 
     private final Case[] cases;
