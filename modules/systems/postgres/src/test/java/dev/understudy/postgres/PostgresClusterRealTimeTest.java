@@ -18,22 +18,26 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("real-time")
 @Timeout(600)
 class PostgresClusterRealTimeTest {
+  private static final String CANCEL_WAIT =
+      "select pg_cancel_backend(pid) from pg_stat_activity where wait_event = 'SyncRep'";
+
   @Test
   @Tag("thorough")
   @DisplayName("With ANY 2 a commit really waits for the second standby")
   void waits(@TempDir Path folder) throws Exception {
     try (PostgresCluster cluster = new PostgresCluster(Needed.postgres(), folder, 2)) {
       List<Long> pids = cluster.start();
-      ProcessHandle standby = ProcessHandle.of(pids.get(2)).orElseThrow();
-      standby.destroy();
-      standby.onExit().join();
+      ProcessHandle.of(pids.get(2)).orElseThrow().destroyForcibly();
       try (Connection writer = cluster.connect();
           Connection watcher = cluster.connect();
           Statement write = writer.createStatement();
           Statement watch = watcher.createStatement()) {
+        while (!hasRow(watch, "select 1 from pg_stat_replication having count(*) = 1")) {
+          Thread.sleep(10);
+        }
         FutureTask<Boolean> commit = new FutureTask<>(() -> write.execute("create table toys ()"));
         new Thread(commit).start();
-        while (!cancelsWait(watch)) {
+        while (!hasRow(watch, CANCEL_WAIT)) {
           assertThat(commit).isNotDone();
           Thread.sleep(10);
         }
@@ -42,9 +46,8 @@ class PostgresClusterRealTimeTest {
     }
   }
 
-  private static boolean cancelsWait(Statement watch) throws Exception {
-    try (ResultSet rows = watch.executeQuery(
-        "select pg_cancel_backend(pid) from pg_stat_activity where wait_event = 'SyncRep'")) {
+  private static boolean hasRow(Statement watch, String query) throws Exception {
+    try (ResultSet rows = watch.executeQuery(query)) {
       return rows.next();
     }
   }
