@@ -322,6 +322,7 @@
               <configurationParameters>
                 junit.jupiter.execution.parallel.enabled = ${test.classes.at.once}
                 junit.jupiter.execution.parallel.mode.classes.default = concurrent
+                junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
                 junit.jupiter.execution.parallel.config.dynamic.factor = ${test.classes.per.core}
               </configurationParameters>
             </properties>
@@ -637,6 +638,18 @@
       <id>thorough</id>
       <properties>
         <test.tags>thorough</test.tags>
+        <test.tags.left.out>exhaustive</test.tags.left.out>
+      </properties>
+    </profile>
+    <profile>
+      <!-- With -Dunderstudy.exhaustive nothing is left out, and no test takes only a sample. -->
+      <id>exhaustive</id>
+      <activation>
+        <property>
+          <name>understudy.exhaustive</name>
+        </property>
+      </activation>
+      <properties>
         <test.tags.left.out/>
       </properties>
     </profile>

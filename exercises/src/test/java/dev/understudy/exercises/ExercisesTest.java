@@ -36,6 +36,8 @@ class ExercisesTest {
   private static final Duration LIMIT = Duration.ofMinutes(10);
 
   private static final int MUTANTS_OF_PROJECT = 3;
+  private static final int MUTANTS_OF_EXERCISE =
+      Boolean.getBoolean("understudy.exhaustive") ? Integer.MAX_VALUE : 3;
 
   @AutoClose
   private static final TwoWayCheck CHECK = new TwoWayCheck(LIMIT);
@@ -104,9 +106,8 @@ class ExercisesTest {
 
   /** A mutant of a project takes up to a whole pass: see {@code ./lab exercises check --sweep}. */
   private static boolean isLeftToSweeps(Case one) {
-    return one.exercise().isProject()
-        && one.kind() == Kind.MUTANT
-        && one.exercise().mutants().indexOf(one.mutant()) >= MUTANTS_OF_PROJECT;
+    int sample = one.exercise().isProject() ? MUTANTS_OF_PROJECT : MUTANTS_OF_EXERCISE;
+    return one.kind() == Kind.MUTANT && one.exercise().mutants().indexOf(one.mutant()) >= sample;
   }
 
   private static boolean isFirstMutant(Case one) {

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -48,6 +49,7 @@ class ProgramRealTimeTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A program that exceeds its limit is ended with its children")
   void limit() throws Exception {
     Process parent = Program.of("sh", "-c", "sleep 600 & echo $!; wait").start();

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import net.bytebuddy.agent.ByteBuddyAgent;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import shop.Chancy;
 
@@ -117,6 +118,7 @@ class AgentTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("Where the agent cannot attach, a world names an option with which it runs")
   void cannotAttach() throws IOException {
     String refusal = inNewJvm("-XX:-EnableDynamicAgentLoading");

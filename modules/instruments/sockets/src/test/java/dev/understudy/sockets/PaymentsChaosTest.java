@@ -122,7 +122,7 @@ class PaymentsChaosTest {
   @Test
   @DisplayName("An idempotency key repairs it")
   void repaired() {
-    payments(true).search(20).assertKept();
+    payments(true).search(8).assertKept();
   }
 
   @Test

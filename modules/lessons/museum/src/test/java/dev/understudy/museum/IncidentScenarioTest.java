@@ -23,6 +23,7 @@ class IncidentScenarioTest {
   @ParameterizedTest
   @Tag("thorough")
   @MethodSource("incidents")
+  @Tag("exhaustive")
   @DisplayName("The damage occurs with every seed, and never in the repaired cluster")
   void isToldTwice(Incident incident) {
     long seeds = LONG.contains(incident.name()) ? 1 : 10;

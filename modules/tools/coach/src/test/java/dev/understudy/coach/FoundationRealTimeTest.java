@@ -51,6 +51,7 @@ class FoundationRealTimeTest {
   }
 
   @Test
+  @Tag("thorough")
   void privateMembersOfTheEarlierFileAreExplained() {
     write(tiny.learnersFile(), tiny.stub().replace("public int", "private int size; int"));
     assertThat(problems(more, MORE.replace("2", "size")).get(0))

@@ -46,6 +46,7 @@ class GradingRealTimeTest {
   }
 
   @Test
+  @Tag("thorough")
   void whatASubmissionPutsIntoAReportIsBounded() throws InterruptedException {
     String shout = "\"\\u001b[2J\\ud800\" + \"x\".repeat(5_000_000)";
     Exercise tiny = TinyExercise.in(folder);
@@ -87,6 +88,7 @@ class GradingRealTimeTest {
       Thread.State.values();                                      | 0
       class Random {} new Random(); /* new java.util.Random() */  | 0
       """)
+  @Tag("thorough")
   void extendingOrCallingALessonClassIsNamed(String code, int problems) {
     Exercise tiny = TinyExercise.in(folder);
     Exercise strict = new Exercise(

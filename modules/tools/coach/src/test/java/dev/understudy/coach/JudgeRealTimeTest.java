@@ -56,6 +56,7 @@ class JudgeRealTimeTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName(
       "The first failure ends the run; its text has moral, promise, seed, events and command")
   void stopsAtFirst() throws InterruptedException {
@@ -94,6 +95,7 @@ class JudgeRealTimeTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("For a class with a package or another name, the message says what must not change")
   void otherPackage() throws InterruptedException {
     for (String text :
@@ -107,6 +109,7 @@ class JudgeRealTimeTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("An infinite loop is ended, and its line is reported")
   void endlessLoop() throws InterruptedException {
     String text = TinyExercise.with("while (number == 3) {} return 2 * number;");
@@ -156,6 +159,7 @@ class JudgeRealTimeTest {
 
   @Test
   @Tag("thorough")
+  @Tag("exhaustive")
   @DisplayName(
       "The judge survives exceptions, infinite recursion, and threads that are left behind")
   void otherMischief() throws InterruptedException {
@@ -258,6 +262,7 @@ class JudgeRealTimeTest {
 
   @Test
   @Tag("thorough")
+  @Tag("exhaustive")
   @DisplayName("A learner's next save gets a new JVM if the last one has left a thread running")
   void leftoverThread() throws InterruptedException {
     Exercise tiny = TinyExercise.in(folder);
@@ -277,6 +282,7 @@ class JudgeRealTimeTest {
 
   @Test
   @Tag("thorough")
+  @Tag("exhaustive")
   @DisplayName(
       "In a reused JVM each class has the full time limit, and no earlier one applies to it")
   void keptJvmWatchesOne() throws InterruptedException {

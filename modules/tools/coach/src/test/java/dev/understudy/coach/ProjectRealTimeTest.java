@@ -54,6 +54,7 @@ class ProjectRealTimeTest {
   }
 
   @Test
+  @Tag("thorough")
   void aSecretSeedBringsOtherRunsAndIsNotTold() throws InterruptedException {
     String wrongAfterTheUsualRuns = "return ++CALLS.get(0)[0] > 40 ? -1 : 2 * number; }"
         + " static int[] cell() { return new int[1]; }"
@@ -69,6 +70,7 @@ class ProjectRealTimeTest {
 
   @Test
   @Tag("thorough")
+  @Tag("exhaustive")
   void aSweepRefusesAMutantThatFewSeedsCatch() throws InterruptedException {
     List<Case> cases = TwoWayCheck.casesOf(TinyProject.in(folder));
     assertThat(cases.get(2).name()).isEqualTo("p1-tiny, other solution");

@@ -17,6 +17,7 @@ import dev.understudy.sim.RandomStream;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class UnderChaosTest {
@@ -82,6 +83,7 @@ class UnderChaosTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A subject that keeps its promises passes")
   void passes() {
     assertThat(failure(new Called(() -> true))).isNull();

@@ -40,6 +40,7 @@ class StoppedRealTimeTest extends InEmptyProject {
   }
 
   @Test
+  @Tag("exhaustive")
   @DisplayName("An interrupted hunt keeps what it has printed, and each file of it is whole")
   void hunt() throws Exception {
     Path kept = folder.resolve("kept");

@@ -11,6 +11,7 @@ import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
@@ -41,6 +42,7 @@ class HintsTest {
 
   @ParameterizedTest
   @CsvFileSource(resources = "taught.csv", delimiter = '|')
+  @Tag("thorough")
   @DisplayName("The fault that a notebook teaches wins its mission")
   void taught(String notebook, String name, String text) {
     assertWins(notebook, new Instructions(table, Mission.named(name).orElseThrow(), text));

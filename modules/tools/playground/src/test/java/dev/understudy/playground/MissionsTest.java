@@ -140,6 +140,7 @@ class MissionsTest {
 
   @ParameterizedTest
   @MethodSource("missions")
+  @Tag("thorough")
   @DisplayName(
       "Whatever the moves, a mission is won or says why not, and says nothing before the first")
   void alwaysExplains(String name) {

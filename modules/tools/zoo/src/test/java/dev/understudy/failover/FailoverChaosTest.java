@@ -44,6 +44,7 @@ class FailoverChaosTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("O1 O7 Whatever breaks, the next leader serves, and no acknowledged write is lost")
   void keepsItsPromises() {
     Subject subject = FailoverProtocol.all().get(0);

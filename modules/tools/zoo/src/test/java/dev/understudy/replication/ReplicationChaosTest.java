@@ -35,6 +35,7 @@ class ReplicationChaosTest {
   @ParameterizedTest
   @Tag("thorough")
   @EnumSource(names = {"QUORUM", "SYNC"})
+  @Tag("exhaustive")
   @DisplayName("M3 The same holds if a leader syncs while its followers do")
   void withParallelSync(Mode mode) {
     ReplicationSubject subject = new ReplicationSubject(
@@ -47,6 +48,7 @@ class ReplicationChaosTest {
 
   @ParameterizedTest
   @EnumSource(names = {"QUORUM", "SYNC"})
+  @Tag("thorough")
   @DisplayName("M3 The same holds if such a leader gets a new epoch itself after a restart")
   void withSuccession(Mode mode) {
     ReplicationSubject subject = new ReplicationSubject(

@@ -15,8 +15,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Hunts every twin of the catalogue with one search, where the command line makes nine. */
 @Execution(ExecutionMode.CONCURRENT)
 class LessonsBrokenTwinTest {
-  private static final List<String> SLOW =
-      List.of("storage", "stateless", "backup", "replication", "quorum", "fencing");
+  private static final List<String> SLOW = List.of(
+      "storage",
+      "stateless",
+      "backup",
+      "replication",
+      "quorum",
+      "fencing",
+      "failover",
+      "activeactive");
 
   static Stream<Arguments> quickTwins() {
     return twins(LessonsChaosTest.chosenLessons().filter(lesson -> !SLOW.contains(lesson.name())));

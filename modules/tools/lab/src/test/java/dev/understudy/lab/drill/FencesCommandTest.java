@@ -29,6 +29,7 @@ class FencesCommandTest extends InEmptyProject {
   }
 
   @Test
+  @Tag("exhaustive")
   @DisplayName("JSON has the same cells, and shows that a lease does not stop a late write")
   void json() throws IOException {
     var result = lab.call("fences", "--seeds", "1", "--json");

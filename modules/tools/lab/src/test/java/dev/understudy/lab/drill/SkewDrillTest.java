@@ -39,6 +39,7 @@ class SkewDrillTest extends InEmptyProject {
   }
 
   @Test
+  @Tag("exhaustive")
   @DisplayName("JSON has the same cells: with a clock 5 s ahead, a wall clock loses many writes")
   void json() throws IOException {
     var result = drill("--seeds 1 --json");

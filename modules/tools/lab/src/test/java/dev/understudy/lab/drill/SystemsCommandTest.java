@@ -29,6 +29,7 @@ class SystemsCommandTest extends InEmptyProject {
 
   @Test
   @Tag("thorough")
+  @Tag("exhaustive")
   @DisplayName("JSON has every system")
   void json() throws IOException {
     var result = lab.call("systems", "--seeds", "1", "--json");

@@ -50,6 +50,7 @@ class ExercisesCommandTest extends InEmptyProject {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A failure says what, with which seed, how to see it again, and where it is drawn")
   void failure() throws IOException {
     tiny.learnerWrites("return 6;");
@@ -84,6 +85,7 @@ class ExercisesCommandTest extends InEmptyProject {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("One level of a project is judged alone, and does not open the solution")
   void level() throws IOException {
     exercises("run", "01", "--level", "1").assertRefused("--level is for projects");
@@ -111,6 +113,7 @@ class ExercisesCommandTest extends InEmptyProject {
 
   @Test
   @Tag("thorough")
+  @Tag("exhaustive")
   @DisplayName("A loop without end, System.exit and a flood of output do not harm the lab")
   void mischief() {
     tiny.learnerWrites("while (true) {}");
@@ -196,6 +199,7 @@ class ExercisesCommandTest extends InEmptyProject {
 
   @Test
   @Tag("thorough")
+  @Tag("exhaustive")
   @DisplayName("Secret seeds add to the usual ones and are not told, and a wrong one is refused")
   void secretSeeds() throws IOException {
     tiny.learnerWrites("return 0;");

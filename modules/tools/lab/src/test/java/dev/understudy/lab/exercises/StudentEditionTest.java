@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -85,6 +86,7 @@ class StudentEditionTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("Students can do in it all that learners do, but see no solution")
   void works() throws IOException {
     write(course);

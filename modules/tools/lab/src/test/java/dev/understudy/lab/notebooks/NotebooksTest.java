@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,12 +27,13 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs the notebooks of the course, and the released ones. Learners change those of the course, so
  * only thorough tests read them: these run in a fresh clone.
  */
+@Order(1) // it takes longest
 class NotebooksTest {
   private static final Path COURSE =
       Path.of("../../../notebooks").toAbsolutePath().normalize();
 
   /** Each release takes minutes, so all run only on request, and otherwise this sample of the latest. */
-  private static final boolean RUNS_ALL = Boolean.getBoolean("understudy.released.all");
+  private static final boolean RUNS_ALL = Boolean.getBoolean("understudy.exhaustive");
 
   private static final String SAMPLE = "(00|05|09|13|15)-.*";
 

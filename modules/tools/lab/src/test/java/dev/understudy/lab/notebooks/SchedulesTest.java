@@ -89,6 +89,7 @@ class SchedulesTest {
 
   private static String semester() throws IOException {
     String text = Files.readString(ROOT.resolve("docs/INSTRUCTOR.md"));
-    return text.substring(text.indexOf("### A semester"), text.indexOf("\n## Projects"));
+    int start = text.indexOf("### A semester");
+    return text.substring(start, text.indexOf("\n## ", start));
   }
 }

@@ -124,6 +124,7 @@ class ProcessesRealTimeTest {
 
   @Test
   @Tag("thorough")
+  @Tag("exhaustive")
   @DisplayName("The store of the first project answers HTTP as processes, also after a kill")
   void ownStoreTour() throws InterruptedException {
     new OwnStoreTour(console, data).run(Path.of("../../../exercises/p1-store/solution/Store.java"));

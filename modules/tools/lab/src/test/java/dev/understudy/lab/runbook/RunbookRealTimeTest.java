@@ -197,6 +197,7 @@ class RunbookRealTimeTest extends InEmptyProject {
 
   @Test
   @Follows({EXPIRED, UNNAMED})
+  @Tag("exhaustive")
   @DisplayName("Certificates are renewed after their end, and gain an address")
   void certificates() throws Exception {
     use("first");

@@ -185,6 +185,7 @@ class GuardRealTimeTest extends InEmptyProject {
 
   @Test
   @Tag("thorough")
+  @Tag("exhaustive")
   @DisplayName("The command says which stories repeat, in words and in JSON")
   void command() throws IOException {
     String home = System.getProperty("java.home");

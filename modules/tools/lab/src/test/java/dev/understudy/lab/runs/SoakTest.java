@@ -82,6 +82,7 @@ class SoakTest extends InEmptyProject {
 
   @Test
   @Tag("thorough")
+  @Tag("exhaustive")
   @DisplayName("Worlds run beside each other, and are told of in the order of their seeds")
   void inOrder() throws InterruptedException {
     Subject twin =

@@ -55,6 +55,7 @@ class ZooCommandTest extends InEmptyProject {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("What was found is kept as a file that breaks its promise again")
   void kept() throws IOException {
     assertThat(
@@ -68,6 +69,7 @@ class ZooCommandTest extends InEmptyProject {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("JSON is one object a line, the last one the count")
   void json() throws IOException {
     List<String> lines = lab.call("zoo", "z17", "--json").out().lines().toList();
