@@ -112,6 +112,7 @@ class AgentTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("The agent attaches at the first socket, and the first run is like the second")
   void attachesLate() throws IOException {
     assertThat(inNewJvm()).containsSubsequence("no agent", "rome true");

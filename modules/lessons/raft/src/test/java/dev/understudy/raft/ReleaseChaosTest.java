@@ -12,12 +12,14 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ReleaseChaosTest {
   private static final int SEEDS = Integer.getInteger("understudy.chaos.seeds", 20);
 
   @Test
+  @Tag("thorough")
   @DisplayName(
       "In a rolling release with crashes nobody stops, and exactly what succeeded is applied")
   void rolling() {

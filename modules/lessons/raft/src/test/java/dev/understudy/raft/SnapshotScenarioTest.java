@@ -9,6 +9,7 @@ import dev.understudy.raft.ServerMessage.InstallSnapshot;
 import io.vertx.core.Future;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SnapshotScenarioTest extends Stage {
@@ -42,6 +43,7 @@ class SnapshotScenarioTest extends Stage {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A learner catches up although its snapshot takes many intervals to send")
   void underLoad() {
     play(3, () -> {

@@ -10,6 +10,7 @@ import dev.understudy.sim.RandomStream;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A review plays one failure. The voters have to keep their promise after any number of them. */
@@ -69,6 +70,7 @@ class InSyncChaosTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("Whichever links break and heal, a new primary has every acknowledged write")
   void noWriteIsLost() {
     int failovers = 0;

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Holds the simulation, before any arithmetic is added to it, against a count on paper. */
@@ -98,6 +99,7 @@ class RehearsalLawsTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("In generated designs every incident ends as the surviving votes and copies say")
   void few() {
     checkSeeds(1, Integer.getInteger("understudy.chaos.seeds", 4));

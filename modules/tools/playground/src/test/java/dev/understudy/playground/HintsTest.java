@@ -29,6 +29,7 @@ class HintsTest {
 
   @ParameterizedTest
   @MethodSource("dev.understudy.playground.MissionsTest#missions")
+  @Tag("thorough")
   @DisplayName(
       "The last step of a hint wins as written, paused or playing, and Show me makes its moves")
   void hint(String name) {

@@ -72,6 +72,7 @@ class ExercisesCommandTest extends InEmptyProject {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A pass opens the solution, which --spoil opens before")
   void passOpensSolution() {
     exercises("solution", "01").assertRefused("is available when you have passed");

@@ -78,6 +78,7 @@ class GradeSubmissionsTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("As JSON each person has what a single grade has")
   void json() throws IOException {
     handIn("Bob/Tiny.java", HALF);

@@ -22,6 +22,7 @@ class NotebooksCommandTest extends InEmptyProject {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A run of all names the notebook and the cell that failed, and ends with the sum")
   void runsAll() throws IOException {
     String before = Files.readString(good);

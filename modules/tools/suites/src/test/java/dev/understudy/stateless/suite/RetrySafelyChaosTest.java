@@ -16,6 +16,7 @@ import dev.understudy.stateless.zoo.NoSessionTable;
 import dev.understudy.stateless.zoo.TableNotSaved;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -59,6 +60,7 @@ class RetrySafelyChaosTest {
 
   @ParameterizedTest
   @EnumSource(Twin.class)
+  @Tag("thorough")
   @DisplayName("The suite tells a database with one rule removed which one it is, with few steps")
   void caught(Twin twin) {
     assertThatThrownBy(() -> Trial.underChaos(300, of(twin.database)))
