@@ -182,6 +182,15 @@ public final class Ambient {
 
   // The real machine
 
+  /** Keeps a refusal among the HTTP events, because a router turns it into a bare status 500. */
+  static <E extends RuntimeException> E noted(E refusal) {
+    Layer layer = running();
+    if (layer != null) {
+      layer.caller().hosts.log.note(layer.caller().name, refusal.getMessage());
+    }
+    return refusal;
+  }
+
   /** The running layer, unless its task is blocking code that may reach the real machine. */
   private static Layer confined() {
     Layer layer = running();
@@ -191,8 +200,8 @@ public final class Ambient {
   /** Precedes a call of this class that would open a real socket. */
   public static void refuse(String type) {
     if (confined() != null) {
-      throw confined()
-          .noted(new UnsupportedOperationException(type + " would open a real socket in a simulated"
+      throw noted(
+          new UnsupportedOperationException(type + " would open a real socket in a simulated"
               + " world: use a client or server of Vert.x, or call world.allowBlockingCode() and"
               + " move this call into executeBlocking"));
     }
@@ -202,7 +211,7 @@ public final class Ambient {
   public static void permit(String call) {
     Layer layer = running();
     if (layer != null && !layer.platform.allowsBlockingCode() && !isInitializingClass()) {
-      throw layer.noted(new UnsupportedOperationException(call + " would leave the simulated world"
+      throw noted(new UnsupportedOperationException(call + " would leave the simulated world"
           + " for a real thread or file: hand the verticle a stand-in, or call"
           + " world.allowBlockingCode(). No seed decides what another thread does"));
     }

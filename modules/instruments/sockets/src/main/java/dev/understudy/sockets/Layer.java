@@ -36,12 +36,6 @@ final class Layer implements SocketLayer {
     return hosts.of(platform.caller());
   }
 
-  /** Keeps a refusal among the HTTP events, because a router turns it into a bare status 500. */
-  <E extends RuntimeException> E noted(E refusal) {
-    hosts.log.note(caller().name, refusal.getMessage());
-    return refusal;
-  }
-
   /** True while blocking code runs that the test has allowed. */
   boolean isInBlockingCode() {
     return isInBlockingCode;
@@ -83,9 +77,11 @@ final class Layer implements SocketLayer {
     // The JDK reads an open file in the application's pool.
     boolean isBlockingCode = !isInternal && !work.getClass().getPackageName().equals("sun.nio.ch");
     if (isBlockingCode && !platform.allowsBlockingCode()) {
-      throw noted(new RejectedExecutionException("a simulated world runs executeBlocking and worker"
-          + " verticles only on request, because they can reach the real machine: call"
-          + " world.allowBlockingCode(), or hand the verticle a stand-in for the blocking part"));
+      throw Ambient.noted(
+          new RejectedExecutionException(
+              "a simulated world runs executeBlocking and worker"
+                  + " verticles only on request, because they can reach the real machine: call"
+                  + " world.allowBlockingCode(), or hand the verticle a stand-in for the blocking part"));
     }
     EventLoop home = platform.caller();
     platform.later(

@@ -97,10 +97,10 @@ final class ReadOnlyFiles {
   }
 
   private static Future<?> refuse(Method method, Object path) {
-    UnsupportedOperationException refusal =
+    UnsupportedOperationException refusal = Ambient.noted(
         new UnsupportedOperationException("a simulated world only reads files, and refuses "
             + method.getName() + " of '" + path + "': hand the verticle a store that the test can"
-            + " replace, or test this part on an ordinary Vertx");
+            + " replace, or test this part on an ordinary Vertx"));
     if (method.getReturnType() != Future.class) {
       throw refusal;
     }

@@ -24,6 +24,7 @@ import io.vertx.ext.web.client.HttpResponse;
 import io.vertx.ext.web.client.WebClient;
 import io.vertx.ext.web.handler.BodyHandler;
 import io.vertx.ext.web.handler.StaticHandler;
+import io.vertx.ext.web.multipart.MultipartForm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -138,6 +139,16 @@ class FilesAndWorkersTest {
     });
     assertThat(ask(world, "rome")).isEqualTo("no");
     assertThat(world.http().last(5)).contains("world.allowBlockingCode()");
+
+    on(world, "oslo", vertx -> {
+      Router router = Router.router(vertx);
+      router.route().handler(BodyHandler.create()).failureHandler(call -> call.end("no"));
+      return vertx.createHttpServer().requestHandler(router).listen(80);
+    });
+    MultipartForm form = MultipartForm.create()
+        .textFileUpload("toy", "toy.txt", Buffer.buffer("bear"), "text/plain");
+    on(world, "paris", vertx -> WebClient.create(vertx).post("oslo", "/").sendMultipartForm(form));
+    assertThat(world.http().last(5)).contains("only reads files");
   }
 
   @WorldTest(seeds = 3)
