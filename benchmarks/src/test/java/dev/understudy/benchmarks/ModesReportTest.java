@@ -1,0 +1,27 @@
+package dev.understudy.benchmarks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.understudy.benchmarks.ModesBenchmark.Setting;
+import dev.understudy.replication.Mode;
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ModesReportTest {
+  @ParameterizedTest
+  @CsvSource({
+    "0.9, 1.1, 1.3, Yes",
+    "0.8, 2.1, 3.6, Unclear",
+    "1.2, 1.3, 1.4, No",
+    "0.5, 0.6, 0.7, No"
+  })
+  @DisplayName("Two modes differ only if the whole interval of their ratio is beyond 15 %")
+  void sameWork(double low, double median, double high, String verdict) {
+    Figure ratio = Figure.of(List.of(low, median, high));
+    ModesReport.Row row =
+        new ModesReport.Row(Setting.MEMORY, "Replica", Mode.SEMI_SYNC, 1, 1, ratio, ratio, ratio);
+    assertThat(ModesReport.checkSameWork(List.of(row))).contains("? " + verdict + ":");
+  }
+}
