@@ -56,15 +56,7 @@ public final class GridPicture implements Picture {
       svg.text(2, y(row) + 4, table.rows().get(row).get(0));
       svg.line(left, y(row), left + columns * step, y(row), "stroke", Palette.MUTED);
     }
-    for (Arrow arrow :
-        arrows) { // a gap where it crosses a lane, so that it seems not to begin there
-      int first = Math.min(arrow.fromRow(), arrow.toRow());
-      for (int row = first + 1; row < Math.max(arrow.fromRow(), arrow.toRow()); row++) {
-        double share = (double) (row - arrow.fromRow()) / (arrow.toRow() - arrow.fromRow());
-        double x = x(arrow.fromColumn()) + share * (x(arrow.toColumn()) - x(arrow.fromColumn()));
-        svg.rect(x - HALF_BOX, y(row) - 2, 2 * HALF_BOX, 4, "fill", "#ffffff");
-      }
-    }
+    arrows.forEach(arrow -> paintGaps(svg, arrow));
     svg.group("text-anchor", "middle");
     for (int column = 0; column < columns; column++) {
       svg.text(x(column), 14, table.header().get(column + 1), "font-style", "italic");
@@ -81,6 +73,16 @@ public final class GridPicture implements Picture {
       svg.group("stroke", Palette.INK, "stroke-dasharray", text.startsWith("(") ? "3 3" : "none");
       svg.rect(x - step / 2 + 3, y - HALF_BOX, step - 6, 2 * HALF_BOX, "fill", "#ffffff");
       svg.endGroup().text(x, y + 4, text);
+    }
+  }
+
+  /** Breaks each lane that the arrow crosses, or the arrow would seem to begin there. */
+  private void paintGaps(Svg svg, Arrow arrow) {
+    int first = Math.min(arrow.fromRow(), arrow.toRow());
+    for (int row = first + 1; row < Math.max(arrow.fromRow(), arrow.toRow()); row++) {
+      double share = (double) (row - arrow.fromRow()) / (arrow.toRow() - arrow.fromRow());
+      double x = x(arrow.fromColumn()) + share * (x(arrow.toColumn()) - x(arrow.fromColumn()));
+      svg.rect(x - HALF_BOX, y(row) - 2, 2 * HALF_BOX, 4, "fill", "#ffffff");
     }
   }
 
