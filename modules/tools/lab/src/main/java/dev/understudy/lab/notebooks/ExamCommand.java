@@ -44,6 +44,7 @@ import picocli.CommandLine.Option;
 public final class ExamCommand implements Callable<Integer> {
   private static final int MAX_PAPERS = 1000;
   private static final String SEED_FILE = "seed.txt";
+  private static final String LIST = "understudy-exam.sha256";
   private static final String PAPERS = "paper.html";
   private static final Pattern PAPER = Pattern.compile("(?s)<article>.*?</article>");
 
@@ -107,9 +108,9 @@ public final class ExamCommand implements Callable<Integer> {
     files.put(SEED_FILE, (exam.seed() + "\n").getBytes(StandardCharsets.UTF_8));
     Path written = new Jobs(interruption)
         .run(() -> Folders.replace(place, part -> {
-          SiteFolder.refuseFilesOfOthers(Files.exists(place) ? place.toRealPath() : place);
+          SiteFolder.refuseFilesOfOthers(Files.exists(place) ? place.toRealPath() : place, LIST);
           refuseLoss(place, exam.seed(), new String(files.get(PAPERS), StandardCharsets.UTF_8));
-          SiteFolder.write(files, part);
+          SiteFolder.write(files, part, LIST);
         }));
     console.answer("""
         wrote %s of %s points with seed %s to %s

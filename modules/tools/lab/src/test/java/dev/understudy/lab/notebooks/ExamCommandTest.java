@@ -58,6 +58,8 @@ class ExamCommandTest {
     assertThat(exam("--seed=1", "--kinds=restore", "--papers=3").status()).isEqualTo(Exit.HOLDS);
     assertThat(exam("--seed=1", "--kinds=restore", "--papers=2").err()).contains("change (1)");
     assertThat(exam("--seed=1", "--kinds=history", "--papers=3").err()).contains("change (3)");
+    assertThat(new CommandLineOnTrial(folder).call("site", out("").toString()).err())
+        .contains("not from an earlier run");
     assertThat(out("keys/003.html")).exists();
     Files.writeString(out("paper.html"), "edited");
     assertThat(exam("--seed=1", "--kinds=restore").status()).isEqualTo(Exit.WRONG_INPUT);

@@ -19,6 +19,12 @@ public final class SiteFolder {
 
   /** Writes the files of {@link Site#of}, and their list. */
   public static void write(Map<String, byte[]> files, Path folder) throws IOException {
+    write(files, folder, LIST);
+  }
+
+  /** The same for another command's files. Its list has another name, so neither replaces the other. */
+  public static void write(Map<String, byte[]> files, Path folder, String listName)
+      throws IOException {
     StringBuilder list = new StringBuilder();
     for (Map.Entry<String, byte[]> file : files.entrySet()) {
       Path path = folder.resolve(file.getKey());
@@ -26,24 +32,29 @@ public final class SiteFolder {
       Files.write(path, file.getValue());
       list.append(line(file.getKey(), file.getValue()));
     }
-    Files.writeString(folder.resolve(LIST), list);
+    Files.writeString(folder.resolve(listName), list);
   }
 
   /** Refuses a folder with files that were not written by an earlier run, or were changed since. */
   public static void refuseFilesOfOthers(Path folder) throws IOException {
+    refuseFilesOfOthers(folder, LIST);
+  }
+
+  /** The same for a folder whose list has this name. */
+  public static void refuseFilesOfOthers(Path folder, String listName) throws IOException {
     if (!Files.exists(folder)) {
       return;
     }
     if (!Files.isDirectory(folder)) {
       throw new NotebookException(folder + " is a file: give a new or an empty folder");
     }
-    Path list = folder.resolve(LIST);
+    Path list = folder.resolve(listName);
     String ours = Files.isRegularFile(list) ? Files.readString(list) : "";
     try (Stream<Path> inside = Files.walk(folder)) {
       Optional<String> other = inside
           .filter(path -> !Files.isDirectory(path))
           .map(file -> folder.relativize(file).toString().replace('\\', '/'))
-          .filter(name -> !name.equals(LIST) && !isListed(folder, name, ours))
+          .filter(name -> !name.equals(listName) && !isListed(folder, name, ours))
           .findFirst();
       if (other.isPresent()) {
         throw new NotebookException(
