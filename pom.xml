@@ -99,8 +99,9 @@
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.20</slf4j.version>
     <!-- Modules that no test of ours should need JIT tiers or a big heap for: short runs, many of them. -->
+    <!-- Without tiers the JVM keeps only 48 MB of compiled code, and stops compiling when that is full. -->
     <!-- Tests run in the user's locale. Only its digits are fixed, since tests compare the numbers in messages. -->
-    <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx2g -Duser.extensions=u-nu-latn</test.jvm.flags>
+    <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xmx2g -Duser.extensions=u-nu-latn</test.jvm.flags>
     <!-- false in a module whose tests share what a JVM has only one of. -->
     <test.classes.at.once>true</test.classes.at.once>
     <!-- More in a module whose tests mostly wait for other processes. -->
