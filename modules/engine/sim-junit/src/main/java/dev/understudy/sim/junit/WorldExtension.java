@@ -64,18 +64,11 @@ final class WorldExtension implements TestTemplateInvocationContextProvider {
         .toList();
   }
 
-  /** The fingerprint of the first run, and whether a run of this test has failed. */
+  /** The fingerprint of the first run, and the first seed with which this test has failed. */
   private static final class Fingerprint {
     private Long seed;
     private long value;
-    private boolean hasFailed;
-
-    /** False the first time: only the first failure is reported in full. */
-    boolean hasFailedBefore() {
-      boolean before = hasFailed;
-      hasFailed = true;
-      return before;
-    }
+    private Long failedSeed;
 
     void check(World world) {
       if (seed == null) {
@@ -184,12 +177,16 @@ final class WorldExtension implements TestTemplateInvocationContextProvider {
         throw failure; // a failed assumption skips the test
       }
       String replay = "\nreplay: -D" + PROPERTY + "=" + seed;
-      if (fingerprint.hasFailedBefore()) {
+      if (fingerprint.failedSeed != null && fingerprint.failedSeed == seed) {
+        throw new TestAbortedException("the failure of seed " + seed + " is reported already");
+      }
+      if (fingerprint.failedSeed != null) {
         AssertionError brief = new AssertionError("seed " + seed + " fails too: "
             + String.valueOf(failure.getMessage()).lines().findFirst().orElse("") + replay);
         brief.setStackTrace(new StackTraceElement[0]);
         throw brief;
       }
+      fingerprint.failedSeed = seed;
       String last = lastMessages.isEmpty()
           ? ""
           : "\nthe last messages that arrived:\n" + String.join("\n", lastMessages);

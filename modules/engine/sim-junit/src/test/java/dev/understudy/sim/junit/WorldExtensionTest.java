@@ -124,11 +124,11 @@ class WorldExtensionTest {
   @DisplayName("The first failure is reported with its last messages, the others in one line each")
   void firstAtLength() {
     List<String> failures = failures(run(FailsAlways.class));
-    assertThat(failures).hasSize(4);
+    assertThat(failures).as("the second run of seed 1 adds none").hasSize(3);
     assertThat(failures.get(0))
         .startsWith("lost\nits toy\nreplay: -Dunderstudy.seed=1")
         .contains("the last messages that arrived", "to chat: 2");
-    assertThat(failures.get(3)).isEqualTo("seed 3 fails too: lost\nreplay: -Dunderstudy.seed=3");
+    assertThat(failures.get(2)).isEqualTo("seed 3 fails too: lost\nreplay: -Dunderstudy.seed=3");
   }
 
   @Test
