@@ -52,12 +52,12 @@ public final class NotebookCell {
 
   /** True if it has this tag. */
   public boolean hasTag(String tag) {
-    for (JsonNode each : json.path("metadata").path("tags")) {
-      if (each.asText().equals(tag)) {
-        return true;
-      }
-    }
-    return false;
+    return tags().contains(tag);
+  }
+
+  /** The tags, in order. */
+  public List<String> tags() {
+    return json.at("/metadata/tags").valueStream().map(JsonNode::asText).toList();
   }
 
   /** Jupyter's slide type: slide, subslide, fragment, notes or skip; otherwise "-". */

@@ -2,8 +2,11 @@ package dev.understudy.notebook.site;
 
 import dev.understudy.notebook.JavaColors;
 import dev.understudy.notebook.NotebookCell;
+import dev.understudy.notebook.NotebookException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -12,6 +15,7 @@ import org.jsoup.select.Elements;
 
 /** Divides code, outputs and text into portions that fit on a slide. */
 final class Portions {
+  private static final String TAG = "slide:";
   private static final int MAX_LINES = 22;
   private static final int MAX_LEAD = 300; // characters
   private static final Pattern DECLARED =
@@ -26,12 +30,17 @@ final class Portions {
   static List<Element> ofSource(NotebookCell cell, boolean isWholeByDefault) {
     List<String> all = List.of(cell.source().split("\n\n+", -1));
     List<String> chosen = new ArrayList<>();
+    Set<String> known = new LinkedHashSet<>();
     String outer = "";
     for (String block : all) {
       List<String> names =
           DECLARED.matcher(block).results().map(MatchResult::group).toList();
       outer = block.startsWith(" ") ? outer : names.stream().findFirst().orElse("");
-      String tag = "slide:" + outer;
+      String tag = TAG + outer;
+      if (!outer.isEmpty()) {
+        known.add(tag);
+        names.stream().skip(block.startsWith(" ") ? 0 : 1).forEach(it -> known.add(tag + "." + it));
+      }
       if (cell.hasTag(tag)) {
         chosen.add(block);
       } else if (names.stream().anyMatch(name -> cell.hasTag(tag + "." + name))) {
@@ -40,6 +49,7 @@ final class Portions {
         chosen.add((isFirst ? place : "") + block.replaceFirst("\n}\\s*$", "").stripIndent());
       }
     }
+    requireKnown(cell, known);
     List<String> portions = new ArrayList<>();
     for (String paragraph : chosen.isEmpty() && isWholeByDefault ? all : chosen) {
       int end = portions.size() - 1;
@@ -52,6 +62,16 @@ final class Portions {
     return portions.stream()
         .map(text -> new Element("pre").addClass("source").html(JavaColors.html(text)))
         .toList();
+  }
+
+  private static void requireKnown(NotebookCell cell, Set<String> known) {
+    for (String tag : cell.tags()) {
+      if (tag.startsWith(TAG) && !known.contains(tag)) {
+        throw new NotebookException("the tag " + tag + " of cell " + cell.number()
+            + " names no class or method of that cell. "
+            + (known.isEmpty() ? "Remove it." : "Choose from " + String.join(", ", known) + "."));
+      }
+    }
   }
 
   /** The outputs, or a question's answer. Two pictures or tables stay together, more may part. */

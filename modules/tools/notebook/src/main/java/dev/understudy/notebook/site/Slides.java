@@ -2,6 +2,7 @@ package dev.understudy.notebook.site;
 
 import dev.understudy.notebook.Notebook;
 import dev.understudy.notebook.NotebookCell;
+import dev.understudy.notebook.NotebookException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,12 @@ final class Slides {
     page.body().select(".picture > input").remove();
     page.body().select(".picture").unwrap();
     page.body().select("[id]").removeAttr("id");
-    List<Slide> slides = Deck.of(cells, page);
+    List<Slide> slides;
+    try {
+      slides = Deck.of(cells, page);
+    } catch (NotebookException wrong) {
+      throw new NotebookException(file + ": " + wrong.getMessage(), wrong);
+    }
     if (slides.isEmpty()) {
       return;
     }

@@ -2,10 +2,12 @@ package dev.understudy.notebook.site;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.understudy.notebook.NotebookException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -149,6 +151,16 @@ class SlidesTest {
         .extracting(slide -> slide.select("pre .keyword").size())
         .containsExactly(18, 9, 1);
     assertThat(slides().select("pre").last().wholeText()).isEqualTo("// in Drive\nvoid sync() {}");
+  }
+
+  @Test
+  @DisplayName("A tag that names nothing in its cell is refused, with the tags that would")
+  void misspeltTag() {
+    code("slide", "class Drive {\n  int b;\n\n  void sync() {}\n}", "", "slide:Drive.synch");
+    assertThatThrownBy(this::slides)
+        .isInstanceOf(NotebookException.class)
+        .hasMessage("notebooks/a.ipynb: the tag slide:Drive.synch of cell 1 names no class or"
+            + " method of that cell. Choose from slide:Drive, slide:Drive.sync.");
   }
 
   @Test
