@@ -120,15 +120,16 @@ class RunbookRealTimeTest extends InEmptyProject {
 
     kill("byzantium");
     List<Path> snapshots = files("byzantium", "snap");
-    damage(snapshots.get(snapshots.size() - 1));
+    invert(snapshots.subList(snapshots.size() - 1, snapshots.size()));
+    // Now the records between two snapshots are needed. Damage after the last may pass for a torn
+    // tail.
+    invert(files("byzantium", "wal"));
+    page.assertShows(DAMAGED, refusal());
+    invert(files("byzantium", "wal"));
     node(List.of());
     assertServed();
     page.assertShows(DAMAGED, complaints());
     kill("byzantium");
-    for (Path file : files("byzantium", "wal")) {
-      damage(file);
-    }
-    page.assertShows(DAMAGED, refusal());
     repair(DAMAGED);
 
     kill("cyrene");
@@ -296,12 +297,15 @@ class RunbookRealTimeTest extends InEmptyProject {
     }
   }
 
-  private static void damage(Path file) throws IOException {
-    byte[] bytes = Files.readAllBytes(file);
-    for (int i = 70; i < bytes.length / 2; i += 1000) {
-      bytes[i] ^= 1;
+  /** Damages all but the beginning of each file. A second call undoes that. */
+  private static void invert(List<Path> files) throws IOException {
+    for (Path file : files) {
+      byte[] bytes = Files.readAllBytes(file);
+      for (int i = 70; i < bytes.length; i++) {
+        bytes[i] ^= -1;
+      }
+      Files.write(file, bytes);
     }
-    Files.write(file, bytes);
   }
 
   private static void copy(Path from, Path to) throws IOException {
