@@ -9,11 +9,12 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 
 /**
  * Checks the suites: a stub must fail, a solution must pass, and every mutant must fail with a
  * message that explains its mistake. Thread-safe. All sources are our own, so the judges reuse
- * their JVMs.
+ * their JVMs. There is at most one for each core, since each has to warm up; further callers wait.
  */
 public final class TwoWayCheck implements AutoCloseable {
   /** The kinds of sources. */
@@ -46,6 +47,7 @@ public final class TwoWayCheck implements AutoCloseable {
 
   private final Duration limit;
   private final Deque<Judge> free = new ArrayDeque<>();
+  private final Semaphore cores = new Semaphore(Runtime.getRuntime().availableProcessors());
   private boolean isClosed;
 
   /** Creates a check with this time limit for each source, in real time. */
@@ -115,11 +117,15 @@ public final class TwoWayCheck implements AutoCloseable {
     }
   }
 
-  private synchronized Judge take() {
-    return free.isEmpty() ? Judge.keepingItsJvm(limit) : free.pop();
+  private Judge take() throws InterruptedException {
+    cores.acquire();
+    synchronized (this) {
+      return free.isEmpty() ? Judge.keepingItsJvm(limit) : free.pop();
+    }
   }
 
   private synchronized void giveBack(Judge judge) {
+    cores.release();
     if (isClosed) {
       judge.close();
     } else {
