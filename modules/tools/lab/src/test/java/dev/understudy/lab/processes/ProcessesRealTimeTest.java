@@ -20,8 +20,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** The commands about clusters of real processes. */
@@ -142,11 +140,22 @@ class ProcessesRealTimeTest {
         .hasMessageContaining("add --processes");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"raft", "quorum"})
+  @Test
   @Tag("thorough")
   @DisplayName("A drill breaks processes under load, and judges all that clients saw")
-  void drill(String mode) {
+  void drillOfRaft() {
+    drill("raft");
+  }
+
+  @Test
+  @Tag("thorough")
+  @Tag("exhaustive")
+  @DisplayName("A drill does the same with quorum replication")
+  void drillOfQuorum() {
+    drill("quorum");
+  }
+
+  private void drill(String mode) {
     ProcessDrillOptions options = CommandLine.populateCommand(
         new ProcessDrillOptions(), "--processes", "--kills", "1", "--pauses", "1");
     int status = options.run(mode, console, new Output(console), interruption);

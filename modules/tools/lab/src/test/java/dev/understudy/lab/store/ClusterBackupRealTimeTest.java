@@ -19,11 +19,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("real-time")
 @Tag("thorough")
@@ -69,10 +68,20 @@ class ClusterBackupRealTimeTest extends InEmptyProject {
     lab("cluster stop --data /third");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"raft", "replication"})
+  @Test
   @DisplayName("The backup of a running cluster founds a new cluster with the keys of that moment")
-  void roundTrip(String protocol) {
+  void ofRaft() {
+    roundTrip("raft");
+  }
+
+  @Test
+  @Tag("exhaustive")
+  @DisplayName("The backup of a cluster with replication does the same")
+  void ofReplication() {
+    roundTrip("replication");
+  }
+
+  private void roundTrip(String protocol) {
     must("cluster start --data /old --nodes 2 --timeout 2s --protocol " + protocol);
     assertThat(forAllKeys("old", key -> new Command.Put(key, VALUE))).allMatch(Outcome::isOk);
     must("backup create --data /old --to /vault");
