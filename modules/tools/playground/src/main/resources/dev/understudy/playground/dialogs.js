@@ -21,6 +21,7 @@ function open(page, title, size, newContent) {
   opened++;
   show('heading', title);
   drawContent(page.scene);
+  dialog.style.setProperty('--hint-end', `${Math.max(0, byId('hint').getBoundingClientRect().bottom)}px`);
   dialog.showModal();
 }
 

@@ -157,7 +157,13 @@ class PlaygroundBrowserTest {
       click("hint");
       see("hint", text);
     }
-    click("athens", "time out");
+    click("athens");
+    see("heading", "athens");
+    assertThat(browser.evaluate("""
+        document.getElementById('dialog').getBoundingClientRect().top
+          > document.getElementById('hint').getBoundingClientRect().bottom
+        """)).as("the menu is below the hint").isEqualTo(true);
+    click("time out");
     see("actors", "pre-candidate");
     see("why", "Not yet: all nodes remember term 1");
     click("send one write");
