@@ -2,6 +2,7 @@ package dev.understudy.notebook.kernel;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.launch.TemporaryFiles;
 import dev.understudy.notebook.CellEngine;
@@ -70,6 +71,7 @@ public enum OtherKernel {
       TemporaryFiles.replace(script, kernel.startupScript());
       prepend(spec, kernel + "_CLASSPATH", entries(classPath).map(OtherKernel::withSiblings));
       prepend(spec, kernel + "_STARTUP_SCRIPTS_PATH", Stream.of(script.toString()));
+      allowAgent(spec.path("argv"));
       if (!Files.exists(folder.resolve(ORIGINAL))) {
         Files.copy(file, folder.resolve(ORIGINAL));
       }
@@ -91,6 +93,13 @@ public enum OtherKernel {
             () -> new NotebookException(
                 file
                     + " starts neither IJava nor JJava: give the folder of one of them. Our own kernel needs no set-up"));
+  }
+
+  /** Without the flag, JDK 21 and later print a warning when a world opens its first socket. */
+  private static void allowAgent(JsonNode command) {
+    if (command instanceof ArrayNode words && words.path(1).asText().equals("-jar")) {
+      words.insert(1, "-XX:+EnableDynamicAgentLoading");
+    }
   }
 
   private String word() {
