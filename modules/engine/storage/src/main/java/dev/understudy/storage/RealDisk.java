@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Stream;
 
 /**
@@ -70,22 +71,34 @@ public final class RealDisk implements Disk {
     return Files.exists(path(name));
   }
 
-  /** POSIX frees the blocks of a file when it is last closed, so a worker does that for a large one. */
+  /** POSIX frees the blocks of a file when it is last closed, so a worker spares the loop a large one. */
   @Override
   public void delete(String name) {
     Path file = path(name);
     boolean isPosix = file.getFileSystem().supportedFileAttributeViews().contains("posix");
-    boolean isSlow = isPosix && Files.isReadable(file) && file.toFile().length() > LARGE;
+    boolean isSlow = Context.isOnEventLoopThread()
+        && isPosix
+        && Files.isReadable(file)
+        && file.toFile().length() > LARGE;
     FileChannel held = isSlow ? unchecked(() -> FileChannel.open(file)) : null;
     try {
       unchecked(() -> TemporaryFiles.whenFree(() -> Files.deleteIfExists(file)));
     } finally {
       if (held != null) {
-        offTheLoop(vertx, () -> {
-          held.close();
-          return null;
-        });
+        release(held);
       }
+    }
+  }
+
+  private void release(FileChannel held) {
+    Machine<Void> close = () -> {
+      held.close();
+      return null;
+    };
+    try {
+      offTheLoop(vertx, close);
+    } catch (RejectedExecutionException vertxIsClosed) {
+      unchecked(close);
     }
   }
 

@@ -64,6 +64,25 @@ class RealDiskRealTimeTest extends DiskContract {
   }
 
   @Test
+  @DisplayName("A large file can be deleted after its Vert.x has closed, on any thread")
+  void deletesWithoutWorkers(@TempDir Path folder) throws Exception {
+    Vertx closed = Vertx.vertx();
+    Disk orphan = new RealDisk(closed, folder);
+    await(closed.close());
+    Files.write(folder.resolve("paw.log"), new byte[2 << 20]);
+    Files.write(folder.resolve("ear.log"), new byte[2 << 20]);
+    orphan.delete("paw.log");
+    Promise<Void> onLoop = Promise.promise();
+    vertx.runOnContext(now -> Future.<Void>future(deleted -> {
+          orphan.delete("ear.log");
+          deleted.complete();
+        })
+        .onComplete(onLoop));
+    await(onLoop.future());
+    assertThat(orphan.list()).isEmpty();
+  }
+
+  @Test
   @DisplayName("A hundred concurrent callers are all served")
   void manySyncs() throws Exception {
     DiskFile file = disk.open("paw.log");
