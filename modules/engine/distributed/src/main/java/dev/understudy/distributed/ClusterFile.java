@@ -10,11 +10,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
@@ -54,6 +52,7 @@ public record ClusterFile(
   private static final RecordCodec CODEC = new RecordCodec();
   private static final Duration SHORTEST = Duration.ofMillis(50);
   private static final Duration LONGEST = Duration.ofMinutes(10);
+  private static final Duration BEFORE_KILLING = Duration.ofSeconds(3);
   private static final String WORD = "[a-z][a-z0-9-]{0,62}";
 
   /** Refuses invalid addresses, and names that cannot be the name of a folder. */
@@ -206,22 +205,18 @@ public record ClusterFile(
   }
 
   /** Replaces the list in a folder, unless the change is empty. Processes take turns at this. */
-  static synchronized void update(Path data, UnaryOperator<Optional<ClusterFile>> change) {
-    try (FileChannel turn = openLock(data)) {
-      turn.lock();
-      Optional<ClusterFile> stored = existsIn(data) ? last(data) : Optional.empty();
-      Optional<ClusterFile> next = change.apply(stored);
-      if (next.isPresent() && !next.equals(stored)) {
-        WholeFile.write(data.resolve(NAME), CODEC.encode(next.get()));
-      }
+  static void update(Path data, UnaryOperator<Optional<ClusterFile>> change) {
+    try {
+      ListLock.change(data, ListLock.PATIENCE, () -> {
+        Optional<ClusterFile> stored = existsIn(data) ? last(data) : Optional.empty();
+        Optional<ClusterFile> next = change.apply(stored);
+        if (next.isPresent() && !next.equals(stored)) {
+          WholeFile.write(data.resolve(NAME), CODEC.encode(next.get()));
+        }
+      });
     } catch (IOException failed) {
       throw new UncheckedIOException("cannot write to " + data + ": " + failed, failed);
     }
-  }
-
-  private static FileChannel openLock(Path data) throws IOException {
-    return FileChannel.open(
-        data.resolve("cluster.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
   }
 
   /** Reads the list of the cluster that runs in this folder. */
@@ -267,16 +262,28 @@ public record ClusterFile(
 
   /**
    * Ends the cluster in this folder by renaming its file: the members notice and exit. Their data
-   * stay.
+   * stay. If one of them was paused while it changed the file, they are killed.
    */
-  public static synchronized void end(Path data) {
-    try (FileChannel turn = openLock(data)) {
-      turn.lock();
-      TemporaryFiles.rename(data.resolve(NAME), data.resolve(ENDED));
+  public static void end(Path data) {
+    ListLock.Change rename = () -> TemporaryFiles.rename(data.resolve(NAME), data.resolve(ENDED));
+    try {
+      if (!ListLock.tryChange(data, BEFORE_KILLING, rename)) {
+        killMembers(data);
+        ListLock.change(data, ListLock.PATIENCE, rename);
+      }
     } catch (NoSuchFileException ended) {
       return;
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
+    }
+  }
+
+  private static void killMembers(Path data) throws IOException {
+    try (Stream<Path> folders = Files.list(data)) {
+      folders
+          .flatMap(folder -> Endpoint.read(folder).flatMap(Endpoint::process).stream())
+          .filter(member -> !member.equals(ProcessHandle.current()))
+          .forEach(ProcessHandle::destroyForcibly);
     }
   }
 
