@@ -282,6 +282,9 @@ class WorldTest {
     thread.join();
     worlds.get();
     Thread[] left = new Thread[100];
-    assertThat(Arrays.copyOf(left, group.enumerate(left))).isEmpty();
+    for (Thread ending : Arrays.copyOf(left, group.enumerate(left))) {
+      ending.join(60_000); // a cancelled timer of Vert.x ends when its thread next gets a core
+      assertThat(ending.isAlive()).as(ending.getName()).isFalse();
+    }
   }
 }
