@@ -262,7 +262,7 @@ public record ClusterFile(
 
   /**
    * Ends the cluster in this folder by renaming its file: the members notice and exit. Their data
-   * stay. If one of them was paused while it changed the file, they are killed.
+   * stay. If the file stays locked for three seconds, as by a paused member, all members are killed.
    */
   public static void end(Path data) {
     ListLock.Change rename = () -> TemporaryFiles.rename(data.resolve(NAME), data.resolve(ENDED));

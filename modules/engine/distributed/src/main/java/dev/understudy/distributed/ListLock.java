@@ -1,10 +1,9 @@
 package dev.understudy.distributed;
 
+import dev.understudy.storage.HeldFile;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 
 /**
@@ -49,15 +48,12 @@ final class ListLock {
     return true;
   }
 
-  /** Synchronized, because the lock of a file belongs to the whole process. */
-  private static synchronized boolean changeIfFree(Path data, Change change) throws IOException {
-    try (FileChannel file =
-        FileChannel.open(data.resolve(NAME), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-      boolean isOurs = file.tryLock() != null;
-      if (isOurs) {
+  private static boolean changeIfFree(Path data, Change change) throws IOException {
+    try (HeldFile turn = HeldFile.take(data.resolve(NAME)).orElse(null)) {
+      if (turn != null) {
         change.run();
       }
-      return isOurs;
+      return turn != null;
     }
   }
 }
