@@ -118,9 +118,10 @@ class LocalWorldRealTimeTest {
       puppet.perform(() -> {
         throw new UncheckedIOException("cannot append to wal: no", new IOException("no"));
       });
-      while (cluster.isRunning("puppet")) {
+      while (events(cluster, Noted.class).isEmpty()) { // the note comes after the stop
         cluster.runFor(MS);
       }
+      assertThat(cluster.isRunning("puppet")).isFalse();
       assertThat(cluster.await(prober.ping("athens", 1, Probe.LONG)).isOk()).isTrue();
       assertThat(events(cluster, Noted.class))
           .anyMatch(noted -> noted.remark().equals("stops: cannot append to wal: no"));
