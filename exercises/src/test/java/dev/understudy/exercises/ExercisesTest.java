@@ -1,7 +1,7 @@
 package dev.understudy.exercises;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.understudy.coach.Catalogue;
@@ -13,9 +13,12 @@ import dev.understudy.coach.TwoWayCheck.Case;
 import dev.understudy.coach.TwoWayCheck.Kind;
 import dev.understudy.coach.Verdict;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -151,25 +154,46 @@ class ExercisesTest {
       "What learners finished with a released version still passes, and so do other styles")
   Stream<DynamicTest> otherSolutions() throws IOException {
     List<Exercise> all = new Catalogue(Path.of("").toAbsolutePath()).all();
-    try (Stream<Path> files = Files.walk(Path.of("src/test/resources"))) {
-      List<Path> finished = files.filter(Files::isRegularFile).sorted().toList();
-      assertThat(finished).isNotEmpty();
-      return finished.stream()
-          .map(file -> dynamicTest(file.toString(), () -> stillPasses(all, file)));
+    List<DynamicTest> tests = new ArrayList<>();
+    for (Path file : filesIn(Path.of("src/test/resources"))) {
+      if (file.toString().endsWith(".zip")) { // a release
+        try (FileSystem zip = FileSystems.newFileSystem(file)) {
+          for (Path solution : filesIn(zip.getPath("solutions"))) {
+            tests.add(stillPasses(all, file + " " + solution, solution));
+          }
+        }
+      } else {
+        tests.add(stillPasses(all, file.toString(), file));
+      }
+    }
+    return tests.stream();
+  }
+
+  private static List<Path> filesIn(Path folder) throws IOException {
+    try (Stream<Path> files = Files.walk(folder)) {
+      List<Path> found = files.filter(Files::isRegularFile).sorted().toList();
+      assertThat(found).isNotEmpty();
+      return found;
     }
   }
 
-  private static void stillPasses(List<Exercise> all, Path file)
-      throws IOException, InterruptedException {
+  private static DynamicTest stillPasses(List<Exercise> all, String title, Path file)
+      throws IOException {
     String name = file.getFileName().toString();
+    String text = Files.readString(file);
+    return dynamicTest(title, () -> stillPasses(all, name, text));
+  }
+
+  private static void stillPasses(List<Exercise> all, String name, String text)
+      throws IOException, InterruptedException {
     Exercise exercise = all.stream()
         .filter(one -> name.equals(one.className() + ".java"))
         .findFirst()
         .orElseThrow(() -> new AssertionError("no exercise asks for " + name + " any more"));
     Path solution = exercise.folder().resolve("solution").resolve(name);
-    assumeTrue(
-        Files.mismatch(file, solution) >= 0, "it is today's solution, which is judged anyway");
-    Case finished = new Case(exercise, Kind.SOLUTION, Files.readString(file), null);
+    assumeFalse(
+        text.equals(Files.readString(solution)), "it is today's solution, which is judged anyway");
+    Case finished = new Case(exercise, Kind.SOLUTION, text, null);
     Verdict verdict = CHECK.verdict(finished, new Question(List.of(1L), true));
     assertThat(verdict.problems()).isEmpty();
     assertThat(verdict.firstFailure()).isEmpty();

@@ -1,6 +1,7 @@
 package dev.understudy.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -31,16 +33,59 @@ import picocli.CommandLine;
 class ReleasedApiTest {
   private static final Path RELEASED = Path.of("src/test/resources/released");
 
+  private static final Pattern SNAPSHOT =
+      Pattern.compile("<artifactId>understudy</artifactId>\\s*<version>[^<]*-SNAPSHOT</version>");
+
+  /** One of the two lists, and the lines that describe today's code in its format. */
+  private record Listing(String file, String separator, Stream<String> today) {
+    static List<Listing> all(Path project) {
+      Stream<Class<?>> types = ArchitectureTest.MAIN.stream().map(JavaClass::reflect);
+      CommandLine lab = new CommandLineOnTrial(project).commands(List.of()).line();
+      return List.of(
+          new Listing(
+              "members.txt", "; ", types.filter(ReleasedApiTest::isApi).map(ReleasedApiTest::line)),
+          new Listing("flags.txt", " ", lines(lab)));
+    }
+
+    List<String> released() throws IOException {
+      return Files.readAllLines(RELEASED.resolve(file));
+    }
+  }
+
   @BeforeAll
   static void update(@TempDir Path project) throws IOException {
     if (Boolean.getBoolean("understudy.released.update")) {
-      Stream<Class<?>> types = ArchitectureTest.MAIN.stream().map(JavaClass::reflect);
-      add("members.txt", "; ", types.filter(ReleasedApiTest::isApi).map(ReleasedApiTest::line));
-      add(
-          "flags.txt",
-          " ",
-          lines(new CommandLineOnTrial(project).commands(List.of()).line()));
+      for (Listing list : Listing.all(project)) {
+        Files.write(
+            RELEASED.resolve(list.file()), merged(list.released(), list.separator(), list.today()));
+      }
     }
+  }
+
+  @Test
+  @DisplayName("A version without SNAPSHOT has listed all its classes, members, commands and flags")
+  void releaseIsListed(@TempDir Path project) throws IOException {
+    assumeFalse(
+        SNAPSHOT.matcher(Files.readString(Path.of("../../../pom.xml"))).find(),
+        "a snapshot may have more than was released");
+    for (Listing list : Listing.all(project)) {
+      assertThat(unlisted(list.released(), list.separator(), list.today()))
+          .as(
+              "%s lacks these. Give the work a snapshot version, or release it: see .ci/release",
+              list.file())
+          .isEmpty();
+    }
+  }
+
+  @Test
+  @DisplayName("It is noticed if a class, member, command or flag is not listed")
+  void additionsAreNoticed() {
+    List<String> members = List.of("a.Toy; new(); size() int");
+    assertThat(unlisted(members, "; ", Stream.of("a.Toy; size() int"))).isEmpty();
+    assertThat(unlisted(members, "; ", Stream.of("a.Toy; name() String; new()", "a.Box")))
+        .containsExactly("a.Box", "a.Toy name() String");
+    assertThat(unlisted(List.of("sim: --seed"), " ", Stream.of("sim: --json --seed", "zoo:")))
+        .containsExactly("sim: --json", "zoo:");
   }
 
   @Test
@@ -120,21 +165,32 @@ class ReleasedApiTest {
         command.getSubcommands().values().stream().flatMap(ReleasedApiTest::lines));
   }
 
-  /** Merges lines that begin with a name and go on with its parts into a file of such lines. */
-  private static void add(String file, String separator, Stream<String> lines) throws IOException {
+  /** Splits lines that begin with a name and go on with its parts. The name itself is the part "". */
+  private static Map<String, Set<String>> parts(Stream<String> lines, String separator) {
     Map<String, Set<String>> parts = new TreeMap<>();
-    Path path = RELEASED.resolve(file);
-    Stream.concat(Files.readAllLines(path).stream(), lines).forEach(line -> {
+    lines.forEach(line -> {
       String name = line.replaceFirst("(;|(?<=:)).*", "");
       parts
           .computeIfAbsent(name, first -> new TreeSet<>(Set.of("")))
           .addAll(List.of(line.substring(name.length()).split(separator)));
     });
-    Files.write(
-        path,
-        parts.keySet().stream()
-            .map(name -> name + String.join(separator, parts.get(name)))
-            .toList());
+    return parts;
+  }
+
+  private static List<String> merged(List<String> listed, String separator, Stream<String> today) {
+    return parts(Stream.concat(listed.stream(), today), separator).entrySet().stream()
+        .map(line -> line.getKey() + String.join(separator, line.getValue()))
+        .toList();
+  }
+
+  private static List<String> unlisted(
+      List<String> listed, String separator, Stream<String> today) {
+    Map<String, Set<String>> known = parts(listed.stream(), separator);
+    return parts(today, separator).entrySet().stream()
+        .flatMap(line -> line.getValue().stream()
+            .filter(part -> !known.getOrDefault(line.getKey(), Set.of()).contains(part))
+            .map(part -> (line.getKey() + " " + part).strip()))
+        .toList();
   }
 
   private static Stream<Member> visible(Class<?> type) {

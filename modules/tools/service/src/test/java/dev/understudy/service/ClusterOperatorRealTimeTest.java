@@ -143,12 +143,24 @@ class ClusterOperatorRealTimeTest {
     }
   }
 
-  /** Raft's members have snapshots, and one was replaced. The first leader of replication lags. */
+  /**
+   * Raft's members have snapshots. In 0.3 one was replaced, and the first leader of replication lags.
+   * The journals of 1.0.0 are binary, and those of replication's followers end in zeros.
+   */
   @ParameterizedTest
-  @CsvSource({"RAFT, raft", "RAFT, restored", "REPLICATION, replication", "REPLICATION, restored"})
-  @DisplayName("A cluster of release 0.3 continues from its folders, and from its backup")
-  void continues(ProcessProtocol protocol, String folder) throws Exception {
-    unpack("0.3/" + protocol.word() + ".zip", folder);
+  @CsvSource({
+    "0.3, RAFT, raft",
+    "0.3, RAFT, restored",
+    "0.3, REPLICATION, replication",
+    "0.3, REPLICATION, restored",
+    "1.0.0, RAFT, raft",
+    "1.0.0, RAFT, restored",
+    "1.0.0, REPLICATION, replication",
+    "1.0.0, REPLICATION, restored"
+  })
+  @DisplayName("A cluster of an earlier release continues from its folders, and from its backup")
+  void continues(String release, ProcessProtocol protocol, String folder) throws Exception {
+    unpack(release + "/" + protocol.word() + ".zip", folder);
     try (StoreLoop loop = new StoreLoop()) {
       if (folder.equals("restored")) {
         Path store = temporary.resolve("store");
@@ -173,12 +185,27 @@ class ClusterOperatorRealTimeTest {
   @DisplayName("An application of release 0.3 compiles, and its own state machines continue")
   void application() throws Exception {
     unpack("0.3/shops.zip", "");
+    assertThat(readWith("0.3/Shops.java")).contains("1275 bears of 1275; the books agree: true");
+  }
+
+  @Test
+  @DisplayName("An application of release 1.0.0 continues from its folders and from its backup")
+  void embeddedApplication() throws Exception {
+    unpack("1.0.0/releases.zip", "");
+    assertThat(readWith("1.0.0/Releases.java"))
+        .contains(Stream.of("mixed", "second", "restored")
+            .map(folder -> folder + ": worth 1395 of 1395, foxes 21 of 21")
+            .toList());
+  }
+
+  private String readWith(String program) throws Exception {
+    Path released = RELEASED.resolve(program);
     // Its fixed ports move below those from which other tests draw theirs meanwhile.
-    String source = Files.readString(RELEASED.resolve("0.3/Shops.java")).replace(", 273", ", 73");
-    Program shops =
-        Program.java(Files.writeString(data.resolve("Shops.java"), source).toString());
-    assertThat(shops.with("read", data.toString()).output(Duration.ofMinutes(10)))
-        .contains("1275 bears of 1275; the books agree: true");
+    String source = Files.readString(released).replaceAll("(, |:)273", "$173");
+    return Program.java(
+            Files.writeString(data.resolve(released.getFileName()), source).toString())
+        .with("read", data.toString())
+        .output(Duration.ofMinutes(10));
   }
 
   @Test

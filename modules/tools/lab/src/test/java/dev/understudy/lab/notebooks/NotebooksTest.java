@@ -8,8 +8,12 @@ import dev.understudy.notebook.NotebookCell;
 import dev.understudy.notebook.NotebookLint;
 import dev.understudy.notebook.RunMode;
 import java.io.IOException;
+import java.lang.module.ModuleDescriptor.Version;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -32,7 +36,10 @@ class NotebooksTest {
   private static final Path COURSE =
       Path.of("../../../notebooks").toAbsolutePath().normalize();
 
-  /** Each release takes minutes, so all run only on request, and otherwise this sample of the latest. */
+  /** A zip for each release, with its notebooks and its finished exercises. */
+  private static final Path RELEASED = Path.of("../../../exercises/src/test/resources/released");
+
+  /** Each release takes minutes, so all run only on request, and otherwise a sample of the last two. */
   private static final boolean RUNS_ALL = Boolean.getBoolean("understudy.exhaustive");
 
   private static final String SAMPLE = "(00|05|09|13|15)-.*";
@@ -60,8 +67,13 @@ class NotebooksTest {
         .matches(notebooks().size() + " notebooks, [1-9][0-9]* cells, 0 errors");
   }
 
-  static List<String> releases() {
-    return RUNS_ALL ? List.of("version-1", "0.3") : List.of("0.3");
+  static List<String> releases() throws IOException {
+    try (Stream<Path> zips = Files.list(RELEASED)) {
+      List<String> all = zips.map(zip -> zip.getFileName().toString().replace(".zip", ""))
+          .sorted(Comparator.comparing(Version::parse))
+          .toList();
+      return RUNS_ALL ? all : all.subList(all.size() - 2, all.size());
+    }
   }
 
   @ParameterizedTest
@@ -71,7 +83,9 @@ class NotebooksTest {
   @DisplayName("The notebooks of a released version still run")
   void released(String release) throws IOException {
     Path copies = folder.resolve("notebooks"); // what they write stays out of the sources
-    copy(Path.of("src/test/resources/released", release, "notebooks"), copies);
+    try (FileSystem zip = FileSystems.newFileSystem(RELEASED.resolve(release + ".zip"))) {
+      copy(zip.getPath("notebooks"), copies);
+    }
     copy(Path.of("../../../benchmarks/results"), folder.resolve("benchmarks/results"));
     List<List<String>> today = notebooks().stream().map(NotebooksTest::code).toList();
     List<Path> released = in(copies).stream()
@@ -94,7 +108,7 @@ class NotebooksTest {
     Files.createDirectories(to.getParent());
     try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.toList()) {
-        Files.copy(file, to.resolve(from.relativize(file)));
+        Files.copy(file, to.resolve(from.relativize(file).toString()));
       }
     }
   }
