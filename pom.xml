@@ -30,7 +30,6 @@
     <module>modules/instruments/chaos</module>
     <module>modules/instruments/sockets</module>
     <module>modules/instruments/explorer</module>
-    <module>modules/tools/coach</module>
     <module>modules/lessons</module>
     <module>modules/lessons/stateless</module>
     <module>modules/lessons/backup</module>
@@ -54,19 +53,20 @@
     <module>modules/systems/postgres</module>
     <module>modules/engine/distributed</module>
     <module>modules/engine/managers</module>
-    <module>modules/tools/exam</module>
-    <module>modules/tools/metrics</module>
-    <module>modules/tools/store</module>
-    <module>modules/tools/embedded</module>
-    <module>modules/tools/service</module>
+    <module>modules/library/metrics</module>
+    <module>modules/library/store</module>
+    <module>modules/library/embedded</module>
+    <module>modules/library/testkit</module>
+    <module>modules/library/service</module>
+    <module>modules/course/coach</module>
+    <module>modules/course/exam</module>
+    <module>modules/course/zoo</module>
+    <module>modules/course/suites</module>
+    <module>modules/course/notebook</module>
+    <module>modules/course/editor</module>
+    <module>modules/course/playground</module>
     <module>modules/tools/drills</module>
-    <module>modules/tools/zoo</module>
-    <module>modules/tools/suites</module>
-    <module>modules/tools/notebook</module>
-    <module>modules/tools/editor</module>
     <module>benchmarks</module>
-    <module>modules/tools/playground</module>
-    <module>modules/tools/testkit</module>
     <module>modules/tools/lab</module>
     <module>exercises</module>
     <module>bom</module>

@@ -20,12 +20,7 @@
  *
  * <p><b>Further.</b> {@link RaftServer} adds what a long life needs: your own {@link StateMachine},
  * snapshots, membership changes, leadership transfer, reads without the log, and sessions that expire.
- * All other classes of this package belong to it, so skip them on a first reading: Admission,
- * Answer, Captures, CatchUp, Change, Configuration, Digests, EncodedMachine, Encoding, Exports, Followers,
- * KeyValueMachine, Leases, MachineRefusedException, Membership, Monitor, OutcomeUnknownException,
- * OverloadedException, RaftAdmin, RaftBackup, RaftClient, RaftOptions, ReadIndex, RefusedException,
- * Releases, Requests, ServerMessage, Sessions, Snapshots, Transfer, UsedMachines, Vacancy and
- * Withdrawals. So do Group, ServerSubject and Tickets, which test it under chaos.
+ * Its source is in a folder of its own, {@code src/main/server}, which a first reading can skip.
  *
  * <p><b>Left out.</b> Joint consensus, leader leases, and a state that does not fit in memory.
  */

@@ -2,7 +2,10 @@ package dev.understudy.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +15,8 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.spi.ToolProvider;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -70,6 +75,32 @@ class FrontDoorTest {
         .containsExactly("toy: package-info.java does not begin with \"Start here:\" and {@link}s");
     write("package-info.java", "/**\n * Start here: {@link Ball}. More.\n */\n");
     assertThat(problems(lesson)).containsExactly("toy: there is no Ball.java");
+  }
+
+  @Test
+  @DisplayName("The lesson of Raft can be read without its server: it compiles alone")
+  void raftStandsAlone() throws IOException {
+    String others = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+        .filter(entry -> !entry.matches(".*(understudy-|lessons.|instruments.)(raft|chaos).*"))
+        .collect(Collectors.joining(File.pathSeparator));
+    Path server = LESSONS.resolve("raft/src/main/server");
+    assertThat(complaints(LESSONS.resolve("raft/src/main/java"), others)).isEmpty();
+    assertThat(complaints(server, others)).as("the class path has no lesson").contains("RaftNode");
+  }
+
+  private String complaints(Path sources, String classPath) throws IOException {
+    try (Stream<Path> files = Files.walk(sources)) {
+      String output = Files.createTempDirectory(made, "classes").toString();
+      String[] arguments = Stream.concat(
+              Stream.of("-proc:none", "-encoding", "UTF-8", "-d", output, "-cp", classPath),
+              files.filter(Files::isRegularFile).map(Path::toString))
+          .toArray(String[]::new);
+      StringWriter said = new StringWriter();
+      PrintWriter out = new PrintWriter(said);
+      return ToolProvider.findFirst("javac").orElseThrow().run(out, out, arguments) == 0
+          ? ""
+          : said.toString();
+    }
   }
 
   /** The root package of each lesson that has to have a front door. */

@@ -133,7 +133,7 @@ class LabScriptTest {
   @Test
   @DisplayName("The finder of Jupyter compiles without a library, as the script compiles it")
   void finderNeedsNoLibrary() {
-    String sources = "../notebook/src/main/java";
+    String sources = "../../course/notebook/src/main/java";
     String[] arguments = {
       "-cp",
       sources + ":../../engine/launch/src/main/java",

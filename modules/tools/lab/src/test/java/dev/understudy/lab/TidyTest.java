@@ -69,7 +69,7 @@ class TidyTest {
   private static final Map<String, String> FILES = read();
 
   private static final Map<String, String> MAIN_SOURCES =
-      only("modules/.*/src/main/java/.*\\.java");
+      only("modules/.*/src/main/(java|server)/.*\\.java");
   private static final Map<String, String> TEST_SOURCES =
       only("modules/.*/src/test/java/.*\\.java");
   private static final Map<String, String> DOCUMENTS = only(".*\\.md");
@@ -248,6 +248,37 @@ class TidyTest {
         .filter(module -> !module.equals("lab"))
         .toList();
     assertThat(managed).containsExactlyInAnyOrderElementsOf(usable);
+  }
+
+  @Test
+  @DisplayName("The main code of a module uses only modules of its own folder and of those below")
+  void folders() {
+    List<String> upwards =
+        List.of("engine", "instruments", "lessons", "systems", "library", "course", "tools");
+    Map<String, String> poms = only("modules/[^/]+/[^/]+/pom\\.xml");
+    Map<String, Integer> heights = new TreeMap<>();
+    poms.keySet().stream()
+        .map(path -> path.split("/"))
+        .forEach(path -> heights.put(path[2], upwards.indexOf(path[1])));
+    assertThat(heights).doesNotContainValue(-1);
+    String uses = "<dependency><artifactId>understudy-zoo</artifactId>%s</dependency>";
+    String embedded = "modules/library/embedded/pom.xml";
+    assertThat(usesAbove(heights, embedded, uses.formatted("")))
+        .containsExactly(embedded + " uses zoo");
+    assertThat(usesAbove(heights, embedded, uses.formatted("<scope>test</scope>")))
+        .isEmpty();
+    assertTidy(poms, (path, pom) -> usesAbove(heights, path, pom));
+  }
+
+  private static List<String> usesAbove(Map<String, Integer> heights, String path, String pom) {
+    return matches("(?s)<dependency>.*?</dependency>", pom)
+        .map(MatchResult::group)
+        .filter(dependency -> !dependency.contains("<scope>test</scope>"))
+        .flatMap(dependency -> matches("<artifactId>understudy-([\\w-]+)", dependency))
+        .map(used -> used.group(1))
+        .filter(used -> heights.get(used) > heights.get(path.split("/")[2]))
+        .map(used -> path + " uses " + used)
+        .toList();
   }
 
   private static List<String> modules(String pom) {

@@ -71,7 +71,7 @@ final class Links {
     Optional<URI> place = inProject(page, href);
     String file = place.map(URI::getPath).orElse("/").replaceAll("^/|/$", "");
     String javadoc = file.replace("package-info", "package-summary")
-        .replaceFirst(".*/src/main/java/(.*)\\.java", SiteJavadoc.FOLDER + "$1.html");
+        .replaceFirst(".*/src/main/\\w+/(.*)\\.java", SiteJavadoc.FOLDER + "$1.html");
     if (attached.contains(javadoc)) {
       return Optional.of(address(page, javadoc));
     }
