@@ -340,6 +340,8 @@
             <archive>
               <manifestEntries>
                 <Automatic-Module-Name>dev.understudy.${understudy.module}</Automatic-Module-Name>
+                <!-- The Javadoc of the site groups its packages by this. -->
+                <Understudy-Folder>${project.basedir.parentFile.name}</Understudy-Folder>
               </manifestEntries>
             </archive>
           </configuration>

@@ -108,6 +108,20 @@ class ReleasedApiTest {
   }
 
   @Test
+  @DisplayName("A package named internal is promised to nobody, and no promised signature uses one")
+  void internal() {
+    assertThat(List.of("sim.internal", "sim.internal.time", "lab", "lab.cli"))
+        .noneMatch(name -> isPromised("dev.understudy." + name));
+    assertThat(List.of("sim", "sim.internals", "label"))
+        .allMatch(name -> isPromised("dev.understudy." + name));
+    assertThat(ArchitectureTest.MAIN.stream()
+            .map(JavaClass::reflect)
+            .filter(ReleasedApiTest::isApi)
+            .map(ReleasedApiTest::line))
+        .noneMatch(line -> line.matches(".*\\binternal\\..*"));
+  }
+
+  @Test
   @DisplayName("No released command or flag has disappeared")
   void flags(@TempDir Path project) throws IOException {
     CommandLineOnTrial lab = new CommandLineOnTrial(project);
@@ -139,11 +153,15 @@ class ReleasedApiTest {
         .toList();
   }
 
-  /** The programs lab and benchmarks have none: their interface is the command line. */
-  private static boolean isApi(Class<?> type) {
+  static boolean isApi(Class<?> type) {
     return Modifier.isPublic(type.getModifiers())
-        && !type.getName().matches("dev\\.understudy\\.(lab|benchmarks)\\..*")
+        && isPromised(type.getPackageName())
         && (type.getEnclosingClass() == null || isApi(type.getEnclosingClass()));
+  }
+
+  /** The interface of the programs lab and benchmarks is the command line. */
+  private static boolean isPromised(String packageName) {
+    return !packageName.matches("dev\\.understudy\\.(lab|benchmarks|.*\\binternal)(\\..*)?");
   }
 
   private static String line(Class<?> type) {
@@ -193,7 +211,7 @@ class ReleasedApiTest {
         .toList();
   }
 
-  private static Stream<Member> visible(Class<?> type) {
+  static Stream<Member> visible(Class<?> type) {
     int visible =
         Modifier.PUBLIC | (Modifier.isFinal(type.getModifiers()) ? 0 : Modifier.PROTECTED);
     return Stream.concat(Stream.of(type.getDeclaredConstructors()), withInherited(type))

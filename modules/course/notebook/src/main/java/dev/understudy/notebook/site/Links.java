@@ -64,14 +64,19 @@ final class Links {
     return up + uri(target).getRawPath().substring(1);
   }
 
+  /** The page of the site that describes this source file. Other paths stay as they are. */
+  static String inJavadoc(String file) {
+    return file.replace("package-info", "package-summary")
+        .replaceFirst(".*/src/main/\\w+/(.*)\\.java", SiteJavadoc.FOLDER + "$1.html");
+  }
+
   private Optional<String> target(Page page, String href) {
     if (href.matches("(https?|mailto):.*")) {
       return Optional.of(href);
     }
     Optional<URI> place = inProject(page, href);
     String file = place.map(URI::getPath).orElse("/").replaceAll("^/|/$", "");
-    String javadoc = file.replace("package-info", "package-summary")
-        .replaceFirst(".*/src/main/\\w+/(.*)\\.java", SiteJavadoc.FOLDER + "$1.html");
+    String javadoc = inJavadoc(file);
     if (attached.contains(javadoc)) {
       return Optional.of(address(page, javadoc));
     }

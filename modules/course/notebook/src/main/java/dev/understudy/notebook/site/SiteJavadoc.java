@@ -13,7 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.jar.JarFile;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.DocumentationTool;
 import javax.tools.StandardJavaFileManager;
@@ -23,8 +26,13 @@ import javax.tools.ToolProvider;
 public final class SiteJavadoc {
   static final String FOLDER = "javadoc/";
 
-  private static final String OPTIONS = "-quiet -public -notimestamp -nohelp -notree -Xdoclint:none"
-      + " --no-platform-links -docencoding UTF-8 -windowtitle Understudy -doctitle Understudy";
+  private static final String OPTIONS =
+      "-quiet -protected -notimestamp -nohelp -notree -Xdoclint:none --no-platform-links"
+          + " -encoding UTF-8 -docencoding UTF-8 -windowtitle Understudy";
+
+  /** The folders in {@code modules}, as the manifests of their jars name them. */
+  private static final List<String> GROUPS =
+      List.of("library", "engine", "instruments", "lessons", "systems");
 
   private SiteJavadoc() {}
 
@@ -34,16 +42,35 @@ public final class SiteJavadoc {
    * @throws NotebookException if this Java has no javadoc, or if that fails
    */
   public static Map<String, byte[]> of(List<Path> jars) throws IOException {
-    Path folder = Files.createTempDirectory("javadoc");
+    return pages(jars, "");
+  }
+
+  /** The same, with {@code docs/API.md} of this project on the first page, if it has that file. */
+  public static Map<String, byte[]> of(List<Path> jars, Path project) throws IOException {
+    return pages(jars, ApiOverview.html(new Course(project)));
+  }
+
+  private static Map<String, byte[]> pages(List<Path> jars, String overview) throws IOException {
+    Path scratch = Files.createTempDirectory("javadoc");
     List<FileSystem> opened = new ArrayList<>();
     try {
-      List<Path> sources = new ArrayList<>();
+      Map<String, List<Path>> sources = new TreeMap<>(); // by group
       for (Path jar : jars) {
         FileSystem content = FileSystems.newFileSystem(jar);
         opened.add(content);
-        sources.addAll(filesIn(content.getPath("META-INF/sources")));
+        filesIn(content.getPath("META-INF/sources")).stream()
+            .filter(file -> file.toString().matches("(?!.*/internal/).*\\.java"))
+            .forEach(sources.computeIfAbsent(groupOf(jar), group -> new ArrayList<>())::add);
       }
-      run(sources.stream().filter(file -> file.toString().endsWith(".java")).toList(), folder);
+      List<String> options = new ArrayList<>(List.of(OPTIONS.split(" ", -1)));
+      Path first =
+          Files.writeString(scratch.resolve("overview.html"), "<body>" + overview + "</body>");
+      options.addAll(List.of("-overview", first.toString()));
+      GROUPS.stream()
+          .filter(sources::containsKey)
+          .forEach(group -> options.addAll(List.of("-group", group, packages(sources.get(group)))));
+      Path folder = Files.createDirectory(scratch.resolve("pages"));
+      run(sources.values().stream().flatMap(List::stream).toList(), options, folder);
       Map<String, byte[]> pages = new TreeMap<>();
       for (Path file : filesIn(folder)) {
         String name = folder.relativize(file).toString().replace('\\', '/');
@@ -51,14 +78,30 @@ public final class SiteJavadoc {
       }
       return pages;
     } finally {
-      TemporaryFiles.delete(folder);
+      TemporaryFiles.delete(scratch);
       for (FileSystem content : opened) {
         content.close();
       }
     }
   }
 
-  private static void run(List<Path> sources, Path folder) throws IOException {
+  private static String groupOf(Path jar) throws IOException {
+    try (JarFile file = new JarFile(jar.toFile())) {
+      return Optional.ofNullable(file.getManifest())
+          .map(manifest -> manifest.getMainAttributes().getValue("Understudy-Folder"))
+          .orElse("");
+    }
+  }
+
+  private static String packages(List<Path> sources) {
+    return sources.stream()
+        .map(file -> file.subpath(2, file.getNameCount() - 1).toString().replace('/', '.'))
+        .distinct()
+        .collect(Collectors.joining(":"));
+  }
+
+  private static void run(List<Path> sources, List<String> options, Path folder)
+      throws IOException {
     DocumentationTool tool = ToolProvider.getSystemDocumentationTool();
     if (tool == null) {
       throw new NotebookException("this Java has no javadoc: use a JDK, or give --no-javadoc");
@@ -67,7 +110,6 @@ public final class SiteJavadoc {
     try (StandardJavaFileManager files =
         tool.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8)) {
       files.setLocationFromPaths(DocumentationTool.Location.DOCUMENTATION_OUTPUT, List.of(folder));
-      List<String> options = List.of(OPTIONS.split(" ", -1));
       var task = tool.getTask(
           said, files, null, null, options, files.getJavaFileObjectsFromPaths(sources));
       task.setLocale(Locale.ROOT);

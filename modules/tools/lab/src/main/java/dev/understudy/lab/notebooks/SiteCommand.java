@@ -110,7 +110,7 @@ public final class SiteCommand implements Callable<Integer> {
       return new TreeMap<>();
     }
     console.tell("writing the Javadoc of " + jars.size() + " modules; --no-javadoc skips it");
-    return SiteJavadoc.of(jars);
+    return SiteJavadoc.of(jars, project.root());
   }
 
   /** The practice page; "" for a course without the notebooks that the exam asks about. */

@@ -91,6 +91,39 @@ class SiteCommandTest {
   }
 
   @Test
+  @DisplayName("The Javadoc begins with the API, has protected methods, and nothing internal")
+  void api() throws IOException {
+    Path jar = Files.createDirectory(project.resolve("lib")).resolve("understudy-toy-1.jar");
+    try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
+      add(zip, "MANIFEST.MF", "Manifest-Version: 1.0\nUnderstudy-Folder: library\n");
+      add(
+          zip,
+          "sources/toy/Bear.java",
+          "package toy; public class Bear { protected void hug() {} }");
+      add(zip, "sources/toy/box/Box.java", "package toy.box; public class Box {}");
+      add(zip, "sources/toy/internal/Seam.java", "package toy.internal; public class Seam {}");
+    }
+    Files.writeString(Files.createDirectory(project.resolve("docs")).resolve("API.md"), """
+        # The API
+
+        @Toys: [Bär](../toy/src/main/server/toy/Bear.java), [guide](TOYS.md#care), [top](#the-api)
+        """);
+    assertThat(write(site).status()).isEqualTo(Exit.HOLDS);
+    assertThat(site.resolve("javadoc/index.html"))
+        .content(UTF_8)
+        .contains("Toys: <a href=\"../javadoc/toy/Bear.html\">Bär</a>")
+        .contains("\"../docs/TOYS.html#care\"", "\"#the-api\"", ">library</")
+        .doesNotContain("internal");
+    assertThat(site.resolve("javadoc/toy/Bear.html")).content(UTF_8).contains("id=\"hug()\"");
+    assertThat(site.resolve("javadoc/toy/internal")).doesNotExist();
+  }
+
+  private static void add(ZipOutputStream zip, String name, String text) throws IOException {
+    zip.putNextEntry(new ZipEntry("META-INF/" + name));
+    zip.write(text.getBytes(UTF_8));
+  }
+
+  @Test
   @DisplayName("A question without an answer in its file is refused")
   void questionWithoutAnswer() throws IOException {
     lab.notebook("01-quiz", "Quiz.check(\\\"01\\\", 2, 0)");
