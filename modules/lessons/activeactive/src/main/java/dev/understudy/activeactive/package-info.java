@@ -1,13 +1,18 @@
 /**
- * Start here: {@link ActiveActiveNode}, {@link ActiveActiveMessage}, {@link ConflictStrategy}, {@link
- * Version}, {@link VersionVector}, {@link HybridClock}.
+ * Start here: {@link ActiveActiveNode}, {@link ActiveActiveMessage}, {@link ConflictStrategy},
+ * {@link Version}, {@link VersionVector}, {@link HybridClock}.
  *
- * <p>Every node accepts writes, even when it reaches no other node, and the nodes exchange what they
- * have accepted. Two clients may change the same key at the same time; a strategy decides what
- * remains. {@link ShardNode} is the other design: each key belongs to one node, so nothing conflicts,
- * and a node that fails takes its keys with it.
+ * <p><b>Problem.</b> With one leader, a client that cannot reach it cannot write. If every node
+ * accepts writes, two clients may change the same key at the same time, and wall clocks cannot tell
+ * reliably which write came later.
  *
- * <p>What is promised, and tested with each rule removed:
+ * <p><b>Idea.</b> Every node accepts writes, even when it reaches no other node, and the nodes
+ * exchange what they have accepted. A {@code ConflictStrategy} decides which versions of a key
+ * remain: the one with the latest timestamp, all concurrent ones (siblings), or a merge of them.
+ * {@link ShardNode} is the other design: each key belongs to one node, so nothing conflicts, but
+ * the keys of a failed node are unavailable.
+ *
+ * <p><b>Promises.</b> C1, C5, C7 and C8 are each broken by a twin in the module {@code zoo}.
  *
  * <ul>
  *   <li>C1 a write has a later hybrid time than every write that its client or its node had seen;
@@ -21,7 +26,10 @@
  *   <li>C8 siblings and merge lose no acknowledged write, unless a disk is lost.
  * </ul>
  *
- * <p>Sources: DeCandia et al., "Dynamo" (2007); Kulkarni et al., "Logical Physical Clocks" (2014);
- * Preguiça et al., "Dotted Version Vectors" (2010).
+ * <p><b>Source.</b> DeCandia et al., "Dynamo" (2007); Kulkarni et al., "Logical Physical Clocks"
+ * (2014); Preguiça et al., "Dotted Version Vectors" (2010).
+ *
+ * <p><b>Left out.</b> Compaction of the log, and removal of deleted keys. Replication of a shard:
+ * if a {@code ShardNode} loses its disk, its keys are lost.
  */
 package dev.understudy.activeactive;

@@ -1,6 +1,6 @@
 /**
- * Start here: {@link Manifest}, {@link BackupWriter}, {@link Restore}, {@link CheckedChain}.
- * The notebook calls the writer through {@link Backups}.
+ * Start here: {@link Manifest}, {@link BackupWriter}, {@link Restore}, {@link CheckedChain}. The
+ * notebook calls the writer through {@link Backups}.
  *
  * <p><b>Problem.</b> Replicas copy mistakes at once, and a disk, a fire or a person can destroy all
  * copies in one place. A backup elsewhere helps only if it shows a single moment, if every file
@@ -11,6 +11,15 @@
  * continues to work, and a backup is always a prefix of its commits. Each link of the chain names
  * its parent by hash, and its manifest is written last. So a restore can check the whole chain
  * before it writes its first byte, and it can stop at any commit or time.
+ *
+ * <p><b>How it works.</b> A {@link dev.understudy.storage.Hold} keeps the store from deleting the
+ * files that are being copied. The writer copies only their durable part. If a segment of the
+ * journal has grown since the last backup, it copies only the new bytes, and a restore joins the
+ * pieces again. {@link Chain} finds the links that lead to a commit or a time from the manifests
+ * alone, and {@code CheckedChain} reads all their bytes. The restored files become a store in one
+ * step, when the file with the system's id gets its final name; a folder is first restored under a
+ * hidden name next to its target. A {@link Job} sets the speed of a backup or a restore, reports
+ * its progress, and can cancel it.
  *
  * <p><b>Promises.</b>
  *

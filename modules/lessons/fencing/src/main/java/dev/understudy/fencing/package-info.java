@@ -1,13 +1,19 @@
 /**
- * Start here: {@link Fence}, {@link FencedStorage}, {@link Lease}, {@link LeaseServer}, {@link PowerSwitch}.
+ * Start here: {@link Fence}, {@link FencedStorage}, {@link Lease}, {@link LeaseServer},
+ * {@link PowerSwitch}.
  *
- * <p>A leader that is suspected may be alive: paused, cut off, or slow. Before another node leads, a
- * fence has to make sure that the old leader does no harm. There are four kinds. A shared storage
- * refuses writes of an old epoch. A lease expires, and its holder stops by itself. A power switch
- * turns the machine off (STONITH). With two nodes, a third vote, the witness, decides which of them
- * goes on.
+ * <p><b>Problem.</b> A leader that is suspected may be alive: paused, cut off, or slow. If another
+ * node takes over, both may write.
  *
- * <p>What is promised, and tested with each rule removed:
+ * <p><b>Idea.</b> Before another node leads, a fence makes sure that the old leader does no harm.
+ * There are three kinds. A shared storage refuses writes of an old epoch. A lease expires, and its
+ * holder stops by itself. A power switch turns the machine off (STONITH).
+ *
+ * <p>A witness is not a fence. It is a third voter without data, which decides which of two nodes
+ * may continue. Here it is one more {@code LeaseServer}, and the lease is what stops the other
+ * node.
+ *
+ * <p><b>Promises.</b> L1 to L3 are each broken by a twin in the module {@code zoo}.
  *
  * <ul>
  *   <li>L1 the epochs that a lease server grants never decrease, not even over a restart;
@@ -16,10 +22,14 @@
  *   <li>L4 a fence confirms after the old leader has stopped, never before;
  *   <li>Q1 a lease needs a majority of the servers, and any two majorities have a server in common;
  *   <li>Q2 a witness stores no data, and never leads;
- *   <li>Q3 of two nodes without a witness, none takes over when the other is not reachable.
+ *   <li>Q3 of two nodes without a witness, neither takes over when the other is not reachable.
  * </ul>
  *
- * <p>Sources: Gray and Cheriton, "Leases" (1989); Kleppmann, "How to do distributed locking" (2016).
- * Choosing the new leader is the subject of module failover.
+ * <p><b>Source.</b> Gray and Cheriton, "Leases" (1989); Kleppmann, "How to do distributed locking"
+ * (2016).
+ *
+ * <p><b>Left out.</b> Detecting the failure and choosing the new leader, which is the lesson
+ * {@code failover}. A lease or a power switch does not stop a write that is already in flight; only
+ * a storage that checks epochs refuses it.
  */
 package dev.understudy.fencing;

@@ -15,15 +15,16 @@
  * <ol>
  *   <li>The five steps of a restore add up to the RTO that clients saw.
  *   <li>No write is lost that was acknowledged before the last backup began.
- *   <li>A mechanism fails because of its cause: without the cause, it restores the database.
- *   <li>The night loses exactly the writes after the last restored commit.
+ *   <li>Each of the five backup mechanisms restores the database if the cause of its failure is
+ *       removed.
+ *   <li>The replayed night loses exactly the writes after the last restored commit.
  * </ol>
  *
  * <p><b>Source.</b> GitLab, "Postmortem of database outage of January 31", 2017; Beyer, Jones,
  * Petoff and Murphy (eds.), "Site Reliability Engineering", 2016, chapter 26: nobody wants backups,
  * people want restores.
  *
- * <p><b>Left out.</b> Fencing, because the lost database never restarts. Processor time: in virtual
- * time only declared work takes time.
+ * <p><b>Left out.</b> Fencing, because the lost database never restarts. Processor time: a step
+ * takes only the virtual time that the drill assigns to it.
  */
 package dev.understudy.recovery;
