@@ -89,7 +89,7 @@ type nul >"%private%\begun"
 if exist "%module%\target\lab\lib" rmdir /s /q "%module%\target\lab\lib"
 del /q "%module%\target\lab\understudy-*.jar" 2>nul
 pushd "%root%"
-call mvnw.cmd -B -ntp -Dlab -pl %1 -am package 1>&2
+call mvnw.cmd -B -ntp -Dquick -pl %1 -am package 1>&2
 if errorlevel 1 (
   popd
   echo lab: the build failed: what is above says where.>&2

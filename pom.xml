@@ -106,6 +106,9 @@
     <test.classes.at.once>true</test.classes.at.once>
     <!-- More in a module whose tests mostly wait for other processes. -->
     <test.classes.per.core>1</test.classes.per.core>
+    <!-- When a module gets what only other projects need. -->
+    <publishing.phase>install</publishing.phase>
+    <javadoc.phase>none</javadoc.phase>
     <!-- Which tests run, by tag: all but those of the profiles below. -->
     <test.tags/>
     <test.tags.left.out>browser,thorough</test.tags.left.out>
@@ -380,7 +383,7 @@
       </plugins>
     </pluginManagement>
     <plugins>
-      <!-- For projects that use a module: its POM without our parent; its sources and Javadoc, made by install alone. -->
+      <!-- For projects that use a module: its POM without our parent, and its sources. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
@@ -391,7 +394,7 @@
         <executions>
           <execution>
             <id>a-pom-that-stands-alone</id>
-            <phase>process-resources</phase>
+            <phase>${publishing.phase}</phase>
             <goals>
               <goal>flatten</goal>
             </goals>
@@ -407,7 +410,7 @@
         <executions>
           <execution>
             <id>sources</id>
-            <phase>install</phase>
+            <phase>${publishing.phase}</phase>
             <goals>
               <goal>jar-no-fork</goal>
             </goals>
@@ -419,6 +422,7 @@
         <version>3.12.0</version>
         <configuration>
           <doclint>none</doclint>
+          <excludePackageNames>*.internal,*.internal.*</excludePackageNames>
           <legacyMode>true</legacyMode> <!-- the name of an automatic module makes none -->
           <quiet>true</quiet>
           <notimestamp>true</notimestamp>
@@ -427,7 +431,7 @@
         <executions>
           <execution>
             <id>javadoc</id>
-            <phase>install</phase>
+            <phase>${javadoc.phase}</phase>
             <goals>
               <goal>jar</goal>
             </goals>
@@ -492,10 +496,14 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Maven installs before it makes sources and Javadoc, which are only wanted then: so once more. -->
+        <!-- Maven would install before the plugins above have run. -->
         <artifactId>maven-install-plugin</artifactId>
         <version>3.1.4</version>
         <executions>
+          <execution>
+            <id>default-install</id>
+            <phase>none</phase>
+          </execution>
           <execution>
             <id>with-sources-and-javadoc</id>
             <phase>install</phase>
@@ -523,11 +531,11 @@
       </properties>
     </profile>
     <profile>
-      <!-- The build of the script lab: no checks and no tests. -->
-      <id>lab</id>
+      <!-- No checks and no tests: the build of the script lab, and of those who only install the library. -->
+      <id>quick</id>
       <activation>
         <property>
-          <name>lab</name>
+          <name>quick</name>
         </property>
       </activation>
       <properties>
@@ -577,11 +585,11 @@
             </executions>
           </plugin>
           <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>flatten-maven-plugin</artifactId>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
             <executions>
               <execution>
-                <id>a-pom-that-stands-alone</id>
+                <id>formatted</id>
                 <phase>none</phase>
               </execution>
             </executions>
@@ -627,6 +635,57 @@
       <modules>
         <module>dist</module>
       </modules>
+      <properties>
+        <publishing.phase>prepare-package</publishing.phase>
+        <archived.repository>${maven.multiModuleProjectDirectory}/dist/target/repository</archived.repository>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>no-earlier-versions</id>
+                <inherited>false</inherited>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${archived.repository}</directory>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-deploy-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>the-repository-of-the-archive</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>deploy</goal>
+                </goals>
+                <configuration>
+                  <altDeploymentRepository>archive::file:${archived.repository}</altDeploymentRepository>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- With this, install makes a jar of Javadoc for each module, which takes minutes. -->
+      <id>javadoc</id>
+      <properties>
+        <javadoc.phase>install</javadoc.phase>
+      </properties>
     </profile>
     <profile>
       <!-- The tests that need a Chromium, and no others. -->

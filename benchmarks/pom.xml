@@ -155,7 +155,7 @@
       <id>jmh-jar</id>
       <activation>
         <property>
-          <name>!lab</name>
+          <name>!quick</name>
         </property>
       </activation>
       <build>

@@ -54,6 +54,16 @@
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
+    <!-- The modules of the BOM, as a Maven repository. The profile dist has deployed them there. -->
+    <fileSet>
+      <directory>target/repository</directory>
+      <outputDirectory>repository</outputDirectory>
+      <excludes>
+        <exclude>%regex[dev.understudy.understudy(-(lesson|lab|benchmarks|exercises|dist))?([/\\].*)?]</exclude>
+      </excludes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
   </fileSets>
 
   <!-- What the script lab finds here it need not build. -->

@@ -29,6 +29,13 @@
       <artifactId>understudy-benchmarks</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>dev.understudy</groupId>
+      <artifactId>understudy-bom</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope> <!-- for the folder repository, not for lib -->
+    </dependency>
   </dependencies>
 
   <build>
@@ -37,6 +44,7 @@
         <artifactId>maven-assembly-plugin</artifactId>
         <configuration>
           <finalName>understudy-${project.version}</finalName>
+          <outputDirectory>${project.basedir}/target</outputDirectory>
           <appendAssemblyId>false</appendAssemblyId>
           <attach>false</attach>
           <tarLongFileMode>posix</tarLongFileMode>

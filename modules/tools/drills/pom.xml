@@ -37,7 +37,7 @@
       <id>with-tests</id>
       <activation>
         <property>
-          <name>!lab</name>
+          <name>!quick</name>
         </property>
       </activation>
       <dependencies>

@@ -189,7 +189,7 @@
       <id>with-tests</id>
       <activation>
         <property>
-          <name>!lab</name>
+          <name>!quick</name>
         </property>
       </activation>
       <dependencies>

@@ -37,7 +37,8 @@ public final class StudentEdition {
       "mvnw",
       "mvnw.cmd",
       "notebooks",
-      "pom.xml");
+      "pom.xml",
+      "repository"); // in an archive
 
   /** The answers, finished capstones and stores, and the tests that need answers or the instructor's notes. */
   private static final String ANSWERS = "exercises/[^/]+/(solution|mutants|yours)|exercises/src"
