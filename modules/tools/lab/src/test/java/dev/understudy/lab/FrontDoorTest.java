@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ class FrontDoorTest {
 
   private static final Pattern DOOR =
       Pattern.compile("(?s)^\\s*\\/\\*\\*\\s+(?:\\* )?Start here:(.*?)\\.\\s");
-  private static final Pattern LINK = Pattern.compile("\\{@link ([\\w.]+)}");
+  private static final Pattern LINK = Pattern.compile("\\{@link[\\s*]+([\\w.]+)}");
 
   @TempDir
   Path made;
@@ -44,7 +45,8 @@ class FrontDoorTest {
   @BeforeEach
   void makeLesson() throws IOException {
     lesson = Files.createDirectories(made.resolve("toy"));
-    write("package-info.java", "/**\n * Start here: {@link Toy}, then {@link Box}. More.\n */\n");
+    write(
+        "package-info.java", "/**\n * Start here: {@link Toy}, then {@link\n * Box}. More.\n */\n");
     write("Toy.java", "package toy;\n\nimport java.util.List;\n" + "int x;\n".repeat(398));
     write("Box.java", "int x;\n".repeat(100));
     write("Other.java", "int x;\n".repeat(9000));
@@ -100,6 +102,16 @@ class FrontDoorTest {
       return ToolProvider.findFirst("javac").orElseThrow().run(out, out, arguments) == 0
           ? ""
           : said.toString();
+    }
+  }
+
+  @Test
+  @DisplayName("A front door says the problem, the promises, the source and what is left out")
+  void parts() throws IOException {
+    for (Path each : lessons()) {
+      assertThat(each.resolve("package-info.java"))
+          .content(StandardCharsets.UTF_8)
+          .contains("<b>Problem.</b>", "<b>Promises", "<b>Source", "<b>Left out.</b>");
     }
   }
 

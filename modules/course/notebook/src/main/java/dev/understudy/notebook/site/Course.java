@@ -20,7 +20,7 @@ record Course(Path root) {
   /** The files to include, without solutions, mutants, hints and answers. */
   private static final String PAGES =
       "notebooks/([^/]+\\.ipynb|README\\.md)|exercises/(p?\\d+-[^/]+/)?README\\.md|docs/.+\\.md";
-  /** The notes on the questions that no test asks. */
+  /** The guide for instructors. */
   private static final String NOTES = "docs/INSTRUCTOR.md";
   /** The heading of the table of lessons in the README. */
   private static final String TABLE = "\n## The course\n";
