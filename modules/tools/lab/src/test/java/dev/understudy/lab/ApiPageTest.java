@@ -62,7 +62,7 @@ class ApiPageTest {
   @DisplayName("It is noticed if a signature uses a class that is not listed")
   void leaksAreNoticed() {
     assertThat(leaks(List.of(RaftOptions.class.getName())).values())
-        .contains(Set.of("dev.understudy.cluster.TypeRules"));
+        .contains(Set.of("dev.understudy.raft.Configuration"));
     assertThat(leaks(List.of("dev.understudy.cluster.Node")))
         .containsEntry("Node.handlers", Set.of("dev.understudy.cluster.Handlers"));
   }
