@@ -11,11 +11,13 @@ public sealed interface ClientMessage {
    * @param client the name of the client
    * @param sequence counts the client's operations from 1
    * @param command what to do
-   * @param wish the requested durability, as the protocol defines it; "" for the default
+   * @param wish a text that the protocol defines; "" for the default. Replication reads a durability
+   *     in it, and {@code RaftServer} the kind of the request. It may begin with a {@link
+   *     SessionMessage.Stamped stamp}
    */
   record Request(String client, long sequence, Command command, String wish)
       implements ClientMessage {
-    /** A request with the default durability. */
+    /** A request without a wish. */
     public Request(String client, long sequence, Command command) {
       this(client, sequence, command, "");
     }

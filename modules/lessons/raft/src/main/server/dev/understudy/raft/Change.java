@@ -4,9 +4,6 @@ import dev.understudy.cluster.ValueCodec;
 
 /** What a {@link RaftAdmin} asks of the leader. */
 sealed interface Change {
-  /** The beginning of the wish of its request. The operator's credential follows. */
-  String WISH = "raft change ";
-
   ValueCodec<Change> CODEC = ValueCodec.of(Change.class);
 
   /** The member that it is about. */

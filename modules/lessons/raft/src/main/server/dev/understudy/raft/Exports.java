@@ -19,9 +19,6 @@ import java.util.TreeMap;
  * left one day.
  */
 final class Exports {
-  /** The beginning of the wish of a request for a piece. The operator's credential follows. */
-  static final String WISH = "raft export ";
-
   /** The log is committed up to this index at least. Durable, and never read by a member. */
   record Committed(long index) {}
 
@@ -136,8 +133,9 @@ final class Exports {
     }
 
     void next(String id) {
+      String wanted = WANTED.encode(new Wanted(id, pieces.size()));
       client
-          .execute(Encoding.pack(WANTED.encode(new Wanted(id, pieces.size()))), WISH + credential)
+          .execute(Encoding.pack(wanted), RequestKind.EXPORT.wish + credential)
           .map(RaftClient::valueOf)
           .map(PAGES::decode)
           .onFailure(done::fail)

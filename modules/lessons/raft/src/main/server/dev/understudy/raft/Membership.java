@@ -19,12 +19,6 @@ import java.util.TreeMap;
  * member uses the last one in its log, committed or not, and the one before if that is overwritten.
  */
 final class Membership {
-  /** The wish that marks an entry with a configuration. */
-  static final String AGREED = "raft members";
-
-  /** The same for an entry with the reason why a change was refused. */
-  static final String REFUSED = "raft refusal";
-
   private final RaftServer raft;
 
   // Volatile, and read again from snapshot and log.
@@ -61,7 +55,7 @@ final class Membership {
     byIndex.tailMap(unchanged, false).clear();
     for (long index = unchanged + 1; index <= raft.log.lastIndex(); index++) {
       Request request = raft.log.get(index).request();
-      if (request != null && request.wish().equals(AGREED)) {
+      if (RequestKind.of(request) == RequestKind.MEMBERS) {
         byIndex.put(index, Configuration.CODEC.decode(Encoding.unpack(request.command())));
       }
     }
@@ -130,9 +124,9 @@ final class Membership {
         || (objection.isEmpty() && awaitsVoters(request, change))) {
       raft.host.send(request.client(), new Busy(request.sequence(), 1));
     } else if (objection.isEmpty()) {
-      decide(request, AGREED, Configuration.CODEC.encode(latest().after(change)));
+      decide(request, RequestKind.MEMBERS, Configuration.CODEC.encode(latest().after(change)));
     } else {
-      decide(request, REFUSED, objection);
+      decide(request, RequestKind.REFUSAL, objection);
     }
   }
 
@@ -179,9 +173,9 @@ final class Membership {
         && !raft.followers.hasCaughtUp(change.node());
   }
 
-  private void decide(Request asked, String wish, String text) {
+  private void decide(Request asked, RequestKind kind, String text) {
     decisionIndex =
-        raft.propose(new Request(asked.client(), asked.sequence(), Encoding.pack(text), wish));
+        raft.propose(new Request(asked.client(), asked.sequence(), Encoding.pack(text), kind.wish));
     readLogAfter(decisionIndex - 1);
     removalsAskedAt.clear();
   }

@@ -76,7 +76,7 @@ public final class RaftAdmin {
   private Future<Configuration> ask(Change change) {
     Command command = Encoding.pack(Change.CODEC.encode(change));
     return client
-        .execute(command, Change.WISH + credential)
+        .execute(command, RequestKind.CHANGE.wish + credential)
         .map(RaftClient::valueOf)
         .map(Configuration.CODEC::decode);
   }

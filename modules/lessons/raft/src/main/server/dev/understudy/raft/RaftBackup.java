@@ -105,7 +105,7 @@ public final class RaftBackup {
       throw new IllegalArgumentException("this member has no data: no leader has sent it any");
     }
     List<String> voters = tail.stream()
-        .filter(entry -> has(Membership.AGREED, entry))
+        .filter(entry -> has(RequestKind.MEMBERS, entry))
         .map(entry -> Configuration.CODEC.decode(Encoding.unpack(entry.request().command())))
         .reduce(base.members(), (older, newer) -> newer)
         .voters();
@@ -207,11 +207,11 @@ public final class RaftBackup {
       pieces.subList(1, 2).removeIf(piece -> piece.text().startsWith(Releases.PIECE));
     }
     List<Entry> log = new ArrayList<>(entries);
-    log.replaceAll(entry -> (has(Membership.AGREED, entry) || has(Releases.WISH, entry))
+    log.replaceAll(entry -> (has(RequestKind.MEMBERS, entry) || has(RequestKind.RELEASES, entry))
         ? new Entry(entry.term(), null)
         : entry);
-    log.add(
-        new Entry(lastTerm(), new Request("", lastIndex(), Encoding.pack(""), Requests.EXPIRY)));
+    log.add(new Entry(
+        lastTerm(), new Request("", lastIndex(), Encoding.pack(""), RequestKind.EXPIRY.wish)));
     List<Record> states =
         List.of(new HardState(lastTerm(), ""), new Origin(members.voters(), Position.NONE));
     return StoredJournal.of(states, base().index(), pieces, log);
@@ -280,12 +280,10 @@ public final class RaftBackup {
 
   /** False for the entries that Raft itself needs. */
   private static boolean isCommand(Entry entry) {
-    Request request = entry.request();
-    return request != null
-        && (request.wish().equals(Requests.SENT_ONCE) || !request.wish().contains("raft "));
+    return has(RequestKind.COMMAND, entry) || has(RequestKind.ONCE, entry);
   }
 
-  private static boolean has(String wish, Entry entry) {
-    return entry.request() != null && entry.request().wish().equals(wish);
+  private static boolean has(RequestKind kind, Entry entry) {
+    return RequestKind.of(entry.request()) == kind;
   }
 }

@@ -22,9 +22,6 @@ import java.util.stream.Stream;
  * member is down. Until the first change, all count as running the first release of this disk.
  */
 final class Releases {
-  /** The wish of an entry with a {@link Table}. */
-  static final String WISH = "raft releases";
-
   /** The beginning of the piece of a snapshot with a {@link Table}. */
   static final String PIECE = "releases ";
 
@@ -201,7 +198,7 @@ final class Releases {
     heard.clear();
     for (long index = raft.commitIndex + 1; index <= raft.log.lastIndex(); index++) {
       Request request = raft.log.get(index).request();
-      if (request != null && request.wish().equals(WISH)) {
+      if (RequestKind.of(request) == RequestKind.RELEASES) {
         latest = TABLES.decode(Encoding.unpack(request.command()));
       }
     }
@@ -243,7 +240,8 @@ final class Releases {
       raft.voters.forEach(voter -> members.put(voter, saidBy(voter, latest)));
       members.put(member, history);
       latest = new Table(members);
-      raft.propose(new Request("", 0, Encoding.pack(TABLES.encode(latest)), WISH));
+      raft.propose(
+          new Request("", 0, Encoding.pack(TABLES.encode(latest)), RequestKind.RELEASES.wish));
     }
   }
 

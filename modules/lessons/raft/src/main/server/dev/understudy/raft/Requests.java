@@ -4,7 +4,6 @@ import dev.understudy.cluster.ClientMessage.Busy;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.SessionMessage.Roster;
 import dev.understudy.cluster.SessionMessage.Stamp;
-import dev.understudy.cluster.SessionMessage.Stamped;
 import dev.understudy.raft.EncodedMachine.LocalError;
 import java.util.Map;
 import java.util.Optional;
@@ -12,15 +11,12 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * The way of a request: the leader checks it and appends it, and every member applies it. The wish of
- * a request in the log says what kind of entry it is. The leader writes that wish, never a client.
+ * The way of a request: the leader checks it and appends it, and every member applies it as its
+ * {@link RequestKind} says.
  */
 final class Requests {
   static final int LONGEST_COMMAND = 1 << 20; // characters
   static final int MOST_SESSIONS = 10_000;
-
-  static final String SENT_ONCE = "raft once"; // needs no session
-  static final String EXPIRY = "raft expiry"; // its sequence is an index
 
   private final RaftServer raft;
 
@@ -35,17 +31,18 @@ final class Requests {
   // Leader
 
   void onRequest(String sender, Request request) {
-    Optional<Stamped> stamp = Stamped.parse(request.wish());
+    Optional<Long> stamp = RequestKind.stampOf(request);
+    RequestKind kind = RequestKind.of(request);
     if (raft.resident().isCalled(sender)) { // it never retries
-      onCommand(request, SENT_ONCE);
+      onCommand(request, Optional.empty());
     } else if (stamp.isEmpty()) {
       giveStamp(request);
-    } else if (stamp.get().wish().startsWith(Change.WISH)) {
-      raft.membership.onRequest(request, stamp.get().wish().substring(Change.WISH.length()));
-    } else if (stamp.get().wish().startsWith(Exports.WISH)) {
-      raft.exports.onRequest(request, stamp.get().wish().substring(Exports.WISH.length()));
+    } else if (kind == RequestKind.CHANGE) {
+      raft.membership.onRequest(request, kind.credentialIn(request));
+    } else if (kind == RequestKind.EXPORT) {
+      raft.exports.onRequest(request, kind.credentialIn(request));
     } else if (!absorbsRetry(request)) {
-      onCommand(request, new Stamped(stamp.get().index(), "").text());
+      onCommand(request, stamp);
     }
   }
 
@@ -70,7 +67,7 @@ final class Requests {
   }
 
   /** What cannot be read or sent must not enter the log, where it would stop every member. */
-  private void onCommand(Request request, String wish) {
+  private void onCommand(Request request, Optional<Long> stamp) {
     if (request.command().length() > LONGEST_COMMAND) {
       raft.refuse(
           request,
@@ -92,25 +89,26 @@ final class Requests {
     } catch (Throwable thrown) {
       objection = Optional.of(EncodedMachine.describe(thrown));
     }
-    if (!wish.equals(SENT_ONCE)) {
+    if (stamp.isPresent()) {
       unanswered.put(request.client(), request.sequence());
     }
     if (objection.isPresent()) {
-      refuse(request, wish, objection.get());
+      refuse(request, stamp, objection.get());
     } else if (isReadOnly) {
       raft.reads.answer(request, () -> read(request).to(request, raft.position()));
     } else {
+      String wish = stamp.map(RequestKind.COMMAND::stamped).orElse(RequestKind.ONCE.wish);
       raft.propose(new Request(request.client(), request.sequence(), request.command(), wish));
     }
   }
 
   /** Through the log, because another leader may have taken this request, or may take a late copy. */
-  private void refuse(Request request, String wish, String reason) {
-    if (wish.equals(SENT_ONCE)) {
+  private void refuse(Request request, Optional<Long> stamp, String reason) {
+    if (stamp.isEmpty()) {
       raft.refuse(request, reason);
     } else {
-      raft.propose(new Request(
-          request.client(), request.sequence(), Encoding.pack(reason), wish + Membership.REFUSED));
+      String wish = RequestKind.REFUSAL.stamped(stamp.get());
+      raft.propose(new Request(request.client(), request.sequence(), Encoding.pack(reason), wish));
     }
   }
 
@@ -152,7 +150,8 @@ final class Requests {
 
   private void proposeExpiry(long index) {
     if (raft.sessions.hasAnyUpTo(index)) {
-      expiryIndex = raft.propose(new Request("", index, Encoding.pack(""), EXPIRY));
+      expiryIndex =
+          raft.propose(new Request("", index, Encoding.pack(""), RequestKind.EXPIRY.wish));
     }
   }
 
@@ -160,27 +159,25 @@ final class Requests {
 
   /** Applies a committed entry, and returns the answer to its client, or null if it has none. */
   Answer apply(Request request, long index) {
-    return switch (request.wish()) {
+    return switch (RequestKind.of(request)) {
       case EXPIRY -> {
         raft.sessions.expire(request.sequence());
         yield null;
       }
-      case Releases.WISH -> {
+      case RELEASES -> {
         raft.releases.apply(Encoding.unpack(request.command()));
         yield null;
       }
-      case Withdrawals.WISH -> null;
-      case SENT_ONCE -> execute(request, index);
-      case Membership.AGREED ->
-        once(request, index, () -> Answer.done(Encoding.unpack(request.command())));
-      default -> once(request, index, () -> execute(request, index));
+      case WITHDRAWAL, NO_OP -> null;
+      case ONCE -> execute(request, index);
+      case MEMBERS -> once(request, index, () -> Answer.done(Encoding.unpack(request.command())));
+      case REFUSAL ->
+        once(request, index, () -> Answer.refused(Encoding.unpack(request.command())));
+      case COMMAND, CHANGE, EXPORT -> once(request, index, () -> execute(request, index));
     };
   }
 
   private Answer execute(Request request, long index) {
-    if (request.wish().endsWith(Membership.REFUSED)) {
-      return Answer.refused(Encoding.unpack(request.command()));
-    }
     if (isForLease(request)) {
       return raft.sessions.leases.apply(request.command());
     }

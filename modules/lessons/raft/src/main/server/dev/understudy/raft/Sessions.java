@@ -1,7 +1,6 @@
 package dev.understudy.raft;
 
 import dev.understudy.cluster.ClientMessage.Request;
-import dev.understudy.cluster.SessionMessage.Stamped;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,9 +40,7 @@ final class Sessions {
           : Optional.of(request.sequence() == last.sequence() ? last.answer() : DROPPED);
     }
     // Only a RaftNode wrote entries without a stamp, and its sessions never expired.
-    return Stamped.parse(request.wish())
-        .filter(stamp -> stamp.index() < expiredTo)
-        .map(stamp -> EXPIRED);
+    return RequestKind.stampOf(request).filter(stamp -> stamp < expiredTo).map(stamp -> EXPIRED);
   }
 
   /** The answer to this request, if it is the last one of its client that was applied. */

@@ -17,8 +17,7 @@ import java.util.function.LongConsumer;
  * so all skip the entry. If the withdrawal is lost with its leader, the command stands.
  */
 final class Withdrawals {
-  /** The wish of a withdrawal. Its sequence is the index of the entry, its command the answer. */
-  static final String WISH = "raft withdrawal";
+  private static final String TOPIC = "raft withdrawal"; // names its warning and its timer
 
   private record Withdrawal(long index, String reason) {}
 
@@ -56,7 +55,7 @@ final class Withdrawals {
     byEntry.values().removeIf(withdrawal -> withdrawal.index() <= raft.log.start());
     for (long index = after + 1; index <= last; index++) {
       Request request = raft.log.get(index).request();
-      if (request != null && request.wish().equals(WISH)) {
+      if (RequestKind.of(request) == RequestKind.WITHDRAWAL) {
         byEntry.put(request.sequence(), new Withdrawal(index, Encoding.unpack(request.command())));
       }
     }
@@ -98,11 +97,12 @@ final class Withdrawals {
     }
     String reason = EncodedMachine.refusal(error.getCause()).text();
     triedIndex = index;
-    pendingIndex = raft.propose(new Request("", index, Encoding.pack(reason), WISH));
-    raft.monitor.warn(WISH, "entry " + index + " is withdrawn, because " + reason);
+    pendingIndex =
+        raft.propose(new Request("", index, Encoding.pack(reason), RequestKind.WITHDRAWAL.wish));
+    raft.monitor.warn(TOPIC, "entry " + index + " is withdrawn, because " + reason);
     raft.host.setTimer("withdrawn", Duration.ZERO, () -> {}); // a sole voter commits in this turn
-    raft.host.setTimer(WISH, raft.options.electionTimeout(), () -> {
-      raft.monitor.clear(WISH);
+    raft.host.setTimer(TOPIC, raft.options.electionTimeout(), () -> {
+      raft.monitor.clear(TOPIC);
       if (error.getCause() instanceof LinkageError && isDispensable()) {
         throw error; // a class is missing or broken until this process ends
       }

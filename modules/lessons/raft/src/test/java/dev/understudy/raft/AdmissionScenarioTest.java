@@ -118,7 +118,7 @@ class AdmissionScenarioTest extends Stage {
       Join join =
           (Join) answersTo(spare, new AppendEntries(5, 0, 0, List.of(), 0)).get(0);
       Command members = Encoding.pack(Configuration.CODEC.encode(Configuration.of(List.of(spare))));
-      Entry old = new Entry(1, new Request("olga", 1, members, Membership.AGREED));
+      Entry old = new Entry(1, new Request("olga", 1, members, RequestKind.MEMBERS.wish));
       answersTo(
           spare,
           new Welcome(join.nonce(), new Position(5, 20)),

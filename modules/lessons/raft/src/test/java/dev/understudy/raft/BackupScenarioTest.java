@@ -84,7 +84,8 @@ class BackupScenarioTest extends Stage {
   /** A founder of three, with a retry and a change of members among its last entries. */
   private static RaftBackup survivor() {
     String grown = Configuration.CODEC.encode(new Configuration(OLD, List.of("delphi")));
-    Entry change = new Entry(1, new Request("admin", 1, Encoding.pack(grown), Membership.AGREED));
+    Entry change =
+        new Entry(1, new Request("admin", 1, Encoding.pack(grown), RequestKind.MEMBERS.wish));
     return RaftBackup.of(StoredJournal.of(
         List.of(new HardState(2, ""), new Origin(OLD, Position.NONE), new Exports.Committed(3)),
         0,

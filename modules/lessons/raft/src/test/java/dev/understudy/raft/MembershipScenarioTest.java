@@ -133,7 +133,7 @@ class MembershipScenarioTest extends Stage {
       assertThat(failureOf(admin().add(leader))).hasMessageContaining("a voter already");
       assertThat(failureOf(admin().transfer(spare))).hasMessageContaining("not a voter");
       Command take = Tickets.ENCODING.writeCommand().apply(new Tickets.Take("student"));
-      group.must(cluster.client("student").execute(take, Membership.AGREED));
+      group.must(cluster.client("student").execute(take, RequestKind.MEMBERS.wish));
       assertThat(group.must(student.members())).isEqualTo(Configuration.of(List.of(leader)));
     });
   }
@@ -148,7 +148,8 @@ class MembershipScenarioTest extends Stage {
       Command again = Encoding.pack(Change.CODEC.encode(new Remove(followers.get(0))));
       answersTo(
           leader,
-          new Request("olga", 1, again, new Stamped(0, Change.WISH + Group.CREDENTIAL).text()));
+          new Request(
+              "olga", 1, again, new Stamped(0, RequestKind.CHANGE.wish + Group.CREDENTIAL).text()));
       assertThat(group.members().voters()).hasSize(3);
     });
   }

@@ -126,8 +126,7 @@ class ReleaseScenarioTest {
     shop.add(1);
     shop.roll(First::new, VOTERS);
     assertThat(shop.nodes.get("athens").log.entries())
-        .noneMatch(
-            entry -> entry.request() != null && entry.request().wish().equals(Releases.WISH));
+        .noneMatch(entry -> RequestKind.of(entry.request()) == RequestKind.RELEASES);
   }
 
   @Test

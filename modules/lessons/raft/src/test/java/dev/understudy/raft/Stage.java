@@ -72,7 +72,7 @@ abstract class Stage {
 
   /** Sends a change to this node without a retry. */
   final void askOnce(String operator, String node, Change change) {
-    String wish = new Stamped(0, Change.WISH + Group.CREDENTIAL).text();
+    String wish = new Stamped(0, RequestKind.CHANGE.wish + Group.CREDENTIAL).text();
     operators
         .computeIfAbsent(
             operator,

@@ -1,0 +1,68 @@
+package dev.understudy.raft;
+
+import dev.understudy.cluster.ClientMessage.Request;
+import dev.understudy.cluster.SessionMessage.Stamped;
+import java.util.Optional;
+
+/**
+ * What a request is, read from its wish. The leader writes the wish of every entry in the log, so a
+ * client cannot forge a kind. These texts are stored and sent, and must never change.
+ */
+enum RequestKind {
+  COMMAND(""), // has a stamp, unless a RaftNode wrote the entry
+  ONCE("raft once"), // a command that is never retried, and needs no session
+  REFUSAL("raft refusal"), // has the reason; with a stamp if a command was refused
+  MEMBERS("raft members"), // has a Configuration
+  EXPIRY("raft expiry"), // its sequence is the index up to which sessions expire
+  RELEASES("raft releases"), // has a Releases.Table
+  WITHDRAWAL("raft withdrawal"), // its sequence is the index of an entry, its command the answer
+  CHANGE("raft change "), // only sent: after a stamp, and before the operator's credential
+  EXPORT("raft export "), // the same
+  NO_OP(""); // an entry without a request
+
+  private static final RequestKind[] WITHOUT_STAMP = {
+    ONCE, REFUSAL, MEMBERS, EXPIRY, RELEASES, WITHDRAWAL
+  };
+
+  final String wish;
+
+  RequestKind(String wish) {
+    this.wish = wish;
+  }
+
+  /** The kind of a request, which may be null. Allocates nothing for a plain command. */
+  static RequestKind of(Request request) {
+    if (request == null || !request.wish().contains("raft ")) {
+      return request == null ? NO_OP : COMMAND;
+    }
+    for (RequestKind kind : WITHOUT_STAMP) {
+      if (kind.wish.equals(request.wish())) {
+        return kind;
+      }
+    }
+    String rest = afterStamp(request);
+    if (rest.equals(REFUSAL.wish)) {
+      return REFUSAL;
+    }
+    return rest.startsWith(CHANGE.wish) ? CHANGE : rest.startsWith(EXPORT.wish) ? EXPORT : COMMAND;
+  }
+
+  /** The stamp of a request, for {@link Sessions}. */
+  static Optional<Long> stampOf(Request request) {
+    return Stamped.parse(request.wish()).map(Stamped::index);
+  }
+
+  /** The credential in a request of this kind. */
+  String credentialIn(Request request) {
+    return afterStamp(request).substring(wish.length());
+  }
+
+  /** The wish of this kind with a stamp. */
+  String stamped(long stamp) {
+    return new Stamped(stamp, wish).text();
+  }
+
+  private static String afterStamp(Request request) {
+    return Stamped.parse(request.wish()).map(Stamped::wish).orElse("");
+  }
+}
