@@ -52,7 +52,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** All commands, in the groups of {@code lab --help}. A new command gets one entry here. */
+/** All commands, in the groups of {@code lab help all}. A new command gets one entry here. */
 record Commands(
     Project project,
     Console console,
@@ -71,12 +71,9 @@ record Commands(
                 "notebooks",
                 "open, run or check the notebooks",
                 () -> new NotebooksCommand(project, console, interruption, open())),
-            new Entry(
-                "exercises",
-                "solve exercises, get hints, grade a class",
-                () -> ExercisesCommand.over(
-                    new ExerciseDesk(project, console, interruption, environment),
-                    (source, data) -> new OwnStoreTour(console, data).run(source))),
+            new Entry("exercises", "solve exercises, get hints, grade a class", this::exercises),
+            new Entry("watch", "short for exercises watch", () -> ofExercises("watch")),
+            new Entry("hint", "short for exercises hint", () -> ofExercises("hint")),
             new Entry(
                 "jshell", "try the library in the JDK's shell", () -> new JshellCommand(project)),
             new Entry(
@@ -165,10 +162,7 @@ record Commands(
             new Entry(
                 "cluster",
                 "start, change and break a cluster of processes",
-                () -> new ClusterCommand(
-                    console,
-                    new ExerciseDesk(project, console, interruption, environment)
-                        ::warnOfFoundation)),
+                () -> new ClusterCommand(console, desk()::warnOfFoundation)),
             new Entry(
                 "node",
                 "run one member in the foreground",
@@ -249,8 +243,10 @@ record Commands(
       line.addSubcommand(entry.name(), entry.command().get());
     }
     addHelp(line);
-    line.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_OPTION_LIST);
     line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> overview());
+    line.getCommandSpec()
+        .usageMessage()
+        .sectionKeys(List.of("synopsisHeading", "synopsis", "description"));
     Complaints complaints = new Complaints(console);
     return AsTyped.arguments(line)
         .registerConverter(Path.class, new PathConverter())
@@ -287,6 +283,19 @@ record Commands(
       }
     }
     return text.toString();
+  }
+
+  private ExerciseDesk desk() {
+    return new ExerciseDesk(project, console, interruption, environment);
+  }
+
+  private CommandLine exercises() {
+    return ExercisesCommand.over(
+        desk(), (source, data) -> new OwnStoreTour(console, data).run(source));
+  }
+
+  private Object ofExercises(String name) {
+    return exercises().getSubcommands().get(name).getCommand();
   }
 
   private OpenNotebooks open() {

@@ -9,6 +9,7 @@ import dev.understudy.lab.cli.WindowsArguments;
 import dev.understudy.lab.notebooks.OpenNotebooks;
 import dev.understudy.lab.notebooks.OpenOptions;
 import dev.understudy.zoo.Lessons;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -16,21 +17,40 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The main program. Without a command it opens the notebooks. */
 @Command(
     name = "lab",
     customSynopsis = "lab [COMMAND] [--help] [--version]",
-    description = "High availability to run, break and repair.",
-    commandListHeading = "%n",
+    description = """
+        High availability to run, break and repair.
+
+        ./lab                open the notebooks
+        ./lab notebooks 00   open one notebook; the course begins with 00
+        ./lab exercises      list the exercises, and how far you are with each
+        ./lab watch 01       judge your solution of exercise 01 whenever you save it
+        ./lab hint 01        get a hint; each time a stronger one
+        ./lab play 1         break a live cluster in the browser: mission 1
+        ./lab help COMMAND   explain one command
+        ./lab help all       list all commands and exit codes
+
+        For the notebooks: --embedded (no Jupyter), --jupyter, --port P, --no-browser""",
+    commandListHeading = "./lab help COMMAND explains one of these:%n%n",
+    optionListHeading = "%nWithout a command, lab opens the notebooks:%n",
     footer = {
-      "",
-      "No command opens the notebooks (--port, --no-browser, --jupyter, --embedded).",
-      "Exit code: 0 holds, 1 does not, 2 wrong input, 70 error of lab, 130 interrupted"
+      "%nExit code: 0 holds or done, 1 does not hold, 2 wrong input, 3 unknown outcome",
+      "(client, check-history) or full heap (node), 70 error of lab, 130 interrupted"
     })
 public final class Lab implements Callable<Integer> {
   @Mixin
   private OpenOptions options;
+
+  @Spec
+  private CommandSpec spec;
 
   private final OpenNotebooks open;
 
@@ -69,7 +89,25 @@ public final class Lab implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    return open.call(options);
+    return open.call(options, List.of());
+  }
+
+  @Command(name = "help", description = "Explains a command; ./lab help all lists them.")
+  void help(@Parameters(paramLabel = "COMMAND") List<String> names) {
+    CommandLine line = spec.commandLine();
+    if (List.of("all").equals(names)) {
+      spec.usageMessage()
+          .sectionKeys(List.of(
+              "commandListHeading", "commandList", "optionListHeading", "optionList", "footer"));
+    } else if (names != null) {
+      for (String name : names) {
+        if (!line.getSubcommands().containsKey(name)) {
+          throw new UnmatchedArgumentException(line, List.of(name));
+        }
+        line = line.getSubcommands().get(name);
+      }
+    }
+    line.usage(line.getOut());
   }
 
   /** The version in the manifest of the jar. */

@@ -28,18 +28,37 @@ class HelpTest extends InEmptyProject {
           lab.call(List.of(), (name + " --help").substring("lab ".length()).split(" "));
       assertThat(result.out()).startsWith("Usage: " + name + " ");
       assertThat(result.err()).as(name).isEmpty();
+      assertThat(lab.call(List.of(), name.replaceFirst("lab", "help").split(" ")))
+          .isEqualTo(result);
       assertThat(result.status()).as(name).isEqualTo(Exit.HOLDS);
       assertThat(command.usageMessage().description()).as(name).isNotEmpty();
     });
   }
 
   @Test
-  @DisplayName("The overview fits on a screen, with one line for each command")
+  @DisplayName("The first help has what a learner needs in 15 lines, and names the way to the rest")
+  void first() {
+    String help = lab.call("help").out();
+    assertThat(help.lines()).hasSizeLessThanOrEqualTo(15).allMatch(line -> line.length() <= 80);
+    assertThat(help)
+        .contains("./lab notebooks 00", "./lab watch 01", "./lab hint 01", "./lab help all")
+        .isEqualTo(lab.call("-h").out());
+  }
+
+  @Test
+  @DisplayName("The overview has one line for each command, the flags, and all exit codes")
   void overview() {
-    List<String> lines = lab.call("--help").out().lines().toList();
-    assertThat(lines).hasSizeLessThanOrEqualTo(40).allMatch(line -> line.length() <= 80);
+    String all = lab.call("help", "all").out();
+    List<String> lines = all.lines().toList();
+    assertThat(lines).allMatch(line -> line.length() <= 80);
+    assertThat(all).contains("--embedded", "--jupyter", "--no-browser", "--port", "--version");
+    assertThat(all.substring(all.indexOf("Exit code:")).split("\\D+"))
+        .contains("0", "1", "2", "3", "70", "130");
     for (String name : lab.commands(List.of()).line().getSubcommands().keySet()) {
-      assertThat(lines).filteredOn(line -> line.contains("  " + name + "  ")).hasSize(1);
+      assertThat(lines)
+          .filteredOn(
+              line -> line.contains(name.equals("help") ? "./lab help" : "  " + name + "  "))
+          .hasSize(1);
     }
     assertThat(lab.call("--version").out()).startsWith("Understudy ");
   }

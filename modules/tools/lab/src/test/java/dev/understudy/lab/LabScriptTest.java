@@ -102,6 +102,7 @@ class LabScriptTest {
   @DisplayName("Benchmarks and cluster managers are built once, for the commands that need them")
   void partsOnFirstUse() throws Exception {
     assertThat(lab(java, "bench", "--help").out()).contains(".lab/lib/*|");
+    assertThat(lab(java, "help", "bench").out()).contains(".lab/lib/*|");
     assertThat(lab(java, "drill", "--processes").out()).contains(".lab/lib/*|");
     assertThat(lab(java, "drill", "--manager=hazelcast").out()).contains(".lab/managers/*|");
     assertThat(lab(java, "drill", "--vertx-ha").out()).contains(".lab/managers/*|");

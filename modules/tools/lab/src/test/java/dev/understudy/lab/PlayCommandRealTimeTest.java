@@ -8,12 +8,16 @@ import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(600)
 class PlayCommandRealTimeTest extends InEmptyProject {
@@ -32,6 +36,19 @@ class PlayCommandRealTimeTest extends InEmptyProject {
       lab.call("play", "--port", "" + address.getPort()).assertRefused("cannot listen at port");
       assertThat(process.interrupt()).isEqualTo(Exit.INTERRUPTED);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4, mission=lost-write", "01, mission=unsynced-write", "raft, game=raft"})
+  @DisplayName("A number opens the mission that has it on the page, and a name its game")
+  void opens(String what, String fragment) throws Exception {
+    var call = CompletableFuture.supplyAsync(() -> lab.call("play", what, "--no-browser"));
+    while (!lab.printed().endsWith("\n")) {
+      assertThat(call).isNotDone();
+      TimeUnit.MILLISECONDS.sleep(20);
+    }
+    lab.interrupt();
+    assertThat(URI.create(call.get().out().strip())).hasFragment(fragment);
   }
 
   @Test

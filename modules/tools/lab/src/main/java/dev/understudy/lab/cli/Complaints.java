@@ -2,9 +2,11 @@ package dev.understudy.lab.cli;
 
 import dev.understudy.coach.ExerciseException;
 import dev.understudy.notebook.NotebookException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;
@@ -32,7 +34,8 @@ public final class Complaints implements IParameterExceptionHandler, IExecutionE
       line += ": give the options first, and write -- before a text that looks like one";
     }
     String command = problem.getCommandLine().getCommandSpec().qualifiedName();
-    return complain(line + " (see ./" + command + " --help)");
+    return complain(
+        line + " (see ./" + command + (command.equals("lab") ? " help all)" : " --help)"));
   }
 
   @Override
@@ -78,15 +81,29 @@ public final class Complaints implements IParameterExceptionHandler, IExecutionE
   private static String unknown(UnmatchedArgumentException problem) {
     String typed = problem.getUnmatched().get(0);
     CommandLine command = problem.getCommandLine();
-    boolean isOption = typed.startsWith("-");
-    List<String> names = new ArrayList<>(
-        isOption
-            ? command.getCommandSpec().optionsMap().keySet()
-            : command.getSubcommands().keySet());
-    if (isOption || !names.isEmpty()) {
-      return "there is no " + (isOption ? "option " : "command ") + typed
-          + NearMisses.of(typed, names);
+    Set<String> commands = command.getSubcommands().keySet();
+    if (typed.startsWith("-")) {
+      return "there is no option " + typed
+          + NearMisses.of(typed, command.getCommandSpec().optionsMap().keySet());
+    } else if (commands.isEmpty()) {
+      return "one argument too many: " + typed;
     }
-    return "one argument too many: " + typed;
+    String meant = lackingWord(command, typed)
+        .map(start -> "./" + start + " " + String.join(" ", problem.getUnmatched()))
+        .collect(Collectors.joining(" or "));
+    List<String> names =
+        Stream.concat(commands.stream(), Stream.of("--help", "--version")).toList();
+    return "there is no command " + typed
+        + (meant.isEmpty() ? NearMisses.of(typed, names) : "; did you mean " + meant + "?");
+  }
+
+  /** The commands that the user may have left out before this word, as in "run 01" or "01". */
+  private static Stream<String> lackingWord(CommandLine command, String typed) {
+    boolean isNumber = typed.matches("\\p{Alpha}?\\d+b?");
+    return command.getSubcommands().values().stream()
+        .filter(sub -> isNumber
+            ? sub.getCommandName().matches("notebooks|run|watch")
+            : sub.getSubcommands().containsKey(typed))
+        .map(sub -> sub.getCommandSpec().qualifiedName());
   }
 }

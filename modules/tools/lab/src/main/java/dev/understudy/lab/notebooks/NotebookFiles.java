@@ -5,6 +5,8 @@ import dev.understudy.lab.cli.PathConverter;
 import dev.understudy.lab.cli.WrongInput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,6 +56,16 @@ record NotebookFiles(Path folder) {
     return chosen;
   }
 
+  /** The name of the one notebook in the folder that has these names, as part of a URI. */
+  String toOpen(List<String> names) {
+    List<Path> named = named(names);
+    if (named.size() > 1 || !all().contains(named.get(0).toAbsolutePath().normalize())) {
+      throw new WrongInput(
+          "cannot open " + named + ": name one notebook in " + folder + ", or give --run");
+    }
+    return URLEncoder.encode(nameOf(named.get(0)), StandardCharsets.UTF_8).replace("+", "%20");
+  }
+
   /** The name of a notebook as users type it. */
   static String nameOf(Path notebook) {
     String file = notebook.getFileName().toString();
@@ -70,8 +82,11 @@ record NotebookFiles(Path folder) {
       return List.of(path);
     }
     List<String> names = all.stream().map(NotebookFiles::titleOf).toList();
-    throw new WrongInput(
-        "there is no notebook '" + name + "' in " + folder + NearMisses.of(name, names));
+    String hint = NearMisses.of(name, names);
+    List<String> numbers =
+        all.stream().map(one -> nameOf(one).replaceFirst("(\\d\\w?)-.*", "$1")).toList();
+    throw new WrongInput("there is no notebook '" + name + "' in " + folder
+        + (hint.isEmpty() ? "; there are " + numbers : hint));
   }
 
   private static boolean answersTo(Path notebook, String name) {

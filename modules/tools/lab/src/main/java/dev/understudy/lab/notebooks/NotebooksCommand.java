@@ -25,13 +25,13 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "notebooks",
     description = {
-      "Opens the notebooks (as ./lab alone does), or runs or checks them.",
+      "Opens the notebooks (as ./lab alone does) or the one that you name, or runs or checks them.",
       "",
       "--run only runs them and looks for errors; files do not change. --compare also compares the"
           + " outputs with those in the files; --update writes the outputs to the files of"
           + " notebooks without errors. No Python is needed."
     },
-    footer = {"", "Exit code: 0 no errors, 1 errors, 2 wrong usage or no notebooks."})
+    footer = {"", "Exit code: 0 no errors, 1 errors, 2 wrong usage or input, 130 interrupted."})
 public final class NotebooksCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "NAME",
@@ -86,10 +86,7 @@ public final class NotebooksCommand implements Callable<Integer> {
       throw new WrongInput("--lint runs nothing: give it alone");
     }
     if (!isRun && !lint) {
-      if (!names.isEmpty()) {
-        throw new WrongInput("what to do with " + names.get(0) + "? Give --run or --lint");
-      }
-      return open.call(options);
+      return open.call(options, names);
     }
     List<Path> notebooks = new NotebookFiles(project.notebooks()).named(names);
     return lint ? lint(notebooks) : run(notebooks);

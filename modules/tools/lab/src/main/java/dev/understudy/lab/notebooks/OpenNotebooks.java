@@ -39,26 +39,28 @@ public final class OpenNotebooks {
     this.interruption = interruption;
   }
 
-  /** Serves the notebooks until they are closed or the user interrupts; returns the exit code. */
-  public int call(OpenOptions options) throws InterruptedException {
+  /** Serves all notebooks, and shows the one named, until they are closed; returns the exit code. */
+  public int call(OpenOptions options, List<String> names) throws InterruptedException {
     boolean isRequired = options.isJupyterRequired();
     int wanted = options.port();
     JavaRuntime.requireJShell();
-    List<Path> notebooks = new NotebookFiles(project.notebooks()).all();
+    NotebookFiles files = new NotebookFiles(project.notebooks());
+    List<Path> notebooks = files.all();
+    String page = names.isEmpty() ? "" : files.toOpen(names);
     int port = Ports.choose(wanted);
     Optional<Jupyter> jupyter = options.isEmbedded() ? Optional.empty() : findJupyter();
     if (jupyter.isPresent()) {
-      Optional<Integer> status = serve(jupyter.get(), port, options, isRequired);
+      Optional<Integer> status = serve(jupyter.get(), page, port, options);
       if (status.isPresent()) {
         return status.get();
       }
     } else if (isRequired) {
       throw new WrongInput("there is no Jupyter. " + HOW_TO_GET_JUPYTER);
     }
-    return servePages(notebooks, port, options);
+    return servePages(notebooks, page, port, options);
   }
 
-  private int servePages(List<Path> notebooks, int port, OpenOptions options)
+  private int servePages(List<Path> notebooks, String page, int port, OpenOptions options)
       throws InterruptedException {
     NotebookEditor editor = new NotebookEditor(notebooks, LabJava.of(project));
     CountDownLatch ended = new CountDownLatch(1);
@@ -66,7 +68,8 @@ public final class OpenNotebooks {
     try (PageServer server = PageServer.start(notebooks, port, project.root(), editor)) {
       console.tell(
           "showing the notebooks as pages, to edit and run without Jupyter; Ctrl-C ends it");
-      show(editor.withToken(server.address()), options);
+      URI address = server.address().resolve(page.isEmpty() ? "/" : page + ".html");
+      show(editor.withToken(address), options);
       ended.await();
       return Exit.INTERRUPTED;
     } finally {
@@ -95,8 +98,7 @@ public final class OpenNotebooks {
   /**
    * Serves the notebooks with this Jupyter. Returns empty if it does not start and is not required.
    */
-  private Optional<Integer> serve(
-      Jupyter jupyter, int port, OpenOptions options, boolean isRequired)
+  private Optional<Integer> serve(Jupyter jupyter, String page, int port, OpenOptions options)
       throws InterruptedException {
     // At every start, because it contains absolute paths.
     new KernelSpec(LabJava.of(project)).install(project.privateFolder("jupyter"));
@@ -111,7 +113,9 @@ public final class OpenNotebooks {
     try {
       if (server.awaitReady()) {
         console.tell(jupyter.name() + "; Ctrl-C ends it");
-        show(server.address(), options);
+        String usual = server.address().toString();
+        String named = usual.replaceFirst("/notebooks[^?]*", "/notebooks/" + page + ".ipynb");
+        show(URI.create(page.isEmpty() ? usual : named), options);
         boolean isWell = server.awaitEnd();
         interruption.check();
         if (!isWell) {
@@ -122,7 +126,7 @@ public final class OpenNotebooks {
       interruption.check();
       String complaint = jupyter.name() + " does not start: " + server.lastWords();
       server.end();
-      if (isRequired) {
+      if (options.isJupyterRequired()) {
         throw new WrongInput(complaint);
       }
       console.tell(complaint);

@@ -44,7 +44,7 @@ public final class PlayCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..1",
       paramLabel = "WHAT",
-      description = "a mission, a game, the .java file of a node, or a schedule file")
+      description = "a mission or its number, a game, a node's .java file, or a schedule file")
   private String what;
 
   @Option(names = "--exercise", paramLabel = "NN", description = "play your class of this exercise")
@@ -97,6 +97,11 @@ public final class PlayCommand implements Callable<Integer> {
       return Exit.of(true);
     }
     WrongInput.checkRange("--port", port, 0, 65_535);
+    if (what != null && what.matches("\\d{1,9}") && !new File(what).isFile()) {
+      int missions = choices.size() - Lessons.games().size(); // they come first, as on the page
+      WrongInput.checkRange("mission", Integer.valueOf(what), 1, missions);
+      what = List.copyOf(choices.keySet()).get(Integer.parseInt(what) - 1);
+    }
     Guest guest = guest(choices.keySet());
     boolean isProject = exercise != null && find(exercise).isProject(); // its tests are levels
     int timeoutSeconds = Objects.requireNonNullElse(timeout, isProject ? 60 : 10);

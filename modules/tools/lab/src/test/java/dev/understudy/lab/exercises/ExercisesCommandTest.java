@@ -36,6 +36,16 @@ class ExercisesCommandTest extends InEmptyProject {
   }
 
   @Test
+  @DisplayName("hint and watch are short for those of exercises, with their flags and numbers")
+  void shortForms() {
+    assertThat(lab.call("hint", "E01").err()).contains("hint 1 of");
+    assertThat(exercises("hint", "01").err()).contains("hint 2 of");
+    assertThat(lab.call("hint", "1", "--level", "1"))
+        .isEqualTo(exercises("hint", "01", "--level", "1"));
+    lab.call("watch", "99").assertRefused("there is no exercise '99'");
+  }
+
+  @Test
   @DisplayName("The list tells how far one is, with and without its name")
   void progress() throws IOException {
     assertThat(exercises().out()).contains("01-tiny").contains(" 5 min  not begun");

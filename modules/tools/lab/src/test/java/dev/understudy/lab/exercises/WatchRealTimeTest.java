@@ -33,6 +33,17 @@ class WatchRealTimeTest extends InEmptyProject {
 
   @Test
   @Tag("thorough")
+  @DisplayName("The short form watches too")
+  void shortForm() throws Exception {
+    TinyExercise.in(folder);
+    var watching = CompletableFuture.supplyAsync(() -> lab.call("watch", "1").status());
+    await("T3 twice is twice");
+    lab.interrupt();
+    assertThat(watching.get(PATIENCE_SECONDS, TimeUnit.SECONDS)).isEqualTo(Exit.INTERRUPTED);
+  }
+
+  @Test
+  @Tag("thorough")
   @DisplayName(
       "Every save is judged, in place or by a new file, also while a loop without end runs")
   void judgesEverySave() throws Exception {

@@ -41,6 +41,25 @@ class EmbeddedPagesRealTimeTest extends InEmptyProject {
   }
 
   @Test
+  @DisplayName("A number opens that notebook, and the others are served too")
+  void opensByNumber() throws Exception {
+    lab.notebook("09-sum", "20 + 22");
+    lab.notebook("09b-my product", "1234567 * 8");
+    var call = CompletableFuture.supplyAsync(
+        () -> lab.call("notebooks", "9b", "--embedded", "--no-browser"));
+    while (!lab.printed().endsWith("\n")) {
+      assertThat(call).isNotDone();
+      TimeUnit.MILLISECONDS.sleep(20);
+    }
+    URI address = URI.create(lab.printed().strip());
+    assertThat(address.getFragment()).startsWith("token=");
+    assertThat(get(address)).contains("1234567", "notebook.js");
+    assertThat(get(address.resolve("/"))).contains("09-sum.html");
+    lab.interrupt();
+    assertThat(call.get().status()).isEqualTo(Exit.INTERRUPTED);
+  }
+
+  @Test
   @DisplayName("A port that is taken is told in one line, before anything slow is begun")
   void takenPortIsTold() throws IOException {
     lab.notebook("01-sum", "20 + 22");

@@ -69,6 +69,17 @@ class NotebooksCommandTest extends InEmptyProject {
   }
 
   @Test
+  @DisplayName("Only one notebook of the project opens, and a wrong number is told the right ones")
+  void opensOne() throws IOException {
+    lab.call("notebooks", "99").assertRefused("no notebook '99'", "there are [01, 04]");
+    lab.call("notebooks", "01", "04").assertRefused("name one notebook");
+    Path elsewhere = Files.copy(good, folder.resolve("01-sum.ipynb"));
+    lab.call("notebooks", elsewhere.toString()).assertRefused("name one notebook in");
+    assertThat(new NotebookFiles(good.getParent()).toOpen(java.util.List.of(good.toString())))
+        .isEqualTo("01-sum");
+  }
+
+  @Test
   @DisplayName("A letter after the number names another notebook")
   void letter() throws IOException {
     Path second = Files.copy(good, good.resolveSibling("01b-product.ipynb"));
