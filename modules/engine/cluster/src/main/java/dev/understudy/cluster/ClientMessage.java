@@ -11,9 +11,8 @@ public sealed interface ClientMessage {
    * @param client the name of the client
    * @param sequence counts the client's operations from 1
    * @param command what to do
-   * @param wish a text that the protocol defines; "" for the default. Replication reads a durability
-   *     in it, and {@code RaftServer} the kind of the request. It may begin with a {@link
-   *     SessionMessage.Stamped stamp}
+   * @param wish what the protocol defines, such as a durability or Raft's kind of request; "" for
+   *     the default. It may begin with a {@link SessionMessage.Stamped stamp}
    */
   record Request(String client, long sequence, Command command, String wish)
       implements ClientMessage {

@@ -152,7 +152,7 @@ public final class RaftBackup {
   public List<String> unconfirmed() {
     return entries.stream()
         .skip(committedIndex() - base().index())
-        .filter(RaftBackup::isCommand)
+        .filter(entry -> has(RequestKind.COMMAND, entry) || has(RequestKind.ONCE, entry))
         .map(Entry::request)
         .map(request ->
             (request.command() instanceof Command.Put put && put.key().isEmpty())
@@ -276,11 +276,6 @@ public final class RaftBackup {
 
   private Position base() {
     return snapshot.isEmpty() ? Position.NONE : Snapshots.header(snapshot).last();
-  }
-
-  /** False for the entries that Raft itself needs. */
-  private static boolean isCommand(Entry entry) {
-    return has(RequestKind.COMMAND, entry) || has(RequestKind.ONCE, entry);
   }
 
   private static boolean has(RequestKind kind, Entry entry) {
