@@ -39,8 +39,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         ./lab help all       list all commands and exit codes
 
         For the notebooks: --embedded (no Jupyter), --jupyter, --port P, --no-browser""",
-    commandListHeading = "./lab help COMMAND explains one of these:%n%n",
-    optionListHeading = "%nWithout a command, lab opens the notebooks:%n",
+    optionListHeading = "%n./lab help COMMAND explains one. ./lab alone opens the notebooks:%n",
     footer = {
       "%nExit code: 0 holds or done, 1 does not hold, 2 wrong input, 3 unknown outcome",
       "(client, check-history) or full heap (node), 70 error of lab, 130 interrupted"
@@ -95,17 +94,16 @@ public final class Lab implements Callable<Integer> {
   @Command(name = "help", description = "Explains a command; ./lab help all lists them.")
   void help(@Parameters(paramLabel = "COMMAND") List<String> names) {
     CommandLine line = spec.commandLine();
-    if (List.of("all").equals(names)) {
+    boolean isAll = List.of("all").equals(names);
+    if (isAll) {
       spec.usageMessage()
-          .sectionKeys(List.of(
-              "commandListHeading", "commandList", "optionListHeading", "optionList", "footer"));
-    } else if (names != null) {
-      for (String name : names) {
-        if (!line.getSubcommands().containsKey(name)) {
-          throw new UnmatchedArgumentException(line, List.of(name));
-        }
-        line = line.getSubcommands().get(name);
+          .sectionKeys(List.of("commandList", "optionListHeading", "optionList", "footer"));
+    }
+    for (String name : isAll || names == null ? List.<String>of() : names) {
+      if (!line.getSubcommands().containsKey(name)) {
+        throw new UnmatchedArgumentException(line, List.of(name));
       }
+      line = line.getSubcommands().get(name);
     }
     line.usage(line.getOut());
   }

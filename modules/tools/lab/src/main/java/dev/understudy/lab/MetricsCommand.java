@@ -143,9 +143,6 @@ final class MetricsCommand implements Callable<Integer> {
   }
 
   private ClusterUnderLoad.Settings settings() {
-    if (port < 0 || port > 65_535) {
-      throw new WrongInput("--port " + port + " is no port: give one from 1 to 65535");
-    }
     WrongInput.checkRange("--members", members, 2, ClusterUnderLoad.NAMES.size());
     WrongInput.checkRange("--standbys", standbys, 0, ClusterUnderLoad.STANDBYS.size());
     WrongInput.checkRange("--rate", rate, 1, MOST_WRITES);

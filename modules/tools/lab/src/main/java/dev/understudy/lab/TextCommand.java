@@ -51,9 +51,6 @@ final class TextCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    if (port < 0 || port > 65_535) {
-      throw new WrongInput("--port " + port + " is no port: give one from 1 to 65535");
-    }
     int most = EditorServer.NAMES.size();
     WrongInput.checkRange("--editors", editors, 2, most);
     Ports.choose(port);

@@ -15,6 +15,9 @@ public final class Ports {
    * @throws PortTakenException if another program uses the port
    */
   public static int choose(int wanted) {
+    if (wanted < 0 || wanted > 65_535) {
+      throw new WrongInput("--port " + wanted + " is no port: give one from 1 to 65535");
+    }
     try (ServerSocket socket = new ServerSocket(wanted, 1, InetAddress.getByName("127.0.0.1"))) {
       return socket.getLocalPort();
     } catch (IOException taken) {

@@ -60,8 +60,7 @@ record NotebookFiles(Path folder) {
   String toOpen(List<String> names) {
     List<Path> named = named(names);
     if (named.size() > 1 || !all().contains(named.get(0).toAbsolutePath().normalize())) {
-      throw new WrongInput(
-          "cannot open " + named + ": name one notebook in " + folder + ", or give --run");
+      throw new WrongInput("to open, name one notebook in " + folder + ", not " + named);
     }
     return URLEncoder.encode(nameOf(named.get(0)), StandardCharsets.UTF_8).replace("+", "%20");
   }

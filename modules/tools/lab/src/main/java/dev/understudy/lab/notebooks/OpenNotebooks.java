@@ -42,12 +42,11 @@ public final class OpenNotebooks {
   /** Serves all notebooks, and shows the one named, until they are closed; returns the exit code. */
   public int call(OpenOptions options, List<String> names) throws InterruptedException {
     boolean isRequired = options.isJupyterRequired();
-    int wanted = options.port();
+    int port = Ports.choose(options.port());
     JavaRuntime.requireJShell();
     NotebookFiles files = new NotebookFiles(project.notebooks());
     List<Path> notebooks = files.all();
     String page = names.isEmpty() ? "" : files.toOpen(names);
-    int port = Ports.choose(wanted);
     Optional<Jupyter> jupyter = options.isEmbedded() ? Optional.empty() : findJupyter();
     if (jupyter.isPresent()) {
       Optional<Integer> status = serve(jupyter.get(), page, port, options);

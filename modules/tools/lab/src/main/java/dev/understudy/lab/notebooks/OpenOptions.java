@@ -28,9 +28,6 @@ public final class OpenOptions {
 
   /** The port, 0 for a free one. */
   int port() {
-    if (port < 0 || port > 65_535) {
-      throw new WrongInput("--port " + port + " is no port: give one from 1 to 65535");
-    }
     return port;
   }
 
