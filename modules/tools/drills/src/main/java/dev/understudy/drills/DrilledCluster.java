@@ -38,6 +38,7 @@ import java.util.stream.Stream;
  */
 final class DrilledCluster implements Subject {
   private static final int MAX_ORDERS = 6;
+  private static final int MAX_READS = 12; // of 10 s each
   private static final int KEYS = 2; // fewer than writers, so that these conflict
 
   private final ProcessProtocol protocol;
@@ -51,6 +52,7 @@ final class DrilledCluster implements Subject {
   private final List<Client> clients = new ArrayList<>();
   private final SortedMap<String, String> last = new TreeMap<>(); // values, by key
   private final List<String> violations = new ArrayList<>();
+  private final List<String> repeats = new ArrayList<>();
   private History.Recorder<Command, String> history = new History.Recorder<>(); // guarded by this
   private long calls; // guarded by this
   private long acknowledged; // guarded by this
@@ -157,8 +159,8 @@ final class DrilledCluster implements Subject {
         () -> Optional.of(member).filter(name -> OperatorClient.isReady(data, name)));
   }
 
-  /** An order gives up when a step stalls for ten seconds, as it may on a loaded machine. */
-  private static void order(Runnable order) {
+  /** Repeats an order that has stalled, as it may on a loaded machine, and notes each repeat. */
+  static void order(String name, Runnable order, List<String> repeats) {
     for (int attempt = 1; ; attempt++) {
       try {
         order.run();
@@ -167,6 +169,7 @@ final class DrilledCluster implements Subject {
         if (attempt == MAX_ORDERS || !(failed.getCause() instanceof TimeoutException)) {
           throw failed;
         }
+        repeats.add(name + ": " + failed.getMessage());
       }
     }
   }
@@ -176,9 +179,9 @@ final class DrilledCluster implements Subject {
     String victim = leader();
     killing(victim).run();
     TemporaryFiles.delete(folder(victim));
-    order(() -> operator.replace(victim));
-    if (protocol == ProcessProtocol.RAFT) {
-      order(() -> operator.transfer(victim)); // so that the next reads come from the new folder
+    order("replace " + victim, () -> operator.replace(victim), repeats);
+    if (protocol == ProcessProtocol.RAFT) { // so that the next reads come from the new folder
+      order("transfer to " + victim, () -> operator.transfer(victim), repeats);
     }
   }
 
@@ -187,7 +190,7 @@ final class DrilledCluster implements Subject {
     for (String member : names) {
       boolean leads = leader().equals(member);
       if (leads && protocol == ProcessProtocol.RAFT) {
-        order(() -> operator.transfer(follower()));
+        order("transfer from " + member, () -> operator.transfer(follower()), repeats);
       }
       killing(member).run();
       if (leads) {
@@ -282,27 +285,30 @@ final class DrilledCluster implements Subject {
   }
 
   private String read(String key) {
-    return Outage.awaitSome(
-            "nobody answers a read",
-            () -> call(reader, new Command.Get(key)) instanceof Outcome.Ok<String> ok
-                ? Optional.of(ok)
-                : Optional.<Outcome.Ok<String>>empty())
-        .value();
+    for (int attempt = 1; ; attempt++) {
+      Outcome<String> outcome = call(reader, new Command.Get(key));
+      if (outcome instanceof Outcome.Ok<String> ok) {
+        return ok.value();
+      } else if (attempt == MAX_READS || !outcome.toString().contains("no answer within")) {
+        throw new IllegalStateException("nobody answers a read: " + outcome);
+      }
+      repeats.add("read of " + key + ": " + outcome);
+    }
   }
 
-  /** Reads all keys again, and returns the broken promises, one line per key. */
-  List<String> violations() {
+  /** Reads all keys again, and notes each one that has changed since it was judged. */
+  void judgeAllKeys() {
     last.forEach((key, value) -> {
       String now = read(key);
       if (!Objects.equals(now, value)) {
         violations.add(key + " was '" + value + "' and is '" + now + "' after later failures");
       }
     });
-    return violations;
   }
 
-  synchronized long acknowledged() {
-    return acknowledged;
+  /** The acknowledged writes, the broken promises and the repeats so far. */
+  synchronized ProcessDrill.Report findings() {
+    return new ProcessDrill.Report(List.of(), acknowledged, violations, repeats);
   }
 
   @Override

@@ -106,8 +106,7 @@ public final class Endurance {
     progress.accept(done + " operations");
   }
 
-  private static void work(
-      Client client, AtomicLong taken, long last, CompletableFuture<Void> end) {
+  private void work(Client client, AtomicLong taken, long last, CompletableFuture<Void> end) {
     long number = taken.incrementAndGet();
     if (number > last) {
       end.complete(null);
@@ -120,12 +119,13 @@ public final class Endurance {
   }
 
   /** Only answered operations count. On a busy machine a client may give up before its answer. */
-  private static Future<Void> answered(Supplier<Future<Outcome<String>>> operation, int attempts) {
+  private Future<Void> answered(Supplier<Future<Outcome<String>>> operation, int attempts) {
     return operation.get().compose(outcome -> {
       if (outcome.isOk()) {
         return Future.succeededFuture();
       }
-      return attempts > 1
+      progress.accept("attempt " + (ATTEMPTS - attempts + 1) + " of an operation: " + outcome);
+      return attempts > 1 && outcome.toString().contains("no answer within")
           ? answered(operation, attempts - 1)
           : Future.failedFuture("the cluster no longer serves: " + outcome);
     });

@@ -23,6 +23,7 @@ final class ManagerDrill {
   private final ProcessDrill.Plan plan;
   private final List<Outages> outages = new ArrayList<>();
   private final List<String> violations = new ArrayList<>();
+  private final List<String> repeats = new ArrayList<>();
   private long acknowledged;
   private int clusters;
 
@@ -43,7 +44,7 @@ final class ManagerDrill {
         drill(manager, manager);
       }
     }
-    return new ProcessDrill.Report(outages, acknowledged, violations);
+    return new ProcessDrill.Report(outages, acknowledged, violations, repeats);
   }
 
   private void drill(String name, String manager) {
@@ -63,9 +64,11 @@ final class ManagerDrill {
           while (others.millis().size() < pauses) {
             others.millis().add(pauseFollower(ours));
           }
-          violations.addAll(ours.violations());
-          acknowledged += ours.acknowledged(); // without answers nothing can be checked
+          ours.judgeAllKeys();
+          acknowledged += ours.findings().acknowledged(); // without answers nothing can be checked
         }
+        violations.addAll(ours.findings().violations()); // also of a cluster that is given up
+        repeats.addAll(ours.findings().repeats());
       }
     }
     outages.addAll(List.of(killed, paused, others));

@@ -38,11 +38,18 @@ public final class ProcessDrill implements AutoCloseable {
     }
   }
 
-  /** What the failures cost, the number of acknowledged writes, and the broken promises. */
-  public record Report(List<Outages> outages, long acknowledged, List<String> violations) {
+  /** What the failures cost, the acknowledged writes, the broken promises, and the reason of each repeat. */
+  public record Report(
+      List<Outages> outages, long acknowledged, List<String> violations, List<String> repeats) {
     public Report {
       outages = outages.stream().filter(one -> !one.millis().isEmpty()).toList();
       violations = List.copyOf(violations);
+      repeats = List.copyOf(repeats);
+    }
+
+    /** The report of a drill that repeated nothing. */
+    public Report(List<Outages> outages, long acknowledged, List<String> violations) {
+      this(outages, acknowledged, violations, List.of());
     }
   }
 
@@ -75,16 +82,15 @@ public final class ProcessDrill implements AutoCloseable {
    */
   public Report run() {
     List<Outages> outages = new ArrayList<>();
-    List<String> violations;
-    long acknowledged;
+    Report found;
     try (DrilledCluster ours = new DrilledCluster(
         workspace.resolve("ours"), protocol, plan.timeout(), workspace, DrilledManager.FIXED, 0)) {
       outages.add(kill("killedMillis", name, ours));
       outages.addAll(pause(ours));
       outages.add(underLoad(ours, "replacedMillis", "wiped, replaced", ours::wipeAndReplaceLeader));
       outages.add(underLoad(ours, "rollingRestartMillis", "rolling restart", ours::restartInTurn));
-      violations = ours.violations();
-      acknowledged = ours.acknowledged();
+      ours.judgeAllKeys();
+      found = ours.findings();
     }
     if (plan.protocol() == ProcessProtocol.RAFT) {
       DrilledEtcd.find()
@@ -94,7 +100,7 @@ public final class ProcessDrill implements AutoCloseable {
               () -> progress.accept(
                   "no etcd on the PATH, or no client for it, to compare raft with"));
     }
-    return new Report(outages, acknowledged, violations);
+    return new Report(outages, found.acknowledged(), found.violations(), found.repeats());
   }
 
   /** Kills and pauses with each of these cluster managers: fixed, hazelcast or zookeeper. */

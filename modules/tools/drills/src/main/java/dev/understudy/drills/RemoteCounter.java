@@ -3,6 +3,7 @@ package dev.understudy.drills;
 import dev.understudy.distributed.OtherManagers;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonObject;
 import java.util.Collection;
 import java.util.List;
@@ -57,6 +58,9 @@ final class RemoteCounter implements AutoCloseable {
           .join()
           .body());
     } catch (CompletionException silent) {
+      if (silent.getCause() instanceof ReplyException reply && reply.failureCode() > 0) {
+        throw new IllegalStateException(address + " failed: " + reply.getMessage(), reply);
+      }
       return Optional.empty();
     }
   }

@@ -65,9 +65,11 @@ final class VertxHaDrill {
       lines.accept("  after the pause two counters answered in turn: " + doubled + " of "
           + plan.pauses() + " times");
       loseTwo(ours, counter);
-      List<String> violations = ours.violations();
+      ours.judgeAllKeys();
+      List<String> violations = ours.findings().violations();
+      ours.findings().repeats().forEach(repeat -> lines.accept("REPEATED " + repeat));
       violations.forEach(violation -> lines.accept("BROKEN " + violation));
-      lines.accept("  Raft: " + violations.size() + " of " + ours.acknowledged()
+      lines.accept("  Raft: " + violations.size() + " of " + ours.findings().acknowledged()
           + " acknowledged writes lost");
       return violations.isEmpty();
     }

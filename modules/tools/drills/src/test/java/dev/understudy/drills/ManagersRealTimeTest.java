@@ -1,6 +1,7 @@
 package dev.understudy.drills;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.understudy.service.ProcessProtocol;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.condition.OS;
 @Timeout(600)
 class ManagersRealTimeTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(2); // rather long, for busy machines
+  private static final String NOBODY_COUNTS = "nobody counts";
   private static final String LISTENS = "0A"; // in /proc/net/tcp
 
   @AutoClose
@@ -64,7 +66,9 @@ class ManagersRealTimeTest {
     Outage outage = new Outage(cluster);
     outage.after(cluster::killing);
     cluster.restart(outage.victim());
-    assertThat(cluster.violations()).isEmpty();
+    cluster.judgeAllKeys();
+    cluster.findings().repeats().forEach(repeat -> System.out.println("REPEATED " + repeat));
+    assertThat(cluster.findings().violations()).isEmpty();
   }
 
   private static void assertLoopback(DrilledCluster cluster) throws IOException {
@@ -85,27 +89,28 @@ class ManagersRealTimeTest {
         last = count(counter);
       }
       long killed = last.process(); // a busy one may have been taken for dead already
-      cluster.names().stream()
+      String host = cluster.names().stream()
           .filter(name -> cluster.pid(name) == killed)
           .findFirst()
-          .ifPresent(name -> cluster.killing(name).run());
-      assertThat(countAgain(counter)).allSatisfy(again -> {
-        assertThat(again.process()).isNotEqualTo(killed);
-        assertThat(again.count()).as("it has forgotten the 10").isLessThanOrEqualTo(10);
-      });
+          .orElseThrow();
+      cluster.killing(host).run();
+      RemoteCounter.Answer again = countAgain(counter);
+      assertThat(again.process()).isNotEqualTo(killed);
+      assertThat(again.count()).as("it has forgotten the 10").isLessThanOrEqualTo(10);
     }
   }
 
   private static RemoteCounter.Answer count(RemoteCounter counter) {
-    return Outage.awaitSome("nobody counts", counter::count);
+    return Outage.awaitSome(NOBODY_COUNTS, counter::count);
   }
 
-  /** Nothing if Vert.x does not deploy it again, which happens: {@code ./lab drill --vertx-ha} tells how often. */
-  private static List<RemoteCounter.Answer> countAgain(RemoteCounter counter) {
+  /** Aborts if Vert.x does not deploy it again, which happens: {@code ./lab drill --vertx-ha} tells how often. */
+  private static RemoteCounter.Answer countAgain(RemoteCounter counter) {
     try {
-      return List.of(count(counter));
+      return count(counter);
     } catch (IllegalStateException never) {
-      return List.of();
+      assertThat(never).hasMessage(NOBODY_COUNTS);
+      return abort("Vert.x did not deploy the counter again within two minutes");
     }
   }
 

@@ -110,21 +110,25 @@ public final class ProcessDrillOptions {
         Objects.requireNonNullElse(timeout, LocalCluster.TIMEOUT));
   }
 
-  private ObjectNode json(Plan plan, String mode, Report report, boolean mayLose) {
+  ObjectNode json(Plan plan, String mode, Report report, boolean mayLose) {
     ObjectNode answer = Output.object(
             managers.isEmpty() ? "understudy-process-drill-1" : "understudy-manager-drill-1")
         .put("mode", mode)
         .put("timeoutMillis", plan.timeout().toMillis())
         .put("acknowledged", report.acknowledged());
     report.outages().forEach(one -> one.millis().forEach(answer.withArray(one.field())::add));
+    answer.put("repeats", report.repeats().size());
+    report.repeats().forEach(answer.putArray("repeatReasons")::add);
     answer.putArray("violations");
     report.violations().forEach(answer.withArray(mayLose ? "allowedLosses" : "violations")::add);
     return answer;
   }
 
-  private static String text(Report report, boolean mayLose) {
+  static String text(Report report, boolean mayLose) {
     List<String> lines = new ArrayList<>();
     report.outages().forEach(one -> lines.add(one.text()));
+    lines.add("orders and reads repeated after a timeout: " + report.repeats().size());
+    report.repeats().forEach(one -> lines.add("REPEATED " + one));
     report.violations().forEach(one -> lines.add((mayLose ? "LOST " : "BROKEN ") + one));
     if (mayLose) {
       lines.add("this mode may lose acknowledged writes in a failover; after "
