@@ -92,8 +92,8 @@ final class FailoverRun {
     int lost = 0;
     for (int i = 0; i < written; i++) {
       Outcome<String> read = cluster.await(client.get("toy/" + i));
-      while (!read.isOk()) { // a read without an answer in time says nothing about the write
-        read = cluster.await(client.get("toy/" + i));
+      if (!read.isOk()) { // a read without an answer in time says nothing about the write
+        throw new IllegalStateException("expected the value of toy/" + i + " but got " + read);
       }
       lost += read.equals(Outcome.ok("" + i)) ? 0 : 1;
     }

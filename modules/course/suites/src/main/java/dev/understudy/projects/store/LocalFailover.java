@@ -21,17 +21,18 @@ final class LocalFailover {
     try (Cluster cluster = Cluster.local()) {
       cluster.start(store, "athens", "byzantium", "cyrene");
       Client alice = cluster.client("alice");
+      StringBuilder repeats = new StringBuilder();
       for (int i = 0; i < WRITES; i++) {
-        execute(cluster, alice, new Command.Put("k" + i, "v" + i));
+        execute(cluster, alice, new Command.Put("k" + i, "v" + i), repeats);
       }
       String victim = cluster.state("alice", Client.State.class).target();
       cluster.crash(victim);
       Duration crashed = cluster.now();
-      execute(cluster, alice, new Command.Put("after", "the crash"));
+      execute(cluster, alice, new Command.Put("after", "the crash"), repeats);
       long outage = cluster.now().minus(crashed).toMillis();
       String heir = cluster.state("alice", Client.State.class).target();
       for (int i = 0; i < WRITES; i++) {
-        String found = execute(cluster, alice, new Command.Get("k" + i));
+        String found = execute(cluster, alice, new Command.Get("k" + i), repeats);
         InvariantBroken.unless(
             ("v" + i).equals(found),
             StoreLevel.SAFETY,
@@ -41,17 +42,21 @@ final class LocalFailover {
           + "  alice made " + WRITES + " writes, and then " + victim
           + ", which served her, crashed.\n"
           + "  " + outage + " ms later " + heir + " served her, and she read all " + WRITES
-          + " back.";
+          + " back." + repeats;
     }
   }
 
   /** The command must be idempotent, because an attempt without an answer may have had its effect. */
-  private static String execute(Cluster cluster, Client client, Command command) {
-    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-      if (cluster.await(client.execute(command)) instanceof Outcome.Ok<String> ok) {
+  private static String execute(
+      Cluster cluster, Client client, Command command, StringBuilder repeats) {
+    for (int attempt = 1; ; attempt++) {
+      Outcome<String> outcome = cluster.await(client.execute(command));
+      if (outcome instanceof Outcome.Ok<String> ok) {
         return ok.value();
+      } else if (attempt == MAX_ATTEMPTS || !outcome.toString().contains("no answer within")) {
+        throw new InvariantBroken(StoreLevel.LIVENESS, "in real time " + command + ": " + outcome);
       }
+      repeats.append("\n  She had to repeat " + command + " after " + outcome + ".");
     }
-    throw new InvariantBroken(StoreLevel.LIVENESS, "in real time " + command + " got no answer");
   }
 }

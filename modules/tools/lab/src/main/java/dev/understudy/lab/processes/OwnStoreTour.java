@@ -81,6 +81,8 @@ public final class OwnStoreTour {
             + " answers " + answer.statusCode() + " " + answer.body().strip());
         if (answer.statusCode() < 500) {
           return answer.body();
+        } else if (!answer.body().contains("no answer within")) {
+          break;
         }
       }
       throw new BrokenPromise("as processes, the store gives no answer through " + member);
