@@ -3,7 +3,6 @@ package dev.understudy.distributed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.Cluster;
-import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
 import dev.understudy.raft.RaftMessage;
@@ -14,7 +13,6 @@ import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -37,20 +35,20 @@ class StoriesRealTimeTest {
       List.of("athens", "byzantium", "cyrene", "delphi", "ephesus", "faiyum", "gortyn");
 
   /**
-   * Stories that give something a fixed time, and which time that is. Only virtual time promises that it is
-   * enough, so on a busy machine they are told again.
+   * Stories whose verdict depends on a short time, and which time that is. Only virtual time promises
+   * that it is enough, so only the scenario tests of their lessons tell them.
    */
-  private static final Map<String, String> HURRIED = new TreeMap<>(Map.of(
-      "follower-catches-up", "a follower has one second to catch up",
-      "late-follower", "a follower has one second to catch up",
-      "raft-broken-links", "a leader must not pause for 150 ms in 20 election time-outs",
-      "raft-failover", "two followers hear of a leader before a client does something else",
-      "raft-figure-7", "a node is elected within three seconds",
+  private static final Map<String, String> ONLY_IN_VIRTUAL_TIME = Map.of(
+      "raft-broken-links", "a leader must not pause for 150 ms in 20 election timeouts",
       "raft-figure-8", "a leader is stopped between two steps that are 5 ms apart",
-      "sync-without-a-follower", "looks one millisecond before an operator acts",
-      "zombie-leader", "an old leader has one second to hear of the new one"));
+      "sync-without-a-follower", "looks one millisecond before an operator acts");
 
-  private static final int TRIES = 10;
+  /** Stories that may end without a verdict on a busy machine, and the message of that stall. */
+  private static final Map<String, String> STALLS = Map.of(
+      "raft-failover", "there is no '' here", // a follower has not heard of the leader yet
+      "raft-figure-7", "Waited 3000 ms until");
+
+  private static final int MAX_ATTEMPTS = 5;
 
   @TempDir
   private Path data;
@@ -59,31 +57,24 @@ class StoriesRealTimeTest {
 
   /** How many members a story starts. */
   private static int members(Scenario story) {
-    return switch (story.name()) {
-      case "raft-figure-7" -> 7;
-      case "raft-figure-8", "raft-broken-links" -> 5;
-      default -> 3;
-    };
+    return story.name().equals("raft-figure-7") ? 7 : 3;
   }
 
-  /** What was seen instead of a good end; "" if it ended well. */
+  /** What was seen instead of a good end; "" if it ended well. A verdict is final. */
   private static String tell(Scenario story, Function<Scenario, Cluster> world) {
-    String seen = "";
-    for (int i = 0; i < (HURRIED.containsKey(story.name()) ? TRIES : 1); i++) {
+    String stall = STALLS.get(story.name());
+    for (int attempt = 1; ; attempt++) {
       try (Cluster cluster = world.apply(story)) {
         Verdict verdict = story.story().play(cluster);
-        if (verdict.holds()) {
-          return "";
+        return verdict.holds() ? "" : story.name() + ": " + verdict.seen();
+      } catch (IllegalStateException | IllegalArgumentException failed) {
+        String message = String.valueOf(failed.getMessage());
+        if (stall == null || !message.startsWith(stall) || attempt == MAX_ATTEMPTS) {
+          throw new AssertionError(story.name() + " failed in attempt " + attempt, failed);
         }
-        seen = story.name() + ": " + verdict.seen();
-      } catch (IllegalStateException | IllegalArgumentException late) {
-        if (late.getCause() instanceof InvariantBroken) {
-          throw late;
-        }
-        seen = story.name() + ": " + late.getMessage();
+        System.out.println("REPEATED " + story.name() + ": " + message);
       }
     }
-    return seen;
   }
 
   /** Tells all of them at once, since they mostly wait. */
@@ -92,9 +83,10 @@ class StoriesRealTimeTest {
     try {
       List<CompletableFuture<String>> told = Stream.concat(
               RaftScenarios.all().stream(), ReplicationScenarios.all().stream())
+          .filter(story -> !ONLY_IN_VIRTUAL_TIME.containsKey(story.name()))
           .map(story -> CompletableFuture.supplyAsync(() -> tell(story, world), threads))
           .toList();
-      assertThat(told).hasSizeGreaterThan(HURRIED.size());
+      assertThat(told).hasSizeGreaterThanOrEqualTo(8);
       assertThat(told.stream().map(CompletableFuture::join)).containsOnly("");
     } finally {
       threads.shutdownNow();
@@ -115,14 +107,14 @@ class StoriesRealTimeTest {
   }
 
   @Test
-  @DisplayName("Every story of Raft and replication ends well on the event loops of this process")
+  @DisplayName("The stories of Raft and replication end well on the event loops of this process")
   void onEventLoops() {
     assertAllEndWell(story -> Cluster.local());
   }
 
   @Test
   @Tag("thorough")
-  @DisplayName("It also does on real disks and the event bus that connects processes")
+  @DisplayName("They also do on real disks and the event bus that connects processes")
   void onTheEventBus() {
     assertAllEndWell(this::onTheEventBus);
   }

@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 /** Scenarios about leader-follower replication. */
 public final class ReplicationScenarios {
   private static final Duration REACTION = Duration.ofSeconds(3);
+  private static final Duration SOON = Duration.ofSeconds(10); // real time may need more than 1 s
 
   private ReplicationScenarios() {}
 
@@ -103,8 +104,8 @@ public final class ReplicationScenarios {
         state(cluster, "athens").lastIndex() - state(cluster, "cyrene").lastIndex();
     cluster.restart("cyrene");
     cluster.runFor(Duration.ofSeconds(1));
-    boolean equal =
-        state(cluster, "athens").content().equals(state(cluster, "cyrene").content());
+    boolean equal = cluster.waitFor(
+        () -> state(cluster, "athens").content().equals(state(cluster, "cyrene").content()), SOON);
     return new Verdict(
         equal, "cyrene missed " + missed + " entries; equal to the leader again: " + equal);
   }
@@ -143,8 +144,8 @@ public final class ReplicationScenarios {
     int chunks = base == null ? 0 : base.chunks();
     cluster.await(meanwhile.get(meanwhile.size() - 1));
     cluster.runFor(Duration.ofSeconds(1));
-    boolean equal =
-        state(cluster, "athens").content().equals(state(cluster, "cyrene").content());
+    boolean equal = cluster.waitFor(
+        () -> state(cluster, "athens").content().equals(state(cluster, "cyrene").content()), SOON);
     return new Verdict(
         equal && begin > had,
         "cyrene had " + had + " entries, and the log begins after " + begin + "; " + chunks
@@ -193,7 +194,7 @@ public final class ReplicationScenarios {
     cluster.heal();
     cluster.await(late);
     cluster.runFor(Duration.ofSeconds(1));
-    boolean obeys = state(cluster, "athens").role().equals("follower");
+    boolean obeys = cluster.waitFor(() -> state(cluster, "athens").role().equals("follower"), SOON);
     return new Verdict(
         !acknowledgedByZombie && obeys,
         leaders
