@@ -21,6 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The shop of docs/LIBRARY.md as three processes under load: a release, a kill and a disaster. */
 class ServiceLifeRealTimeTest {
+  /** A timeout, an instance that still starts, or a price before the leader knows of the last upgrade. */
+  private static final String NOT_YET =
+      "(?s).*(no answer within|HttpTimeoutException|nobody listens|cannot read it).*";
+
   private static final List<String> NAMES = Instances.NAMES;
 
   private Instances shops;
@@ -83,18 +87,18 @@ class ServiceLifeRealTimeTest {
       shops.stop(name);
       shops.start(2, name);
       customers.upgraded.add(name);
-      result(() -> customers.probe(name));
+      leaderOnceReady(name);
       awaitWrites(20);
     }
     result(() -> customers.order("cyrene", priced));
   }
 
   private void killTheLeader() throws IOException {
-    String leader = result(() -> customers.probe("athens"));
+    String leader = leaderOnceReady("athens");
     shops.kill(List.of(leader));
     awaitWrites(20);
     shops.start(2, leader);
-    result(() -> customers.probe(leader));
+    leaderOnceReady(leader);
     awaitWrites(20);
   }
 
@@ -103,7 +107,7 @@ class ServiceLifeRealTimeTest {
    * the other two then acknowledge writes without it.
    */
   private String loseTwoDisks() throws IOException {
-    String survivor = result(() -> customers.probe("athens"));
+    String survivor = leaderOnceReady("athens");
     List<String> others = NAMES.stream().filter(name -> !name.equals(survivor)).toList();
     shops.kill(others);
     await(survivor + " is not ready", () -> !customers.probe(survivor).isOk());
@@ -182,10 +186,28 @@ class ServiceLifeRealTimeTest {
     await(wanted + " writes are acknowledged", () -> customers.acknowledged() >= wanted);
   }
 
-  /** Repeats a request until it succeeds. */
+  /** Waits until an instance is ready, and returns the leader that it follows. */
+  private String leaderOnceReady(String shop) {
+    List<String> leaders = new ArrayList<>();
+    await(shop + " is ready", () -> customers.probe(shop) instanceof Outcome.Ok<String> ok && leaders.add(ok.value()));
+    return leaders.get(0);
+  }
+
+  /** Repeats a request after a timeout or while the shop is not ready for it, and prints each new reason. */
   private <T> T result(Supplier<Outcome<T>> request) {
     List<T> results = new ArrayList<>();
-    await("a request succeeds", () -> request.get() instanceof Outcome.Ok<T> ok && results.add(ok.value()));
+    Set<String> reasons = new TreeSet<>();
+    await("a request succeeds", () -> {
+      Outcome<T> outcome = request.get();
+      if (outcome instanceof Outcome.Ok<T> ok) {
+        return results.add(ok.value());
+      }
+      assertTrue(outcome.toString().matches(NOT_YET), outcome::toString);
+      if (reasons.add(outcome.toString())) {
+        System.out.println("REPEATED a request: " + outcome);
+      }
+      return false;
+    });
     return results.get(0);
   }
 

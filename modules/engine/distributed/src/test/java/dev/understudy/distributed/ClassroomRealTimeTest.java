@@ -26,6 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("real-time")
 @Timeout(600)
 class ClassroomRealTimeTest {
+  private static final int MAX_ATTEMPTS = 12;
+
   @TempDir
   private Path data;
 
@@ -51,10 +53,16 @@ class ClassroomRealTimeTest {
   /** Orders it until it answers, which a busy machine may do too late. */
   private static Condition obeyed(RemoteMember member, FaultMessage order) {
     Optional<Condition> answer = member.order(order);
-    while (answer.isEmpty()) {
+    for (int attempt = 1; answer.isEmpty(); attempt++) {
+      noteRepeat(order, attempt);
       answer = member.order(order);
     }
     return answer.get();
+  }
+
+  private static void noteRepeat(FaultMessage order, int attempt) {
+    assertThat(attempt).as("attempts of %s without an answer", order).isLessThan(MAX_ATTEMPTS);
+    System.out.println("REPEATED " + order + ": no answer in time");
   }
 
   @Test
@@ -76,9 +84,8 @@ class ClassroomRealTimeTest {
       obeyed(remote, new Pause());
       obeyed(remote, new Resume());
       assertThat(new RemoteMember(here, "byzantium").order(new Pause())).isEmpty();
-      boolean isKilled = false;
-      while (!isKilled) {
-        isKilled = remote.order(new Kill()).isPresent() || athens.isDone();
+      for (int attempt = 1; remote.order(new Kill()).isEmpty() && !athens.isDone(); attempt++) {
+        noteRepeat(new Kill(), attempt);
       }
       assertThat(athens.get()).endsWith("has killed it");
     } finally {

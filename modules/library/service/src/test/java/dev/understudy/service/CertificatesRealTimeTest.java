@@ -173,6 +173,8 @@ class CertificatesRealTimeTest {
       // The member's port may have been taken, and only its own folder knows the other one.
       if (members.get(name).url().endsWith(HttpAddress.of(list, name).toString())) {
         assertThat(OperatorClient.ask(data, name, "/echo", "hello", LONG)).contains("hello");
+      } else {
+        System.out.println("SKIPPED the order to " + name + ": its port was taken");
       }
     }
     int before = acknowledged.size();

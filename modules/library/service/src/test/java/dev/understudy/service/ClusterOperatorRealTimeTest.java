@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -45,6 +46,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(900)
 class ClusterOperatorRealTimeTest {
+  private static final int MAX_ATTEMPTS = 10;
+
+  /** The refusals of a member that has not heard from another one in time. */
+  private static final String SILENT_MEMBER =
+      ".*(no majority would work: first start|no majority of .* would work without).*";
+
   private static final Path RELEASED = Path.of("src/test/resources/released");
 
   @TempDir
@@ -115,25 +122,38 @@ class ClusterOperatorRealTimeTest {
   }
 
   private static String read(DistributedCluster.Client here, Client reader, String key) {
-    while (true) {
-      if (here.cluster().await(reader.get(key)) instanceof Outcome.Ok<String> ok) {
+    for (int attempt = 1; ; attempt++) {
+      Outcome<String> outcome = here.cluster().await(reader.get(key));
+      if (outcome instanceof Outcome.Ok<String> ok) {
         return ok.value();
       }
+      assertThat(outcome.toString()).as("the read of " + key).contains("no answer within");
+      assertThat(attempt).as("reads of %s with %s", key, outcome).isLessThan(MAX_ATTEMPTS);
+      System.out.println("REPEATED the read of " + key + ": " + outcome);
     }
   }
 
-  /** Repeats a command that has given up on a busy machine, or had to wait for another. */
+  /** Repeats a command that has timed out on a busy machine, or had to wait for another. */
   private static void patiently(Runnable command) {
     for (int attempt = 1; ; attempt++) {
       try {
         command.run();
         return;
       } catch (IllegalStateException | IllegalArgumentException failed) {
-        if (attempt == 10 || !failed.getMessage().matches(".*(repeat the command|no majority).*")) {
+        if (attempt == MAX_ATTEMPTS || !isStall(failed)) {
           throw failed;
         }
+        System.out.println("REPEATED an order: " + failed.getMessage());
       }
     }
+  }
+
+  private static boolean isStall(Throwable failed) {
+    String message = String.valueOf(failed.getMessage());
+    return failed instanceof TimeoutException
+        || message.startsWith("no majority accepts a new leader") // within ten seconds
+        || message.matches(SILENT_MEMBER)
+        || (failed.getCause() != null && isStall(failed.getCause()));
   }
 
   @AfterEach

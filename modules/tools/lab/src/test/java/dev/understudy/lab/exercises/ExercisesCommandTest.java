@@ -131,6 +131,8 @@ class ExercisesCommandTest extends InEmptyProject {
     int seconds = 2;
     var loop = exercises("run", "01", "--timeout", "" + seconds);
     while (!loop.out().contains("at Tiny") && seconds < 60) { // a busy machine was not there yet
+      assertThat(loop.out()).contains("it still ran after ");
+      System.out.println("REPEATED the endless loop: it was not reached within " + seconds + " s");
       seconds *= 2;
       loop = exercises("run", "01", "--timeout", "" + seconds);
     }

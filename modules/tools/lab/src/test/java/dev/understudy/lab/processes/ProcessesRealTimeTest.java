@@ -3,7 +3,9 @@ package dev.understudy.lab.processes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.understudy.lab.CommandLineOnTrial.Result;
 import dev.understudy.lab.Screen;
+import dev.understudy.lab.Stalls;
 import dev.understudy.lab.cli.Complaints;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
@@ -65,11 +67,10 @@ class ProcessesRealTimeTest {
 
   /** A busy machine may take longer than a client's patience. */
   private void clientDoes(String... arguments) {
-    int status = client(arguments);
-    while (status == Exit.UNKNOWN || status == Exit.DOES_NOT_HOLD) {
-      status = client(arguments);
-    }
-    assertThat(status).as(printed()).isZero();
+    Result result = Stalls.repeatCommand(
+        "client " + String.join(" ", arguments),
+        () -> new Result(client(arguments), screen.out(), screen.err()));
+    assertThat(result.status()).as(printed()).isZero();
   }
 
   @AfterEach
@@ -126,6 +127,10 @@ class ProcessesRealTimeTest {
   @DisplayName("The store of the first project answers HTTP as processes, also after a kill")
   void ownStoreTour() throws InterruptedException {
     new OwnStoreTour(console, data).run(Path.of("../../../exercises/p1-store/solution/Store.java"));
+    printed()
+        .lines()
+        .filter(line -> line.contains(" answers 50"))
+        .forEach(line -> System.out.println("REPEATED" + line));
     assertThat(printed()).contains("athens is killed", "byzantium answers 200 hello");
     assertThat(cluster("kill", "cyrene")).as("no process is left").isNotZero();
   }
@@ -159,11 +164,13 @@ class ProcessesRealTimeTest {
     ProcessDrillOptions options = CommandLine.populateCommand(
         new ProcessDrillOptions(), "--processes", "--kills", "1", "--pauses", "1");
     int status = options.run(mode, console, new Output(console), interruption);
+    printed().lines().filter(line -> line.startsWith("REPEATED")).forEach(System.out::println);
     assertThat(status).as(printed()).isZero();
     assertThat(printed())
         .containsPattern(mode + " killed: clients waited +[0-9]+ ms")
         .containsPattern(mode + " resumed: followed after")
         .contains("wiped, replaced: slowest write", "rolling restart: slowest write")
+        .containsPattern("orders and reads repeated after a timeout: [0-9]+")
         .containsPattern("holds: none of [1-9][0-9]* acknowledged writes was lost");
   }
 }

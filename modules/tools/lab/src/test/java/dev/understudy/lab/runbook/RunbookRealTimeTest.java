@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.understudy.cluster.Client;
+import dev.understudy.cluster.Outcome;
 import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.DistributedCluster;
 import dev.understudy.lab.CommandLineOnTrial.Result;
 import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.LabProcess;
+import dev.understudy.lab.Stalls;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.service.Certificates;
 import dev.understudy.service.ClusterOperator;
@@ -60,8 +62,6 @@ class RunbookRealTimeTest extends InEmptyProject {
   private static final String MACHINES = "A restore onto several machines";
   private static final String EXPIRED = "Certificates expire";
   private static final String UNNAMED = "A certificate lacks an address";
-  private static final int ATTEMPTS =
-      6; // a command gives up after 10 s, which a busy machine may need
 
   @RegisterExtension
   final Runbook page = new Runbook();
@@ -145,8 +145,9 @@ class RunbookRealTimeTest extends InEmptyProject {
           throw new CancellationException();
         },
         progress -> {});
-    await(
-        () -> catchThrowable(() -> interrupted.replace("athens")) instanceof CancellationException);
+    assertThat(Stalls.repeat(
+            "replace athens", () -> catchThrowable(() -> interrupted.replace("athens"))))
+        .isInstanceOf(CancellationException.class);
     page.assertShows(INTERRUPTED, said("cluster status"));
     repair(INTERRUPTED);
   }
@@ -161,7 +162,9 @@ class RunbookRealTimeTest extends InEmptyProject {
     page.let("TIME", Instant.now());
     must("client delete bear");
     must("backup create --to BACKUP");
-    await(() -> page.shows(BAD_DATA, said("client get bear")));
+    page.assertShows(
+        BAD_DATA,
+        run(page.words("client get bear --data DIR"), Exit.DOES_NOT_HOLD).err());
     recover(BAD_DATA, "second");
     assertServed();
 
@@ -245,10 +248,7 @@ class RunbookRealTimeTest extends InEmptyProject {
   }
 
   private void assertServed() throws Exception {
-    await(() -> call("cluster status")
-        .out()
-        .lines()
-        .allMatch(line -> line.matches("\\w+ +(leader|follower) .*")));
+    await(() -> call("cluster status").out().matches("(\\w+ +(leader|follower) .*\\R)+"));
     must("client put toy owl");
     assertThat(must("client get bear").out()).isEqualTo("brown\n");
   }
@@ -283,7 +283,9 @@ class RunbookRealTimeTest extends InEmptyProject {
       Client client = here.next();
       for (String member : members) {
         while (files(member, "snap").size() < 2) {
-          here.cluster().await(client.put("large", "x".repeat(30_000)));
+          assertThat(Stalls.repeat(
+                  "put large", () -> here.cluster().await(client.put("large", "x".repeat(30_000)))))
+              .matches(Outcome::isOk);
         }
       }
     }
@@ -370,14 +372,10 @@ class RunbookRealTimeTest extends InEmptyProject {
   }
 
   private Result run(List<String> words, int status) {
-    for (int attempt = 1; ; attempt++) {
-      Result result = lab.call(words.toArray(String[]::new));
-      boolean gaveUp = result.status() == Exit.DOES_NOT_HOLD || result.status() == Exit.UNKNOWN;
-      if (!gaveUp || attempt == ATTEMPTS) {
-        assertThat(result.status()).as("%s: %s", words, result.err()).isEqualTo(status);
-        return result;
-      }
-    }
+    Result result =
+        Stalls.repeatCommand(String.join(" ", words), () -> lab.call(words.toArray(String[]::new)));
+    assertThat(result.status()).as("%s: %s", words, result.err()).isEqualTo(status);
+    return result;
   }
 
   private void await(Callable<Boolean> condition) throws Exception {

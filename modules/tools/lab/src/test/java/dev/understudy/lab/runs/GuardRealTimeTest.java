@@ -155,6 +155,7 @@ class GuardRealTimeTest extends InEmptyProject {
         .asString()
         .matches(name + " DOES NOT REPEAT with seed 1: the runs part at event \\d+");
     assertThat(leak.text().lines().skip(1))
+        .hasSize(2)
         .allMatch(line ->
             line.matches("  JDK [\\d.]+( again)?: +1\\.\\d{9}  (athens|byzantium) +note: says .*"));
   }

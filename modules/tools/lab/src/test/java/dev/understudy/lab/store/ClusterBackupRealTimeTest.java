@@ -8,9 +8,9 @@ import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.DistributedCluster;
 import dev.understudy.lab.CommandLineOnTrial;
 import dev.understudy.lab.InEmptyProject;
+import dev.understudy.lab.Stalls;
 import dev.understudy.launch.TemporaryFiles;
 import dev.understudy.storage.Command;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -37,11 +37,7 @@ class ClusterBackupRealTimeTest extends InEmptyProject {
     String[] words = Arrays.stream(line.split(" "))
         .map(word -> word.startsWith("/") ? folder + word : word)
         .toArray(String[]::new);
-    CommandLineOnTrial.Result result;
-    do { // a command waits ten seconds for a leader, and a busy machine may take longer
-      result = lab.call(words);
-    } while (result.err().contains("no leader answered"));
-    return result;
+    return Stalls.repeatCommand(line, () -> lab.call(words));
   }
 
   private String must(String line) {
@@ -53,8 +49,8 @@ class ClusterBackupRealTimeTest extends InEmptyProject {
   private List<Outcome<String>> forAllKeys(String data, Function<String, Command> command) {
     try (var here = DistributedCluster.joinAsClient(folder.resolve(data))) {
       Client client = here.next();
-      here.cluster()
-          .runUntil(() -> here.cluster().await(client.get("")).isOk(), Duration.ofMinutes(5));
+      assertThat(Stalls.repeat("the first read", () -> here.cluster().await(client.get(""))))
+          .matches(Outcome::isOk);
       return IntStream.range(0, KEYS)
           .mapToObj(key -> here.cluster().await(client.execute(command.apply("key" + key))))
           .toList();
@@ -86,7 +82,7 @@ class ClusterBackupRealTimeTest extends InEmptyProject {
     assertThat(forAllKeys("old", key -> new Command.Put(key, VALUE))).allMatch(Outcome::isOk);
     must("backup create --data /old --to /vault");
     Instant beforeTheMistake = Instant.now();
-    forAllKeys("old", Command.Delete::new);
+    assertThat(forAllKeys("old", Command.Delete::new)).allMatch(Outcome::isOk);
     must("backup create --data /old --to /vault --copy-to /abroad");
     assertThat(lab("backup create --data /old --to /old/vault").err()).contains("elsewhere");
     assertThat(lab("backup restore --from /vault --into /old").err()).contains("not empty");

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.condition.OS;
 @Timeout(600)
 @Tag("thorough")
 class StoreKilledRealTimeTest extends InEmptyProject {
+  private static final int MAX_BACKUPS = 10;
   private static final int AT_ONCE = 16;
   private static final int VALUE_BYTES = 200;
   private static final String ENDLESS = "1000000000";
@@ -144,7 +145,7 @@ class StoreKilledRealTimeTest extends InEmptyProject {
   /** The target of a backup that was stopped before it had ended; after a quick one another is tried. */
   private Path stoppedInMidBackup(String how, BiConsumer<LabProcess, StoreAccess> stop)
       throws Exception {
-    while (true) {
+    for (int attempt = 1; attempt <= MAX_BACKUPS; attempt++) {
       Path place = folder.resolve(how + targets++);
       StoreAccess client = new StoreAccess(data, "test", note -> {});
       try (LabProcess serve = serve()) {
@@ -156,7 +157,9 @@ class StoreKilledRealTimeTest extends InEmptyProject {
         assertThat(stopped.isRefusal()).isFalse();
         return place;
       }
+      System.out.println("REPEATED a backup that had ended before the stop: " + place);
     }
+    throw new AssertionError(MAX_BACKUPS + " backups ended before the stop: " + how);
   }
 
   private LabProcess load(Path where, int life) throws Exception {
