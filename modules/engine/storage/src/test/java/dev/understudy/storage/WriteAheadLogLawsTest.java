@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Assume;
 import net.jqwik.api.Combinators;
 import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
@@ -127,9 +128,7 @@ class WriteAheadLogLawsTest {
       @ForAll UnsyncedLoss loss) {
     OnDisk journal = damaged(batches, segmentBytes, damages).onDisk(0);
     Future<Recovered> opening = journal.open();
-    if (opening.failed()) {
-      return;
-    }
+    Assume.that(opening.succeeded());
     List<Buffer> expected = new ArrayList<>(opening.result().records());
     WriteAheadLog log = opening.result().log();
     for (List<Buffer> batch : added) {

@@ -179,7 +179,7 @@ class SwarmTest {
           .as(kind.getSimpleName())
           .containsExactly("", "Busy", "Done", "NotLeader", "Rejected", "Request");
     }
-    assertThat(types.values()).allMatch(Set.of("")::equals);
+    assertThat(types.values()).isNotEmpty().allMatch(Set.of("")::equals);
   }
 
   @Test

@@ -49,6 +49,7 @@ class ShardPaperTest extends WithCluster {
     cluster.restart("byzantium");
     assertThat(KEYS).allMatch(key -> add(alice, key, "cheese"));
     assertThat(cluster.state("byzantium", State.class).versions().values())
+        .isNotEmpty()
         .allMatch(version -> version.value().equals("apples cheese"));
   }
 

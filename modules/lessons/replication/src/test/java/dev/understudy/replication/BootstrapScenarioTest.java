@@ -141,6 +141,7 @@ class BootstrapScenarioTest extends WithReplicas {
       + " sends its snapshot")
   void interrupted(Interruption interruption) {
     int chunks = 1;
+    int continued = 0;
     for (int at = 0; at < chunks; at++) {
       start(at + 1, Mode.QUORUM, SHORT);
       cluster.crash("cyrene");
@@ -162,9 +163,11 @@ class BootstrapScenarioTest extends WithReplicas {
             .as("at chunk " + at)
             .allMatch(sent -> sent.chunk().stamp().equals(stamp) && sent.chunk().number() >= has);
       }
+      continued += again.isEmpty() ? 0 : 1; // the last chunks may be in flight already
       expectEqual();
     }
     assertThat(chunks).isGreaterThan(4);
+    assertThat(continued).isGreaterThan(chunks / 2);
   }
 
   private void interrupt(Interruption interruption) {

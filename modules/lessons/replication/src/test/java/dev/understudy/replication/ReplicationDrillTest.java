@@ -66,7 +66,7 @@ class ReplicationDrillTest {
       "RTO is about the three seconds that the operator needs; the loss of a follower costs nothing")
   void recoveryTime() {
     var leader = new ReplicationDrill(Mode.QUORUM, Failure.CRASH).runs(1, 3).rtoMillis();
-    assertThat(leader.values()).allMatch(millis -> millis > 1800 && millis < 15_000);
+    assertThat(leader.values()).hasSize(3).allMatch(millis -> millis > 1800 && millis < 15_000);
     var follower = new ReplicationDrill(Mode.QUORUM, Failure.CRASH, Victim.FOLLOWER)
         .runs(1, 5)
         .rtoMillis();

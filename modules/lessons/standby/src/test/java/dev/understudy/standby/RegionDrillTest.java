@@ -84,7 +84,7 @@ class RegionDrillTest {
     Distribution inSync = RegionDrill.writes(true, seed);
     assertThat(behind.values()).hasSizeGreaterThan(300);
     assertThat(behind.percentile(99).orElseThrow()).isLessThan(40);
-    assertThat(inSync.values()).allMatch(millis -> millis >= 2 * 40);
+    assertThat(inSync.values()).isNotEmpty().allMatch(millis -> millis >= 2 * 40);
   }
 
   @Test

@@ -75,6 +75,7 @@ class InSyncChaosTest {
   void noWriteIsLost() {
     int failovers = 0;
     int drops = 0;
+    int inherited = 0;
     for (int seed = 1; seed <= Integer.getInteger("understudy.chaos.seeds", 20); seed++) {
       try (Cluster cluster = Cluster.simulated(seed)) {
         Clients clients = start(cluster, "p W / s W / s W");
@@ -92,12 +93,18 @@ class InSyncChaosTest {
                 .as("seed %s, %s in epoch %s", seed, leader, state.epoch())
                 .filteredOn(write -> write.epoch() < state.epoch())
                 .allMatch(write -> state.content().containsKey(write.key()));
+            inherited += clients.state().acknowledged().stream()
+                    .anyMatch(write -> write.epoch() < state.epoch())
+                ? 1
+                : 0;
             failovers += state.epoch() > 1 ? 1 : 0;
             drops += state.configuration().members().size() < 3 ? 1 : 0;
           }
         }
       }
     }
-    assertThat(List.of(failovers, drops)).as("the faults really came").allMatch(count -> count > 5);
+    assertThat(List.of(failovers, drops, inherited))
+        .as("the faults really came")
+        .allMatch(count -> count > 5);
   }
 }
