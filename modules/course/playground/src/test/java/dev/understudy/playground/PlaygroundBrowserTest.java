@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The page in a browser. With {@code -Dunderstudy.pictures=FOLDER} it also takes a picture of each mission. */
@@ -229,8 +229,12 @@ class PlaygroundBrowserTest {
     browser.evaluate("fetch = quick; dispatchEvent(new Event('online'))");
   }
 
+  static boolean measures() {
+    return Boolean.getBoolean("understudy.measure") || Boolean.getBoolean("understudy.exhaustive");
+  }
+
   @Test
-  @EnabledIfSystemProperty(named = "understudy.measure", matches = "true")
+  @EnabledIf("measures")
   @DisplayName("Prints how long moves and going back take at the end of the longest run")
   void latencies() throws Exception {
     for (String game : List.of("raft", "failover-lease")) {

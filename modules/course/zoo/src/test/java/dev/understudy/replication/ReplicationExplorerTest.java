@@ -23,7 +23,6 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Everything that can happen to three replicas, one write and one promotion, within small bounds. */
 class ReplicationExplorerTest {
@@ -187,9 +186,10 @@ class ReplicationExplorerTest {
         .hasMessageContaining("state() of a node does not say all");
   }
 
-  /** The largest of these searches, with a crash and a timer, runs only on request. */
+  /** The largest of these searches, with a crash and a timer, takes a minute. */
   @Test
-  @EnabledIfSystemProperty(named = "understudy.explore.long", matches = "true")
+  @Tag("thorough")
+  @Tag("exhaustive")
   @DisplayName("Z14 If only R1 is checked, the loss is found after a promotion")
   void lostToTheNextLeader() {
     Subject twin = twin(AcknowledgesBeforeFlush::new, Operator::new);
