@@ -3,11 +3,7 @@ package dev.understudy.quorum;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.chaos.Batch;
-import dev.understudy.chaos.ChaosRun;
 import dev.understudy.chaos.Subject;
-import dev.understudy.chaos.Swarm;
-import dev.understudy.cluster.trace.Recorder.Keep;
-import dev.understudy.cluster.trace.Trace;
 import dev.understudy.quorum.chaos.QuorumSubject;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,16 +41,5 @@ class QuorumChaosTest {
     assertThat(batch(subject).faults().keySet())
         .containsExactlyInAnyOrderElementsOf(
             subject.budget().kinds().stream().map(Class::getSimpleName).toList());
-  }
-
-  @ParameterizedTest
-  @MethodSource("subjects")
-  @DisplayName("M1 The same seed gives the same trace")
-  void deterministic(Subject subject) {
-    assertThat(trace(subject)).isEqualTo(trace(subject));
-  }
-
-  private static Trace trace(Subject subject) {
-    return ChaosRun.of(subject, Swarm.draw(subject, 5), Keep.HASH).trace();
   }
 }

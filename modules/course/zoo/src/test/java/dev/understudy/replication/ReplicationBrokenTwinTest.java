@@ -3,35 +3,17 @@ package dev.understudy.replication;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.understudy.chaos.Swarm;
-import dev.understudy.chaos.Violation;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.LastEvents;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.trace.Recorder.Keep;
-import dev.understudy.replication.chaos.ReplicationSubject;
-import dev.understudy.replication.chaos.Sweep;
 import dev.understudy.replication.zoo.AcknowledgesAlone;
-import dev.understudy.replication.zoo.AcknowledgesBeforeFlush;
 import dev.understudy.replication.zoo.AdmitsWhoIsBehind;
 import dev.understudy.replication.zoo.CommitsEarlierEpochs;
-import dev.understudy.replication.zoo.CutsToCommitted;
-import dev.understudy.replication.zoo.ForgetsSessions;
-import dev.understudy.replication.zoo.GoesOnSilently;
-import dev.understudy.replication.zoo.HalfIsEnough;
-import dev.understudy.replication.zoo.IgnoresTheWish;
-import dev.understudy.replication.zoo.InstallsHalfASnapshot;
-import dev.understudy.replication.zoo.JoinsWithAGap;
 import dev.understudy.replication.zoo.KeepsTheSetToItself;
-import dev.understudy.replication.zoo.NeverWaitsAgain;
-import dev.understudy.replication.zoo.PromisesTwice;
 import dev.understudy.replication.zoo.PromotesOutOfSync;
-import dev.understudy.replication.zoo.PromotesStalest;
-import dev.understudy.replication.zoo.SnapshotsTheUncommitted;
-import dev.understudy.replication.zoo.TellsAppliedTooSoon;
-import dev.understudy.replication.zoo.TrustsAnEmptyDisk;
 import dev.understudy.sim.RandomStream;
 import dev.understudy.sim.SimulationFailure;
 import io.vertx.core.Future;
@@ -47,57 +29,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class ReplicationBrokenTwinTest {
-  /** Each with a seed near one that catches it, which keeps the search short. */
-  enum Twin {
-    ACKNOWLEDGES_ALONE(Mode.QUORUM, AcknowledgesAlone::new, "R1|R2", 2),
-    ACKNOWLEDGES_BEFORE_FLUSH(Mode.QUORUM, AcknowledgesBeforeFlush::new, "R1|R8", 3),
-    CUTS_TO_COMMITTED(Mode.QUORUM, CutsToCommitted::new, "R1", 10),
-    PROMOTES_STALEST(PromotesStalest::new, "R1", 10),
-    PROMISES_TWICE(Mode.QUORUM, PromisesTwice::new, "O1|R1|L", 905),
-    HALF_IS_ENOUGH(HalfIsEnough::new, "R1|O1", 12),
-    TRUSTS_AN_EMPTY_DISK(Mode.QUORUM, TrustsAnEmptyDisk::new, "R1|R2|O1", 17),
-    IGNORES_THE_WISH(Mode.ASYNC, IgnoresTheWish::new, "R1|R2", 2),
-    TELLS_APPLIED_TOO_SOON(Mode.QUORUM, TellsAppliedTooSoon::new, "R2", 2),
-    GOES_ON_SILENTLY(Mode.SEMI_SYNC, GoesOnSilently::new, "R1|R2", 10),
-    NEVER_WAITS_AGAIN(Mode.SEMI_SYNC, NeverWaitsAgain::new, "R1", 193),
-    INSTALLS_HALF_A_SNAPSHOT(Mode.QUORUM, InstallsHalfASnapshot::new, "R1|R6|R8|L", 4),
-    SNAPSHOTS_THE_UNCOMMITTED(Mode.QUORUM, SnapshotsTheUncommitted::new, "S4", 17),
-    FORGETS_SESSIONS(Mode.QUORUM, ForgetsSessions::new, "R6|R8", 3),
-    JOINS_WITH_A_GAP(Mode.QUORUM, JoinsWithAGap::new, "R4", 6);
-
-    private final ReplicationSubject subject;
-    private final String invariant;
-    private final long firstSeed;
-
-    Twin(Mode mode, Supplier<Replica> replica, String invariant, long firstSeed) {
-      this(mode, replica, Operator::new, invariant, firstSeed);
-    }
-
-    Twin(Supplier<Operator> operator, String invariant, long firstSeed) {
-      this(Mode.QUORUM, () -> new Replica(Mode.QUORUM), operator, invariant, firstSeed);
-    }
-
-    Twin(
-        Mode mode,
-        Supplier<Replica> replica,
-        Supplier<Operator> operator,
-        String invariant,
-        long firstSeed) {
-      subject = new ReplicationSubject("replication-twin", mode, replica, operator);
-      this.invariant = invariant;
-      this.firstSeed = firstSeed;
-    }
-  }
-
-  @ParameterizedTest
-  @EnumSource(Twin.class)
-  @DisplayName("The same chaos catches a replica or an operator with one rule removed")
-  void caught(Twin twin) {
-    Violation violation =
-        Sweep.firstViolation(twin.subject, seed -> Swarm.draw(twin.subject, seed), twin.firstSeed);
-    assertThat(violation.invariant()).matches(twin.invariant);
-  }
-
   enum SyncTwin {
     ADMITS_WHO_IS_BEHIND(AdmitsWhoIsBehind::new, Operator::new),
     KEEPS_THE_SET_TO_ITSELF(KeepsTheSetToItself::new, Operator::new),

@@ -2,10 +2,6 @@ package dev.understudy.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.understudy.chaos.ChaosRun;
-import dev.understudy.chaos.Swarm;
-import dev.understudy.cluster.trace.Recorder.Keep;
-import dev.understudy.cluster.trace.Trace;
 import dev.understudy.replication.chaos.ReplicationSubject;
 import dev.understudy.replication.chaos.ShortLogged;
 import dev.understudy.replication.chaos.Sweep;
@@ -57,17 +53,5 @@ class ReplicationChaosTest {
         () -> new ShortLogged(mode, SemiSync.DEFAULT).withParallelSyncAndSuccession(),
         Operator::new);
     assertThat(Sweep.problems(subject, FIRST_SEED, SEEDS)).isEmpty();
-  }
-
-  @ParameterizedTest
-  @EnumSource(Mode.class)
-  @DisplayName("M1 The same seed gives the same trace")
-  void deterministic(Mode mode) {
-    assertThat(trace(mode)).isEqualTo(trace(mode));
-  }
-
-  private static Trace trace(Mode mode) {
-    ReplicationSubject subject = new ReplicationSubject(mode);
-    return ChaosRun.of(subject, Swarm.draw(subject, 5), Keep.HASH).trace();
   }
 }

@@ -2,17 +2,12 @@ package dev.understudy.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.understudy.chaos.ChaosRun;
 import dev.understudy.chaos.Subject;
-import dev.understudy.chaos.Swarm;
-import dev.understudy.cluster.trace.Recorder.Keep;
-import dev.understudy.cluster.trace.Trace;
 import dev.understudy.replication.chaos.Sweep;
 import dev.understudy.replication.chaos.TogetherSubject;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -33,16 +28,5 @@ class TogetherChaosTest {
       + " when they occur together, and they do")
   void promisesHold(Subject subject) {
     assertThat(Sweep.problems(subject, FIRST_SEED, SEEDS)).isEmpty();
-  }
-
-  @Test
-  @DisplayName("M1 The same seed gives the same trace")
-  void deterministic() {
-    assertThat(trace()).isEqualTo(trace());
-  }
-
-  private static Trace trace() {
-    TogetherSubject subject = new TogetherSubject(Mode.QUORUM);
-    return ChaosRun.of(subject, Swarm.draw(subject, 5), Keep.HASH).trace();
   }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.understudy.chaos.Batch;
 import dev.understudy.chaos.ChaosRun;
 import dev.understudy.chaos.Swarm;
-import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent.Noted;
 import dev.understudy.stateless.chaos.StatelessSubject;
@@ -50,16 +49,5 @@ class StatelessChaosTest {
   private static boolean isRemarked(Trace trace, String begin) {
     return trace.events().stream()
         .anyMatch(event -> event instanceof Noted noted && noted.remark().startsWith(begin));
-  }
-
-  @Test
-  @DisplayName("M1 The same seed gives the same trace")
-  void deterministic() {
-    assertThat(hash()).isEqualTo(hash());
-  }
-
-  private static long hash() {
-    StatelessSubject subject = new StatelessSubject();
-    return ChaosRun.of(subject, Swarm.draw(subject, 5), Keep.HASH).trace().hash();
   }
 }

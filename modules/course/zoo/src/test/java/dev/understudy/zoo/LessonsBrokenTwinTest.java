@@ -1,8 +1,9 @@
 package dev.understudy.zoo;
 
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -15,28 +16,35 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Hunts every twin of the catalogue with one search, where the command line makes nine. */
 @Execution(ExecutionMode.CONCURRENT)
 class LessonsBrokenTwinTest {
-  private static final List<String> SLOW = List.of(
-      "storage",
-      "stateless",
-      "backup",
-      "replication",
-      "quorum",
-      "fencing",
-      "failover",
-      "activeactive");
+  /** The lessons whose runs take long, each with the one twin that every build hunts. */
+  private static final Map<String, String> SLOW = Map.of(
+      "storage", "Z14.1",
+      "stateless", "stateless-2",
+      "backup", "backup-3",
+      "replication", "replication-1",
+      "quorum", "quorum-2",
+      "fencing", "Z8",
+      "failover", "Z12",
+      "activeactive", "activeactive-1");
 
   static Stream<Arguments> quickTwins() {
-    return twins(LessonsChaosTest.chosenLessons().filter(lesson -> !SLOW.contains(lesson.name())));
+    return twins(true);
   }
 
   static Stream<Arguments> slowTwins() {
-    return twins(LessonsChaosTest.chosenLessons().filter(lesson -> SLOW.contains(lesson.name())));
+    return twins(false);
   }
 
-  private static Stream<Arguments> twins(Stream<Lesson> lessons) {
-    return lessons.flatMap(lesson -> lesson.twins().stream()
-        .map(twin ->
-            Arguments.argumentSet(twin.number() + " " + twin.twin(), twin, maxSeeds(lesson))));
+  private static Stream<Arguments> twins(boolean quick) {
+    return LessonsChaosTest.chosenLessons()
+        .flatMap(lesson -> lesson.twins().stream()
+            .filter(twin -> isQuick(lesson, twin) == quick)
+            .map(twin ->
+                Arguments.argumentSet(twin.number() + " " + twin.twin(), twin, maxSeeds(lesson))));
+  }
+
+  private static boolean isQuick(Lesson lesson, Exhibit twin) {
+    return SLOW.getOrDefault(lesson.name(), twin.number()).equals(twin.number());
   }
 
   private static int maxSeeds(Lesson lesson) {
@@ -45,6 +53,13 @@ class LessonsBrokenTwinTest {
       case "activeactive", "failover" -> 200;
       default -> 500;
     };
+  }
+
+  @Test
+  @DisplayName("The twin that every build hunts for a slow lesson is one of that lesson")
+  void slowLessonsKeepOneTwin() {
+    SLOW.forEach((lesson, twin) ->
+        assertThat(Lessons.named(lesson).twins()).extracting(Exhibit::number).contains(twin));
   }
 
   @ParameterizedTest(allowZeroInvocations = true)

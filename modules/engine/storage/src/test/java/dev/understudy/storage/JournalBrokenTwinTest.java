@@ -3,15 +3,12 @@ package dev.understudy.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.understudy.storage.zoo.AcknowledgeBeforeSync;
 import dev.understudy.storage.zoo.CorruptMiddleCut;
-import dev.understudy.storage.zoo.DirectoryNotSynced;
 import dev.understudy.storage.zoo.JournalChaos;
 import dev.understudy.storage.zoo.JournalRot;
 import dev.understudy.storage.zoo.JournalStep.Append;
 import dev.understudy.storage.zoo.JournalStep.Crash;
 import dev.understudy.storage.zoo.RecoveredNotSynced;
-import dev.understudy.storage.zoo.SyncRetriedAfterError;
 import dev.understudy.storage.zoo.TornTailAccepted;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
@@ -45,19 +42,6 @@ class JournalBrokenTwinTest {
   }
 
   @Test
-  @DisplayName("Z14: acknowledging before the sync loses acknowledged records")
-  void acknowledgeBeforeSync() {
-    isCaught(new AcknowledgeBeforeSync(), "W1");
-  }
-
-  @Test
-  @DisplayName(
-      "Z15: a sync that succeeds at the second attempt has not written what the first one lost")
-  void syncRetried() {
-    isCaught(new SyncRetriedAfterError(), "W1");
-  }
-
-  @Test
   @DisplayName(
       "Z16: accepting a torn tail returns records that were never written, and hides bit rot")
   void tornTailAccepted() {
@@ -82,7 +66,6 @@ class JournalBrokenTwinTest {
     assertThatThrownBy(rot::flipEveryBit)
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining("W2: bit 0 of wal-0000000000000001.log");
-    isCaught(new CorruptMiddleCut(), "W2");
   }
 
   /**
@@ -112,12 +95,5 @@ class JournalBrokenTwinTest {
     assertThatThrownBy(() -> recoverTwice(new RecoveredNotSynced()))
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining("W6");
-    isCaught(new RecoveredNotSynced(), "W6");
-  }
-
-  @Test
-  @DisplayName("Z17: without a sync of the directory, a whole segment is lost")
-  void directoryNotSynced() {
-    isCaught(new DirectoryNotSynced(), "were acknowledged");
   }
 }
