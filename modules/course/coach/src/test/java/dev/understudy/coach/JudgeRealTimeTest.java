@@ -116,8 +116,7 @@ class JudgeRealTimeTest {
     int seconds = 2;
     Verdict verdict = judge(text, Duration.ofSeconds(seconds), Question.FIRST_FAILURE);
     while (!isPlaced(verdict) && seconds < LIMIT.toSeconds()) { // on a busy machine it needs longer
-      assertThat(Report.of(TinyExercise.in(folder), verdict))
-          .contains("it still ran after ");
+      assertThat(Report.of(TinyExercise.in(folder), verdict)).contains("it still ran after ");
       System.out.println("REPEATED the endless loop: it was not reached within " + seconds + " s");
       seconds *= 2;
       verdict = judge(text, Duration.ofSeconds(seconds), Question.FIRST_FAILURE);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class DrilledClusterTest {
-  private static final RuntimeException STALL =
+  private final RuntimeException stall =
       new IllegalStateException("no member leads after 10 s", new TimeoutException());
 
   private final List<String> repeats = new ArrayList<>();
@@ -30,14 +30,14 @@ class DrilledClusterTest {
   @Test
   @DisplayName("Each repeat of a stalled order is noted, with its reason")
   void stalled() {
-    orderFailing(5, STALL);
+    orderFailing(5, stall);
     assertThat(repeats).hasSize(5).containsOnly("replace athens: no member leads after 10 s");
   }
 
   @Test
   @DisplayName("An order that stalls six times ends the drill")
   void stalledTooOften() {
-    assertThatThrownBy(() -> orderFailing(6, STALL)).isSameAs(STALL);
+    assertThatThrownBy(() -> orderFailing(6, stall)).isSameAs(stall);
   }
 
   @Test
