@@ -101,7 +101,6 @@ public final class RecordCodec {
         .annotationIntrospector(new SealedTypes())
         .accessorNaming(new ComponentsOnly())
         .addModule(new SimpleModule()
-            .addSerializer(new LongTexts())
             .addKeySerializer(String.class, new WholeKeys())
             .addSerializer(Duration.class, ToStringSerializer.instance)
             .addDeserializer(
