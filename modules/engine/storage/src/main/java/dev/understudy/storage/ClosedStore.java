@@ -7,22 +7,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The relevant files of a store that is not open. They are only read, never changed. */
-final class ClosedStore implements Hold {
+final class ClosedStore {
   /** The largest sizes, so that everything that a store can write can be read. */
   private static final WriteAheadLog.Options ANY = new WriteAheadLog.Options(1, 512 << 20);
 
   private static final int TIME_OFFSET = Byte.BYTES;
 
   private final Disk disk;
-  private final String system;
   private final List<SnapshotFile> snapshots;
   private List<Extent> extents;
   private WriteAheadLog.Base last;
   private long lastMillis;
 
-  private ClosedStore(Disk disk, String system) {
+  private ClosedStore(Disk disk) {
     this.disk = disk;
-    this.system = system;
     this.snapshots = Snapshots.glanceAt(disk, SnapshotNames.in(disk));
     long promised = Math.max(SnapshotNames.newestLsn(disk), new BackupMark(disk).lsn());
     WriteAheadLog.Base newest = snapshots.isEmpty()
@@ -37,12 +35,15 @@ final class ClosedStore implements Hold {
       throw new CorruptStoreException(
           "there is no store: its file " + DurableStore.SYSTEM_FILE + " is missing", null);
     }
-    ClosedStore store = new ClosedStore(disk, StoreOpening.system(json));
+    String system = StoreOpening.system(json);
+    ClosedStore store = new ClosedStore(disk);
     if (!store.snapshots.isEmpty()) {
       SnapshotFile newest = store.snapshots.get(store.snapshots.size() - 1);
       JournalReach.check(disk, newest, StoreOpening.beganWith(json));
     }
-    return store;
+    Instant time = Instant.ofEpochMilli(store.lastMillis);
+    Runnable release = () -> {}; // the store is not running, so it deletes nothing
+    return new StoreHold(disk, system, store.last, time, store.snapshots, store.extents, release);
   }
 
   /**
@@ -138,45 +139,5 @@ final class ClosedStore implements Hold {
     if (payload.remaining() >= TIME_OFFSET + Long.BYTES) {
       lastMillis = payload.getLong(payload.position() + TIME_OFFSET);
     }
-  }
-
-  @Override
-  public Disk disk() {
-    return disk;
-  }
-
-  @Override
-  public String system() {
-    return system;
-  }
-
-  @Override
-  public long lsn() {
-    return last.lsn();
-  }
-
-  @Override
-  public int checksum() {
-    return last.checksum();
-  }
-
-  @Override
-  public Instant time() {
-    return Instant.ofEpochMilli(lastMillis);
-  }
-
-  @Override
-  public List<SnapshotFile> snapshots() {
-    return snapshots;
-  }
-
-  @Override
-  public List<Extent> extents() {
-    return List.copyOf(extents);
-  }
-
-  @Override
-  public void close() {
-    // the store is not running, so it deletes nothing
   }
 }

@@ -219,7 +219,14 @@ public final class DurableStore {
   /** Keeps all current files until the hold is closed. */
   public Hold hold() {
     holds++;
-    return new StoreHold(this, snapshots.disk(), commits.last(), this::release);
+    return new StoreHold(
+        snapshots.disk(),
+        system(),
+        commits.last(),
+        lastTime(),
+        snapshotFiles(),
+        extents(),
+        this::release);
   }
 
   /**

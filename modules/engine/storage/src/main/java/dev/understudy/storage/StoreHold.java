@@ -3,7 +3,7 @@ package dev.understudy.storage;
 import java.time.Instant;
 import java.util.List;
 
-/** The files of an open store at the moment of the hold. */
+/** The files of a store at the moment of the hold. */
 final class StoreHold implements Hold {
   private final Disk disk;
   private final String system;
@@ -14,13 +14,20 @@ final class StoreHold implements Hold {
   private final Runnable release;
   private boolean isClosed; // volatile, because the files are only held by a store that runs
 
-  StoreHold(DurableStore store, Disk disk, WriteAheadLog.Base last, Runnable release) {
+  StoreHold(
+      Disk disk,
+      String system,
+      WriteAheadLog.Base last,
+      Instant time,
+      List<SnapshotFile> snapshots,
+      List<Extent> extents,
+      Runnable release) {
     this.disk = disk;
-    this.system = store.system();
+    this.system = system;
     this.last = last;
-    this.time = store.lastTime();
-    this.snapshots = store.snapshotFiles();
-    this.extents = store.extents();
+    this.time = time;
+    this.snapshots = snapshots;
+    this.extents = List.copyOf(extents);
     this.release = release;
   }
 
