@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.function.LongConsumer;
 
 /** Every instance deploys this, and one of them writes a report each second. */
-public record Reports(MemberBuilder me, LongConsumer writeReport) implements Deployable {
+public record Reports(MemberBuilder builder, LongConsumer writeReport) implements Deployable {
   public Future<?> deploy(Context context) {
-    return me.start(context.owner(), new Stock())
-        .compose(stock -> stock.singleton("reports", Duration.ofSeconds(10), this::job));
+    return builder.start(context.owner(), new Stock())
+        .compose(member -> member.singleton("reports", Duration.ofSeconds(10), this::job));
   }
 
-  /** Any verticle. It is undeployed, with its timers, when this instance loses the lease. */
+  /** A verticle, as a lambda. It stops, with its timers, when this instance loses the lease. */
   private Deployable job(long fencingToken) {
     return context -> Future.succeededFuture(
         context.owner().setPeriodic(1000, tick -> writeReport.accept(fencingToken)));

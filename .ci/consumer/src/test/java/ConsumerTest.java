@@ -5,17 +5,19 @@ import dev.understudy.cluster.Outcome;
 import dev.understudy.raft.RaftNode;
 import dev.understudy.sim.World;
 import dev.understudy.sim.junit.WorldTest;
-import io.vertx.core.AbstractVerticle;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class ConsumerTest {
-  static final class Clock extends AbstractVerticle {
+  static final class Clock extends VerticleBase {
     int ticks;
 
     @Override
-    public void start() {
+    public Future<?> start() {
       vertx.setPeriodic(1000, timer -> ticks++);
+      return Future.succeededFuture();
     }
   }
 
@@ -23,8 +25,8 @@ class ConsumerTest {
   void aVerticleOfOnesOwnRunsInVirtualTime(World world) {
     Clock clock = new Clock();
     world.node("rome").deploy(clock);
-    world.runFor(Duration.ofHours(1));
-    assertEquals(3600, clock.ticks, 1);
+    world.runFor(Duration.ofHours(1).plusMillis(500));
+    assertEquals(3600, clock.ticks);
   }
 
   @Test

@@ -11,10 +11,10 @@ import java.util.function.Supplier;
 
 /** JaCoCo's agent and Mockito's run next to ours. */
 class ToyServiceTest {
-  @WorldTest // twenty seeds, in virtual time
+  @WorldTest // runs 20 times, each with another seed
   void aRequestWaitsOutAPause(World world) {
-    world.node("shop").deploy(new ToyService(() -> "bear")); // your verticle, on port 8080
-    world.node("shop").pause(); // or kill it, crash it, cut it off
+    world.node("shop").deploy(new ToyService(() -> "bear")); // starts it on the machine "shop"
+    world.node("shop").pause(); // or kill the process, crash the machine, cut its network
     var answer = WebClient.create(world.vertx()).get(8080, "shop", "/toys").send();
     world.runFor(Duration.ofMinutes(10));
     world.node("shop").resume();

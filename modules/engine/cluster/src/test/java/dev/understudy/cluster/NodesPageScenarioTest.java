@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** The example of {@code docs/NODES.md}, and what that page says about crashes. */
 class NodesPageScenarioTest {
-  /** Thanks a guest when two disks have the signature. */
+  /** Thanks a guest when two disks have the line. */
   public static class GuestBook extends Node {
     record Sign(String text) {}
 
@@ -55,7 +55,7 @@ class NodesPageScenarioTest {
 
     private void onLine(String peer, Line line) {
       write(line);
-      reply(new Stored(line.guest())); // leaves when the entry is on the disk
+      reply(new Stored(line.guest())); // is sent after the line is on disk
     }
 
     private void onStored(String peer, Stored stored) {

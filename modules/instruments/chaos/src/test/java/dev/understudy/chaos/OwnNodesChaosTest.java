@@ -113,6 +113,7 @@ class OwnNodesChaosTest {
   void keyValue() {
     Chaos store = Chaos.of(Store::new, "a").keyValueClients();
     store.search(5).assertKept();
+    assertThat(store.faults(Fault.Crash.class).search(5).report()).contains("is not linearizable");
     assertThat(store.faults(Fault.DiskLost.class).search(5).report())
         .contains("is not linearizable", "shrunk to 2 of");
   }

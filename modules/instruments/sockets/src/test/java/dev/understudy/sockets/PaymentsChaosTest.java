@@ -82,13 +82,13 @@ class PaymentsChaosTest {
 
   @WorldTest(seeds = 3)
   void aRetryAfterAKillChargesTwice(World world) {
-    Bank bank = new Bank(false);
+    Bank bank = new Bank(false); // does not recognize repeated payments
     world.node("bank").deploy(bank);
     world.node("shop").deploy(new Shop());
     world.node("alice").deploy(new Customer());
     world.runFor(ofMillis(30)); // the bank is booking the first payment
     world.node("shop").kill();
-    world.node("shop").deploy(new Shop());
+    world.node("shop").deploy(new Shop()); // restarts it
     world.runFor(ofSeconds(1));
     assertThat(bank.charges).startsWith("1", "1", "2");
   }

@@ -82,7 +82,7 @@ class OwnNodeExampleTest {
     protected Handlers handlers() {
       return Handlers.of(OfficeMessage.class)
           .on(Ask.class, (guest, ask) -> reply(new Ticket(next())))
-          .answers(Ticket.class);
+          .answers(Ticket.class); // only sent, so needs no handler
     }
 
     long next() {
@@ -100,15 +100,15 @@ class OwnNodeExampleTest {
     record Asks() {}
 
     @Override public String name() { return "office"; }
-    @Override public List<String> names() { return List.of("office"); }
-    @Override public List<Integer> sizes() { return List.of(1); }
-    @Override public List<String> bystanders() { return List.of("guest"); }
-    @Override public Class<?> acts() { return Asks.class; }
-    @Override public Record drawAct(RandomStream random) { return new Asks(); }
-    @Override public List<String> hopes() { return List.of("a guest has two tickets"); }
+    @Override public List<String> names() { return List.of("office"); } // of the members
+    @Override public List<Integer> sizes() { return List.of(1); } // numbers of members to try
+    @Override public List<String> bystanders() { return List.of("guest"); } // not members
+    @Override public Class<?> acts() { return Asks.class; } // the type of actions
+    @Override public Record drawAct(RandomStream random) { return new Asks(); } // picks one
+    @Override public List<String> hopes() { return List.of("a guest has two tickets"); } // must occur in some run
 
     @Override
-    public Budget budget() {
+    public Budget budget() { // the faults to survive
       return Budget.all()
           .without(Fault.Duplication.class, "a ticket that comes twice looks like two");
     }
@@ -116,18 +116,18 @@ class OwnNodeExampleTest {
     @Override
     public Play start(Cluster cluster, List<String> nodes, Sometimes sometimes) {
       cluster.start(offices, "office");
-      Guest guest = cluster.join("guest", new Guest());
-      return new Play() {
+      Guest guest = cluster.join("guest", new Guest()); // adds a bystander
+      return new Play() { // one run
         @Override public void act(Record act) { guest.ask(); }
-        @Override public void check() {}      // the guest checks its own invariant
-        @Override public void judge(List<String> core) {
+        @Override public void check() {} // for what must always hold
+        @Override public void judge(List<String> core) { // at the end; core names the working members
           sometimes.saw("a guest has two tickets", guest.numbers.size() > 1 ? 1 : 0);
         }
       };
     }
   }
 
-  /** The fewest steps to two equal tickets, with one crash at most. */
+  /** The fewest steps to two equal tickets. */
   static Report explore(Supplier<Office> offices) {
     return new Search(new dev.understudy.explorer.Subject(
             "office",
@@ -136,10 +136,10 @@ class OwnNodeExampleTest {
               cluster.start(offices, "office");
               Guest guest = cluster.join("guest", new Guest());
               Act asks = new Act("guest", "asks", guest::ask);
-              return List.of(asks, asks);
+              return List.of(asks, asks); // asks twice
             },
             List.of(),      // further promises, about several nodes at once
-            new Bounds(20, 0, 1, 0, false)))
+            new Bounds(20, 0, 1, 0, false))) // 20 steps, no lost messages, 1 crash, no timers, no reordering
         .run();
   }
   // @formatter:on
