@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Who can win an election with these logs? {@link RaftNode}s vote. */
 final class ElectionQuestion {
@@ -49,13 +50,22 @@ final class ElectionQuestion {
     }
   }
 
+  /** Chooses the number of winners first, because fair logs with three are much rarer. */
   static Draft draw(Dice dice) {
+    int winners = dice.between(2, 3);
+    return Stream.generate(() -> draw(dice, winners))
+        .filter(draft -> !draft.parts().isEmpty())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static Draft draw(Dice dice, int wanted) {
     ElectionQuestion question = new ElectionQuestion(dice);
     List<Bid> bids = Dice.range(0, 4).stream()
         .map(node -> new Bid(node, (node + dice.between(1, 4)) % 5))
         .toList();
     long winners = bids.stream().filter(bid -> question.wins(bid, UP_TO_DATE)).count();
-    boolean isFair = (winners == 2 || winners == 3)
+    boolean isFair = winners == wanted
         && question.mistakes(bids, BY_LENGTH) >= 2
         && question.mistakes(bids, BY_TERM) >= 1;
     return isFair ? question.draft(bids) : Draft.REJECTED;

@@ -17,11 +17,12 @@ import java.util.stream.Stream;
 final class FailoverQuestion {
   private static final List<String> NODES = Draft.NODES.subList(0, 5);
   private static final List<Mode> MODES = List.of(Mode.ASYNC, Mode.SEMI_SYNC, Mode.QUORUM);
-  private static final List<String> NAMES = List.of("Asynchronous", "Semi-synchronous", "Majority");
+  private static final List<String> WAITS_FOR =
+      List.of("no follower", "one follower", "a majority of the nodes");
   private static final int WRITES = 9;
   private static final String TEXT = """
-      The leader athens is destroyed while the five disks hold these writes. It had received every \
-      confirmation for them, and had acknowledged all that its mode allows. No mode falls back \
+      The leader athens is destroyed while the five disks hold these writes. It knew what each \
+      follower held, and had acknowledged every write that its mode allowed. No mode falls back \
       after a timeout. An operator promotes the most recent log among the followers that it can \
       reach, however few they are. Which acknowledged writes does the new leader lack?""";
 
@@ -67,7 +68,8 @@ final class FailoverQuestion {
           .filter(entry -> entry.request() != null)
           .count();
       return new Part(
-          "%s mode. The operator reaches %s.".formatted(NAMES.get(mode), Draft.words(reached)),
+          "A write waits for %s. The operator reaches %s."
+              .formatted(WAITS_FOR.get(mode), Draft.words(reached)),
           choices(),
           lost(kept, acknowledged),
           "A write needs %s of the 5 disks, counting the leader's, so athens has acknowledged up to write %s. The operator promotes %s, whose log ends with write %s."

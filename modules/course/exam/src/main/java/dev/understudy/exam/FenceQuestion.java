@@ -22,11 +22,12 @@ final class FenceQuestion {
       Without a fence, the old leader athens would send the writes A to E, and they would arrive \
       as drawn. N is the first write of the new leader, and the first that the storage hears of \
       the new epoch.
-      Lease: athens asked for its last one at %s ms, and it was granted at %s ms, for %s ms. The \
+      Lease: athens asked for its last lease at %s ms, and it was granted at %s ms, for %s ms. The \
       clock of athens runs at %s%% of the true speed.
       STONITH: the switch gets its order at %s ms, and takes %s ms to cut the power.
       Epoch: the storage checks it.
-      Which fences, each by itself, keep this write from being sent or from being accepted?""";
+      For each write, which fences would stop it? Judge each fence by itself. A write is stopped \
+      if it is not sent, or not accepted.""";
 
   // In ms. Writes are at multiples of 100 and all limits between them, so that there are no ties.
   private final int asked;

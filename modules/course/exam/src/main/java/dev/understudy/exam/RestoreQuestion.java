@@ -19,10 +19,10 @@ import java.util.stream.Stream;
 final class RestoreQuestion {
   private static final int NIGHTS = 10;
   private static final String TEXT = """
-      A database is backed up every night. A full backup holds the data as it was after one \
-      commit, and no single commits. An incremental backup holds the commits since the night \
+      A database is backed up every night. A full backup is a snapshot taken after the commit \
+      shown; it cannot be rolled back. An incremental backup holds the commits since the night \
       before. Two backups are lost, and so is the database. To undo a mistake, you restore the \
-      newest state that does not contain it. After which commit is that state?""";
+      newest state that does not contain it. What is the last commit in that state?""";
 
   private final List<Integer> ends = new ArrayList<>(); // the last commit of each night
   private final List<Integer> full;

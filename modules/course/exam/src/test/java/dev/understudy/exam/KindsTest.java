@@ -109,6 +109,16 @@ class KindsTest {
   }
 
   @Test
+  @DisplayName("Two candidates win about as often as three, so counting the answers does not help")
+  void electionsAreBalanced() {
+    List<Long> winners = questions("election").stream()
+        .map(question -> question.parts().stream().filter(Part::isYes).count())
+        .toList();
+    assertThat(winners).containsOnly(2L, 3L);
+    assertThat(Collections.frequency(winners, 2L)).isBetween(SEEDS / 3, 2 * SEEDS / 3);
+  }
+
+  @Test
   @DisplayName("A student who learns the best answer for each look of a prompt still fails often")
   void promptsTellLittle() {
     assertThat(bestScore("versions", prompt -> "" + (prompt.charAt(10) - prompt.charAt(4))))
@@ -116,7 +126,8 @@ class KindsTest {
     assertThat(
             bestScore("history", prompt -> "" + Student.all("nothing", prompt).size()))
         .isLessThan(0.7);
-    assertThat(bestScore("failover", prompt -> prompt.substring(0, 4))).isLessThan(0.5);
+    assertThat(bestScore("failover", prompt -> prompt.substring(0, prompt.indexOf('.'))))
+        .isLessThan(0.5);
     assertThat(bestScore("fence", prompt -> prompt)).isLessThan(0.7);
   }
 

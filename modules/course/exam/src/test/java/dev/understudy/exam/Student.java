@@ -65,7 +65,7 @@ record Student(String page) {
   }
 
   private String failover(String prompt) {
-    int copies = prompt.startsWith("Async") ? 1 : prompt.startsWith("Semi") ? 2 : 3;
+    int copies = prompt.contains("no follower") ? 1 : prompt.contains("one follower") ? 2 : 3;
     List<Integer> lost = lane("athens").stream()
         .filter(
             write -> NODES.stream().filter(node -> lane(node).contains(write)).count() >= copies)

@@ -52,6 +52,9 @@ public final class GridPicture implements Picture {
     int columns = table.header().size() - 1;
     Svg svg = new Svg(left + columns * step + 2, y(table.rows().size() - 1) + 14, "Lanes");
     svg.group("font-size", FONT).text(2, 14, table.header().get(0), "font-style", "italic");
+    if (!arrows.isEmpty()) {
+      paintColumns(svg, columns);
+    }
     for (int row = 0; row < table.rows().size(); row++) {
       svg.text(2, y(row) + 4, table.rows().get(row).get(0));
       svg.line(left, y(row), left + columns * step, y(row), "stroke", Palette.MUTED);
@@ -66,6 +69,15 @@ public final class GridPicture implements Picture {
     }
     arrows.forEach(arrow -> paintArrow(svg, arrow));
     return svg.endGroup().endGroup().finish();
+  }
+
+  /** Lanes with arrows are far apart, so a dotted line leads from each heading down to its cells. */
+  private void paintColumns(Svg svg, int columns) {
+    svg.group("stroke", Palette.MUTED, "stroke-dasharray", "1 3");
+    for (int column = 0; column < columns; column++) {
+      svg.line(x(column), 18, x(column), y(table.rows().size() - 1));
+    }
+    svg.endGroup();
   }
 
   private void paintBox(Svg svg, String text, double x, double y) {
