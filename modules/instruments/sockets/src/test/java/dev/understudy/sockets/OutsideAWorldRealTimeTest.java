@@ -54,7 +54,7 @@ import shop.Chancy;
 import shop.EveryCall;
 
 /** The agent changes nothing that an ordinary test can observe. */
-class OutsideAWorldTest {
+class OutsideAWorldRealTimeTest {
   private static final List<Class<?>> WITH_STATIC_METHODS = List.of(
       Instant.class,
       Clock.class,
