@@ -52,10 +52,12 @@ public final class BullyNode extends Node {
     startElection();
   }
 
-  /** Asks all higher nodes. If there are none, or none answers in time, this node has won. */
+  /**
+   * Asks all higher nodes. If there are none, or none answers in time, this node has won. A
+   * coordinator goes on with its heartbeats, or its followers would time out and ask it again.
+   */
   private void startElection() {
     coordinator = "";
-    cancelTimer("heartbeat");
     List<String> higher = peers().stream().filter(this::isHigher).toList();
     if (higher.isEmpty()) {
       becomeCoordinator();

@@ -56,6 +56,22 @@ class BullyPaperTest extends WithCluster {
   }
 
   @Test
+  @DisplayName("An Election that crosses the announcement costs one more election, and no more")
+  void crossing() {
+    cluster.network().latency(Duration.ofMillis(5), Duration.ofMillis(5));
+    cluster.start(() -> new BullyNode(TIMEOUT), "athens", "byzantium", "cyrene");
+    cluster.members().forEach(cluster::crash);
+    cluster.restart("byzantium");
+    cluster.runFor(TIMEOUT.minusMillis(1));
+    cluster.restart("athens");
+    cluster.runFor(SETTLED);
+    int before = Leadership.of(cluster.trace()).size();
+    cluster.runFor(SETTLED);
+    assertThat(Leadership.of(cluster.trace())).hasSize(before);
+    assertThat(state("athens").coordinator()).isEqualTo("byzantium");
+  }
+
+  @Test
   @DisplayName("E3 After a restart a coordinator takes a later term than before")
   void termIsDurable() {
     cluster.start(() -> new TermBullyNode(TIMEOUT), "athens");
