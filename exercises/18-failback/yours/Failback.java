@@ -99,7 +99,7 @@ public class Failback extends Node {
     if (leads) {
       done.complete();
     } else {
-      done.fail(successor + " was not promoted in time: " + route.leader() + " goes on leading");
+      done.fail(successor + " was not promoted in time: " + route.leader() + " leads so far");
     }
     done = null;
   }

@@ -16,12 +16,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * An operator's planned change of the leader, which loses no write in any mode. A <em>failback</em> is
- * a switchover to the member that led before a failover.
+ * An operator's planned change of the leader, which loses no write in any mode as long as that leader
+ * answers. A <em>failback</em> is a switchover to the member that led before a failover.
  *
  * <p>It waits until the successor has nearly all of the leader's log. Only then does the router hold
  * the requests of clients, until the successor has the rest and the {@link Orchestrator} replaces the
  * leader. If that takes too long the leader stays, and so it does if this node fails: the hold expires.
+ *
+ * <p>The old leader has to answer the orchestrator's survey within 300 ms. Otherwise the change becomes
+ * a failover, which may lose writes that were acknowledged asynchronously.
  */
 public final class Switchover extends Node {
   private static final Duration INTERVAL = Duration.ofMillis(20);
@@ -40,6 +43,7 @@ public final class Switchover extends Node {
   private Promise<Void> done; // null unless a switchover is under way
   private Route route; // from the router's last answer
   private boolean isHolding; // the router holds the requests of clients
+  private boolean hasAsked; // a HandOver was sent, and cannot be taken back
   private Duration deadline; // of the hold, or of the catch-up before it
   private long lag; // entries that the successor lacked when both had answered
   private final SortedMap<String, Long> standings = new TreeMap<>(); // last index by member
@@ -52,7 +56,7 @@ public final class Switchover extends Node {
 
   /**
    * Makes this member the leader, and completes when clients are directed to it. Fails if
-   * the old leader stays.
+   * that takes too long. The message says whether the change may still happen.
    */
   public Future<Void> to(String member) {
     return begin(promise -> {
@@ -67,6 +71,7 @@ public final class Switchover extends Node {
       done = promise;
       route = new Route(0, "");
       isHolding = false;
+      hasAsked = false;
       deadline = now().plus(PATIENCE);
       lag = Long.MAX_VALUE;
       step();
@@ -112,18 +117,21 @@ public final class Switchover extends Node {
         isHolding = true;
         deadline = now().plus(HOLD);
       } else if (isHolding && lag == 0) {
+        hasAsked = true;
         send(orchestrator, new HandOver(route.epoch(), successor));
       }
     }
   }
 
   private void fail() {
-    String reason = lag == Long.MAX_VALUE
+    String reason = lag == Long.MAX_VALUE || lag == 0
         ? "it or the leader does not answer"
-        : lag == 0
-            ? "the orchestrator did not replace the leader in time"
-            : "it lacks " + lag + " entries of the leader's log";
-    done.fail(successor + " was not promoted: " + reason + "; repair that and try again");
+        : "it lacks " + lag + " entries of the leader's log";
+    done.fail(
+        hasAsked
+            ? "outcome unknown: the orchestrator was asked to promote " + successor
+                + ", and may still do so; look who leads before you try again"
+            : successor + " was not promoted: " + reason + "; repair that and try again");
     done = null;
   }
 

@@ -29,7 +29,7 @@
  *       same epoch.
  * </ul>
  *
- * <p><b>Extensions.</b> {@link Switchover} changes the leader as planned, without loss. A
+ * <p><b>Extensions.</b> {@link Switchover} changes a working leader as planned. A
  * {@link Resolver} re-routes clients by name, like DNS.
  *
  * <p><b>Source.</b> Noach, "MySQL High Availability at GitHub", 2018, for detection, promotion and

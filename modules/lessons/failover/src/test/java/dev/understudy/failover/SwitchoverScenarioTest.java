@@ -91,6 +91,21 @@ class SwitchoverScenarioTest {
   }
 
   @Test
+  @DisplayName("An order that is still in flight is not reported as a leader that stays")
+  void lateOrder() {
+    try (FailoverRun run = new FailoverRun(1, Mode.QUORUM, Fencing.EPOCH)) {
+      Switchover operator = operator(run);
+      run.write(SECOND);
+      Duration late = SECOND.multipliedBy(2);
+      run.cluster().network().latency("operator", "orchestrator", late, late);
+      assertThatThrownBy(() -> run.cluster().await(operator.to("cyrene")))
+          .hasMessageContaining("outcome unknown");
+      run.cluster().runFor(SECOND.multipliedBy(3));
+      assertThat(run.deployment().replica("cyrene").isLeader()).isTrue();
+    }
+  }
+
+  @Test
   @DisplayName("A wrong name is refused with those that are right")
   void unknownSuccessor() {
     try (FailoverRun run = new FailoverRun(1, Mode.QUORUM, Fencing.EPOCH)) {
