@@ -21,7 +21,8 @@ import java.util.TreeMap;
  *
  * <p>It waits until the successor has nearly all of the leader's log. Only then does the router hold
  * the requests of clients, until the successor has the rest and the {@link Orchestrator} replaces the
- * leader. If that takes too long the leader stays, and so it does if this node fails: the hold expires.
+ * leader. If that takes too long or this node fails, the hold expires. The leader then stays, unless
+ * the orchestrator was already asked to replace it.
  *
  * <p>The old leader has to answer the orchestrator's survey within 300 ms. Otherwise the change becomes
  * a failover, which may lose writes that were acknowledged asynchronously.
