@@ -1,8 +1,10 @@
 package dev.understudy.notebook.site;
 
 import dev.understudy.notebook.Notebook;
+import dev.understudy.notebook.NotebookException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,17 +29,20 @@ record Course(Path root) {
 
   /** The paths of the files in the project, separated by '/' and sorted by folder. */
   List<String> files() {
-    return Stream.of("notebooks", "exercises", "docs").flatMap(this::filesIn).toList();
+    return Stream.of("notebooks", "exercises", "docs")
+        .flatMap(folder -> filesIn(folder, PAGES))
+        .toList();
   }
 
-  private Stream<String> filesIn(String folder) {
+  /** The paths of the files in a folder that match a pattern. */
+  Stream<String> filesIn(String folder, String pattern) {
     if (!Files.isDirectory(root.resolve(folder))) {
       return Stream.of();
     }
     try (Stream<Path> walk = Files.walk(root.resolve(folder))) {
       List<String> names = walk.filter(Files::isRegularFile)
           .map(file -> root.relativize(file).toString().replace('\\', '/'))
-          .filter(name -> name.matches(PAGES) && !name.equals(NOTES))
+          .filter(name -> name.matches(pattern) && !name.equals(NOTES))
           .sorted()
           .toList();
       return names.stream();
@@ -104,9 +109,12 @@ record Course(Path root) {
         .collect(Collectors.joining("\n"));
   }
 
-  private String text(String file) {
+  /** @throws NotebookException if the file is not in UTF-8 */
+  String text(String file) {
     try {
-      return Files.readString(root.resolve(file)).replace("\r\n", "\n");
+      return Files.readString(root.resolve(file)).replaceFirst("^\uFEFF", "").replace("\r\n", "\n");
+    } catch (CharacterCodingException other) {
+      throw new NotebookException(file + " is not in UTF-8: save it with that encoding", other);
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }

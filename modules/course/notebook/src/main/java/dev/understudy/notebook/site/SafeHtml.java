@@ -2,12 +2,14 @@ package dev.understudy.notebook.site;
 
 import dev.understudy.notebook.CellHtml;
 import dev.understudy.notebook.Notebook;
+import dev.understudy.notebook.NotebookCell;
 import java.util.List;
 import org.commonmark.Extension;
 import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.node.AbstractVisitor;
 import org.commonmark.node.HtmlBlock;
 import org.commonmark.node.Node;
+import org.commonmark.parser.IncludeSourceSpans;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
 import org.jsoup.Jsoup;
@@ -18,6 +20,7 @@ final class SafeHtml {
   private static final List<Extension> EXTENSIONS = List.of(TablesExtension.create());
   private static final Parser PARSER = Parser.builder()
       .extensions(EXTENSIONS)
+      .includeSourceSpans(IncludeSourceSpans.BLOCKS)
       .postProcessor(SafeHtml::withoutComments)
       .build();
   private static final HtmlRenderer RENDERER = HtmlRenderer.builder()
@@ -33,14 +36,29 @@ final class SafeHtml {
   private static final Safelist SHOWN =
       Safelist.relaxed().addProtocols("img", "src", "data").addAttributes(":all", "align");
 
+  private static final CellHtml CELLS =
+      new CellHtml(SafeHtml::ofMarkdown, html -> Jsoup.clean(html, SHOWN));
+
   private SafeHtml() {}
 
   static String ofMarkdown(String text) {
-    return RENDERER.render(PARSER.parse(text));
+    return render(parse(text));
+  }
+
+  static Node parse(String markdown) {
+    return PARSER.parse(markdown);
+  }
+
+  static String render(Node markdown) {
+    return RENDERER.render(markdown);
   }
 
   static String ofNotebook(Notebook notebook) {
-    return new CellHtml(SafeHtml::ofMarkdown, html -> Jsoup.clean(html, SHOWN)).of(notebook);
+    return CELLS.of(notebook);
+  }
+
+  static String ofOutputs(NotebookCell cell) {
+    return CELLS.ofOutputs(cell);
   }
 
   private static Node withoutComments(Node document) {

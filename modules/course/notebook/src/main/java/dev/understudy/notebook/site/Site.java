@@ -73,7 +73,7 @@ public final class Site {
     }
     pages.add(search);
     links = new Links(course.root(), pages, attached.keySet());
-    notebooks.forEach(notebook -> Slides.add(course, notebook.file(), links, files));
+    Slides.add(course, notebooks, links, files);
   }
 
   /**

@@ -1,16 +1,19 @@
 package dev.understudy.notebook.site;
 
-import dev.understudy.notebook.Notebook;
-import dev.understudy.notebook.NotebookCell;
 import dev.understudy.notebook.NotebookException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import org.jsoup.nodes.Element;
 import org.jsoup.nodes.Entities;
 
 /** The page with the slides of a notebook. Without reveal.js they follow each other as a document. */
 final class Slides {
   private static final String FOLDER = "slides/";
+  private static final String SOURCES = "notebooks/slides/";
   private static final String REVEAL = FOLDER + "reveal/";
 
   /** The speaker view of reveal.js writes a script into a window that inherits this policy. */
@@ -37,42 +40,63 @@ final class Slides {
 
   private Slides() {}
 
-  /** Adds the slides of this notebook to the files of a site, if it has any. */
-  static void add(Course course, String file, Links links, Map<String, byte[]> files) {
-    Page page = Page.read(course, file);
-    List<NotebookCell> cells = Notebook.read(course.root().resolve(file)).cells().stream()
-        .filter(cell -> cell.isCode() || cell.isMarkdown())
-        .toList();
-    String title = Entities.escape(page.title());
-    Questions.ask(page, course);
-    links.complete(page);
-    page.body().select(".picture > input").remove();
-    page.body().select(".picture").unwrap();
-    page.body().select("[id]").removeAttr("id");
-    List<Slide> slides;
-    try {
-      slides = Deck.of(cells, page);
-    } catch (NotebookException wrong) {
-      throw new NotebookException(file + ": " + wrong.getMessage(), wrong);
+  /** Adds a deck to the files of a site for each notebook that has slides. */
+  static void add(Course course, List<Page> notebooks, Links links, Map<String, byte[]> files) {
+    Map<String, String> sources =
+        sources(course, notebooks.stream().map(Page::file).toList());
+    for (Page notebook : notebooks) {
+      String file = notebook.file();
+      List<Slide> slides = sources.containsKey(file)
+          ? MarkdownDeck.of(course, sources.get(file), file, links)
+          : CellDeck.of(course, file, links);
+      if (!slides.isEmpty()) {
+        String html = html(notebook.title(), slides, files.containsKey(REVEAL + "reveal.js"));
+        files.put(
+            notebook.target().replaceFirst("notebooks/", FOLDER),
+            html.getBytes(StandardCharsets.UTF_8));
+      }
     }
-    if (slides.isEmpty()) {
-      return;
+  }
+
+  /** By notebook. The name of a deck is that of its notebook, or its part before a hyphen. */
+  private static Map<String, String> sources(Course course, List<String> notebooks) {
+    Map<String, String> sources = new HashMap<>();
+    for (String deck : course.filesIn(SOURCES, SOURCES + "(?!README|\\.)[^/]+\\.md").toList()) {
+      String name = deck.substring(SOURCES.length(), deck.lastIndexOf('.'));
+      String file = Pattern.quote(name) + "(-[^/#]*)?\\.ipynb";
+      String text = course.text(deck);
+      List<String> owners = new ArrayList<>(
+          notebooks.stream().filter(it -> it.matches("notebooks/" + file)).toList());
+      if (owners.isEmpty() && Pattern.compile("/" + file).matcher(text).find()) {
+        continue; // its notebook was taken out of the course
+      }
+      if (owners.size() > 1) {
+        owners.removeIf(it -> !text.contains(it.replaceFirst("notebooks", "")));
+      }
+      if (owners.size() != 1 || sources.put(owners.get(0), deck) != null) {
+        throw new NotebookException(deck + " must be the only deck of exactly one notebook:"
+            + " give it the name of that notebook, with .md in place of .ipynb");
+      }
     }
+    return sources;
+  }
+
+  private static String html(String title, List<Slide> slides, boolean hasReveal) {
+    Element body = Page.of("", "").body();
     double total = slides.stream().mapToDouble(Slide::minutes).sum();
     double begin = 0;
-    page.body().empty();
     for (Slide slide : slides) {
-      double minutes = slide.minutes();
-      page.body().appendChild(slide.html(begin, total));
-      begin += minutes;
+      body.appendChild(slide.html(begin, total));
+      begin += slide.minutes();
     }
-    String html = DOCUMENT.formatted(
-        title,
+    body.select(".picture > input").remove();
+    body.select(".picture").unwrap();
+    body.select("[id]").removeAttr("id");
+    return DOCUMENT.formatted(
+        Entities.escape(title),
         Site.resource("slides.css"),
-        page.body().html(),
-        files.containsKey(REVEAL + "reveal.js") ? SCRIPTS : "",
+        body.html(),
+        hasReveal ? SCRIPTS : "",
         Site.resource("slides.js"));
-    files.put(
-        page.target().replaceFirst("notebooks/", FOLDER), html.getBytes(StandardCharsets.UTF_8));
   }
 }

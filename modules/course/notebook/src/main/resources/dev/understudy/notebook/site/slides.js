@@ -1,64 +1,114 @@
-// Makes each slide's text as large as fits, and hands the slides to reveal.js if the site has it.
-const SIZES = Array.from({ length: 21 }, (_, i) => 34 - i); // pixels, on a slide of 1280 x 720
-const TALL = 250000, WIDE = 800; // the area and the width of a picture that needs room
-const FLAT = 230, LONG = 130; // the height of a picture that needs little; the characters of a long output
+// Lays out each slide on 1280 x 720 pixels, and hands the slides to reveal.js if the site has it.
+const COLUMNS = [560, 480, 0, 408, 330]; // widths of the text next to a picture; with 0 it stands above
+const ENOUGH = 2, MAX_SCALE = 2.6; // how much a picture should be enlarged, and may be
+const STEP = 70; // the height of the band of a picture that appears at once
 
-function overflows(slide) {
-  return [...slide.querySelectorAll('.stage, .said, .shown, pre')]
-    .some(box => box.scrollHeight > box.clientHeight + 1 || box.scrollWidth > box.clientWidth + 1);
+function create(tag, className = '') {
+  return Object.assign(document.createElement(tag), { className });
 }
 
-function fit(slide, property, sizes) {
-  return sizes.some(size => {
-    slide.style.setProperty(property, size + 'px');
-    return !overflows(slide);
-  });
-}
-
-function arrange(slide) {
-  const pictures = [...slide.querySelectorAll('.shown img')], parts = slide.querySelector('.parts');
-  const large = pictures.filter(picture => picture.naturalWidth * picture.naturalHeight > TALL);
-  if (parts && pictures.length === 1 && pictures[0].naturalWidth >= WIDE) {
-    parts.replaceWith(...parts.querySelectorAll(':scope > * > *'));
-    slide.querySelector('.said').append(...slide.querySelectorAll('.finding'));
-    slide.classList.add('pictured');
-  } else if (large.length === 1 && (parts || slide.querySelector('.shown pre')?.textContent.length > LONG)) {
-    large[0].classList.add('main');
-    slide.classList.add('tall');
-  } else if (!parts && pictures[0]?.naturalHeight < FLAT) {
-    slide.classList.add('flat');
+/** The number of dark pixels in each row of a picture, and the box around them. Pale rules are no ink. */
+function inkOf(image) {
+  const { naturalWidth: width, naturalHeight: height } = image, canvas = new OffscreenCanvas(width, height).getContext('2d');
+  canvas.drawImage(image, 0, 0, width, height);
+  const { data } = canvas.getImageData(0, 0, width, height), rows = new Array(height).fill(0);
+  let left = width, right = 0;
+  for (let i = 0; i < width * height; i++) {
+    if (data[4 * i + 3] && Math.min(data[4 * i], data[4 * i + 1], data[4 * i + 2]) < 190) {
+      rows[Math.floor(i / width)]++;
+      left = Math.min(left, i % width);
+      right = Math.max(right, i % width);
+    }
   }
-  if (slide.matches('.tall, .flat')) {
-    slide.classList.remove('pictured');
-    slide.querySelector('.shown').append(...slide.querySelectorAll('.finding'));
-  }
-  slide.style.setProperty('--height', (pictures[0]?.naturalHeight ?? 0) + 'px');
-  slide.querySelectorAll('details.answer').forEach((answer, i) => {
-    const fragment = Object.assign(document.createElement('div'), { className: 'answer fragment' });
-    fragment.dataset.fragmentIndex = i;
-    fragment.append(...[...answer.children].slice(1));
-    answer.replaceWith(fragment);
-  });
-  slide.querySelector('.finding')?.classList.add('fragment');
-  slide.querySelector('.finding')?.setAttribute('data-fragment-index', 99);
+  const top = rows.findIndex(dark => dark), bottom = rows.findLastIndex(dark => dark);
+  return { rows, box: top < 0 ? [0, 0, width, height] : [left - 3, top - 3, right - left + 7, bottom - top + 7] };
 }
 
-/** Takes the first size that fits with the answer, and the first that fits before it. False if none does. */
-function layOut(slide, sizes) {
+/** Drops the heading of an SVG, crops it to its ink, and gives the size of its smallest label. It never enters the page's DOM. */
+async function crop(image) {
+  const bytes = Uint8Array.from(atob(image.src.split(',')[1]), c => c.charCodeAt(0));
+  const svg = new DOMParser().parseFromString(new TextDecoder().decode(bytes), 'image/svg+xml').documentElement;
+  const { width, height, viewBox } = svg, texts = [...svg.querySelectorAll('text')].filter(text => text.textContent.trim());
+  if (viewBox.baseVal.x || viewBox.baseVal.y || Math.abs(viewBox.baseVal.width - width.baseVal.value) > 1 || !height.baseVal.value) return undefined;
+  const show = () => {
+    image.src = 'data:image/svg+xml,' + encodeURIComponent(new XMLSerializer().serializeToString(svg));
+    return image.decode();
+  };
+  if (texts[0]?.textContent === svg.querySelector('title')?.textContent) texts.shift()?.remove();
+  if (svg.getAttribute('font-family') === 'sans-serif') svg.setAttribute('font-family', getComputedStyle(image).fontFamily);
+  await show();
+  const { box } = inkOf(image);
+  Object.entries({ viewBox: box.join(' '), width: box[2], height: box[3] }).forEach(entry => svg.setAttribute(...entry));
+  await show();
+  return Math.min(...texts.map(text => parseFloat(text.closest('[font-size]')?.getAttribute('font-size') ?? 16)));
+}
+
+/** Covers a picture below its head. Each cover begins at a row with little ink, so that it cuts no label. */
+function cover(image) {
+  const { rows } = inkOf(image), steps = Math.max(2, Math.round(rows.length / STEP)), band = rows.length / steps;
+  for (let step = 1; step < steps; step++) {
+    const from = Math.round((step - 0.4) * band), near = rows.slice(from, from + 0.8 * band);
+    const sheet = image.parentNode.appendChild(create('div', 'cover fragment custom'));
+    sheet.style.top = 100 * (from + near.indexOf(Math.min(...near))) / rows.length + '%';
+  }
+}
+
+function fits(slide) {
+  const stage = slide.querySelector('.stage');
+  return slide.querySelector('.said').offsetHeight <= stage.clientHeight + 1 && !(slide.querySelector('figure')?.clientHeight < 200)
+    && [stage, ...stage.querySelectorAll('.said, pre')].every(box => box.scrollWidth <= box.clientWidth + 1);
+}
+
+/** Puts the text where it fits and leaves the picture large. Gives the picture's scale. */
+function place(slide, image) {
+  const stage = slide.querySelector('.stage'), figure = image.closest('figure');
+  const scaleWith = column => {
+    stage.classList.toggle('beside', column > 0);
+    stage.style.setProperty('--column', column + 'px');
+    return Math.min(figure.clientWidth / image.naturalWidth, figure.clientHeight / image.naturalHeight, MAX_SCALE);
+  };
+  const marks = COLUMNS.map(column => Math.min(scaleWith(column), ENOUGH) * (fits(slide) ? 1 : 0.01));
+  const scale = scaleWith(COLUMNS[marks.indexOf(Math.max(...marks))]);
+  Object.assign(image.parentNode.style, { width: scale * image.naturalWidth + 'px', height: scale * image.naturalHeight + 'px' });
+  return scale;
+}
+
+/** Gives the zoom of the text, which is 1 if it fits, and the size of the picture's smallest label in pixels. */
+async function layOut(slide) {
   document.body.classList.add('presented');
-  arrange(slide);
-  const fits = fit(slide, '--size', sizes);
-  const asks = !!slide.querySelector('.answer') && !!slide.querySelector('.set-up > *, .answer img');
-  slide.classList.toggle('asks', asks);
-  return (!asks || fit(slide, '--asking', sizes)) && fits;
+  for (const answer of slide.querySelectorAll('details.answer')) {
+    const parts = [...answer.children].slice(1);
+    if (answer.querySelector('.fragment, figure')) answer.replaceWith(...parts);
+    else {
+      answer.firstElementChild.remove();
+      answer.before(create('div', 'fragment'));
+      answer.previousSibling.append(...answer.childNodes);
+      answer.remove();
+    }
+  }
+  const images = slide.querySelectorAll('figure img'), image = images.length === 1 ? images[0] : undefined;
+  let label;
+  if (image) {
+    slide.querySelector('.stage').prepend(image.parentNode);
+    image.parentNode.appendChild(create('div')).append(image);
+    if (image.src.startsWith('data:image/svg+xml;base64')) label = await crop(image).catch(() => undefined);
+    if (image.matches('.steps')) cover(image);
+  } else {
+    slide.querySelectorAll('figure').forEach(figure => figure.replaceWith(...figure.children));
+  }
+  for (let zoom = 1; ; zoom -= 0.05) {
+    slide.style.setProperty('--zoom', zoom);
+    const scale = image && place(slide, image);
+    if (fits(slide) || zoom < 0.3) return { zoom, label: label * scale };
+  }
 }
 
-function present() {
-  document.querySelectorAll('section').forEach(slide => layOut(slide, SIZES));
-  const style = Object.assign(document.createElement('link'), { rel: 'stylesheet', href: 'reveal/reveal.css' });
+async function present() {
+  for (const slide of document.querySelectorAll('section')) await layOut(slide);
+  const style = Object.assign(create('link'), { rel: 'stylesheet', href: 'reveal/reveal.css' });
   style.onload = () => Reveal.initialize({
     width: 1280, height: 720, margin: 0, center: false, display: 'flex', transition: 'none', hash: true,
-    slideNumber: 'c/t', controls: false, plugins: [RevealNotes], scrollActivationWidth: null,
+    slideNumber: 'c/t', controls: false, plugins: [RevealNotes], scrollActivationWidth: null, pdfSeparateFragments: false,
   }).then(() => Reveal.addKeyBinding({ keyCode: 84, key: 'T', description: 'Notes next to the slide' },
     () => Reveal.configure({ showNotes: !Reveal.getConfig().showNotes })));
   document.head.prepend(style);

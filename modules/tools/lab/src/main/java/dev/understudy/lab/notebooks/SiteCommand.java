@@ -88,7 +88,7 @@ public final class SiteCommand implements Callable<Integer> {
         attached.putAll(javadoc());
       }
       List<Path> notebooks = filesIn(project.notebooks(), ".*\\.ipynb");
-      if (hasSlides(notebooks)) {
+      if (Files.isDirectory(project.notebooks().resolve("slides")) || hasSlideTypes(notebooks)) {
         attached.putAll(RevealJs.files(project.privateFolder("slides"), console::tell));
       }
       if (hasMission(notebooks)) {
@@ -136,7 +136,7 @@ public final class SiteCommand implements Callable<Integer> {
     return html.toString();
   }
 
-  private static boolean hasSlides(List<Path> notebooks) throws IOException {
+  private static boolean hasSlideTypes(List<Path> notebooks) throws IOException {
     for (Path notebook : notebooks) {
       if (new String(Files.readAllBytes(notebook), UTF_8).contains("\"slide_type\"")) {
         return true;

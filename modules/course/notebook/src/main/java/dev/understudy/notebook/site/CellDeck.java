@@ -1,0 +1,73 @@
+package dev.understudy.notebook.site;
+
+import dev.understudy.notebook.Notebook;
+import dev.understudy.notebook.NotebookCell;
+import dev.understudy.notebook.NotebookException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jsoup.nodes.Element;
+import org.jsoup.select.Elements;
+
+/** The deck of a notebook that has no source for one: its cells, by Jupyter's slide types. */
+final class CellDeck {
+  private static final String TAG = "slide:";
+
+  private CellDeck() {}
+
+  /** Empty if no cell begins a slide. */
+  static List<Slide> of(Course course, String file, Links links) {
+    List<NotebookCell> cells = Notebook.read(course.root().resolve(file)).cells().stream()
+        .filter(cell -> cell.isCode() || cell.isMarkdown())
+        .toList();
+    List<Slide> slides = new ArrayList<>();
+    if (cells.stream().noneMatch(cell -> cell.slideType().endsWith("slide"))) {
+      return slides;
+    }
+    Page page = Page.read(course, file);
+    Questions.ask(page, course);
+    links.complete(page);
+    List<Element> html = page.body().children();
+    for (int i = 0; i < cells.size(); i++) {
+      NotebookCell cell = cells.get(i);
+      String type = cell.slideType();
+      if (type.equals("skip")) {
+        continue;
+      }
+      if (type.endsWith("slide") || slides.isEmpty()) {
+        slides.add(new Slide());
+      }
+      Slide slide = slides.get(slides.size() - 1);
+      Elements blocks = cell.isCode() ? ofCode(file, cell, html.get(i)) : html.get(i).children();
+      switch (type) {
+        case "notes" -> blocks.forEach(slide::note);
+        case "fragment" ->
+          slide.show(new Element("div").addClass(Slide.LATER).appendChildren(blocks));
+        default -> blocks.forEach(slide::show);
+      }
+    }
+    return slides;
+  }
+
+  /** The code that the tags choose, or all of it; then the outputs, or a question's answer. */
+  private static Elements ofCode(String file, NotebookCell cell, Element html) {
+    List<String> names = cell.tags().stream()
+        .filter(tag -> tag.startsWith(TAG))
+        .map(tag -> tag.substring(TAG.length()))
+        .toList();
+    NamedCode code = new NamedCode(cell.source());
+    for (String name : names) {
+      if (!code.names().contains(name)) {
+        throw new NotebookException(file + ": the tag " + TAG + name + " of cell " + cell.number()
+            + " names no class or method of that cell. "
+            + (code.names().isEmpty()
+                ? "Remove it."
+                : "Choose from " + TAG + String.join(", " + TAG, code.names()) + "."));
+      }
+    }
+    if (!names.isEmpty()) {
+      html.select(".source").html(NamedCode.html(code.of(names)).outerHtml());
+    }
+    html.select(".question > details").addClass("answer");
+    return html.select("> .source, > .output, details.answer");
+  }
+}

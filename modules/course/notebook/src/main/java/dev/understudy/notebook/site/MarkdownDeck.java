@@ -1,0 +1,166 @@
+package dev.understudy.notebook.site;
+
+import dev.understudy.notebook.Notebook;
+import dev.understudy.notebook.NotebookException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.commonmark.node.FencedCodeBlock;
+import org.commonmark.node.Node;
+import org.jsoup.nodes.Element;
+import org.jsoup.nodes.TextNode;
+
+/** A deck that is written in {@code notebooks/slides}. The guide for instructors has the format. */
+final class MarkdownDeck {
+  private static final Pattern NOTE =
+      Pattern.compile("Notes?:\\s*(?:(\\d{1,3}(?:[.,]\\d+)?) ?min\\w*\\.?\\s*)?");
+  private static final String STORED = "a[href~=\\.ipynb#.*/]";
+
+  private final Course course;
+  private final String notebook;
+  private final Links links;
+  private final Map<Path, Notebook> notebooks = new HashMap<>();
+  private final List<Slide> slides = new ArrayList<>();
+  private Part part = Part.TITLE;
+
+  /** Where in its slide the next block stands. */
+  private enum Part {
+    TITLE,
+    AT_ONCE,
+    LATER,
+    NOTES
+  }
+
+  private MarkdownDeck(Course course, String notebook, Links links) {
+    this.course = course;
+    this.notebook = notebook;
+    this.links = links;
+  }
+
+  /** @throws NotebookException with the file and line of the first mistake */
+  static List<Slide> of(Course course, String file, String notebook, Links links) {
+    MarkdownDeck deck = new MarkdownDeck(course, notebook, links);
+    Node document = SafeHtml.parse(course.text(file));
+    for (Node block = document.getFirstChild(); block != null; block = block.getNext()) {
+      try {
+        if (block instanceof FencedCodeBlock code && code.getClosingFenceLength() == null) {
+          throw new NotebookException("this code never ends: close it with a line ```");
+        }
+        Page.of(notebook, SafeHtml.render(block)).body().children().forEach(deck::add);
+      } catch (NotebookException wrong) {
+        int line = block.getSourceSpans().get(0).getLineIndex() + 1;
+        throw new NotebookException(file + ":" + line + ": " + wrong.getMessage(), wrong);
+      }
+    }
+    return deck.slides;
+  }
+
+  private void add(Element block) {
+    if (block.is("hr")) {
+      part = Part.TITLE;
+    } else if (part == Part.TITLE) {
+      if (!block.is("h1, h2, h3")) {
+        throw new NotebookException("a slide begins with its title: write \"## \" before it");
+      }
+      slides.add(new Slide());
+      slide().show(linked(block));
+      part = Part.AT_ONCE;
+    } else if (block.is("h1, h2")) {
+      throw new NotebookException(
+          "this is a second title on its slide: separate slides by --- between empty lines");
+    } else if (part == Part.NOTES || beginsNotes(block)) {
+      part = Part.NOTES;
+      slide().note(linked(block));
+    } else {
+      show(block.select(STORED).isEmpty() ? linked(block) : stored(block));
+    }
+  }
+
+  /** Takes the minutes out of the paragraph that begins with "Note:". */
+  private boolean beginsNotes(Element block) {
+    if (!block.is("p") || block.childNodeSize() == 0 || !(block.childNode(0) instanceof TextNode text)) {
+      return false;
+    }
+    Matcher note = NOTE.matcher(text.getWholeText());
+    if (!note.lookingAt()) {
+      if (block.wholeText().contains("\nNote:")) {
+        throw new NotebookException("the room would see this note: put an empty line before it");
+      }
+      return false;
+    }
+    if (note.group(1) != null) {
+      slide().takes(Double.parseDouble(note.group(1).replace(',', '.')));
+    }
+    text.text(text.getWholeText().substring(note.end()));
+    return true;
+  }
+
+  private void show(Element block) {
+    Element image = block.selectFirst("img");
+    if (image != null && !block.hasText()) {
+      Element figure = new Element("figure").appendChildren(block.select("img"));
+      if (!image.hasClass("steps")) {
+        slide().showAtOnce(figure);
+        return;
+      }
+      slide().show(figure);
+      part = Part.LATER;
+      return;
+    }
+    boolean comesInSteps = !block.select("ol:root > li, table.stored tbody > tr")
+        .addClass(Slide.LATER)
+        .isEmpty();
+    boolean asks = block.is("p:has(> strong:first-child):matches(^Predict\\b)");
+    slide().show(part == Part.LATER && !comesInSteps ? block.addClass(Slide.LATER) : block);
+    if (asks) {
+      block.addClass("predict");
+      slide().beginAnswer();
+    }
+    part = asks || comesInSteps ? Part.LATER : part;
+  }
+
+  private Element stored(Element block) {
+    Element link = block.selectFirst(STORED);
+    if (!block.is("p") || block.childNodeSize() > 1) {
+      throw new NotebookException(
+          "a link to stored output needs a paragraph of its own: put empty lines around it");
+    }
+    String[] target = URLDecoder.decode(link.attr("href").replace("+", "%2B"), StandardCharsets.UTF_8)
+        .split("#", 2);
+    String file = "notebooks/" + target[0].replaceFirst("^\\.\\./", "");
+    if (course.filesIn("notebooks", Pattern.quote(file)).findAny().isEmpty()) {
+      throw new NotebookException("there is no notebook " + target[0] + ": this deck's own is "
+          + notebook.replaceFirst("notebooks", ".."));
+    }
+    Notebook source = notebooks.computeIfAbsent(course.root().resolve(file), Notebook::read);
+    Element excerpt = Excerpt.of(source, target[1]).addClass("stored");
+    return excerpt.is("img") ? excerpt.attr("alt", link.text()) : excerpt;
+  }
+
+  /** Links count from the notebook's folder, which is above that of the deck. */
+  private Element linked(Element block) {
+    Page page = Page.of(notebook, "");
+    page.body().appendChild(block);
+    List<String> pictures = block.select("img").eachAttr("src");
+    for (Element link : block.select("a[href], img[src]")) {
+      String key = link.is("a") ? "href" : "src";
+      link.attr(key, link.attr(key).replaceFirst("^(?!\\w+:)", "slides/"));
+    }
+    links.complete(page);
+    if (block.select("img").size() < pictures.size()) {
+      throw new NotebookException("cannot show " + String.join(" or ", pictures)
+          + ": expected an SVG, PNG, JPEG or GIF file of the course, by its path from the deck");
+    }
+    return block;
+  }
+
+  private Slide slide() {
+    return slides.get(slides.size() - 1);
+  }
+}
