@@ -15,38 +15,77 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The slides of this course, laid out by their own script. That needs no reveal.js. */
 @Tag("browser")
-@Timeout(600)
+@Timeout(900)
 class SlidesBrowserTest {
   private static final Path ROOT = Path.of("../../..").toAbsolutePath().normalize();
 
-  /** The numbers of the slides that do not fit, before or after their answer. */
-  private static final String TOO_FULL = """
-      [...document.querySelectorAll('section')].flatMap((slide, i) => {
-        document.querySelector('.slides').replaceChildren(slide);
-        return layOut(slide, [20]) ? [] : [i + 1];
-      }).join(' ')
+  /** A sentence for each slide that is too full or has small labels. */
+  private static final String FAULTS = """
+      (async () => {
+        const faults = [];
+        for (const slide of document.querySelectorAll('section')) {
+          document.querySelector('.slides').replaceChildren(slide);
+          await Promise.all([...slide.querySelectorAll('img')].map(image => image.decode()));
+          const { zoom, label } = await layOut(slide), title = slide.querySelector('.title');
+          if (zoom < 1) faults.push(title.textContent + ' is too full.');
+          if (title.matches('h2') && title.clientHeight > 70) faults.push(title.textContent + ' is too long.');
+          if (slide.querySelector('img') && !(label >= 18)) faults.push(title.textContent + ' has labels of ' + label + ' px.');
+          if (slide.querySelector('.steps') && !slide.querySelector('.cover')) faults.push(title.textContent + ' has no steps.');
+        }
+        return faults.join(' ');
+      })()
       """;
 
-  @Test
-  @DisplayName("Every slide fits 1280 x 720 with text of 20 pixels")
-  void slidesFit(@TempDir Path folder) throws Exception {
-    Map<String, Object> tooFull = new TreeMap<>();
+  @TempDir
+  private Path folder;
+
+  private Map<String, Object> faults(Path project) throws Exception {
+    Map<String, Object> faults = new TreeMap<>();
     try (Chromium browser = new Chromium(folder.resolve("browser"))) {
       browser.show(1280, 720, "light");
-      for (Map.Entry<String, byte[]> file : Site.of(ROOT).entrySet()) {
+      for (Map.Entry<String, byte[]> file : Site.of(project).entrySet()) {
         if (file.getKey().startsWith("slides/")) {
           Path deck = folder.resolve(Path.of(file.getKey()).getFileName());
           browser.evaluate("window.isOld = true");
           browser.open(Files.write(deck, file.getValue()).toUri());
           browser.until("!window.isOld && document.readyState === 'complete'");
-          tooFull.put(file.getKey(), browser.evaluate(TOO_FULL));
+          faults.put(file.getKey(), browser.evaluate(FAULTS));
         }
       }
     }
-    assertThat(tooFull)
+    return faults;
+  }
+
+  @Test
+  @DisplayName("Every slide fits 1280 x 720 without shrinking, and no label is below 18 pixels")
+  void slidesFit() throws Exception {
+    assertThat(faults(ROOT))
         .hasSizeGreaterThan(10)
-        .allSatisfy((deck, slides) -> assertThat(slides)
-            .as(deck + ": split the cells of these slides, or make them notes")
+        .allSatisfy((deck, faults) -> assertThat(faults)
+            .as(deck + ", measured in Arial or Liberation Sans; install one if both are missing")
             .isEqualTo(""));
+  }
+
+  @Test
+  @DisplayName("Too much text, a line that is too wide and a small label are each noticed")
+  void faultsAreFound() throws Exception {
+    Path slides = Files.createDirectories(folder.resolve("course/notebooks/slides"));
+    Files.writeString(folder.resolve("course/README.md"), "# Toys\n");
+    Files.writeString(slides.resolveSibling("a.ipynb"), """
+        {"nbformat": 4, "metadata": {"kernelspec": {"language": "java"}}, "cells": []}""");
+    Files.writeString(slides.resolve("small.svg"), """
+        <svg xmlns="http://www.w3.org/2000/svg" width="600" height="600" viewBox="0 0 600 600">
+        <rect width="600" height="600"/><text x="9" y="20" font-size="9" fill="white">a</text></svg>""");
+    Files.writeString(
+        slides.resolve("a.md"),
+        String.join(
+            "\n\n---\n\n",
+            "## Long" + "\n\nText.".repeat(15),
+            "## Wide\n\n    " + "x".repeat(90),
+            "## Small\n\n![x](small.svg)",
+            "## Fine\n\nText."));
+    assertThat(faults(folder.resolve("course")).get("slides/a.html"))
+        .asString()
+        .matches("Long is too full. Wide is too full. Small has labels of [\\d.]+ px.");
   }
 }

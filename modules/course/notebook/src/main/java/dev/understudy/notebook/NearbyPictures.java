@@ -10,7 +10,7 @@ import org.commonmark.node.Image;
 import org.commonmark.node.Node;
 import org.commonmark.renderer.html.AttributeProvider;
 
-/** Embeds the PNG images of text cells into the page if they are in the notebook's folder. */
+/** Embeds the PNG and SVG images of text cells into the page if they are in the notebook's folder. */
 final class NearbyPictures implements AttributeProvider {
   private final Path folder;
 
@@ -20,7 +20,7 @@ final class NearbyPictures implements AttributeProvider {
 
   @Override
   public void setAttributes(Node node, String tag, Map<String, String> attributes) {
-    if (node instanceof Image image && image.getDestination().endsWith(".png")) {
+    if (node instanceof Image image && image.getDestination().matches(".*\\.(png|svg)")) {
       attributes.computeIfPresent("src", (name, source) -> inlined(image.getDestination(), source));
     }
   }
@@ -32,8 +32,9 @@ final class NearbyPictures implements AttributeProvider {
   private String inlined(String destination, String otherwise) {
     try {
       Path file = folder.resolve(destination).normalize();
+      String type = destination.endsWith(".svg") ? "data:image/svg+xml" : "data:image/png";
       return file.startsWith(folder) && Files.isRegularFile(file)
-          ? "data:image/png;base64," + Base64.getEncoder().encodeToString(Files.readAllBytes(file))
+          ? type + ";base64," + Base64.getEncoder().encodeToString(Files.readAllBytes(file))
           : otherwise;
     } catch (InvalidPathException | IOException unreadable) {
       return otherwise;

@@ -46,12 +46,16 @@ class PageServerTest {
   void pictures() throws Exception {
     Path notebook = Notebooks.copy("healthy-expected.ipynb", folder);
     Files.write(folder.resolve("near.png"), new byte[] {1, 2, 3});
+    Files.write(folder.resolve("near.svg"), new byte[] {1, 2, 3});
     Files.writeString(
         notebook,
         Files.readString(notebook)
-            .replaceFirst("# Copies", "# Copies ![a](near.png) ![b](../far.png) ![c](none.png)"));
+            .replaceFirst(
+                "# Copies",
+                "# Copies ![a](near.png) ![b](../far.png) ![c](none.png) ![d](near.svg)"));
     assertThat(HtmlPage.of(Notebook.read(notebook)))
         .contains("<img src=\"data:image/png;base64,AQID\" alt=\"a\" />")
+        .contains("<img src=\"data:image/svg+xml;base64,AQID\" alt=\"d\" />")
         .contains("<img src=\"../far.png\" alt=\"b\" />", "<img src=\"none.png\" alt=\"c\" />");
   }
 

@@ -37,7 +37,8 @@ final class CellDeck {
         slides.add(new Slide());
       }
       Slide slide = slides.get(slides.size() - 1);
-      Elements blocks = cell.isCode() ? ofCode(file, cell, html.get(i)) : html.get(i).children();
+      Elements blocks =
+          cell.isCode() ? ofCode(file, cell, html.get(i)) : html.get(i).children();
       switch (type) {
         case "notes" -> blocks.forEach(slide::note);
         case "fragment" ->

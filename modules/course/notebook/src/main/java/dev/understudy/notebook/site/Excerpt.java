@@ -13,8 +13,8 @@ import org.jsoup.select.Elements;
 
 /** The part of a notebook that a slide names after the '#' of a link, such as vote/table/2-4. */
 final class Excerpt {
-  private static final Pattern REFERENCE = Pattern.compile(
-      "([^/]+)/(picture|table|text|code)([1-9]\\d?)?(?:/([^/]*)(?:/([^/]+))?)?");
+  private static final Pattern REFERENCE =
+      Pattern.compile("([^/]+)/(picture|table|text|code)([1-9]\\d?)?(?:/([^/]*)(?:/([^/]+))?)?");
   private static final Pattern RANGE = Pattern.compile("(\\d{1,6})(?:-(\\d{1,6}))?");
 
   private Excerpt() {}
@@ -39,12 +39,14 @@ final class Excerpt {
   }
 
   private static NotebookCell cell(Notebook notebook, String id) {
-    List<NotebookCell> cells = notebook.cells().stream().filter(NotebookCell::isCode).toList();
+    List<NotebookCell> cells =
+        notebook.cells().stream().filter(NotebookCell::isCode).toList();
     return cells.stream()
         .filter(cell -> cell.id().equals(id))
         .findFirst()
-        .orElseThrow(() -> new NotebookException("the notebook has no code cell with the id " + id
-            + ": choose from " + String.join(", ", cells.stream().map(NotebookCell::id).toList())));
+        .orElseThrow(() -> new NotebookException(
+            "the notebook has no code cell with the id " + id + ": choose from "
+                + String.join(", ", cells.stream().map(NotebookCell::id).toList())));
   }
 
   private static Element part(NotebookCell cell, String kind, int number) {
@@ -76,7 +78,9 @@ final class Excerpt {
     int head = all.get(0).select("td").isEmpty() ? 1 : 0;
     Element table = new Element("table");
     table.appendElement("thead").appendChildren(all.subList(0, head));
-    table.appendElement("tbody").appendChildren(choose(all.subList(head, all.size()), rows, "rows"));
+    table
+        .appendElement("tbody")
+        .appendChildren(choose(all.subList(head, all.size()), rows, "rows"));
     for (Element row : table.select("tr")) {
       List<Element> cells = choose(row.children(), columns, "columns");
       row.empty().appendChildren(cells);
@@ -91,8 +95,8 @@ final class Excerpt {
     NamedCode code = new NamedCode(source);
     List<String> names = List.of(choice.split(",", -1));
     if (!code.names().containsAll(names)) {
-      throw new NotebookException("the cell does not declare " + choice
-          + ": give lines, or choose from " + code.names());
+      throw new NotebookException(
+          "the cell does not declare " + choice + ": give lines, or choose from " + code.names());
     }
     return code.of(names);
   }

@@ -15,12 +15,13 @@ import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.Node;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.TextNode;
+import org.jsoup.select.Elements;
 
 /** A deck that is written in {@code notebooks/slides}. The guide for instructors has the format. */
 final class MarkdownDeck {
   private static final Pattern NOTE =
       Pattern.compile("Notes?:\\s*(?:(\\d{1,3}(?:[.,]\\d+)?) ?min\\w*\\.?\\s*)?");
-  private static final String STORED = "a[href~=\\.ipynb#.*/]";
+  private static final String STORED = "a[href~=^[^:]*\\.ipynb#]";
 
   private final Course course;
   private final String notebook;
@@ -84,7 +85,9 @@ final class MarkdownDeck {
 
   /** Takes the minutes out of the paragraph that begins with "Note:". */
   private boolean beginsNotes(Element block) {
-    if (!block.is("p") || block.childNodeSize() == 0 || !(block.childNode(0) instanceof TextNode text)) {
+    if (!block.is("p")
+        || block.childNodeSize() == 0
+        || !(block.childNode(0) instanceof TextNode text)) {
       return false;
     }
     Matcher note = NOTE.matcher(text.getWholeText());
@@ -113,9 +116,8 @@ final class MarkdownDeck {
       part = Part.LATER;
       return;
     }
-    boolean comesInSteps = !block.select("ol:root > li, table.stored tbody > tr")
-        .addClass(Slide.LATER)
-        .isEmpty();
+    Elements steps = block.is("ol") ? block.children() : block.select("table.stored tbody > tr");
+    boolean comesInSteps = !steps.addClass(Slide.LATER).isEmpty();
     boolean asks = block.is("p:has(> strong:first-child):matches(^Predict\\b)");
     slide().show(part == Part.LATER && !comesInSteps ? block.addClass(Slide.LATER) : block);
     if (asks) {
@@ -131,7 +133,8 @@ final class MarkdownDeck {
       throw new NotebookException(
           "a link to stored output needs a paragraph of its own: put empty lines around it");
     }
-    String[] target = URLDecoder.decode(link.attr("href").replace("+", "%2B"), StandardCharsets.UTF_8)
+    String[] target = URLDecoder.decode(
+            link.attr("href").replace("+", "%2B"), StandardCharsets.UTF_8)
         .split("#", 2);
     String file = "notebooks/" + target[0].replaceFirst("^\\.\\./", "");
     if (course.filesIn("notebooks", Pattern.quote(file)).findAny().isEmpty()) {
@@ -155,7 +158,7 @@ final class MarkdownDeck {
     links.complete(page);
     if (block.select("img").size() < pictures.size()) {
       throw new NotebookException("cannot show " + String.join(" or ", pictures)
-          + ": expected an SVG, PNG, JPEG or GIF file of the course, by its path from the deck");
+          + ": expected a file of the course in SVG, PNG, JPEG or GIF, by its path from the deck");
     }
     return block;
   }

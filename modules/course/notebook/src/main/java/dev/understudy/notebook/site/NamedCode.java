@@ -22,7 +22,8 @@ final class NamedCode {
   NamedCode(String source) {
     String outer = "";
     for (String text : source.split("\n\n+", -1)) {
-      List<String> declared = DECLARED.matcher(text).results().map(MatchResult::group).toList();
+      List<String> declared =
+          DECLARED.matcher(text).results().map(MatchResult::group).toList();
       boolean isInside = text.startsWith(" ");
       outer = isInside ? outer : declared.stream().findFirst().orElse("");
       if (!outer.isEmpty()) {

@@ -61,13 +61,14 @@ final class Slides {
   /** By notebook. The name of a deck is that of its notebook, or its part before a hyphen. */
   private static Map<String, String> sources(Course course, List<String> notebooks) {
     Map<String, String> sources = new HashMap<>();
-    for (String deck : course.filesIn(SOURCES, SOURCES + "(?!README|\\.)[^/]+\\.md").toList()) {
+    for (String deck :
+        course.filesIn(SOURCES, SOURCES + "(?!README|\\.)[^/]+\\.md").toList()) {
       String name = deck.substring(SOURCES.length(), deck.lastIndexOf('.'));
-      String file = Pattern.quote(name) + "(-[^/#]*)?\\.ipynb";
+      String file = "/" + Pattern.quote(name) + "(-[^/#]*)?\\.ipynb";
       String text = course.text(deck);
       List<String> owners = new ArrayList<>(
-          notebooks.stream().filter(it -> it.matches("notebooks/" + file)).toList());
-      if (owners.isEmpty() && Pattern.compile("/" + file).matcher(text).find()) {
+          notebooks.stream().filter(it -> it.matches("notebooks" + file)).toList());
+      if (owners.isEmpty() && Pattern.compile(file).matcher(text).find()) {
         continue; // its notebook was taken out of the course
       }
       if (owners.size() > 1) {

@@ -133,20 +133,6 @@ class SiteTest {
     assertThat(pages).allSatisfy((name, page) -> assertSealed(page));
   }
 
-  @Test
-  @DisplayName("Each notebook has about 20 slides, on which each prediction has its answer hidden")
-  void slides() throws IOException {
-    for (String name : expected("notebooks", "(.*)\\.ipynb", "slides/$1.html")) {
-      Document deck = pages.get(name);
-      assertThat(deck).as(name + ": give the cells slide types").isNotNull();
-      assertThat(deck.select("section")).as(name).hasSizeBetween(12, 28);
-      assertThat(deck.select("section:has(.said strong:matches(^(Predict|Question)))"))
-          .as(name)
-          .isNotEmpty()
-          .allMatch(slide -> slide.selectFirst(".answer") != null);
-    }
-  }
-
   private static void assertSealed(Document page) {
     assertThat(page.select("meta[http-equiv=Content-Security-Policy]").attr("content"))
         .startsWith("default-src 'none'; img-src data:; style-src '");

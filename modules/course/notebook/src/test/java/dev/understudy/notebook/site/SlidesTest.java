@@ -43,14 +43,6 @@ class SlidesTest {
     return cell;
   }
 
-  private void tables(String slideType, String... contents) {
-    ArrayNode outputs = code(slideType, "draw()", "").putArray("outputs");
-    for (String content : contents) {
-      ObjectNode output = outputs.addObject().put("output_type", "display_data");
-      output.putObject("data").put("text/html", "<table><tr><td>" + content + "</table>");
-    }
-  }
-
   private Map<String, byte[]> site(Map<String, byte[]> attached) throws IOException {
     notebook.putObject("metadata").putObject("kernelspec").put("language", "java");
     Files.createDirectories(project.resolve("notebooks"));
@@ -68,88 +60,54 @@ class SlidesTest {
   }
 
   @Test
-  @DisplayName("A prediction comes with its set-up and before its answer, and prose is spoken")
-  void prediction() throws IOException {
-    text("slide", "# Votes\n\nGuess at each **Predict**.\n\n> One at most.");
+  @DisplayName("Slide types mean what they do in Jupyter, and no paragraph is left out")
+  void types() throws IOException {
+    text("slide", "## Quorums\n\nTwo majorities overlap.\n\n- Always.");
     code("skip", "import java.util.*;", "");
-    text("slide", "## Asking\n\nEach node asks.\n\n**Predict.** Who wins?");
-    code("fragment", "class Voter {\n  int term;\n}\n\nelect()", "athens", "slide:Voter");
-    text("notes", "It does. (See N09.) `athens` is ahead. Let's go on. " + "On. ".repeat(380));
+    code("", "count()", "three");
+    text("fragment", "So one knows.");
+    text("notes", "Ask why.");
+    text("subslide", "More.");
     Elements slides = slides();
-    assertThat(slides.select(".stage").eachText()).hasSize(2).startsWith("Votes One at most.");
-    assertThat(slides.get(1).select("header, .notes p:not(.minutes)").eachText())
-        .startsWith("Asking", "Each node asks.");
-    assertThat(slides.select(".set-up > *").eachText())
-        .containsExactly("Each node asks.", "class Voter {\n  int term;\n}");
-    assertThat(slides.get(1).select(".said").text()).isEqualTo("Predict. Who wins?");
-    assertThat(slides.select(".answer:not([open]) pre").text()).isEqualTo("athens");
-    assertThat(slides.select(".finding").html())
-        .isEqualTo("It does. <code>athens</code> is ahead.");
-    assertThat(slides.select(".minutes").eachText()).endsWith("4.5 min, until minute 5 of 5");
-    assertThat(slides.text()).doesNotContain("import", "elect()");
+    assertThat(slides.select(".title").eachText()).containsExactly("Quorums");
+    assertThat(slides.select(".stage").eachText())
+        .containsExactly("Two majorities overlap. Always. count() three So one knows.", "More.");
+    assertThat(slides.select(".fragment").eachText()).containsExactly("So one knows.");
+    assertThat(slides.select(".notes p:not(.minutes)").eachText()).containsExactly("Ask why.");
   }
 
   @Test
-  @DisplayName("Rules stay with the prediction about them, and so do all parts of its answer")
-  void together() throws IOException {
-    text("slide", "Two rules:\n\n1. Ask.\n2. Wait.\n\n**Predict.** Who wins?");
-    tables("fragment", "before", "during", "after");
-    assertThat(slides()).hasSize(1);
-    assertThat(slides().select(".set-up").text()).isEqualTo("Two rules: Ask. Wait.");
-    assertThat(slides().select(".answer .parts > div").eachText())
-        .containsExactly("before", "during", "after");
-  }
-
-  @Test
-  @DisplayName("Each output of a series gets its own answer, or its item of the list after it")
-  void series() throws IOException {
+  @DisplayName("The answers to a prediction and to a question are folded")
+  void answers() throws IOException {
     Files.writeString(
         Files.createDirectories(project.resolve("notebooks/questions")).resolve("a.json"),
         "{\"1\": {\"right\": false, \"because\": \"Stale.\"}}");
-    text("notes", "Look. Is it safe? Think.");
-    tables("slide", "a", "b", "c");
-    code("fragment", "Quiz.check(\"a\", 1, \"?\")", "");
-    tables("slide", "d", "e", "f");
-    text("slide", "1. One.\n2. Two.\n3. Three.");
-    assertThat(slides().select(".stage").eachText())
-        .containsExactly(
-            "Is it safe? a Show the answer no. Stale.", "b", "c", "d One.", "e Two.", "f Three.");
+    text("slide", "**Predict.** Who wins?");
+    code("", "elect()", "athens");
+    text("slide", "## Is it safe?");
+    code("", "Quiz.check(\"a\", 1, \"?\")", "");
+    assertThat(slides().select("details.answer:not([open]) > :not(summary)").eachText())
+        .containsExactly("athens", "no", "Stale.");
   }
 
   @Test
-  @DisplayName("Markup in a notebook stays text in the heading, set-up, code, answer and finding")
+  @DisplayName("Markup in a notebook stays text in the title, code, output and notes")
   void markup() throws IOException {
     String tag = "<img src=x title='A. b'>";
-    text("slide", "## A " + tag + "\n\nA " + tag + ".\n\n**Predict.** A " + tag + "?");
+    text("slide", "## A " + tag + "\n\nA " + tag + ".");
     code("fragment", "class A {} // " + tag, tag, "slide:A");
-    text("notes", "A " + tag + ". Here's a " + tag + ".");
-    code("slide", "next()", tag);
+    text("notes", "A " + tag + ".");
     assertThat(slides().select("img")).isEmpty();
-    assertThat(
-            slides().select("header, .set-up > *, .said, .shown pre, .finding").eachText())
-        .hasSize(9)
+    assertThat(slides().select(".title, p:not(.minutes), pre").eachText())
+        .hasSize(5)
         .allSatisfy(shown -> assertThat(shown).contains(tag));
   }
 
   @Test
-  @DisplayName("A slide that is all prose shows it, and cells without a type join it")
-  void plain() throws IOException {
-    text("slide", "## Quorums\n\nTwo majorities overlap.");
-    text("", "Always.");
-    text("fragment", "<script>x()</script>");
-    assertThat(slides().select(".stage").eachText())
-        .containsExactly("Two majorities overlap. Always. Show the answer <script>x()</script>");
-  }
-
-  @Test
-  @DisplayName("Long code goes on over several slides, unless tags choose a part of it")
-  void portions() throws IOException {
-    code("slide", ("int a;\n".repeat(9) + "\n").repeat(3), "");
+  @DisplayName("Tags choose a part of the code")
+  void tags() throws IOException {
     String drive = "class Drive {\n  int b;\n\n  void write() {}\n\n  void sync() {}\n}";
     code("slide", drive, "", "slide:Drive.sync");
-    assertThat(slides())
-        .extracting(slide -> slide.select("pre .keyword").size())
-        .containsExactly(18, 9, 1);
     assertThat(slides().select("pre").last().wholeText()).isEqualTo("// in Drive\nvoid sync() {}");
   }
 

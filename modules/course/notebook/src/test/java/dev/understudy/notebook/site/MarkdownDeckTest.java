@@ -1,0 +1,204 @@
+package dev.understudy.notebook.site;
+
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.understudy.notebook.NotebookException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jsoup.Jsoup;
+import org.jsoup.select.Elements;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MarkdownDeckTest {
+  private static final String NOTEBOOK = """
+      {"nbformat": 4, "metadata": {"kernelspec": {"language": "java"}}, "cells": [
+        {"cell_type": "code", "id": "empty", "metadata": {}, "source": "int a;", "outputs": []},
+        {"cell_type": "code", "id": "vote", "metadata": {"slideshow": {"slide_type": "slide"}},
+         "source": "class Voter {\\n  int term;\\n\\n  void vote() {}\\n}", "outputs": [
+          {"output_type": "stream", "name": "stdout", "text": "one\\n<b>two</b>\\nthree"},
+          {"output_type": "display_data", "data": {"image/svg+xml": "<svg/>"}},
+          {"output_type": "display_data", "data": {"text/html":
+            "<table><tr><th>A<th>B<th>C<tr><td>a1<td>b1<td>c1<tr><td>a2<td>b2<td>c2<tr><td>a3<td>b3<td>c3</table>"}}]}]}
+      """;
+
+  @TempDir
+  private Path project;
+
+  private Path folder;
+
+  @BeforeEach
+  void writeCourse() throws IOException {
+    folder = Files.createDirectories(project.resolve("notebooks/slides"));
+    Files.writeString(project.resolve("README.md"), "# Toys\n\nA course.\n");
+    Files.writeString(project.resolve("notebooks/07-votes.ipynb"), NOTEBOOK);
+    Files.writeString(folder.resolve("idea.svg"), "<svg/>");
+  }
+
+  /** In the source, @ stands for the address of the notebook. */
+  private Elements slides(String source) throws IOException {
+    Files.writeString(folder.resolve("07.md"), source.replace("@", "../07-votes.ipynb#"));
+    return slides();
+  }
+
+  private Elements slides() {
+    return Jsoup.parse(new String(Site.of(project).get("slides/07-votes.html"), UTF_8))
+        .select("section");
+  }
+
+  @Test
+  @DisplayName("The source replaces the slide types, and its notes give the minutes")
+  void notes() throws IOException {
+    Elements slides = slides("""
+        # Votes
+
+        One *each*. <script>x()</script>
+
+        Note: 1.5 min. Ask.
+
+        Then point.
+
+        ---
+
+        ## Why
+
+        ```
+        ---
+        ```
+
+        ---
+        """);
+    assertThat(slides.select(".title").eachText()).containsExactly("Votes", "Why");
+    assertThat(slides.select(".stage").eachText())
+        .containsExactly("One each. <script>x()</script>", "---");
+    assertThat(slides.select(".notes").eachText())
+        .containsExactly(
+            "1.5 min, until minute 2 of 4 Ask. Then point.", "2.0 min, until minute 4 of 4");
+    assertThat(slides.eachAttr("data-timing")).containsExactly("90", "120");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "table            | A B C a1 b1 c1 a2 b2 c2 a3 b3 c3",
+        "table/1,3        | A B C a1 b1 c1 a3 b3 c3",
+        "table/2-3/1,3    | A C a2 c2 a3 c3",
+        "table//2         | B b1 b2 b3",
+        "text/2           | <b>two</b>",
+        "code/2           | int term;",
+        "code/Voter.vote  | // in Voter void vote() {}"
+      })
+  @DisplayName("A link shows the part of a cell that it names")
+  void excerpts(String part, String shown) throws IOException {
+    String text = slides("# T\n\n[x](@vote/" + part + ")").select(".stored").text();
+    assertThat(text.replaceAll("\\s+", " ")).isEqualTo(shown);
+  }
+
+  @Test
+  @DisplayName("What follows a prediction waits, except a picture that does not come in steps")
+  void steps() throws IOException {
+    Elements slides = slides("""
+        # One
+
+        Data.
+
+        **Predict.** Who?
+
+        1. First.
+        2. Second.
+
+        So.
+
+        ![An idea](idea.svg)
+
+        ---
+
+        # Two
+
+        **Predict.** When?
+
+        [A run](@vote/picture/steps)
+
+        Then.
+        """);
+    assertThat(slides.select(".fragment").eachText())
+        .containsExactly("First.", "Second.", "So.", "Then.");
+    assertThat(slides.select(".answer .fragment")).hasSize(4);
+    assertThat(slides.select(".said > figure img[src^=data:]").eachAttr("alt"))
+        .containsExactly("An idea");
+    assertThat(slides.select(".answer img.steps[src^=data:]").eachAttr("alt"))
+        .containsExactly("A run");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "[x](@voet/table)          | choose from empty, vote",
+        "[x](@vote)                | then /picture, /table, /text or /code",
+        "[x](@vote/tabel)          | but got #vote/tabel",
+        "[x](@vote/table2)         | has no table 2, but only 1",
+        "[x](@empty/picture)       | run the notebook and save it",
+        "[x](@vote/table/2-4)      | expected rows from 1 to 3",
+        "[x](@vote/table/3-2)      | expected rows from 1 to 3",
+        "[x](@vote/table//4)       | expected columns from 1 to 3",
+        "[x](@vote/picture/1)      | expected /picture or /picture/steps",
+        "[x](@vote/code/Voter.vot) | choose from [Voter, Voter.vote]",
+        "[x](../7.ipynb#vote/text) | own is ../07-votes.ipynb",
+        "See [x](@vote/table).     | a paragraph of its own",
+        "![x](ideas.svg)           | cannot show ideas.svg",
+        "![x](../../../idea.svg)   | a file of the course",
+        "Text.~---~## Next         | between empty lines",
+        "Text.~Note: 2 min.        | the room would see this note",
+        "```~code~~---~~## Next    | never ends"
+      })
+  @DisplayName("A mistake gets its file, its line, and what to do")
+  void mistakes(String lines, String advice) {
+    assertThatThrownBy(() -> slides("# T\n\n<!-- later -->\n\n" + lines.replace('~', '\n')))
+        .isInstanceOf(NotebookException.class)
+        .hasMessageStartingWith("notebooks/slides/07.md:5: ")
+        .hasMessageContaining(advice);
+  }
+
+  @Test
+  @DisplayName("A slide without a title is refused")
+  void untitled() {
+    assertThatThrownBy(() -> slides("# T\n\n---\n\nText."))
+        .hasMessageStartingWith("notebooks/slides/07.md:5: a slide begins with its title");
+  }
+
+  @Test
+  @DisplayName("A byte order mark and other line ends change nothing; another encoding is named")
+  void saved() throws IOException {
+    String source = "# Größe\n\nText.\n\nNote: 1 min. Ask.\n\n---\n\n## Two\n";
+    String plain = slides(source).outerHtml();
+    assertThat(slides("\uFEFF" + source.replace("\n", "\r\n")).outerHtml()).isEqualTo(plain);
+    Files.writeString(folder.resolve("07.md"), source, UTF_16);
+    assertThatThrownBy(this::slides).hasMessageContaining("slides/07.md is not in UTF-8");
+  }
+
+  @Test
+  @DisplayName("A deck stays with its notebook when that is copied, and goes when it is removed")
+  void owner() throws IOException {
+    Files.writeString(project.resolve("notebooks/07-mine.ipynb"), NOTEBOOK);
+    assertThat(slides("# Ours\n\n[x](@vote/text)").select(".title").text()).isEqualTo("Ours");
+    assertThat(new String(Site.of(project).get("slides/07-mine.html"), UTF_8))
+        .doesNotContain("Ours");
+    Files.delete(project.resolve("notebooks/07-votes.ipynb"));
+    assertThatThrownBy(() -> Site.of(project)).hasMessageEndingWith("own is ../07-mine.ipynb");
+    Files.delete(project.resolve("notebooks/07-mine.ipynb"));
+    assertThat(Site.of(project).keySet()).noneMatch(file -> file.startsWith("slides/"));
+    Files.writeString(folder.resolve("7.md"), "# Lost");
+    assertThatThrownBy(() -> Site.of(project))
+        .hasMessageContaining("slides/7.md must be the only deck of exactly one notebook");
+  }
+}
