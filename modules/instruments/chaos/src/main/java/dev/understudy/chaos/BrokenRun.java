@@ -26,7 +26,7 @@ record BrokenRun(
   private static final int EVENTS_BEFORE_FAULT = 6;
   private static final int EVENTS_OF_A_PART = 30;
   private static final int MOST_WIDTH = 900;
-  private static final int WIDTH_OF_LANE = 130; // in pixels; narrow enough for a phone
+  private static final int WIDTH_OF_LANE = 160; // in pixels; narrow enough for a phone
 
   /** Plays a story; empty if it keeps its promise. */
   static Optional<BrokenRun> ofStory(long seed, String promise, Predicate<Cluster> story) {

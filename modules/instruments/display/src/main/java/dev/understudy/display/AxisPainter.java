@@ -8,7 +8,7 @@ import java.util.SortedSet;
 
 /** Draws the time axis: labels at the left edge, and a torn strip where time was skipped. */
 final class AxisPainter {
-  private static final double LEAST_DISTANCE = 13;
+  private static final double LEAST_DISTANCE = Labels.SIZE;
   private final Stage stage;
 
   AxisPainter(Stage stage) {
@@ -17,7 +17,7 @@ final class AxisPainter {
 
   /** The maximum width of the labels for these moments; the last one has the most digits. */
   static double width(SortedSet<Long> moments) {
-    return Text.width(label(moments.last(), isInSeconds(moments)), 10);
+    return Labels.width(label(moments.last(), isInSeconds(moments)));
   }
 
   private static boolean isInSeconds(Set<Long> moments) {
@@ -39,7 +39,7 @@ final class AxisPainter {
     for (Map.Entry<Long, Double> moment : stage.time().moments().entrySet()) {
       double y = moment.getValue();
       if (y - last >= LEAST_DISTANCE) {
-        svg.text(x - 6, y + 3.5, label(moment.getKey(), seconds));
+        svg.text(x - 6, y + 5, label(moment.getKey(), seconds));
         last = y;
       }
     }
@@ -58,14 +58,17 @@ final class AxisPainter {
     double right = stage.layout().lastX() + 40;
     for (Break gap : stage.time().breaks()) {
       paintBreak(stage.svg(), left, right, gap.y());
+      if (!gap.isLabelled()) {
+        continue;
+      }
       boolean isIdle = gap.folded().isEmpty()
           && stage.scene().outside().notDrawn().isEmpty()
           && stage.scene().messages().stream()
               .noneMatch(m -> stage.y(m.sent()) < gap.y() && gap.y() < stage.y(m.end()));
       String idle = Text.duration(gap.nanos()) + (isIdle ? " idle" : "");
       String all = gap.folded().isEmpty() ? idle : idle + "  ·  " + gap.folded();
-      String text = Text.cut(all, 10, stage.layout().width() - 60);
-      double width = Text.width(text, 10) + 20;
+      String text = Labels.cut(all, stage.layout().width() - 60);
+      double width = Labels.width(text) + 16;
       double middle = Math.max(stage.layout().middle(), width / 2 + 8);
       Area pill = Area.upright(middle - width / 2, gap.y() - 9, width, 18);
       stage
@@ -81,7 +84,7 @@ final class AxisPainter {
               "#ffffff",
               "stroke",
               Palette.FAINT);
-      stage.svg().text(middle, gap.y() + 3.5, text, "fill", Palette.MUTED, "text-anchor", "middle");
+      stage.svg().text(middle, gap.y() + 5, text, "fill", Palette.MUTED, "text-anchor", "middle");
       stage.labels().block(pill);
       stage.labels().line(left, gap.y(), right, gap.y());
     }

@@ -15,7 +15,7 @@ import java.util.List;
 public record BarChart(String title, String valueLabel, List<String> partNames, List<Bar> bars)
     implements Chart {
   private static final double ROW = 28;
-  private static final double NAMES = 200;
+  private static final double NAMES = 250;
 
   /** Refuses a chart without bars, a bar with a wrong number of parts, and negative values. */
   public BarChart {
@@ -66,12 +66,14 @@ public record BarChart(String title, String valueLabel, List<String> partNames, 
   public String svg() {
     double head = (title.isEmpty() ? 16 : 46) + Plot.legendHeight(partNames) + 6;
     double height = head + bars.size() * ROW + 62;
-    List<String> names = bars.stream().map(b -> Text.cut(b.name(), 12, NAMES)).toList();
-    Plot plot = new Plot(title, partNames, false, 28 + Plot.widest(names, 12), height, 52);
+    List<String> names =
+        bars.stream().map(b -> Text.cut(b.name(), Plot.FONT, NAMES)).toList();
+    Plot plot = new Plot(title, partNames, false, 28 + Plot.widest(names, Plot.FONT), height, 52);
     double greatest = bars.stream().mapToDouble(Bar::total).max().orElse(0);
-    double room = Plot.widest(bars.stream().map(b -> Text.number(b.total())).toList(), 12) + 8;
+    double room =
+        Plot.widest(bars.stream().map(b -> Text.number(b.total())).toList(), Plot.FONT) + 8;
     Scale scale =
-        new Scale(0, greatest > 0 ? greatest : 1, false, plot.left(), plot.right() - room, 7);
+        new Scale(0, greatest > 0 ? greatest : 1, false, plot.left(), plot.right() - room, 5);
     plot.paintX(scale, valueLabel);
     for (int i = 0; i < bars.size(); i++) {
       paint(plot, bars.get(i), scale, plot.top() + i * ROW + ROW / 2);
@@ -82,25 +84,34 @@ public record BarChart(String title, String valueLabel, List<String> partNames, 
 
   private static void paint(Plot plot, Bar bar, Scale scale, double y) {
     Svg svg = plot.svg();
-    String name = Text.cut(bar.name(), 12, NAMES);
-    svg.text(plot.left() - 8, y + 4, name, "font-size", 12, "text-anchor", "end");
+    String name = Text.cut(bar.name(), Plot.FONT, NAMES);
+    svg.text(plot.left() - 8, y + 5, name, "font-size", Plot.FONT, "text-anchor", "end");
     double sum = 0;
     for (int i = 0; i < bar.parts().size(); i++) {
       double from = scale.pixel(sum);
       sum += bar.parts().get(i);
       double width = scale.pixel(sum) - from;
-      svg.rect(from, y - 9, width, 18, "fill", Palette.series(i));
+      svg.rect(from, y - 10, width, 20, "fill", Palette.series(i));
       String number = Text.number(bar.parts().get(i));
-      if (bar.parts().size() > 1 && width > Text.width(number, 10) + 8) {
-        svg.text(from + width / 2, y + 3.5, number, "fill", Palette.on(i), "text-anchor", "middle");
+      if (bar.parts().size() > 1 && width > Text.width(number, Plot.FONT) + 4) {
+        svg.text(
+            from + width / 2,
+            y + 5,
+            number,
+            "font-size",
+            Plot.FONT,
+            "fill",
+            Palette.on(i),
+            "text-anchor",
+            "middle");
       }
     }
     svg.text(
         scale.pixel(sum) + 6,
-        y + 4,
+        y + 5,
         Text.number(sum),
         "font-size",
-        12,
+        Plot.FONT,
         "font-weight",
         "bold",
         "stroke",

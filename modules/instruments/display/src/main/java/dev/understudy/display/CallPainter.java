@@ -61,11 +61,11 @@ final class CallPainter {
         words,
         Palette.INK,
         List.of(
-            Spot.right(x + 9, y + 3.5),
+            Spot.right(x + 9, y + 5),
             Spot.right(x + 9, y - 5),
-            Spot.right(x + 9, y + 12),
+            Spot.right(x + 9, y + 15),
             Spot.left(x - 9, y - 5),
-            Spot.left(x - 9, y + 12)));
+            Spot.left(x - 9, y + 15)));
   }
 
   private void paintOutcome(Call call) {
@@ -73,7 +73,7 @@ final class CallPainter {
     double y = stage.y(call.to());
     paintResult(stage.svg(), x, y, call.result());
     stage.labels().block(Area.upright(x - 7, y - 7, 14, 14));
-    askForOutcome(call, x, y - (meets(call, call.to()) ? 6 : 0));
+    askForOutcome(call, x, y - (meets(call, call.to()) ? 7 : 0));
   }
 
   /** True if the client's last call ends, or its next one begins, at this moment. */
@@ -92,16 +92,16 @@ final class CallPainter {
         ShortText.of(call.outcome(), 16),
         ShortText.type(call.outcome()));
     List<Spot> spots = List.of(
-        Spot.right(x + 11, y + 3.5),
-        Spot.right(x + 11, y + 12),
+        Spot.right(x + 11, y + 5),
+        Spot.right(x + 11, y + 15),
         Spot.right(x + 11, y - 5),
-        Spot.left(x - 11, y + 12));
-    stage.labels().wish(new Labels.Wish(2, words, 9.5, colour(call.result()), false, 2, spots));
+        Spot.left(x - 11, y + 15));
+    stage.labels().wish(new Labels.Wish(2, words, colour(call.result()), false, 2, spots));
   }
 
   static void paintResult(Svg svg, double x, double y, Result result) {
     String colour = colour(result);
-    svg.circle(x, y, 6.5, "fill", colour, "stroke", "#ffffff", "stroke-width", 1);
+    svg.circle(x, y, 7, "fill", colour, "stroke", "#ffffff", "stroke-width", 1);
     switch (result) {
       case OK ->
         svg.path(
@@ -121,18 +121,7 @@ final class CallPainter {
             "stroke-width",
             1.8);
       default ->
-        svg.text(
-            x,
-            y + 3.8,
-            "?",
-            "fill",
-            "#ffffff",
-            "font-size",
-            11,
-            "font-weight",
-            "bold",
-            "text-anchor",
-            "middle");
+        svg.text(x, y + 5, "?", "fill", "#ffffff", "font-weight", "bold", "text-anchor", "middle");
     }
   }
 }

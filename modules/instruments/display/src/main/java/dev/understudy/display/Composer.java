@@ -77,13 +77,16 @@ final class Composer {
         : part(window.from(from), window.to(to), List.of(), Integer.MAX_VALUE);
   }
 
-  /** Leaves out more and more until the rest fits: repetitions, side issues, distant events. */
-  Composition fitting(Predicate<Composition> fits) {
+  /**
+   * Leaves out more and more until the rest fits: repetitions, side issues, distant events.
+   * Only a small picture shows where its nodes start.
+   */
+  Composition fitting(Predicate<Composition> isSmall, Predicate<Composition> fits) {
     List<Message> messages = new SceneReader(from, to, false).read(trace).messages();
     Set<String> clients = Lanes.callers(trace);
     List<Runnable> steps = List.of(
-        () -> {},
-        () -> hasStarts = false,
+        () ->
+            hasStarts = options.fault() == 0 && isSmall.test(part(from, to, List.of(), Lanes.MOST)),
         () -> omitRepetitions(messages, clients),
         () -> omitAsides(messages, clients));
     List<Long> times = List.of();

@@ -4,16 +4,19 @@ import dev.understudy.cluster.trace.Trace;
 import dev.understudy.display.Scene.Lane;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Draws a diagram from back to front: heading, bands, lanes, arrows, marks and finally all text.
  */
 final class DiagramPainter {
   private static final double SCREEN = 700;
+  private static final double SLIDE =
+      464; // without the heading; labels then reach 18 of 720 pixels
   private static final double NAMES = 30;
   private static final double TALL = 620;
-  private static final double LINE = 14;
-  private static final List<Double> SQUEEZES = List.of(1.0, 0.85, 0.7, 0.6);
+  private static final double LINE = 16;
+  private static final List<Double> SQUEEZES = List.of(1.0, 0.9, 0.8, 0.7, 0.62);
 
   /** The vertical positions of the parts of a picture. */
   private record Frame(
@@ -23,7 +26,7 @@ final class DiagramPainter {
     }
 
     double height() {
-      return time.bottom() + (isTall() ? NAMES : 6) + LINE * footer.size() + 8;
+      return time.bottom() + (isTall() ? NAMES : 0) + LINE * footer.size() + 6;
     }
   }
 
@@ -42,7 +45,9 @@ final class DiagramPainter {
   String paint() {
     Composition what = isInFull
         ? composer.inFull()
-        : composer.fitting(part -> isBlank(part) || frame(part).height() <= SCREEN);
+        : composer.fitting(
+            part -> isBlank(part) || fitsSlide(frame(part)),
+            part -> isBlank(part) || frame(part).height() <= SCREEN);
     if (isBlank(what)) {
       return paintNothing();
     }
@@ -57,11 +62,12 @@ final class DiagramPainter {
         "data-legend",
         frame.legend().size());
     double footer = frame.height() - LINE * frame.footer().size() - 6;
-    Labels labels = new Labels(layout.axis() + 2, layout.width(), footer + 6);
+    Labels labels = new Labels(layout.axis() + 2, layout.width(), footer + 3);
     labels.block(Area.upright(0, 0, layout.width(), frame.names()));
     Stage stage = new Stage(what.scene(), layout, frame.time(), svg, labels, words);
     paintHeading(svg, layout.width());
-    frame.legend().paint(svg, frame.names() - frame.legend().height() - 8);
+    svg.group("font-size", Labels.SIZE, "font-family", Labels.FONT);
+    frame.legend().paint(svg, frame.names() - frame.legend().height());
     paintBody(stage, what, frame.names());
     LanePainter lanes = new LanePainter(stage);
     lanes.paintNames(frame.names());
@@ -73,39 +79,42 @@ final class DiagramPainter {
       svg.text(16, footer, line, "font-style", "italic", "fill", Palette.RUST);
     }
     labels.paint(svg);
-    return svg.finish();
+    return svg.endGroup().finish();
   }
 
   private static boolean isBlank(Composition what) {
     return what.scene().isEmpty() || what.moments().isEmpty();
   }
 
-  /** Moves the rows closer together if that helps. */
+  /** Moves the rows closer together if the picture then fits a slide, or else a screen. */
   private Frame frame(Composition what) {
     Scene scene = what.scene();
-    double wanted = scene.messages().stream()
-        .filter(m -> words.isNamed(m) || m.body().contains("LogIndex="))
-        .mapToDouble(m -> Text.width(words.of(m).get(0), 9.5) + 20)
-        .max()
-        .orElse(0);
-    Layout layout =
-        Layout.of(scene.lanes(), AxisPainter.width(what.moments()), wanted, options.width());
+    Layout layout = Layout.of(scene, words, AxisPainter.width(what.moments()), options.width());
     boolean isBroken = !scale(0, what, 1, layout).breaks().isEmpty();
     Legend legend = new Legend(scene, what.ticking(), words, isBroken, 16, layout.width() - 10);
     if (!isInFull) {
       legend.shorten();
     }
-    double top = 18 + (title().isEmpty() ? 0 : 2 + 20 * heading(layout.width()).size());
-    double names = top + 12 + legend.height();
+    double names = headingHeight(layout) + 4 + legend.height();
     List<String> footer = footer(scene, layout.width());
-    Frame frame = null;
-    for (double squeeze : SQUEEZES) {
-      frame = new Frame(layout, legend, names, scale(names + 20, what, squeeze, layout), footer);
-      if (isInFull || frame.height() <= SCREEN) {
-        break;
-      }
-    }
-    return frame;
+    List<Frame> frames = (isInFull ? List.of(1.0) : SQUEEZES)
+        .stream()
+            .map(squeeze -> scale(names + 20, what, squeeze, layout))
+            .map(time -> new Frame(layout, legend, names, time, footer))
+            .toList();
+    return Stream.concat(
+            frames.stream().filter(this::fitsSlide),
+            frames.stream().filter(frame -> frame.height() <= SCREEN))
+        .findFirst()
+        .orElse(frames.get(frames.size() - 1));
+  }
+
+  private boolean fitsSlide(Frame frame) {
+    return frame.height() - headingHeight(frame.layout()) <= SLIDE;
+  }
+
+  private double headingHeight(Layout layout) {
+    return title().isEmpty() ? 0 : 12 + 20 * heading(layout.width()).size();
   }
 
   /** Says what was left out. */
@@ -119,7 +128,9 @@ final class DiagramPainter {
     List<String> notDrawn = scene.outside().notDrawn();
     parts.add(notDrawn.isEmpty() ? "" : "not drawn: " + String.join(", ", notDrawn));
     parts.removeIf(String::isEmpty);
-    return parts.isEmpty() ? parts : Text.wrap(String.join("  ·  ", parts), 10, width - 32, 3);
+    return parts.isEmpty()
+        ? parts
+        : Text.wrap(String.join("  ·  ", parts), Labels.MEASURE, width - 24, 4);
   }
 
   private static String events(int count, String when) {

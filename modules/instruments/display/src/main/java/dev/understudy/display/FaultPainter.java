@@ -219,11 +219,11 @@ final class FaultPainter {
     if (isNarrow(fault.kind()) && !fault.nodes().isEmpty()) {
       spots.addAll(Stage.beside(stage.x(fault.nodes().get(0)), y, 23));
     }
-    for (double down : new double[] {-4, 11, 22, 33, -15}) {
+    for (double down : new double[] {-4, 14, 28, 42, -18}) {
       spots.add(Spot.right(left + 4, y + down));
     }
     List<String> words =
-        List.of(Text.cut(full, 10, 440) + when, Text.cut(full, 10, 150) + when, kind + when);
+        List.of(Labels.cut(full, 520) + when, Labels.cut(full, 200) + when, kind + when);
     stage.headline(0, words, ink(fault.kind()), spots);
   }
 

@@ -126,7 +126,7 @@ public final class HistoryPicture implements Picture {
     double top = title.isEmpty() ? 6 : 30;
     double axis = top + sheet.rows().size() * ROW + 10;
     List<String> notes = notes(sheet);
-    double text = Math.max(Text.width(title, 15) * 1.1, Plot.widest(notes, 11) + LEFT);
+    double text = Math.max(Text.width(title, 15) * 1.1, Plot.widest(notes, FONT) + LEFT);
     double width = Math.min(MAX_WIDTH, Math.max(sheet.edge() + 16, text + 32));
     Svg svg = new Svg(width, axis + 8 + 15 * notes.size(), title.isEmpty() ? "History" : title);
     svg.text(16, 21, Text.cut(title, 15, width - 32), "font-size", 14, "font-weight", "bold");
@@ -139,9 +139,9 @@ public final class HistoryPicture implements Picture {
     paintOrder(svg, sheet, top);
     svg.line(LEFT, axis, sheet.edge(), axis, "stroke", Palette.MUTED);
     svg.path(arrowhead(sheet.edge(), axis), "fill", Palette.MUTED);
-    svg.text(16, axis + 4, "time", "font-size", 11, "fill", Palette.MUTED);
+    svg.text(16, axis + 4, "time", "font-size", FONT, "fill", Palette.MUTED);
     for (int i = 0; i < notes.size(); i++) {
-      svg.text(LEFT, axis + 15 * (i + 1), notes.get(i), "font-size", 11, "fill", Palette.MUTED);
+      svg.text(LEFT, axis + 15 * (i + 1), notes.get(i), "font-size", FONT, "fill", Palette.MUTED);
     }
     return svg.finish();
   }
@@ -189,7 +189,7 @@ public final class HistoryPicture implements Picture {
         svg.rect(x - 8, y - 8, 16, 16, "fill", Palette.INK);
       }
       String number = String.valueOf(order.indexOf(span.operation()) + 1);
-      svg.text(x, y + 3.5, number, "fill", "#ffffff", "text-anchor", "middle");
+      svg.text(x, y + 4, number, "font-size", FONT, "fill", "#ffffff", "text-anchor", "middle");
     }
   }
 

@@ -12,8 +12,15 @@ import java.util.List;
  */
 final class Labels {
   static final int NEEDED = 0;
+  /** All text of a diagram has this size and font. */
+  static final double SIZE = 14;
+
+  static final String FONT = "Arial, Helvetica, Liberation Sans, sans-serif";
+  /** The size to give to {@link Text}, which measures in a wider font. */
+  static final double MEASURE = 0.86 * SIZE;
+
+  static final double BOLD = 1.08;
   private static final double LANE_COST = 3;
-  private static final double BOLD = 1.1;
   private static final int FARTHEST = 48; // that a needed text moves, in pixels
 
   /**
@@ -34,15 +41,16 @@ final class Labels {
       return new Spot(x, y, "end", 0);
     }
 
-    Area area(String text, double size) {
-      double width = Text.width(text, size) + 2;
+    Area area(String text, boolean bold) {
+      double width = width(text) * (bold ? BOLD : 1) + 2;
+      double height = SIZE * text.lines().count() - 1;
       double along = anchor.equals("start") ? width / 2 : anchor.equals("end") ? -width / 2 : 0;
-      double up = -0.36 * size;
+      double up = height / 2 - 0.75 * SIZE;
       return new Area(
           x + along * StrictMath.cos(angle) - up * StrictMath.sin(angle),
           y + along * StrictMath.sin(angle) + up * StrictMath.cos(angle),
           width,
-          size * 1.1,
+          height,
           angle);
     }
   }
@@ -56,7 +64,6 @@ final class Labels {
   record Wish(
       int rank,
       List<String> variants,
-      double size,
       String colour,
       boolean bold,
       double tolerance,
@@ -80,6 +87,20 @@ final class Labels {
     this.left = left;
     this.width = width;
     this.height = height;
+  }
+
+  /** The width of a text's longest line. */
+  static double width(String text) {
+    return Plot.widest(text.lines().toList(), MEASURE);
+  }
+
+  static String cut(String text, double pixels) {
+    return Text.cut(text, MEASURE, pixels);
+  }
+
+  /** The text in at most so many lines of this width. */
+  static String wrap(String text, double pixels, int lines) {
+    return String.join("\n", Text.wrap(text.replaceAll("\\R", " "), MEASURE, pixels, lines));
   }
 
   void block(Area area) {
@@ -138,7 +159,7 @@ final class Labels {
     for (String text : wish.variants()) {
       Choice best = null;
       for (Spot spot : spots) {
-        Area area = spot.area(text, wish.size() * (wish.bold() ? BOLD : 1));
+        Area area = spot.area(text, wish.bold());
         double cost = cost(area) + spot.cost();
         if (cost <= tolerance && (best == null || cost < best.cost())) {
           best = new Choice(text, spot, area, cost);
@@ -158,7 +179,7 @@ final class Labels {
     boolean outside = area.x() - reach < left || area.x() + reach > width;
     if (outside
         || area.y() < 8
-        || area.y() > height - 8
+        || area.y() + area.height() / 2 > height
         || taken.stream().anyMatch(area::overlaps)) {
       return Double.POSITIVE_INFINITY;
     }
@@ -169,9 +190,6 @@ final class Labels {
   private static void write(Svg svg, Wish wish, Choice choice) {
     List<Object> attributes = new ArrayList<>(List.of("fill", wish.colour()));
     Spot spot = choice.spot();
-    if (wish.size() != 10) {
-      attributes.addAll(List.of("font-size", wish.size()));
-    }
     if (wish.bold()) {
       attributes.addAll(List.of("font-weight", "bold"));
     }
@@ -183,6 +201,10 @@ final class Labels {
       String at = Text.coordinate(spot.x()) + " " + Text.coordinate(spot.y());
       attributes.addAll(List.of("transform", "rotate(" + turn + " " + at + ")"));
     }
-    svg.text(spot.x(), spot.y(), choice.text(), attributes.toArray());
+    double y = spot.y();
+    for (String line : choice.text().lines().toList()) {
+      svg.text(spot.x(), y, line, attributes.toArray());
+      y += SIZE;
+    }
   }
 }

@@ -8,13 +8,17 @@ import dev.understudy.display.Scene.Lane;
 import dev.understudy.display.Scene.Mark;
 import dev.understudy.display.Scene.Role;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Draws the lanes, the roles on them and the small marks next to them. */
 final class LanePainter {
   private static final double HEADER = 20;
   private static final double BAND = 15; // half of its width
   private final Stage stage;
+  private final Set<Point> noted = new HashSet<>();
 
   LanePainter(Stage stage) {
     this.stage = stage;
@@ -25,8 +29,9 @@ final class LanePainter {
     double room = Math.min(stage.layout().spacing() - 6, 160);
     for (Lane lane : stage.scene().lanes()) {
       double x = stage.x(lane.nodes().get(0));
-      double size = Math.max(8, Math.min(11, (room - 6) / Text.width(lane.name(), 1.1)));
-      double length = Text.width(lane.name(), size * 1.1);
+      double full = Labels.width(lane.name()) * Labels.BOLD;
+      double size = Math.max(8, Labels.SIZE * Math.min(1, (room - 4) / full));
+      double length = full * size / Labels.SIZE;
       double width = Math.min(room, Math.max(56, length + 14));
       List<Object> look = new ArrayList<>(
           List.of("font-size", size, "font-weight", "bold", "text-anchor", "middle"));
@@ -47,7 +52,7 @@ final class LanePainter {
               fill,
               "stroke",
               "#90a4ae");
-      stage.svg().text(x, top + 14, lane.name(), look.toArray());
+      stage.svg().text(x, top + 15, lane.name(), look.toArray());
       stage.labels().block(Area.upright(x - width / 2, top, width, HEADER));
     }
   }
@@ -99,7 +104,7 @@ final class LanePainter {
     if (stage.scene().epochs().size() > 1) {
       paintRail(stage.svg(), role.epoch(), x - 7.5, y1, x - 7.5, Math.max(y1 + 1, y2));
     }
-    String name = Text.cut(role.name(), 10, 90);
+    String name = Labels.cut(role.name(), 110);
     String epoch = ", " + stage.words().epoch(role.node()) + " " + role.epoch();
     boolean hasEpochs = !stage.scene().epochs().equals(List.of(0L));
     List<String> words = hasEpochs ? List.of(name + epoch, name) : List.of(name);
@@ -112,7 +117,7 @@ final class LanePainter {
     } else {
       stage
           .labels()
-          .wish(new Labels.Wish(4, words, 9.5, Palette.MUTED, false, 3, Stage.beside(x, y1, 8)));
+          .wish(new Labels.Wish(4, words, Palette.MUTED, false, 3, Stage.beside(x, y1, 8)));
     }
   }
 
@@ -135,8 +140,8 @@ final class LanePainter {
     if (isInWindow) {
       stage.svg().line(x - BAND, y, x + BAND, y, "stroke", Palette.PINE, "stroke-width", 2.5);
     }
-    List<Spot> spots = new ArrayList<>(
-        List.of(Spot.left(x - BAND - 3, y + 3.5), Spot.right(x + BAND + 3, y + 3.5)));
+    List<Spot> spots =
+        new ArrayList<>(List.of(Spot.left(x - BAND - 3, y + 5), Spot.right(x + BAND + 3, y + 5)));
     spots.addAll(Stage.beside(x, y, BAND + 3));
     stage.headline(0, List.of(label), Palette.PINE, spots);
   }
@@ -175,12 +180,12 @@ final class LanePainter {
       case SAVE -> {
         paintSave(stage.svg(), x, y, false);
         String text = mark.count() > 1 ? mark.count() + " records" : ShortText.of(mark.text(), 24);
-        stage.remark(8, List.of(text), 9, Palette.MUTED, Stage.beside(x, y, 8));
+        stage.remark(8, List.of(text), Palette.MUTED, Stage.beside(x, y, 8));
       }
       case FLUSH -> paintSave(stage.svg(), x, y, true);
       case TIMER -> {
         paintTimer(stage.svg(), x + 11, y);
-        stage.remark(9, List.of(mark.text()), 9, Palette.MUTED, List.of(Spot.right(x + 18, y + 3)));
+        stage.remark(9, List.of(mark.text()), Palette.MUTED, List.of(Spot.right(x + 18, y + 5)));
       }
       case NOTE -> paintNote(mark, x, y);
     }
@@ -209,16 +214,26 @@ final class LanePainter {
     svg.path(Svg.through(x, y - 2.5, x, y, x + 2, y), "fill", "none", "stroke", Palette.MUTED);
   }
 
+  /** The notes of one instant share a label, which keeps their order. */
   private void paintNote(Mark mark, double x, double y) {
+    if (!noted.add(new Point(x, y))) {
+      return;
+    }
     paintDiamond(stage.svg(), x, y);
+    String text = stage.scene().marks().stream()
+        .filter(m -> m.kind() == mark.kind() && m.at() == mark.at() && stage.x(m.lane()) == x)
+        .map(Mark::text)
+        .collect(Collectors.joining("; "));
+    double gap = stage.layout().spacing() - 16;
     List<String> words = List.of(
-        Text.cut(mark.text(), 9.5, 240),
-        Text.cut(mark.text(), 9.5, 130),
-        Text.cut(mark.text(), 9.5, 80));
+        Labels.wrap(text, gap, 3),
+        Labels.wrap(text, 2 * gap, 1),
+        Labels.wrap(text, gap, 1),
+        Labels.wrap(text, 90, 1));
     stage
         .labels()
         .wish(new Labels.Wish(
-            3, words, 9.5, Palette.BLUE, false, 8, Stage.beside(x, y, 8).subList(0, 8)));
+            3, words, Palette.BLUE, false, 8, Stage.beside(x, y, 8).subList(0, 10)));
   }
 
   static void paintDiamond(Svg svg, double x, double y) {

@@ -2,28 +2,59 @@ package dev.understudy.display;
 
 import dev.understudy.display.Scene.Lane;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The horizontal positions of the lanes, in pixels. */
 record Layout(List<Lane> lanes, double axis, double left, double spacing, double width) {
-  private static final double NARROWEST_AXIS = 66;
-  private static final double USUAL = 210;
-  private static final double WIDEST = 290;
+  private static final double NARROWEST = 150;
+  private static final double WIDEST = 320;
+  private static final double MIN_WIDTH = 560; // for the heading and the legend
 
   /**
-   * Places all lanes next to an axis with labels of this width, within the maximum width.
-   *
-   * @param wanted the distance between lanes that the labels of arrows need
+   * Places all lanes next to an axis with labels of this width, within the maximum width. They are
+   * as close as their labels allow.
    */
-  static Layout of(List<Lane> lanes, double labels, double wanted, int greatestWidth) {
-    double axis = Math.max(NARROWEST_AXIS, labels + 12);
-    boolean clients = !lanes.isEmpty() && lanes.get(lanes.size() - 1).client();
-    double margin = clients ? 150 : 110;
-    double first = axis + 50;
+  static Layout of(Scene scene, Wording words, double times, int maxWidth) {
+    List<Lane> lanes = scene.lanes();
+    double axis = times + 12;
+    double first = axis + Math.max(44, halfOfName(lanes.get(0)));
+    Lane last = lanes.get(lanes.size() - 1);
+    double beside = Math.min(maxWidth / 5.0, widest(besideLane(scene, last)));
+    double margin = Math.max(Math.max(48, halfOfName(last)), beside);
+    double wanted = widest(Stream.concat(
+        scene.messages().stream().map(m -> words.of(m).get(0)),
+        lanes.stream().flatMap(lane -> besideLane(scene, lane))));
     int gaps = Math.max(1, lanes.size() - 1);
+    double filling = (MIN_WIDTH - first - margin) / gaps;
     double spacing = Math.min(
-        Math.max(USUAL, Math.min(WIDEST, wanted)), (greatestWidth - first - margin) / gaps);
+        Math.min(WIDEST, Math.max(Math.max(NARROWEST, filling), wanted + 20)),
+        (maxWidth - first - margin) / gaps);
     double width = first + spacing * (lanes.size() - 1) + margin;
-    return new Layout(lanes, axis, first, spacing, Math.max(width, Math.min(greatestWidth, 640)));
+    return new Layout(lanes, axis, first, spacing, Math.max(width, Math.min(maxWidth, MIN_WIDTH)));
+  }
+
+  private static double halfOfName(Lane lane) {
+    return Math.min(84, Labels.width(lane.name()) * Labels.BOLD / 2 + 10);
+  }
+
+  private static double widest(Stream<String> labels) {
+    return labels.mapToDouble(Labels::width).max().orElse(0) * Labels.BOLD + 20;
+  }
+
+  private static Stream<String> besideLane(Scene scene, Lane lane) {
+    return Stream.of(
+            scene.calls().stream()
+                .filter(call -> lane.nodes().contains(call.client()))
+                .flatMap(call -> Stream.of(call.operation(), call.outcome()))
+                .map(text -> ShortText.of(text, 30)),
+            scene.marks().stream()
+                .filter(
+                    mark -> mark.kind() == Scene.Kind.NOTE && lane.nodes().contains(mark.lane()))
+                .map(mark -> Labels.cut(mark.text(), 180)),
+            scene.roles().stream()
+                .filter(role -> lane.nodes().contains(role.node()))
+                .map(role -> role.name() + ", term 1"))
+        .flatMap(labels -> labels);
   }
 
   double x(int lane) {

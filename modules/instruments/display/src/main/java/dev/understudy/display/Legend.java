@@ -16,14 +16,14 @@ import java.util.stream.Stream;
 
 /** Explains the signs that occur in a diagram. */
 final class Legend {
-  private static final double ROW = 17;
+  private static final double ROW = 18;
   private static final double SYMBOL = 26;
   private static final int MOST = 6;
   private static final String EPOCH = "(epoch|term) -?\\d+";
   private static final List<String> DISPENSABLE = List.of(
-      "time skipped",
       "message",
       "note|restart",
+      "time skipped",
       "call succeeded",
       EPOCH,
       Stream.of(FaultKind.values()).map(FaultKind::words).collect(Collectors.joining("|")));
@@ -51,12 +51,12 @@ final class Legend {
   }
 
   /**
-   * Keeps six entries at most. First to go are the signs that need no explanation, then those that
+   * Keeps six entries at most, in one row if it can. First to go are the signs that need no explanation, then those that
    * have a label in the picture. The stripes of the epochs then share one entry.
    */
   void shorten() {
     for (String pattern : DISPENSABLE) {
-      if (entries.size() > MOST) {
+      if (entries.size() > MOST || rows() > 1) {
         entries.keySet().removeIf(text -> text.matches(pattern));
         if (pattern.equals(EPOCH)) {
           entries.putAll(allEpochs);
@@ -85,7 +85,7 @@ final class Legend {
         y += ROW;
       }
       entry.getValue().paint(svg, x + 10, y);
-      svg.text(x + SYMBOL, y + 3.5, entry.getKey(), "fill", "#455a64");
+      svg.text(x + SYMBOL, y + 5, entry.getKey(), "fill", "#455a64");
       x += width;
     }
   }
@@ -104,7 +104,7 @@ final class Legend {
   }
 
   private static double width(String text) {
-    return SYMBOL + Text.width(text, 10) + 14;
+    return SYMBOL + Labels.width(text) + 10;
   }
 
   private void add(boolean occurs, String text, Sign sign) {
@@ -119,7 +119,7 @@ final class Legend {
       String colour = Palette.role(role.name());
       add(
           true,
-          Text.cut(role.name(), 10, 90),
+          Labels.cut(role.name(), 110),
           (svg, x, y) ->
               svg.rect(x - 9, y - width / 2, 18, width, "rx", width / 2, "fill", colour));
     }

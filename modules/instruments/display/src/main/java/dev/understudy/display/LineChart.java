@@ -52,7 +52,7 @@ public record LineChart(String title, Axis x, Axis y, List<Series> series, boole
     List<String> names = series.stream().map(Series::name).toList();
     Scale measure = yScale(0, 1);
     List<String> numbers = measure.ticks().stream().map(measure::label).toList();
-    Plot plot = new Plot(title, names, true, 40 + Plot.widest(numbers, 11), Plot.HEIGHT, 52);
+    Plot plot = new Plot(title, names, true, 40 + Plot.widest(numbers, Plot.FONT), Plot.HEIGHT, 52);
     Scale across = xScale(plot.left(), plot.right() - 6);
     Scale up = yScale(plot.bottom(), plot.top());
     plot.paintX(across, x.label());

@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
 final class MessagePainter {
   private static final double HEAD = 8;
   private static final double LANE_HALF = 4;
-  private static final double ABOVE = 3; // from an arrow to the baseline of its label
-  private static final double BELOW = -10.5;
+  private static final double ABOVE = 4; // from an arrow to the baseline of its label
+  private static final double BELOW = -13;
 
   private final Stage stage;
   private final Set<Message> ticking;
@@ -184,12 +184,12 @@ final class MessagePainter {
 
   private void askForReason(Message m, double x, double y) {
     List<Spot> spots = List.of(
-        new Spot(x, y + 15, "middle", 0),
-        Spot.left(x + 5, y + 15),
-        Spot.right(x + 8, y + 3.5),
-        Spot.left(x - 8, y + 3.5),
-        Spot.right(x + 7, y + 12));
-    stage.labels().wish(new Wish(4, List.of(m.reason()), 9, Palette.RUST, false, 1.5, spots));
+        new Spot(x, y + 17, "middle", 0),
+        Spot.left(x + 5, y + 17),
+        Spot.right(x + 8, y + 5),
+        Spot.left(x - 8, y + 5),
+        Spot.right(x + 7, y + 15));
+    stage.labels().wish(new Wish(6, List.of(m.reason()), Palette.RUST, false, 1.5, spots));
   }
 
   /**
@@ -221,11 +221,11 @@ final class MessagePainter {
       }
     }
     double gap = stage.layout().spacing() / StrictMath.cos(angle);
-    double room = Math.max(gap, isNeeded(m) ? Math.abs(line[2] - line[0]) : 0) - 14;
+    double room = Math.max(gap, isNeeded(m) ? Math.abs(line[2] - line[0]) : 0) - 10;
     List<String> all = variants(told);
-    List<String> variants = all.stream().filter(v -> Text.width(v, 9.5) <= room).toList();
+    List<String> variants = all.stream().filter(v -> Labels.width(v) <= room).toList();
     String shortest = all.get(all.size() - 1);
-    String last = Text.cut(shortest, 9.5, isNeeded(m) ? stage.layout().width() / 2 : room);
+    String last = Labels.cut(shortest, isNeeded(m) ? stage.layout().width() / 2 : room);
     askForLabel(m, variants.isEmpty() ? List.of(last) : variants, spots);
   }
 
@@ -237,7 +237,7 @@ final class MessagePainter {
     boolean ticks = ticking.contains(m);
     String colour = m.fate() == Fate.DROPPED ? Palette.RUST : ticks ? Palette.MUTED : "#37474f";
     int rank = isNeeded(m) ? Labels.NEEDED : ticks ? 9 : 5;
-    stage.labels().wish(new Wish(rank, variants, 9.5, colour, false, isNeeded(m) ? 3 : 0.5, spots));
+    stage.labels().wish(new Wish(rank, variants, colour, false, isNeeded(m) ? 3 : 0.5, spots));
   }
 
   private boolean isNeeded(Message m) {

@@ -5,7 +5,8 @@ import java.util.List;
 /** The common frame of all charts: heading, legend, plotting area, grid and axis labels. */
 final class Plot {
   static final double WIDTH = 720;
-  static final double HEIGHT = 380;
+  static final double HEIGHT = 360;
+  static final double FONT = 14;
   private static final double RIGHT = WIDTH - 24;
 
   private final Svg svg;
@@ -48,7 +49,7 @@ final class Plot {
   }
 
   private static double entryWidth(String name) {
-    return Text.width(Text.cut(name, 11, 240), 11) + 36;
+    return Text.width(Text.cut(name, FONT, 300), FONT) + 30;
   }
 
   private double paintLegend(List<String> names, boolean dots, double y) {
@@ -67,7 +68,7 @@ final class Plot {
         svg.rect(x, row - 5, 14, 10, "rx", 2);
       }
       svg.endGroup();
-      svg.text(x + 20, row + 4, Text.cut(names.get(i), 11, 240), "font-size", 11);
+      svg.text(x + 20, row + 5, Text.cut(names.get(i), FONT, 300), "font-size", FONT);
       x += width;
     }
     return row;
@@ -98,15 +99,15 @@ final class Plot {
     svg.group("stroke", "#e4e9ec");
     scale.ticks().forEach(t -> svg.line(scale.pixel(t), top, scale.pixel(t), bottom));
     svg.endGroup();
-    svg.group("fill", "#546e7a", "text-anchor", "middle", "font-size", 11);
-    scale.ticks().forEach(t -> svg.text(scale.pixel(t), bottom + 16, scale.label(t)));
+    svg.group("fill", "#546e7a", "text-anchor", "middle", "font-size", FONT);
+    scale.ticks().forEach(t -> svg.text(scale.pixel(t), bottom + 18, scale.label(t)));
     svg.endGroup();
-    paintXLabel(label, bottom + 36);
+    paintXLabel(label, bottom + 40);
   }
 
   void paintXLabel(String label, double y) {
-    String cut = Text.cut(label, 12, RIGHT - left);
-    svg.text((left + RIGHT) / 2, y, cut, "font-size", 12, "text-anchor", "middle");
+    String cut = Text.cut(label, FONT, RIGHT - left);
+    svg.text((left + RIGHT) / 2, y, cut, "font-size", FONT, "text-anchor", "middle");
   }
 
   /** Draws the grid lines and numbers of the vertical axis, with a vertical label next to them. */
@@ -114,13 +115,13 @@ final class Plot {
     svg.group("stroke", "#e4e9ec");
     scale.ticks().forEach(t -> svg.line(left, scale.pixel(t), RIGHT, scale.pixel(t)));
     svg.endGroup();
-    svg.group("fill", "#546e7a", "text-anchor", "end", "font-size", 11);
-    scale.ticks().forEach(t -> svg.text(left - 8, scale.pixel(t) + 4, scale.label(t)));
+    svg.group("fill", "#546e7a", "text-anchor", "end", "font-size", FONT);
+    scale.ticks().forEach(t -> svg.text(left - 8, scale.pixel(t) + 5, scale.label(t)));
     svg.endGroup();
     double middle = (top + bottom) / 2;
     String turn = "rotate(-90 18 " + Text.coordinate(middle) + ")";
-    String cut = Text.cut(label, 12, bottom - top + 20);
-    svg.text(18, middle, cut, "font-size", 12, "text-anchor", "middle", "transform", turn);
+    String cut = Text.cut(label, FONT, bottom - top + 90);
+    svg.text(18, middle, cut, "font-size", FONT, "text-anchor", "middle", "transform", turn);
   }
 
   /** Draws the two axes. */

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * are arrows whose slant shows how long they took (Lamport's space-time diagram, turned upside
  * down).
  *
- * <p>Time is not to scale: idle periods are compressed, and long ones are cut out and labelled.
+ * <p>Time is not to scale: idle periods are compressed, and long ones are cut out.
  * Periodic messages are counted instead of drawn if nothing else happened. A label without enough
  * room is omitted, unless its arrow is highlighted or named; {@link #text()} contains everything.
  *

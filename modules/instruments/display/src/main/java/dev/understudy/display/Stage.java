@@ -26,12 +26,12 @@ record Stage(Scene scene, Layout layout, TimeScale time, Svg svg, Labels labels,
 
   /** Requests an important text, which may cross lines if necessary. */
   void headline(int rank, List<String> variants, String colour, List<Spot> spots) {
-    labels.wish(new Wish(rank, variants, 10, colour, true, rank <= Labels.NEEDED ? 16 : 7, spots));
+    labels.wish(new Wish(rank, variants, colour, true, rank <= Labels.NEEDED ? 16 : 7, spots));
   }
 
   /** Requests a text that is omitted if there is not enough room. */
-  void remark(int rank, List<String> variants, double size, String colour, List<Spot> spots) {
-    labels.wish(new Wish(rank, variants, size, colour, false, 0.5, spots));
+  void remark(int rank, List<String> variants, String colour, List<Spot> spots) {
+    labels.wish(new Wish(rank, variants, colour, false, 0.5, spots));
   }
 
   /** The usual places next to a point on a lane: right or left of it, slightly above or below. */
@@ -39,15 +39,15 @@ record Stage(Scene scene, Layout layout, TimeScale time, Svg svg, Labels labels,
     return List.of(
         Spot.right(x + distance, y - 5),
         Spot.left(x - distance, y - 5),
-        Spot.right(x + distance, y + 12),
-        Spot.left(x - distance, y + 12),
-        Spot.right(x + distance, y + 3.5),
-        Spot.left(x - distance, y + 3.5),
-        Spot.right(x + distance, y - 16),
-        Spot.left(x - distance, y - 16),
+        Spot.right(x + distance, y + 15),
+        Spot.left(x - distance, y + 15),
+        Spot.right(x + distance, y + 5),
+        Spot.left(x - distance, y + 5),
+        Spot.right(x + distance, y - 14),
+        Spot.left(x - distance, y - 14),
         Spot.right(x + distance, y - 22),
         Spot.left(x - distance, y - 22),
-        Spot.right(x + distance, y + 26),
-        Spot.left(x - distance, y + 26));
+        Spot.right(x + distance, y + 28),
+        Spot.left(x - distance, y + 28));
   }
 }

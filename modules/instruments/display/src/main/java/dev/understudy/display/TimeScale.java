@@ -13,24 +13,26 @@ import java.util.function.ToDoubleFunction;
 /**
  * The vertical positions of moments. A cluster may be idle for seconds and then decide everything
  * within a millisecond. So distance grows with the logarithm of time, and long idle periods are cut
- * out of the axis and labelled.
+ * out of the axis. Those that take a third of the picture's time, or hide messages, are labelled.
  */
 final class TimeScale {
   private static final double LEAST = 10;
   private static final double MOST = 44;
-  private static final double BROKEN = 46;
-  private static final double LEAST_BROKEN = 32;
+  private static final double BROKEN = 22;
+  private static final double LEAST_BROKEN = 16;
+  private static final double LABELLED = 14; // more for a break with a label
   private static final double HEADLINE = 15;
   private static final double LOST_AT_ONCE = 20;
   private static final int IDLE = 7;
   private static final int CROWD = 120;
 
   /** A period that was cut out of the axis; {@code y} is the middle of the gap. */
-  record Break(double y, long nanos, String folded) {}
+  record Break(double y, long nanos, String folded, boolean isLabelled) {}
 
   private final TreeMap<Long, Double> heights = new TreeMap<>();
   private final List<Break> breaks = new ArrayList<>();
   private final long pace;
+  private final long span;
   private final double density;
   private final double top;
   private final double bottom;
@@ -47,13 +49,14 @@ final class TimeScale {
     List<Message> messages = what.scene().messages();
     this.top = top;
     this.pace = pace(moments, messages);
+    this.span = moments.last() - moments.first();
     this.density = moments.size() > CROWD ? Math.min(0.7, squeeze) : squeeze;
     Map<Long, List<Message>> bySend = new TreeMap<>();
     messages.forEach(
         m -> bySend.computeIfAbsent(m.sent(), at -> new ArrayList<>()).add(m));
     Map<Long, Fold> foldAt = foldAt(what.scene().folds(), moments);
     Map<Long, Double> earliest = new TreeMap<>();
-    double y = top + (what.scene().beginsInTheMiddle() ? 34 : 18);
+    double y = top + (what.scene().beginsInTheMiddle() ? 30 : 16);
     double tail = 0;
     Long before = null;
     for (long at : moments) {
@@ -69,15 +72,17 @@ final class TimeScale {
       }
       before = at;
     }
-    this.bottom = y + 34 * squeeze;
+    this.bottom = y + Math.max(tail + 10, 18);
   }
 
   /** The position of the moment {@code at}, after one that needs the room down to {@code y}. */
   private double next(double y, long at, long before, double earliest, Fold fold) {
     long gap = at - before;
     if (fold != null || gap > IDLE * pace) {
-      double next = Math.max(y + Math.max(LEAST_BROKEN, BROKEN * density), earliest);
-      breaks.add(new Break((y + next) / 2, gap, fold == null ? "" : fold.text()));
+      boolean isLabelled = fold != null || gap > span / 3;
+      double room = Math.max(LEAST_BROKEN, BROKEN * density) + (isLabelled ? LABELLED : 0);
+      double next = Math.max(y + room, earliest);
+      breaks.add(new Break((y + next) / 2, gap, fold == null ? "" : fold.text(), isLabelled));
       return next;
     }
     double doublings = StrictMath.log(1 + 2.0 * gap / pace) / StrictMath.log(2);

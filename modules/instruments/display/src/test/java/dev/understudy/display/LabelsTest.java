@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class LabelsTest {
 
   private static Labels.Wish wish(int rank, List<String> words, double x) {
-    return new Labels.Wish(rank, words, 10, "#000", false, 0, List.of(Labels.Spot.right(x, 50)));
+    return new Labels.Wish(rank, words, "#000", false, 0, List.of(Labels.Spot.right(x, 50)));
   }
 
   private static String painted(Labels labels) {
@@ -31,7 +31,7 @@ class LabelsTest {
   @DisplayName("If there is no room for a long text, a shorter one is used")
   void shorter() {
     Labels labels = new Labels(0, 300, 100);
-    labels.block(Area.upright(60, 0, 10, 100));
+    labels.block(Area.upright(80, 0, 10, 100));
     labels.wish(wish(1, List.of("Append(term 2, 3..5)", "Append"), 10));
     assertThat(painted(labels)).contains(">Append<");
   }

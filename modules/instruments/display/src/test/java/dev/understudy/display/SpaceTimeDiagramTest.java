@@ -109,13 +109,10 @@ class SpaceTimeDiagramTest {
     Trace trace =
         new TraceBuilder().nodes("a", "b").message(3e9, 3e9 + 1, "a", "b", "x").build();
     Xml.parse(Display.diagram(trace).svg());
-    assertThat(
-            Layout.of(Lanes.of(trace), Text.width("3000000.0010", 10), 0, 900).axis())
-        .isGreaterThan(Text.width("3000000.0010", 10) + 6);
-    assertThat(Layout.of(Lanes.of(trace), 10, 0, 900).axis()).isEqualTo(66);
-    assertThat(
-            AxisPainter.width(Stories.inFull(trace, DiagramOptions.titled("")).moments()))
-        .isEqualTo(Text.width("3000000.0010", 10));
+    Composition all = Stories.inFull(trace, DiagramOptions.titled(""));
+    Wording words = new Wording(trace, new Selection());
+    assertThat(Layout.of(all.scene(), words, AxisPainter.width(all.moments()), 900).axis())
+        .isGreaterThan(Labels.width("3000000.0010") + 6);
   }
 
   @Test

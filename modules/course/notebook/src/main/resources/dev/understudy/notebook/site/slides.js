@@ -1,6 +1,6 @@
 // Lays out each slide on 1280 x 720 pixels, and hands the slides to reveal.js if the site has it.
 const COLUMNS = [560, 480, 0, 408, 330]; // widths of the text next to a picture; with 0 it stands above
-const ENOUGH = 2, MAX_SCALE = 2.6; // how much a picture should be enlarged, and may be
+const ENOUGH = 22, MAX_LABEL = 30; // pixels to which the smallest label of a picture should grow, and may
 const STEP = 70; // the height of the band of a picture that appears at once
 
 function create(tag, className = '') {
@@ -60,14 +60,14 @@ function fits(slide) {
 }
 
 /** Puts the text where it fits and leaves the picture large. Gives the picture's scale. */
-function place(slide, image) {
+function place(slide, image, label) {
   const stage = slide.querySelector('.stage'), figure = image.closest('figure');
   const scaleWith = column => {
     stage.classList.toggle('beside', column > 0);
     stage.style.setProperty('--column', column + 'px');
-    return Math.min(figure.clientWidth / image.naturalWidth, figure.clientHeight / image.naturalHeight, MAX_SCALE);
+    return Math.min(figure.clientWidth / image.naturalWidth, figure.clientHeight / image.naturalHeight, MAX_LABEL / label);
   };
-  const marks = COLUMNS.map(column => Math.min(scaleWith(column), ENOUGH) * (fits(slide) ? 1 : 0.01));
+  const marks = COLUMNS.map(column => Math.min(scaleWith(column), ENOUGH / label) * (fits(slide) ? 1 : 0.01));
   const scale = scaleWith(COLUMNS[marks.indexOf(Math.max(...marks))]);
   Object.assign(image.parentNode.style, { width: scale * image.naturalWidth + 'px', height: scale * image.naturalHeight + 'px' });
   return scale;
@@ -98,7 +98,7 @@ async function layOut(slide) {
   }
   for (let zoom = 1; ; zoom -= 0.05) {
     slide.style.setProperty('--zoom', zoom);
-    const scale = image && place(slide, image);
+    const scale = image && place(slide, image, Number.isFinite(label) ? Math.min(label, 14) : 12);
     if (fits(slide) || zoom < 0.3) return { zoom, label: label * scale };
   }
 }
