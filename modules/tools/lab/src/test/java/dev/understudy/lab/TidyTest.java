@@ -310,6 +310,8 @@ class TidyTest {
         .containsExactly("docs/A.md:1 points to ../x/c.svg, which is not there");
     assertThat(brokenLinks(Set.of("docs/B.md"), "A.md", "[b](docs/B.md#part) [c](https://c.org)"))
         .isEmpty();
+    assertThat(brokenLinks(Set.of(), "A.md", "`[an example](B.md)` and [`C`](C.md)"))
+        .containsExactly("A.md:1 points to C.md, which is not there");
     assertTidy(DOCUMENTS, (path, text) -> brokenLinks(FILES.keySet(), path, text));
   }
 
@@ -318,7 +320,7 @@ class TidyTest {
     return lines(
         path,
         text,
-        line -> matches("\\]\\(([^)#:]+)(#[^)]*)?\\)", line)
+        line -> matches("\\]\\(([^)#:]+)(#[^)]*)?\\)", line.replaceAll("`[^`]*`", ""))
             .map(match -> match.group(1))
             .filter(target -> {
               String file = folder
