@@ -39,12 +39,10 @@ final class CellDeck {
       Slide slide = slides.get(slides.size() - 1);
       Elements blocks =
           cell.isCode() ? ofCode(file, cell, html.get(i)) : html.get(i).children();
-      switch (type) {
-        case "notes" -> blocks.forEach(slide::note);
-        case "fragment" ->
-          slide.show(new Element("div").addClass(Slide.LATER).appendChildren(blocks));
-        default -> blocks.forEach(slide::show);
+      if (type.equals("fragment")) {
+        slide.beginFragment();
       }
+      blocks.forEach(type.equals("notes") ? slide::note : slide::show);
     }
     return slides;
   }

@@ -35,6 +35,11 @@ final class Slide {
     open.appendElement("summary").text("Show the answer");
   }
 
+  /** What is shown from now on appears together, when the speaker goes on. */
+  void beginFragment() {
+    open = said.appendElement("div").addClass(LATER);
+  }
+
   void note(Element block) {
     notes.appendChild(block);
   }

@@ -89,10 +89,11 @@ async function layOut(slide) {
   const images = slide.querySelectorAll('figure img'), image = images.length === 1 ? images[0] : undefined;
   let label;
   if (image) {
-    slide.querySelector('.stage').prepend(image.parentNode);
     image.parentNode.appendChild(create('div')).append(image);
     if (image.src.startsWith('data:image/svg+xml;base64')) label = await crop(image).catch(() => undefined);
     if (image.matches('.steps')) cover(image);
+    slide.querySelectorAll('.fragment').forEach((step, index) => step.dataset.fragmentIndex = index); // as in the source
+    slide.querySelector('.stage').prepend(image.closest('figure'));
   } else {
     slide.querySelectorAll('figure').forEach(figure => figure.replaceWith(...figure.children));
   }

@@ -60,6 +60,17 @@ class SlidesTest {
   }
 
   @Test
+  @DisplayName("As in Jupyter, a cell without a slide type appears with the fragment before it")
+  void fragmentContinues() throws IOException {
+    text("slide", "Who wins?");
+    text("fragment", "Nobody.");
+    text("-", "The vote is split.");
+    text("fragment", "So they try again.");
+    assertThat(slides().select(".fragment").eachText())
+        .containsExactly("Nobody. The vote is split.", "So they try again.");
+  }
+
+  @Test
   @DisplayName("Slide types mean what they do in Jupyter, and no paragraph is left out")
   void types() throws IOException {
     text("slide", "## Quorums\n\nTwo majorities overlap.\n\n- Always.");
