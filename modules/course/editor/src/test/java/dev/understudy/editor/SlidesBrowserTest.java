@@ -2,10 +2,15 @@ package dev.understudy.editor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.notebook.site.Site;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -67,12 +72,43 @@ class SlidesBrowserTest {
   }
 
   @Test
-  @DisplayName("Too much text, a line that is too wide and a small label are each noticed")
-  void faultsAreFound() throws Exception {
+  @DisplayName(
+      "Any stored picture that a teacher puts on a slide of its own has labels of 18 pixels")
+  void picturesFit() throws Exception {
+    Path slides = course();
+    StringJoiner deck = new StringJoiner("\n\n---\n\n");
+    try (DirectoryStream<Path> all =
+        Files.newDirectoryStream(ROOT.resolve("notebooks"), "*.ipynb")) {
+      for (Path file : all) {
+        String name = file.getFileName().toString();
+        Files.copy(file, slides.resolveSibling(name));
+        for (JsonNode cell : new ObjectMapper().readTree(file.toFile()).path("cells")) {
+          String id = cell.path("id").asText();
+          int pictures = cell.path("outputs").toString().split("<img ", -1).length - 1;
+          for (int i = 1; i <= pictures; i++) {
+            deck.add("## " + name.substring(0, 3) + " " + id + "\n\n[x](../" + name + "#" + id
+                + "/picture" + i + ")");
+          }
+        }
+      }
+    }
+    Files.writeString(slides.resolve("a.md"), deck.toString());
+    assertThat(faults(folder.resolve("course"))).containsEntry("slides/a.html", "");
+  }
+
+  /** Makes a course with the empty notebook "a", and gives the folder of its decks. */
+  private Path course() throws IOException {
     Path slides = Files.createDirectories(folder.resolve("course/notebooks/slides"));
     Files.writeString(folder.resolve("course/README.md"), "# Toys\n");
     Files.writeString(slides.resolveSibling("a.ipynb"), """
         {"nbformat": 4, "metadata": {"kernelspec": {"language": "java"}}, "cells": []}""");
+    return slides;
+  }
+
+  @Test
+  @DisplayName("Too much text, a line that is too wide and a small label are each noticed")
+  void faultsAreFound() throws Exception {
+    Path slides = course();
     Files.writeString(slides.resolve("small.svg"), """
         <svg xmlns="http://www.w3.org/2000/svg" width="600" height="600" viewBox="0 0 600 600">
         <rect width="600" height="600"/><text x="9" y="20" font-size="9" fill="white">a</text></svg>""");

@@ -111,7 +111,8 @@ class SpaceTimeDiagramTest {
     Xml.parse(Display.diagram(trace).svg());
     Composition all = Stories.inFull(trace, DiagramOptions.titled(""));
     Wording words = new Wording(trace, new Selection());
-    assertThat(Layout.of(all.scene(), words, AxisPainter.width(all.moments()), 900).axis())
+    assertThat(
+            Layout.of(all.scene(), words, AxisPainter.width(all.moments()), 900).axis())
         .isGreaterThan(Labels.width("3000000.0010") + 6);
   }
 
