@@ -33,7 +33,7 @@ final class Excerpt {
     return switch (kind) {
       case "picture" -> picture(part, choice);
       case "table" -> table(part, choice, Objects.toString(parts.group(5), ""));
-      case "text" -> new Element("pre").addClass("printed").text(lines(part.wholeText(), choice));
+      case "text" -> printed(lines(part.wholeText(), choice));
       default -> NamedCode.html(code(cell.source(), choice));
     };
   }
@@ -86,6 +86,12 @@ final class Excerpt {
       row.empty().appendChildren(cells);
     }
     return table;
+  }
+
+  /** Sentences may wrap, but not lines that spaces align in columns. */
+  private static Element printed(String text) {
+    boolean hasColumns = text.lines().anyMatch(line -> line.strip().contains("   "));
+    return new Element("pre").addClass(hasColumns ? "aligned" : "printed").text(text);
   }
 
   private static String code(String source, String choice) {

@@ -53,6 +53,13 @@ function cover(image) {
   }
 }
 
+/** Keeps a number and its unit in one line. */
+function tieUnits(slide) {
+  for (const texts = document.createTreeWalker(slide, NodeFilter.SHOW_TEXT); texts.nextNode();) {
+    texts.currentNode.data = texts.currentNode.data.replace(/(\d) (?=%|(?:[mµ]?s|min|h|[kKMGT]i?B)\b)/g, '$1\u00a0');
+  }
+}
+
 function fits(slide) {
   const stage = slide.querySelector('.stage');
   return slide.querySelector('.said').offsetHeight <= stage.clientHeight + 1 && !(slide.querySelector('figure')?.clientHeight < 200)
@@ -73,9 +80,10 @@ function place(slide, image, label) {
   return scale;
 }
 
-/** Gives the zoom of the text, which is 1 if it fits, and the size of the picture's smallest label in pixels. */
+/** Gives the zoom of the text, which is at least 1 if it fits, and the size of the picture's smallest label in pixels. */
 async function layOut(slide) {
   document.body.classList.add('presented');
+  tieUnits(slide);
   for (const answer of slide.querySelectorAll('details.answer')) {
     const parts = [...answer.children].slice(1);
     if (answer.querySelector('.fragment, figure')) answer.replaceWith(...parts);
@@ -97,8 +105,10 @@ async function layOut(slide) {
   } else {
     slide.querySelectorAll('figure').forEach(figure => figure.replaceWith(...figure.children));
   }
-  for (let zoom = 1; ; zoom -= 0.05) {
+  for (let percent = !image && slide.querySelector('table.stored') ? 120 : 100; ; percent -= 5) {
+    const zoom = percent / 100;
     slide.style.setProperty('--zoom', zoom);
+    slide.classList.toggle('roomy', zoom > 1);
     const scale = image && place(slide, image, Number.isFinite(label) ? Math.min(label, 14) : 12);
     if (fits(slide) || zoom < 0.3) return { zoom, label: label * scale };
   }
