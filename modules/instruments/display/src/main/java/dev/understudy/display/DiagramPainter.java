@@ -4,19 +4,19 @@ import dev.understudy.cluster.trace.Trace;
 import dev.understudy.display.Scene.Lane;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.function.Function;
 
 /**
  * Draws a diagram from back to front: heading, bands, lanes, arrows, marks and finally all text.
  */
 final class DiagramPainter {
   private static final double SCREEN = 700;
-  private static final double SLIDE =
-      464; // without the heading; labels then reach 18 of 720 pixels
+  private static final double SLIDE = 464; // below the heading, for labels of 18 pixels
   private static final double NAMES = 30;
   private static final double TALL = 620;
   private static final double LINE = 16;
   private static final List<Double> SQUEEZES = List.of(1.0, 0.9, 0.8, 0.7, 0.62);
+  private static final double SCREEN_SQUEEZE = 0.7; // beyond that, messages are left out
 
   /** The vertical positions of the parts of a picture. */
   private record Frame(
@@ -97,16 +97,17 @@ final class DiagramPainter {
     }
     double names = headingHeight(layout) + 4 + legend.height();
     List<String> footer = footer(scene, layout.width());
-    List<Frame> frames = (isInFull ? List.of(1.0) : SQUEEZES)
-        .stream()
-            .map(squeeze -> scale(names + 20, what, squeeze, layout))
-            .map(time -> new Frame(layout, legend, names, time, footer))
-            .toList();
-    return Stream.concat(
-            frames.stream().filter(this::fitsSlide),
-            frames.stream().filter(frame -> frame.height() <= SCREEN))
+    Function<Double, Frame> squeezed =
+        by -> new Frame(layout, legend, names, scale(names + 20, what, by, layout), footer);
+    Frame usual = squeezed.apply(1.0);
+    if (isInFull) {
+      return usual;
+    }
+    return SQUEEZES.stream()
+        .map(squeezed)
+        .filter(this::fitsSlide)
         .findFirst()
-        .orElse(frames.get(frames.size() - 1));
+        .orElseGet(() -> usual.height() <= SCREEN ? usual : squeezed.apply(SCREEN_SQUEEZE));
   }
 
   private boolean fitsSlide(Frame frame) {

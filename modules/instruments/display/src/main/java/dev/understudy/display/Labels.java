@@ -20,6 +20,7 @@ final class Labels {
   static final double MEASURE = 0.86 * SIZE;
 
   static final double BOLD = 1.08;
+  private static final double LINE = SIZE + 3; // an arrow fits between two lines
   private static final double LANE_COST = 3;
   private static final int FARTHEST = 48; // that a needed text moves, in pixels
 
@@ -27,10 +28,11 @@ final class Labels {
    * A position for the begin, end or middle of a text's baseline, and its rotation in radians.
    *
    * @param cost a second choice counts as crossing so many lines
+   * @param isOnArrow if so, the arrow may run between two lines of the text
    */
-  record Spot(double x, double y, String anchor, double angle, double cost) {
+  record Spot(double x, double y, String anchor, double angle, double cost, boolean isOnArrow) {
     Spot(double x, double y, String anchor, double angle) {
-      this(x, y, anchor, angle, 0);
+      this(x, y, anchor, angle, 0, false);
     }
 
     static Spot right(double x, double y) {
@@ -43,7 +45,7 @@ final class Labels {
 
     Area area(String text, boolean bold) {
       double width = width(text) * (bold ? BOLD : 1) + 2;
-      double height = SIZE * text.lines().count() - 1;
+      double height = SIZE - 1 + LINE * (text.lines().count() - 1);
       double along = anchor.equals("start") ? width / 2 : anchor.equals("end") ? -width / 2 : 0;
       double up = height / 2 - 0.75 * SIZE;
       return new Area(
@@ -160,7 +162,7 @@ final class Labels {
       Choice best = null;
       for (Spot spot : spots) {
         Area area = spot.area(text, wish.bold());
-        double cost = cost(area) + spot.cost();
+        double cost = cost(area) + spot.cost() - (spot.isOnArrow() && text.contains("\n") ? 1 : 0);
         if (cost <= tolerance && (best == null || cost < best.cost())) {
           best = new Choice(text, spot, area, cost);
         }
@@ -204,7 +206,7 @@ final class Labels {
     double y = spot.y();
     for (String line : choice.text().lines().toList()) {
       svg.text(spot.x(), y, line, attributes.toArray());
-      y += SIZE;
+      y += LINE;
     }
   }
 }

@@ -111,7 +111,7 @@ final class LanePainter {
     if (leads) {
       List<Spot> spots = new ArrayList<>(Stage.beside(x, y1, 9));
       for (double y = y1 + 38; y < y2; y += 12) { // better further down than without the epoch
-        spots.add(new Spot(x + 9, y, "start", 0, 4 + (y - y1) / 200));
+        spots.add(new Spot(x + 9, y, "start", 0, 4 + (y - y1) / 200, false));
       }
       stage.headline(1, words, Palette.INK, spots);
     } else {
@@ -142,7 +142,8 @@ final class LanePainter {
     }
     List<Spot> spots =
         new ArrayList<>(List.of(Spot.left(x - BAND - 3, y + 5), Spot.right(x + BAND + 3, y + 5)));
-    spots.addAll(Stage.beside(x, y, BAND + 3));
+    spots.addAll(Stage.beside(x, y, BAND + 3).subList(0, 4)); // farther off is another moment
+    spots.add(new Spot(x, y + 16, "middle", 0));
     stage.headline(0, List.of(label), Palette.PINE, spots);
   }
 
@@ -180,7 +181,11 @@ final class LanePainter {
       case SAVE -> {
         paintSave(stage.svg(), x, y, false);
         String text = mark.count() > 1 ? mark.count() + " records" : ShortText.of(mark.text(), 24);
-        stage.remark(8, List.of(text), Palette.MUTED, Stage.beside(x, y, 8));
+        stage.remark(
+            8,
+            List.of(text, Labels.cut(text, stage.layout().spacing() - 16)),
+            Palette.MUTED,
+            Stage.beside(x, y, 8));
       }
       case FLUSH -> paintSave(stage.svg(), x, y, true);
       case TIMER -> {

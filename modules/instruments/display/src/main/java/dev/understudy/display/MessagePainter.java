@@ -194,7 +194,7 @@ final class MessagePainter {
 
   /**
    * Requests a label along the arrow and between two lanes, preferably where nothing else is likely
-   * to be.
+   * to be. If it is too long, its fields go into a second line.
    */
   private void askForLabel(Message m, double[] line) {
     double angle = StrictMath.atan2(line[3] - line[1], line[2] - line[0]);
@@ -217,13 +217,21 @@ final class MessagePainter {
       double y = line[1] + share * (line[3] - line[1]);
       for (double off : sides) {
         spots.add(new Spot(
-            x + off * StrictMath.sin(angle), y - off * StrictMath.cos(angle), "middle", angle));
+            x + off * StrictMath.sin(angle),
+            y - off * StrictMath.cos(angle),
+            "middle",
+            angle,
+            0,
+            off == ABOVE));
       }
     }
     double gap = stage.layout().spacing() / StrictMath.cos(angle);
     double room = Math.max(gap, isNeeded(m) ? Math.abs(line[2] - line[0]) : 0) - 10;
     List<String> all = variants(told);
-    List<String> variants = all.stream().filter(v -> Labels.width(v) <= room).toList();
+    List<String> variants = all.stream()
+        .map(v -> Labels.width(v) <= room || bundle.size() > 1 ? v : v.replaceFirst("\\(", "\n("))
+        .filter(v -> Labels.width(v) <= room)
+        .toList();
     String shortest = all.get(all.size() - 1);
     String last = Labels.cut(shortest, isNeeded(m) ? stage.layout().width() / 2 : room);
     askForLabel(m, variants.isEmpty() ? List.of(last) : variants, spots);

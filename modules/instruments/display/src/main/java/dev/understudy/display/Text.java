@@ -61,7 +61,7 @@ final class Text {
       return text;
     }
     int[] points = text.codePoints().toArray();
-    int kept = points.length;
+    int kept = (int) Math.min(points.length, Math.max(0, pixels / width("i", size)));
     while (kept > 0 && width(new String(points, 0, kept), size) + 0.9 * size > pixels) {
       kept--;
     }

@@ -57,6 +57,14 @@ class LegibleTest {
   }
 
   @Test
+  @DisplayName("Between close lanes a label keeps its fields, in a second line")
+  void secondLine() {
+    TraceBuilder trace = new TraceBuilder().nodes("a", "b", "c", "d", "e");
+    trace.message(1, 2, "c", "d", new RequestWithALongName(2));
+    assertThat(texts(svg(trace))).containsSubsequence("RequestWithALongName", "(number 2)");
+  }
+
+  @Test
   @DisplayName("The notes of one instant are read in the order in which they were made")
   void notes() {
     TraceBuilder trace = new TraceBuilder().nodes("a", "b").message(1, 2, "a", "b", new Ask(1));
