@@ -91,7 +91,7 @@ final class Excerpt {
   /** Sentences may wrap, but not lines that spaces align in columns. */
   private static Element printed(String text) {
     boolean hasColumns = text.lines().anyMatch(line -> line.strip().contains("   "));
-    return new Element("pre").addClass(hasColumns ? "aligned" : "printed").text(text);
+    return new Element("pre").addClass(hasColumns ? "aligned" : "printed").text(text.stripIndent());
   }
 
   private static String code(String source, String choice) {

@@ -6,6 +6,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import org.jsoup.select.Elements;
 final class MarkdownDeck {
   private static final Pattern NOTE =
       Pattern.compile("Notes?:\\s*(?:(\\d{1,3}(?:[.,]\\d+)?) ?min\\w*\\.?\\s*)?");
+  private static final String SVG = "data:image/svg+xml;base64,";
   private static final String STORED = "a[href~=^[^:]*\\.ipynb#]";
 
   private final Course course;
@@ -148,6 +150,9 @@ final class MarkdownDeck {
 
   /** Links count from the notebook's folder, which is above that of the deck. */
   private Element linked(Element block) {
+    if (block.select(":not(code)").stream().anyMatch(it -> it.ownText().contains("]("))) {
+      throw new NotebookException("this link is broken: close it, and write a space in it as %20");
+    }
     Page page = Page.of(notebook, "");
     page.body().appendChild(block);
     List<String> pictures = block.select("img").eachAttr("src");
@@ -159,6 +164,12 @@ final class MarkdownDeck {
     if (block.select("img").size() < pictures.size()) {
       throw new NotebookException("cannot show " + String.join(" or ", pictures)
           + ": expected a file of the course in SVG, PNG, JPEG or GIF, by its path from the deck");
+    }
+    for (String svg : block.select("img[src^=" + SVG + "]").eachAttr("src")) {
+      byte[] bytes = Base64.getMimeDecoder().decode(svg.substring(SVG.length()));
+      if (!new String(bytes, StandardCharsets.UTF_8).contains("xmlns")) {
+        throw new NotebookException("an SVG file needs xmlns=\"http://www.w3.org/2000/svg\"");
+      }
     }
     return block;
   }

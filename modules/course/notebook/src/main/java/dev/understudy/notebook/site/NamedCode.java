@@ -49,8 +49,9 @@ final class NamedCode {
       } else if (block.members().stream().anyMatch(wanted::contains)) {
         String place = "// in " + block.outer() + "\n";
         boolean isFirst = chosen.stream().noneMatch(it -> it.startsWith(place));
-        chosen.add(
-            (isFirst ? place : "") + block.text().replaceFirst("\n}\\s*$", "").stripIndent());
+        String text = block.text().replaceFirst("^\\S.*\n", "").replaceFirst("\n}\\s*$", "");
+        boolean isCut = text.split("\\{", -1).length > text.split("}", -1).length;
+        chosen.add((isFirst ? place : "") + text.stripIndent() + (isCut ? "\n  …" : ""));
       }
     }
     return String.join("\n\n", chosen);

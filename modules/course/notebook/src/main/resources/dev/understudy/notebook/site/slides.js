@@ -121,7 +121,7 @@ async function present() {
     width: 1280, height: 720, margin: 0, center: false, display: 'flex', transition: 'none', hash: true,
     slideNumber: 'c/t', controls: false, plugins: [RevealNotes], scrollActivationWidth: null, pdfSeparateFragments: false,
   }).then(() => Reveal.addKeyBinding({ keyCode: 84, key: 'T', description: 'Notes next to the slide' },
-    () => Reveal.configure({ showNotes: !Reveal.getConfig().showNotes })));
+    () => { Reveal.configure({ showNotes: !Reveal.getConfig().showNotes }); Reveal.layout(); }));
   document.head.prepend(style);
 }
 

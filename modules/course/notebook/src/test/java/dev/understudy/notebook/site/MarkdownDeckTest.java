@@ -40,7 +40,7 @@ class MarkdownDeckTest {
     folder = Files.createDirectories(project.resolve("notebooks/slides"));
     Files.writeString(project.resolve("README.md"), "# Toys\n\nA course.\n");
     Files.writeString(project.resolve("notebooks/07-votes.ipynb"), NOTEBOOK);
-    Files.writeString(folder.resolve("idea.svg"), "<svg/>");
+    Files.writeString(folder.resolve("idea.svg"), "<svg xmlns='http://www.w3.org/2000/svg'/>");
   }
 
   /** In the source, @ stands for the address of the notebook. */
@@ -157,12 +157,15 @@ class MarkdownDeckTest {
         "See [x](@vote/table).     | a paragraph of its own",
         "![x](ideas.svg)           | cannot show ideas.svg",
         "![x](../../../idea.svg)   | a file of the course",
+        "![x](my idea.svg)         | write a space in it as %20",
+        "![x](bare.svg)            | needs xmlns",
         "Text.~---~## Next         | between empty lines",
         "Text.~Note: 2 min.        | the room would see this note",
         "```~code~~---~~## Next    | never ends"
       })
   @DisplayName("A mistake gets its file, its line, and what to do")
-  void mistakes(String lines, String advice) {
+  void mistakes(String lines, String advice) throws IOException {
+    Files.writeString(folder.resolve("bare.svg"), "<svg/>");
     assertThatThrownBy(() -> slides("# T\n\n<!-- later -->\n\n" + lines.replace('~', '\n')))
         .isInstanceOf(NotebookException.class)
         .hasMessageStartingWith("notebooks/slides/07.md:5: ")

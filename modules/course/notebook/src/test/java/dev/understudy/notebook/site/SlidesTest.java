@@ -60,6 +60,14 @@ class SlidesTest {
   }
 
   @Test
+  @DisplayName("A method that is shown only up to an empty line says that it goes on")
+  void cutMethod() throws IOException {
+    code("slide", "class A {\n  void m() {\n    a();\n\n    b();\n  }\n}", "", "slide:A.m");
+    assertThat(slides().select("pre").last().wholeText())
+        .isEqualTo("// in A\nvoid m() {\n  a();\n  …");
+  }
+
+  @Test
   @DisplayName("As in Jupyter, a cell without a slide type appears with the fragment before it")
   void fragmentContinues() throws IOException {
     text("slide", "Who wins?");

@@ -83,6 +83,7 @@ public final class SiteCommand implements Callable<Integer> {
 
   private Map<String, byte[]> read() throws IOException {
     try {
+      Site.of(project.root()); // a draft, to report a mistake in a deck before the slow parts
       Map<String, byte[]> attached = new TreeMap<>();
       if (!skipsJavadoc) {
         attached.putAll(javadoc());
