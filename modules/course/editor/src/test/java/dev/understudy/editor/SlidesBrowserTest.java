@@ -76,6 +76,8 @@ class SlidesBrowserTest {
       "Any stored picture that a teacher puts on a slide of its own has labels of 18 pixels")
   void picturesFit() throws Exception {
     Path slides = course();
+    Path questions = ROOT.resolve("notebooks/questions");
+    Files.createSymbolicLink(slides.resolveSibling("questions"), questions);
     StringJoiner deck = new StringJoiner("\n\n---\n\n");
     try (DirectoryStream<Path> all =
         Files.newDirectoryStream(ROOT.resolve("notebooks"), "*.ipynb")) {
