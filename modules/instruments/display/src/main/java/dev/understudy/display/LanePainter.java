@@ -108,16 +108,14 @@ final class LanePainter {
     String epoch = ", " + stage.words().epoch(role.node()) + " " + role.epoch();
     boolean hasEpochs = !stage.scene().epochs().equals(List.of(0L));
     List<String> words = hasEpochs ? List.of(name + epoch, name) : List.of(name);
+    List<Spot> spots = new ArrayList<>(Stage.beside(x, y1, leads ? 9 : 8));
+    for (double y = y1 + 38; y < y2; y += 12) { // better further down than without the epoch
+      spots.add(new Spot(x + 9, y, "start", 0, leads ? 4 + (y - y1) / 200 : 3, false));
+    }
     if (leads) {
-      List<Spot> spots = new ArrayList<>(Stage.beside(x, y1, 9));
-      for (double y = y1 + 38; y < y2; y += 12) { // better further down than without the epoch
-        spots.add(new Spot(x + 9, y, "start", 0, 4 + (y - y1) / 200, false));
-      }
       stage.headline(1, words, Palette.INK, spots);
     } else {
-      stage
-          .labels()
-          .wish(new Labels.Wish(4, words, Palette.MUTED, false, 3, Stage.beside(x, y1, 8)));
+      stage.labels().wish(new Labels.Wish(4, words, Palette.MUTED, false, 3, spots));
     }
   }
 
