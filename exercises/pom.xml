@@ -41,6 +41,8 @@
             </goals>
             <configuration>
               <sources>
+                <source>00-warm-up/${exercises.folder}</source>
+                <source>00-warm-up/suite</source>
                 <source>01-retry-safely/${exercises.folder}</source>
                 <source>01-retry-safely/suite</source>
                 <source>02-write-ahead-log/${exercises.folder}</source>

@@ -103,6 +103,20 @@ class ExercisesTest {
                     .contains("`" + Class.forName(name).getSimpleName() + "`"))));
   }
 
+  @TestFactory
+  @DisplayName("Each level of a project has three hints of its own")
+  Stream<DynamicTest> hintsOfLevels() {
+    return exercises().stream()
+        .filter(Exercise::isProject)
+        .flatMap(project -> project.groups().stream()
+            .map(level -> dynamicTest(
+                project.id() + " " + level.name(),
+                () -> assertThat(project.only(level.name()).hints())
+                    .hasSize(3)
+                    .doesNotContainAnyElementsOf(project.hints())
+                    .noneMatch(String::isBlank))));
+  }
+
   private static Stream<Case> cases() {
     return exercises().stream().flatMap(exercise -> TwoWayCheck.casesOf(exercise).stream());
   }

@@ -87,8 +87,10 @@ public record Catalogue(Path folder) {
           file,
           "groups, at least one",
           facts.groups() != null && !facts.groups().isEmpty());
+      int minPoints = folder.getFileName().toString().startsWith("00") ? 0 : 1; // the warm-up
       for (Exercise.Group group : facts.groups()) {
-        boolean isWhole = group.name() != null && group.title() != null && group.points() > 0;
+        boolean isWhole =
+            group.name() != null && group.title() != null && group.points() >= minPoints;
         require(file, "for each group a name, a title and points, more than 0", isWhole);
       }
       Optional<Path> earlier = Optional.ofNullable(facts.buildsOn()).map(folder::resolveSibling);

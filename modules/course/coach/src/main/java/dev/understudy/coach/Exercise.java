@@ -222,9 +222,21 @@ public record Exercise(
     return read(folder.resolve("suite").resolve(trialName() + ".java"));
   }
 
-  /** The hints, from a nudge to nearly the whole solution. */
+  /**
+   * The hints, from a nudge to nearly the whole solution. A single {@link #level} has only its own
+   * section of each, such as {@code ## Level 3}.
+   */
   public List<String> hints() {
-    return texts("hints", ".md").stream().map(Exercise::read).toList();
+    return texts("hints", ".md").stream().map(file -> ownSection(read(file))).toList();
+  }
+
+  private String ownSection(String hint) {
+    return Stream.of(hint.split("(?m)^## Level ", -1))
+        .filter(part ->
+            groups.size() == 1 && ("level" + part).startsWith(groups.get(0).name() + "\n"))
+        .map(part -> part.substring(part.indexOf('\n')))
+        .findFirst()
+        .orElse(hint);
   }
 
   /** The wrong solutions that the suite must reject. */

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardWatchEventKinds;
 import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -16,13 +17,14 @@ import java.util.concurrent.TimeUnit;
  * make it look sooner.
  */
 public final class Saves implements AutoCloseable {
-  private static final long LOOK_AGAIN_MILLIS = 250;
+  private static final long LOOK_AGAIN_MILLIS = 50;
   private static final long SETTLE_MILLIS = 30;
 
   private final Path file;
   private final Optional<Path> foundation;
   private final WatchService notices;
-  private String last;
+  private String last; // null if the file is missing or no text
+  private boolean isNew = true;
   private Optional<String> lastFoundation = Optional.empty();
 
   private Saves(Path file, Optional<Path> foundation, WatchService notices) {
@@ -63,29 +65,38 @@ public final class Saves implements AutoCloseable {
    */
   public String next() throws InterruptedException {
     while (true) {
-      String text = read(file);
-      Optional<String> below = foundation.map(Saves::read);
-      if (text != null && !(text.equals(last) && below.equals(lastFoundation))) {
-        String settled = settled(text);
-        if (settled != null) {
-          last = settled;
-          lastFoundation = below;
-          return settled;
-        }
-      }
-      WatchKey notice = notices.poll(LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
-      if (notice != null) {
-        notice.pollEvents();
-        notice.reset();
+      if (hasChanged() && last != null) {
+        return last;
       }
     }
   }
 
-  /** Waits until the text no longer changes, because an editor may still be writing it. */
-  private String settled(String text) throws InterruptedException {
+  /**
+   * True at first, and then once for each change, also if the file is gone or is no text any more.
+   * Without a change it waits for a moment, so it can be called in a loop.
+   */
+  public boolean hasChanged() throws InterruptedException {
+    String text = read(file);
+    Optional<String> below = foundation.map(Saves::read);
+    boolean isKnown = !isNew && Objects.equals(text, last) && below.equals(lastFoundation);
+    if (!isKnown && isSettled(text)) {
+      isNew = false;
+      last = text;
+      lastFoundation = below;
+      return true;
+    }
+    WatchKey notice = notices.poll(LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
+    if (notice != null) {
+      notice.pollEvents();
+      notice.reset();
+    }
+    return false;
+  }
+
+  /** False if the text changes again at once, because an editor is still writing it. */
+  private boolean isSettled(String text) throws InterruptedException {
     TimeUnit.MILLISECONDS.sleep(SETTLE_MILLIS);
-    String again = read(file);
-    return text.equals(again) ? text : null;
+    return Objects.equals(text, read(file));
   }
 
   private static String read(Path file) {

@@ -47,6 +47,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -212,7 +213,7 @@ record Commands(
 
   /**
    * Creates the command line. If the first argument names a command, the others are not created,
-   * which shortens the start by a third.
+   * which shortens the start by a third. Options alone and the first help need none.
    */
   CommandLine line(String... arguments) {
     String first = arguments.length == 0 ? "" : arguments[0];
@@ -220,7 +221,9 @@ record Commands(
         groups().stream().flatMap(group -> group.entries().stream()).toList();
     List<Entry> asked = all.stream().filter(entry -> entry.name().equals(first)).toList();
     CommandLine line = new CommandLine(new Lab(open()));
-    for (Entry entry : asked.isEmpty() ? all : asked) {
+    boolean needsNone = List.of(arguments).equals(List.of("help"))
+        || Stream.of(arguments).allMatch(word -> word.startsWith("-"));
+    for (Entry entry : asked.isEmpty() && !needsNone ? all : asked) {
       line.addSubcommand(entry.name(), entry.command().get());
     }
     addHelp(line);

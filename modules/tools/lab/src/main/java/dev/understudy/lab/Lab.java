@@ -30,11 +30,12 @@ import picocli.CommandLine.UnmatchedArgumentException;
         High availability to run, break and repair.
 
         ./lab                open the notebooks
-        ./lab notebooks 00   open one notebook; the course begins with 00
+        ./lab watch          solve the exercises in order: judges whenever you save
+        ./lab play           break a live cluster in the browser
+
+        ./lab notebooks 00   open one notebook; likewise ./lab watch 01, ./lab play 1
         ./lab exercises      list the exercises, and how far you are with each
-        ./lab watch 01       judge your solution of exercise 01 whenever you save it
         ./lab hint 01        get a hint; each time a stronger one
-        ./lab play 1         break a live cluster in the browser: mission 1
         ./lab help COMMAND   explain one command
         ./lab help all       list all commands and exit codes
 

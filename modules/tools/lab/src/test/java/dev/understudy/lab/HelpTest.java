@@ -19,8 +19,9 @@ class HelpTest extends InEmptyProject {
   @Test
   @DisplayName("Every command and subcommand answers --help with its own usage and a description")
   void everyCommand() {
-    List<CommandSpec> all =
-        walk(lab.commands(List.of()).line()).map(CommandLine::getCommandSpec).toList();
+    List<CommandSpec> all = walk(lab.commands(List.of()).line("help", "all"))
+        .map(CommandLine::getCommandSpec)
+        .toList();
     assertThat(all).extracting(command -> command.qualifiedName()).contains("lab cluster start");
     assertThat(all).allSatisfy(command -> {
       String name = command.qualifiedName();
@@ -46,6 +47,14 @@ class HelpTest extends InEmptyProject {
   }
 
   @Test
+  @DisplayName("The notebooks, the version and the first help start without creating any command")
+  void quickStart() {
+    for (String[] words : new String[][] {{}, {"--version"}, {"--help"}, {"help"}}) {
+      assertThat(lab.commands(List.of()).line(words).getSubcommands()).containsOnlyKeys("help");
+    }
+  }
+
+  @Test
   @DisplayName("The overview has one line for each command, the flags, and all exit codes")
   void overview() {
     String all = lab.call("help", "all").out();
@@ -54,7 +63,8 @@ class HelpTest extends InEmptyProject {
     assertThat(all).contains("--embedded", "--jupyter", "--no-browser", "--port", "--version");
     assertThat(all.substring(all.indexOf("Exit code:")).split("\\D+"))
         .contains("0", "1", "2", "3", "70", "130");
-    for (String name : lab.commands(List.of()).line().getSubcommands().keySet()) {
+    for (String name :
+        lab.commands(List.of()).line("help", "all").getSubcommands().keySet()) {
       assertThat(lines)
           .filteredOn(
               line -> line.contains(name.equals("help") ? "./lab help" : "  " + name + "  "))

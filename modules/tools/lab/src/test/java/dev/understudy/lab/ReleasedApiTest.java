@@ -40,7 +40,7 @@ class ReleasedApiTest {
   private record Listing(String file, String separator, Stream<String> today) {
     static List<Listing> all(Path project) {
       Stream<Class<?>> types = ArchitectureTest.MAIN.stream().map(JavaClass::reflect);
-      CommandLine lab = new CommandLineOnTrial(project).commands(List.of()).line();
+      CommandLine lab = new CommandLineOnTrial(project).commands(List.of()).line("help", "all");
       return List.of(
           new Listing(
               "members.txt", "; ", types.filter(ReleasedApiTest::isApi).map(ReleasedApiTest::line)),

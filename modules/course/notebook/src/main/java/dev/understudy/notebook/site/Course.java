@@ -76,7 +76,7 @@ record Course(Path root) {
 
         ```
         ./lab                       opens the notebooks, to run and to change
-        ./lab exercises watch 01    judges your solution of exercise 01 whenever you save it
+        ./lab watch                 leads through the exercises, and judges whenever you save
         ```
 
         %s

@@ -9,11 +9,13 @@ import dev.understudy.coach.Judge;
 import dev.understudy.coach.Judge.Question;
 import dev.understudy.coach.Report;
 import dev.understudy.coach.Verdict;
+import dev.understudy.lab.cli.AtomicFile;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Interruption;
 import dev.understudy.lab.cli.NearMisses;
 import dev.understudy.lab.cli.Project;
 import dev.understudy.lab.cli.WrongInput;
+import dev.understudy.launch.TemporaryFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +50,19 @@ public record ExerciseDesk(
     return level == null ? named(name) : named(name).level(level);
   }
 
+  /** The first exercise that has not passed. Any pass makes the warm-up unnecessary. */
+  Optional<Exercise> firstNotPassed() {
+    List<Exercise> all = all();
+    List<Exercise> open =
+        all.stream().filter(one -> memory(one).passed().isEmpty()).toList();
+    return open.stream().filter(one -> one.points() > 0 || open.equals(all)).findFirst();
+  }
+
+  /** The exercise that is meant if the learner names none. */
+  Exercise current() {
+    return firstNotPassed().orElseThrow(() -> new WrongInput("you have passed them all; name one"));
+  }
+
   /** True for a project with all its levels. */
   boolean isWholeProject(Exercise exercise) {
     return exercise.isProject() && exercise.groups().size() > 1;
@@ -75,7 +90,7 @@ public record ExerciseDesk(
     return judge.judge(exercise, text, shown(exercise.learnersFile()), question);
   }
 
-  /** Prints a verdict, saves the picture of a failure, and records a pass. */
+  /** Prints a verdict, saves the picture of a failure, and records the progress. */
   void announce(Exercise exercise, String text, Verdict verdict) {
     StringBuilder answer = new StringBuilder(Report.of(exercise, verdict));
     if (verdict.passed() && (!exercise.isProject() || isWholeProject(exercise))) {
@@ -84,10 +99,16 @@ public record ExerciseDesk(
           .append("\n./lab exercises solution ")
           .append(exercise.number())
           .append(" shows our solution.");
+      firstNotPassed().ifPresent(next -> answer.append("\nNext: ").append(next.name()));
     }
+    if (exercise.isProject()) {
+      memory(exercise).rememberLevel(verdict);
+    }
+    Path picture = memory(exercise).picture();
+    TemporaryFiles.delete(picture);
     verdict.firstFailure().flatMap(Verdict.Test::failure).ifPresent(failure -> {
       if (!failure.picture().isEmpty()) {
-        Path picture = memory(exercise).keepPicture(failure.picture());
+        AtomicFile.write(picture, failure.picture());
         answer.append("\n  picture  ").append(shown(picture));
         if (exercise.isProject()) {
           answer.append(play(exercise, verdict.firstFailure().orElseThrow()));

@@ -1,6 +1,7 @@
 package dev.understudy.lab.exercises;
 
 import dev.understudy.coach.Exercise;
+import dev.understudy.coach.Verdict;
 import dev.understudy.lab.cli.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,24 +23,37 @@ record ExerciseMemory(Path folder, Exercise exercise) {
     AtomicFile.write(passedFile(), text);
   }
 
-  /** The number of hints that were given. */
+  /** The level of a project at which the learner works; beyond the last if all have passed. */
+  int level() {
+    return number(folder.resolve("level")).orElse(1);
+  }
+
+  /** The learner is at the first level that failed, or else beyond those that passed. */
+  void rememberLevel(Verdict verdict) {
+    int reached = verdict.tests().stream()
+        .filter(test -> test.result() == Verdict.Result.PASSED)
+        .mapToInt(test -> levelOf(test) + 1)
+        .reduce(level(), Math::max);
+    int level = verdict.firstFailure().map(ExerciseMemory::levelOf).orElse(reached);
+    AtomicFile.write(folder.resolve("level"), level + "\n");
+  }
+
+  private static int levelOf(Verdict.Test test) {
+    return Integer.parseInt("0" + test.group().replaceAll("\\D", ""));
+  }
+
+  /** The number of hints that were given. Each level of a project has its own. */
   int hintsGiven() {
-    return read(hintsFile())
-        .map(String::strip)
-        .filter(text -> text.matches("\\d"))
-        .map(Integer::parseInt)
-        .orElse(0);
+    return number(hintsFile()).orElse(0);
   }
 
   void rememberHints(int given) {
     AtomicFile.write(hintsFile(), given + "\n");
   }
 
-  /** Saves the picture of the last failure, and replaces the previous one. */
-  Path keepPicture(String svg) {
-    Path picture = folder.resolve("failure.svg");
-    AtomicFile.write(picture, svg);
-    return picture;
+  /** The file for the picture of the last verdict; it is missing if that had none. */
+  Path picture() {
+    return folder.resolve("failure.svg");
   }
 
   /** Saves a text in a new file, which no later call overwrites. */
@@ -58,7 +72,15 @@ record ExerciseMemory(Path folder, Exercise exercise) {
   }
 
   private Path hintsFile() {
-    return folder.resolve("hints");
+    return folder.resolve(
+        exercise.isProject() ? "hints-" + exercise.groups().get(0).name() : "hints");
+  }
+
+  private static Optional<Integer> number(Path file) {
+    return read(file)
+        .map(String::strip)
+        .filter(text -> text.matches("[1-9]\\d?"))
+        .map(Integer::parseInt);
   }
 
   private static Optional<String> read(Path file) {

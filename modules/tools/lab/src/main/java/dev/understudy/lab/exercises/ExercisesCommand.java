@@ -23,7 +23,7 @@ import picocli.CommandLine.Command;
 public final class ExercisesCommand implements Callable<Integer> {
   private final ExerciseDesk desk;
 
-  private ExercisesCommand(ExerciseDesk desk) {
+  ExercisesCommand(ExerciseDesk desk) {
     this.desk = desk;
   }
 
@@ -36,8 +36,14 @@ public final class ExercisesCommand implements Callable<Integer> {
 
   /** The command with its subcommands. */
   public static CommandLine over(ExerciseDesk desk, Tour tour) {
-    return new CommandLine(new ExercisesCommand(desk))
-        .addSubcommand(new ListOf(new ExercisesCommand(desk)))
+    CommandLine line = new CommandLine(new ExercisesCommand(desk));
+    line.getCommandSpec().preprocessor((arguments, command, option, info) -> {
+      if (!arguments.isEmpty() && arguments.peek().matches("[eEpP]?\\d.*")) {
+        arguments.push("run"); // "exercises 01" is short for "exercises run 01"
+      }
+      return false;
+    });
+    return line.addSubcommand(new ListOf(new ExercisesCommand(desk)))
         .addSubcommand(new RunExercise(desk, new Finale(desk, tour)))
         .addSubcommand(new WatchExercise(desk))
         .addSubcommand(new HintCommand(desk))
@@ -74,7 +80,7 @@ public final class ExercisesCommand implements Callable<Integer> {
         all.stream().filter(one -> desk.memory(one).passed().isPresent()).count();
     desk.console()
         .answer(
-            all.size() + " exercises, " + passed + " passed; ./lab exercises run NN judges one");
+            all.size() + " exercises, " + passed + " passed; ./lab watch continues with the next");
     return Exit.HOLDS;
   }
 

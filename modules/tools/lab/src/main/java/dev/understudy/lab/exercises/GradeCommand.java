@@ -86,7 +86,11 @@ final class GradeCommand implements Callable<Integer> {
     }
     String secret = desk.environment().getOrDefault(SECRET_SEEDS, "");
     List<Long> seeds = secret.isBlank() ? List.of() : Seeds.parse(SECRET_SEEDS, secret);
-    List<Exercise> chosen = desk.named(names);
+    List<Exercise> chosen =
+        desk.named(names).stream().filter(one -> one.points() > 0).toList();
+    if (chosen.isEmpty()) {
+      throw new WrongInput("the warm-up earns no points; ./lab exercises run 00 judges it");
+    }
     if (submissions != null) {
       return gradePeople(chosen, seeds);
     }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 /** Gives the next hint, which says more than the previous one. */
 @Command(name = "hint", description = "Gives a hint; each time a stronger one.")
 final class HintCommand implements Callable<Integer> {
-  @Parameters(arity = "0..1", paramLabel = "NN", description = "the exercise")
+  @Parameters(arity = "0..1", paramLabel = "NN", description = "the exercise, or the current one")
   private String name;
 
   @Option(names = "--level", paramLabel = "N", description = "repeat this hint: 1, 2 or 3")
@@ -26,14 +26,22 @@ final class HintCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Exercise exercise = desk.named(name);
+    give(name == null ? desk.current() : desk.named(name));
+    return Exit.HOLDS;
+  }
+
+  /** In a project the hint is for the level that the last run reached. */
+  void give(Exercise asked) {
+    int reached = Math.min(desk.memory(asked).level(), asked.groups().size());
+    Exercise exercise = asked.isProject() ? asked.level(reached) : asked;
     List<String> hints = exercise.hints();
     WrongInput.checkRange("--level", level, 1, hints.size());
     ExerciseMemory memory = desk.memory(exercise);
     int given = level != null ? level : Math.min(memory.hintsGiven() + 1, hints.size());
     memory.rememberHints(Math.max(memory.hintsGiven(), given));
     desk.console().answer(hints.get(given - 1).strip());
-    desk.console().tell("hint " + given + " of " + hints.size());
-    return Exit.HOLDS;
+    String about = exercise.isProject() ? exercise.groups().get(0).name() : exercise.label();
+    about = about.replace("level", "level ");
+    desk.console().tell("hint " + given + " of " + hints.size() + " for " + about);
   }
 }

@@ -175,6 +175,33 @@ class ExercisesCommandTest extends InEmptyProject {
   }
 
   @Test
+  @DisplayName("A project gives the hints of the level that the learner is at, each from its first")
+  void hintsOfLevels() {
+    TinyExercise project = TinyExercise.projectIn(folder).learnerWrites("return 6;");
+    assertThat(exercises("hint", "p1").out()).isEqualTo("small 1\n");
+    assertThat(exercises("p1", "--level", "1").status()).isEqualTo(Exit.HOLDS);
+    assertThat(exercises("hint", "p1").out()).isEqualTo("large 1\n");
+    assertThat(exercises("hint", "p1", "--level", "3").err()).contains("hint 3 of 3 for level 2");
+    project.learnerWrites("return 0;");
+    exercises("P1");
+    assertThat(exercises("hint", "p1").out()).isEqualTo("small 2\n");
+  }
+
+  @Test
+  @DisplayName("The warm-up comes first until anything has passed, and changes no grade")
+  void warmUp() throws IOException {
+    Files.delete(tiny.yours());
+    var before = exercises("grade", "--json");
+    TinyExercise.warmUpIn(folder);
+    assertThat(exercises("grade", "--json")).isEqualTo(before);
+    exercises("grade", "00").assertRefused("the warm-up earns no points");
+    assertThat(lab.call("hint").err()).contains("for E00");
+    Path memory = Files.createDirectories(folder.resolve(".lab/exercises/01-tiny"));
+    Files.writeString(memory.resolve("Tiny.passed.java"), RIGHT);
+    lab.call("watch").assertRefused("you have passed them all");
+  }
+
+  @Test
   @DisplayName("A reset puts the beginning back and loses nothing, however often")
   void reset() throws IOException {
     assertThat(exercises("reset", "01").out()).contains("has its initial content");

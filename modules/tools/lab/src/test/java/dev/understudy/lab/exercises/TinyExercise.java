@@ -56,7 +56,36 @@ final class TinyExercise {
 
   /** Writes exercise 01 into a project. */
   static TinyExercise in(Path project) {
-    TinyExercise tiny = new TinyExercise(project.resolve("exercises/01-tiny"));
+    return in(project, "01-tiny");
+  }
+
+  /** The same exercise without points. */
+  static TinyExercise warmUpIn(Path project) {
+    TinyExercise tiny = in(project, "00-warm-up");
+    tiny.write("exercise.json", """
+        {"title": "warm-up", "minutes": 5, "className": "Tiny", "groups": [
+          {"name": "small", "title": "small numbers", "points": 0}]}
+        """);
+    return tiny;
+  }
+
+  /** The same as a project with two levels. */
+  static TinyExercise projectIn(Path project) {
+    TinyExercise tiny = in(project, "p1-levels");
+    tiny.write("exercise.json", """
+        {"title": "levels", "minutes": 5, "className": "Tiny", "groups": [
+          {"name": "level1", "title": "small numbers", "points": 1},
+          {"name": "level2", "title": "large numbers", "points": 2}]}
+        """);
+    tiny.write("suite/TinyTrial.java", TRIAL.replace("small", "level1").replace("large", "level2"));
+    for (int i = 1; i <= 3; i++) {
+      tiny.write("hints/" + i + ".md", "## Level 1\n\nsmall " + i + "\n\n## Level 2\n\nlarge " + i);
+    }
+    return tiny;
+  }
+
+  private static TinyExercise in(Path project, String name) {
+    TinyExercise tiny = new TinyExercise(project.resolve("exercises").resolve(name));
     tiny.write("exercise.json", """
         {"title": "tiny", "minutes": 5, "className": "Tiny", "groups": [
           {"name": "small", "title": "small numbers", "points": 1},

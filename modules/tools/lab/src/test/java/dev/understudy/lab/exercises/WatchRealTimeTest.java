@@ -1,19 +1,30 @@
 package dev.understudy.lab.exercises;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.understudy.lab.InEmptyProject;
+import dev.understudy.lab.LabProcess;
 import dev.understudy.lab.cli.Exit;
+import dev.understudy.launch.Program;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Isolated("it counts the children of the JVM")
 class WatchRealTimeTest extends InEmptyProject {
@@ -33,13 +44,54 @@ class WatchRealTimeTest extends InEmptyProject {
 
   @Test
   @Tag("thorough")
-  @DisplayName("The short form watches too")
-  void shortForm() throws Exception {
+  @DisplayName("Without a name it moves on after each pass, and a pipe gets no screen control")
+  void movesOn() throws Exception {
+    TinyExercise.warmUpIn(folder).learnerWrites("return 2 * number;");
+    TinyExercise tiny = TinyExercise.in(folder);
+    Files.delete(tiny.yours());
+    var watching = CompletableFuture.supplyAsync(() -> lab.call("watch"));
+    await("reset 01 creates it again");
+    tiny.learnerWrites("return 2 * number;");
+    var result = watching.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    assertThat(result.status()).isEqualTo(Exit.HOLDS);
+    assertThat(result.out() + result.err())
+        .containsSubsequence("E00 warm-up: passed", "Next: E01", "E01 tiny: passed", "them all")
+        .doesNotContain("\033", "\r", "q quit");
+  }
+
+  @ParameterizedTest
+  @ValueSource(chars = {'q', 3})
+  @Tag("thorough")
+  @EnabledOnOs(OS.LINUX)
+  @DisplayName("A terminal is cleared and takes keys, and q or Ctrl-C restores its settings")
+  void inTerminal(char last) throws Exception {
+    assumeTrue(Files.exists(Path.of("/usr/bin/script")), "script makes the terminal");
     TinyExercise.in(folder);
-    var watching = CompletableFuture.supplyAsync(() -> lab.call("watch", "1").status());
-    await("T3 twice is twice");
-    lab.interrupt();
-    assertThat(watching.get(PATIENCE_SECONDS, TimeUnit.SECONDS)).isEqualTo(Exit.INTERRUPTED);
+    String watch = LabProcess.builder(folder, "watch").command().stream()
+        .map(Program::quoted)
+        .collect(Collectors.joining(" "));
+    String session = "trap : INT; stty -g >before; " + watch + "; echo exit $?; stty -g >after";
+    Process script = Program.of("/usr/bin/script", "-qc", session, "/dev/null")
+        .in(folder)
+        .withVariables(Map.of(
+            "SHELL", "/bin/sh", "TERM", "xterm", "JAVA_TOOL_OPTIONS", "-Dunderstudy.terminal=true"))
+        .withoutVariables(name -> name.endsWith("DISPLAY"))
+        .start();
+    StringBuffer screen = new StringBuffer();
+    Thread reader = Program.read(script, screen::append, () -> {});
+    try (Writer keys = script.outputWriter(StandardCharsets.UTF_8)) {
+      await("verdict", () -> screen.indexOf("Edit and save") >= 0 || !script.isAlive());
+      keys.append("hlp").flush();
+      await("picture", () -> screen.indexOf("open this file") >= 0);
+      keys.append(last).flush();
+      await("end", () -> !reader.isAlive());
+    } finally {
+      Program.end(script);
+    }
+    assertThat(screen.toString())
+        .containsSubsequence("\033[2J", "judging E01", "T3 twice", "hint number 1", "not begun")
+        .endsWith(last == 'q' ? "exit 0" : "exit 130");
+    assertThat(folder.resolve("after")).hasSameBinaryContentAs(folder.resolve("before"));
   }
 
   @Test
@@ -49,7 +101,7 @@ class WatchRealTimeTest extends InEmptyProject {
   void judgesEverySave() throws Exception {
     TinyExercise tiny = TinyExercise.in(folder);
     var watching =
-        CompletableFuture.supplyAsync(() -> lab.call("exercises", "watch").status());
+        CompletableFuture.supplyAsync(() -> lab.call("exercises", "watch", "01").status());
     await("T3 twice is twice");
     tiny.learnerWrites("return 6;"); // in place
     await("T1000 twice is twice");

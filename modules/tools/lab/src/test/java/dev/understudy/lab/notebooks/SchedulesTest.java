@@ -54,7 +54,7 @@ class SchedulesTest {
         units.put(name, new Unit(Integer.parseInt(time.group(1)), needed));
       }
     }
-    for (Exercise exercise : exercises) {
+    for (Exercise exercise : exercises.subList(1, exercises.size())) { // nor is the warm-up
       String page = Files.readString(exercise.folder().resolve("README.md"));
       units.put(exercise.label(), new Unit(exercise.minutes(), page.split("·", -1)[2]));
     }
