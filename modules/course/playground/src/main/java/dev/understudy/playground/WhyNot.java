@@ -87,10 +87,14 @@ final class WhyNot {
   }
 
   private String lostWrite() {
-    if (cluster.state("operator", Operator.State.class).isPromoting()) {
-      return "the operator is still asking the replicas. It needs answers from two of the three.";
-    } else if (!leaders.isEmpty() && lacks(leaders.get(0)) > 0) {
+    Operator.State operator = cluster.state("operator", Operator.State.class);
+    if (!leaders.isEmpty() && lacks(leaders.get(0)) > 0) {
       return unread(leaders.get(0));
+    } else if (operator.isPromoting()) {
+      return operator.answers().size() > members.size() / 2
+          ? "a majority has answered the operator. It waits up to 0.5 s for the rest, and then promotes."
+          : "the operator is still asking the replicas. It needs answers from a majority, and has "
+              + operator.answers().size() + ".";
     }
     List<String> behind = members.stream().filter(node -> lacks(node) > 0).toList();
     return behind.size() < members.size() - 1
@@ -247,7 +251,7 @@ final class WhyNot {
         .formatted(leader, writes(lacks(leader)), reason);
   }
 
-  /** How many acknowledged writes that nobody has missed yet are later than all in this node's log. */
+  /** How many acknowledged writes that nobody has missed yet are absent from this node's log. */
   private long lacks(String node) {
     return lacks(node, Long.MAX_VALUE);
   }
@@ -257,14 +261,15 @@ final class WhyNot {
   }
 
   private long lacks(String node, long lastIndex) {
-    int latest = views.get(node).log().stream()
+    var tail = views.get(node).log(); // a view has only the end of a long log
+    List<Integer> present = tail.stream()
         .filter(entry -> entry.index() <= lastIndex && entry.text().startsWith(WRITE))
-        .mapToInt(entry -> Integer.parseInt(entry.text().substring(WRITE.length())))
-        .max()
-        .orElse(0);
+        .map(entry -> Integer.valueOf(entry.text().substring(WRITE.length())))
+        .toList();
+    int first = present.isEmpty() || tail.get(0).index() == 1 ? 0 : present.get(0);
     List<Integer> lost = match.ledger().lost();
-    return match.ledger().acknowledged().tailMap(latest + 1).keySet().stream()
-        .filter(write -> !lost.contains(write))
+    return match.ledger().acknowledged().tailMap(first).keySet().stream()
+        .filter(write -> !present.contains(write) && !lost.contains(write))
         .count();
   }
 

@@ -57,8 +57,8 @@ export function node(page, name) {
       ]),
       html('h3', {}, isDown ? 'Its memory before the crash' : 'State'),
       table([
-        ...view?.log.length ? [['end of the log', view.log.map(({ index, text }) => `${index}: ${text || 'no command'}`).join(', ')]] : [],
-        ...view?.commitIndex >= 0 ? [['commit index', view.commitIndex]] : [],
+        ...view?.log.length ? [['end of the log', view.log.map(({ index, text }) => `${index}: ${text.replace(/^x\+= (\d+)$/, 'append $1 to x') || 'no command'}`).join(', ')]] : [],
+        ...view?.commitIndex >= 0 ? [[view.term >= 0 ? 'commit index' : 'entries on disk', view.commitIndex]] : [],
         ...Object.entries(view?.fields ?? {}),
         ...Object.entries(timers).map(([timer, left]) => [`${timer} timer`, [
           left <= 0 ? 'overdue ' : `in ${Math.ceil(left)} ms `,
@@ -116,7 +116,7 @@ export function choose(page) {
   open(page, 'Missions', 'large', [
     html('div', { class: 'cards' }, missions.map(({ name, title, game }, index) =>
       html('button', { click: () => page.visit(`mission=${name}`, 20), 'data-name': name }, [
-        html('small', {}, `${index + 1} · ${concept(game)}${page.won.has(name) ? ' · won ✓' : ''}`), title,
+        html('small', {}, `${index + 1} · ${concept(game)}${page.wins().includes(name) ? ' · won ✓' : ''}`), title,
       ]))),
     group('Free play', firsts.map(({ name, label }) => button(label.concept, () => page.visit(`game=${name}`, 20)))),
   ]);

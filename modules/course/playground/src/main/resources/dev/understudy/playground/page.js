@@ -12,7 +12,7 @@ const LOOK_FOR_SAVES = 500; // milliseconds
 const BETWEEN_SEEN = 100; // milliseconds of the run
 
 /** What the parts of the page share. `furthest` is the latest scene of this future, for the timeline. `hints` counts by mission. */
-const page = { menu: null, run: null, scene: null, furthest: null, won: new Set(), hints: {}, isPlaying: false, slowdown: isRecorded ? 5 : 20, move, visit };
+const page = { menu: null, run: null, scene: null, furthest: null, wins, hints: {}, isPlaying: false, slowdown: isRecorded ? 5 : 20, move, visit };
 let answered; // the link for which the server was asked last
 let isFetching = false;
 let trouble = '';
@@ -21,6 +21,16 @@ let unrecorded = []; // the links before the moves that the browser's history la
 let drawn = []; // what the picture was made of
 
 const isCloser = (one, other) => Math.abs(one.at - page.run.now) < Math.abs(other.at - page.run.now);
+
+/** The names of the missions that were won. A cookie, unlike local storage, outlasts a change of the server's port. */
+function wins() {
+  return document.cookie.match(/(?:^|; )understudy-won=([^;]+)/)?.[1].split('.') ?? [];
+}
+
+function rememberWin(name) {
+  if (isRecorded || wins().includes(name)) return;
+  document.cookie = `understudy-won=${[...wins(), name].join('.')}; max-age=${365 * 24 * 3600}; samesite=strict`;
+}
 
 // The server
 
@@ -58,7 +68,7 @@ function onScene(scene, askedAt) {
   const outcome = run.outcome(scene);
   if (scene.isOver || (page.scene && outcome !== 'open' && outcome !== run.outcome(page.scene))) page.isPlaying = false;
   if (run.now === askedAt) run.goTo(scene.at);
-  if (outcome === 'won' && String(run.moves) !== run.mission.solution) page.won.add(run.mission.name);
+  if (outcome === 'won' && String(run.moves) !== run.mission.solution) rememberWin(run.mission.name);
   if (!page.furthest || scene.at >= page.furthest.at) page.furthest = scene;
   if (seen.every(({ at }) => Math.abs(at - scene.at) >= BETWEEN_SEEN)) seen.push(scene);
   if (!page.scene || !isCloser(page.scene, scene)) page.scene = scene;

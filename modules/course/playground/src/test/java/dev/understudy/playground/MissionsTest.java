@@ -96,6 +96,7 @@ class MissionsTest {
         "stale-backup|1000|900:wipe:athens|a restore will lose only 3",
         "stale-backup|3000|900:wipe:athens,1050:restart:athens|you have lost only 3",
         "lost-write|2000|500:crash:athens,600:act:0|a follower has every acknowledged write",
+        "lost-write|900|500:crash:athens,600:act:0|a majority has answered",
         "lost-write|900|500:partition:athens:byzantium_cyrene|neither has been promoted",
         "lost-write|3000|500:crash:athens,500:crash:cyrene,600:act:0|the operator is still asking",
         "lost-write|2000|350:partition:athens_alice:byzantium_cyrene,850:act:0|Alice is cut off",
@@ -183,6 +184,19 @@ class MissionsTest {
             .isFalse();
       }
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"unsynced-write, 1060", "lost-disk, 1060", "lost-write, 1100"})
+  @DisplayName("Between the last move and the win, no line denies the loss")
+  void onTheWayToAWin(String name, int from) {
+    Mission mission = Mission.named(name).orElseThrow();
+    Scene scene = table.scene(link(mission, from, mission.solution()));
+    for (int at = from; scene.verdict() == null && at < 4000; at += 5) {
+      assertThat(scene.whyNot()).doesNotContain("has every", "needs answers");
+      scene = table.scene(link(mission, at, mission.solution()));
+    }
+    assertThat(scene.verdict()).isNotNull();
   }
 
   @ParameterizedTest

@@ -234,6 +234,18 @@ class PlaygroundBrowserTest {
   }
 
   @Test
+  @DisplayName("A win is still listed when the page is loaded again")
+  void winsAreKept() throws Exception {
+    open("mission=unsynced-write&at=3000&moves=890:crash:athens,1050:restart:athens");
+    see("standing", "Mission accomplished");
+    browser.open(URI.create("about:blank"));
+    browser.open(server.address());
+    see("title", "Mine");
+    browser.click("#choose");
+    see("content", "1 · Backup and restore · won");
+  }
+
+  @Test
   @EnabledIf("measures")
   @DisplayName("Prints how long moves and going back take at the end of the longest run")
   void latencies() throws Exception {

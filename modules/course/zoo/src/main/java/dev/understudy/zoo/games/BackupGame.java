@@ -18,7 +18,7 @@ public record BackupGame(String name, String design, Durability durability) impl
   /** One game for each durability. */
   public static List<Game> all() {
     return List.of(
-        new BackupGame("backup", "fsync, then answer", Durability.DISK),
+        new BackupGame("backup", "save, then answer", Durability.DISK),
         new BackupGame("backup-no-fsync", "answer first", Durability.MEMORY),
         new BackupGame("backup-archive", "archive, then answer", Durability.VAULT));
   }
