@@ -75,9 +75,10 @@ public record ReverseProxy(String address, Token token) {
         || request.cookies(name).stream().map(Cookie::getValue).anyMatch(token::is);
   }
 
-  /** True if this origin is the proxy's. A proxy may end TLS, and may replace the header Host. */
+  /** True if this origin is the proxy's. A proxy may end TLS, and may replace Host or Origin. */
   boolean isOrigin(String origin, HttpServerRequest request) {
     return origin.equals("https://" + request.getHeader("Host"))
+        || origin.matches("https?://localhost:" + request.localAddress().port())
         || (origin.contains("://") && at(request.localAddress().port()).startsWith(origin + "/"));
   }
 

@@ -44,6 +44,9 @@ class ReverseProxyRealTimeTest {
     "localhost:PORT, http://localhost:PORT, X-Forwarded-Host: pPORT.test,      403",
     "pPORT.test,     https://other.test,    Cookie: lab-token-PORT=TOKEN,      403",
     "pPORT.test,     https://pPORT.te,      Cookie: lab-token-PORT=TOKEN,      403",
+    "pPORT.test,     https://localhost:PORT, Authorization: Bearer TOKEN,      200",
+    "pPORT.test,     http://localhost:PORT, Authorization: Bearer TOKEN,       200",
+    "pPORT.test,     http://localhost:1,    Authorization: Bearer TOKEN,       403",
     "pPORT.test,     null,                  Authorization: Bearer TOKEN,       403"
   })
   void guards(String host, String origin, String header, int status) throws IOException {

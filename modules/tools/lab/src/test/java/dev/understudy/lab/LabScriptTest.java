@@ -239,6 +239,13 @@ class LabScriptTest {
   }
 
   @Test
+  @DisplayName("It builds although Maven's wrapper has lost its execute bit")
+  void wrapperWithoutExecuteBit() throws Exception {
+    assertThat(project.resolve("mvnw").toFile().setExecutable(false, false)).isTrue();
+    assertThat(lab(java, "sim").status()).isZero();
+  }
+
+  @Test
   @DisplayName("A build that fails says so last, and is tried again")
   void buildFails() throws Exception {
     program(project.resolve("mvnw"), "#!/bin/sh\necho called >>maven-calls\nexit 1\n");

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 /** Finds a Jupyter that really works, because a broken one may be on the path. */
 public final class JupyterFinder {
   /** A generous limit, because the first start compiles many Python modules. */
-  private static final Duration ANSWER_LIMIT = Duration.ofSeconds(30);
+  private static final Duration ANSWER_LIMIT = Duration.ofMinutes(1);
 
   private static final String VERSION = "(?s)(?:.*\\s)?(\\d+\\.\\d+[^\\s]*)\\s*";
 
@@ -41,7 +41,13 @@ public final class JupyterFinder {
   /** An installed Jupyter, or else a new one; empty without Python or a package index. */
   public Optional<Jupyter> findOrFetch() throws InterruptedException {
     Optional<Jupyter> found = find();
-    return found.isEmpty() && own.fetch() ? ofTheProject() : found;
+    if (found.isEmpty() && (own.isComplete() || own.fetch())) {
+      found = ofTheProject();
+      if (found.isEmpty()) {
+        own.reportNoAnswer();
+      }
+    }
+    return found;
   }
 
   /** Ends a fetch, and removes what it has written. Any thread may call this. */

@@ -45,7 +45,14 @@ final class OwnJupyter {
   }
 
   boolean isComplete() {
-    return Files.exists(completed());
+    return Files.exists(completed()) && Files.exists(python());
+  }
+
+  /** A complete environment is never removed: the machine may only be busy, and offline. */
+  void reportNoAnswer() {
+    progress.accept(
+        "the JupyterLab in " + folder
+            + " did not answer. Try again; if that fails too, delete this folder, and ./lab fetches a new one");
   }
 
   /** The command that runs a module of the environment. */
@@ -59,7 +66,6 @@ final class OwnJupyter {
     if (python.isEmpty()) {
       return false;
     }
-    boolean wasBroken = isComplete(); // the caller has tried it
     Path lock = folder.resolveSibling("venv.lock"); // the system unlocks it, even after a crash
     try (FileChannel channel =
         FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
@@ -67,7 +73,7 @@ final class OwnJupyter {
         progress.accept("another lab is fetching JupyterLab; waiting for it...");
         channel.lock();
       }
-      if (wasBroken || !isComplete()) {
+      if (!isComplete()) {
         install(python.get());
       }
       return isComplete();
@@ -95,7 +101,7 @@ final class OwnJupyter {
   }
 
   private void install(String python) throws IOException, InterruptedException {
-    remove(); // incomplete, or moved to another folder
+    remove(); // incomplete, or its Python was uninstalled
     progress.accept("fetching JupyterLab into " + folder + ", once...");
     if (succeeds(folders.program(List.of(python, "-m", "venv", folder.toString())))
         && succeeds(folders.program(module("pip")).with(PIP_ARGUMENTS))) {
