@@ -6,8 +6,6 @@ import dev.understudy.launch.Program;
 import dev.understudy.launch.TemporaryFiles;
 import java.io.File;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,7 +17,6 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.spi.ToolProvider;
 
 /**
  * The results of a JMH benchmark whose source is in a cell. It can use the class path of this JVM,
@@ -68,12 +65,15 @@ public final class JmhRun {
     try {
       String classPath = folder + File.pathSeparator + System.getProperty("java.class.path");
       Path file = Files.writeString(folder.resolve(name.group(2) + ".java"), source);
-      compile(file, folder, classPath);
       // Forks inherit these flags, so none of them is for a quick start.
       List<String> flags = List.of(
-          "-Djava.io.tmpdir=" + folder, "-Dfile.encoding=UTF-8", "-Dsun.stdout.encoding=UTF-8");
+          "-Djava.io.tmpdir=" + folder,
+          "-Dfile.encoding=UTF-8",
+          "-Dsun.stdout.encoding=UTF-8",
+          "-Dsun.stderr.encoding=UTF-8");
       JavaCommand java = new JavaCommand(Program.javaExecutable(), classPath, flags);
       java.writeArguments(folder.resolve("arguments"));
+      compile(file, folder, java);
       Path results = folder.resolve("results.json");
       Process jmh = Program.of(java.line(folder.resolve("arguments"), "org.openjdk.jmh.Main"))
           .with("-e", others, "-foe", "true", "-rf", "json", "-rff", results.toString())
@@ -91,13 +91,15 @@ public final class JmhRun {
     }
   }
 
-  private static void compile(Path file, Path folder, String classPath) {
-    String[] arguments = {
-      "-cp", classPath, "-d", "" + folder, "-processor", PROCESSOR, "-encoding", "UTF-8", "" + file
-    };
-    StringWriter errors = new StringWriter();
-    PrintWriter out = new PrintWriter(errors);
-    if (ToolProvider.findFirst("javac").orElseThrow().run(out, out, arguments) != 0) {
+  /** In another JVM: javac takes an interrupt for its own crash, and leaves a report file behind. */
+  private static void compile(Path file, Path folder, JavaCommand java)
+      throws IOException, InterruptedException {
+    Process javac = Program.of(java.line(folder.resolve("arguments"), "com.sun.tools.javac.Main"))
+        .with("-d", "" + folder, "-processor", PROCESSOR, "-encoding", "UTF-8", "" + file)
+        .start();
+    StringBuffer errors = new StringBuffer();
+    Program.follow(javac, Duration.ofDays(1), line -> errors.append(line).append('\n'));
+    if (javac.exitValue() != 0) {
       throw new IllegalArgumentException("the benchmark does not compile:\n"
           + errors.toString().replace(folder + File.separator, "").strip());
     }

@@ -2,8 +2,10 @@ package dev.understudy.notebook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -49,6 +51,18 @@ class JmhRunRealTimeTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> JmhRun.of(SOURCE, "-p", "text=bear"))
         .withMessageContainingAll("NumberFormatException", "Parsing.java:8");
+  }
+
+  @Test
+  @DisplayName("An interrupt during the compilation is reported as one, and leaves no file")
+  void interruptedCompiler() {
+    Thread.currentThread().interrupt();
+    try {
+      assertThatThrownBy(() -> JmhRun.of(SOURCE)).isInstanceOf(InterruptedException.class);
+    } finally {
+      Thread.interrupted();
+    }
+    assertThat(Path.of(".")).isDirectoryNotContaining("glob:**/javac.*.args");
   }
 
   @Test
