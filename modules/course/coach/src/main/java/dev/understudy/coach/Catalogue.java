@@ -2,6 +2,7 @@ package dev.understudy.coach;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.understudy.launch.internal.EditedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,7 +108,8 @@ public record Catalogue(Path folder) {
           Objects.requireNonNullElse(facts.lessonClasses(), List.of()),
           earlier.map(Catalogue::read).map(Foundation::learners));
     } catch (JsonProcessingException problem) {
-      throw new ExerciseException(file + ": " + problem.getOriginalMessage(), problem);
+      throw new ExerciseException(
+          file + ": " + EditedText.jsonProblem(problem.getOriginalMessage()), problem);
     } catch (IOException unreadable) {
       throw new ExerciseException("cannot read " + file + ": every exercise has one", unreadable);
     }

@@ -3,6 +3,7 @@ package dev.understudy.notebook;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.understudy.launch.internal.EditedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +46,7 @@ record Answers(Map<String, String> byCell) {
     } catch (JacksonException wrong) {
       throw new NotebookException(
           file + " is not of the form {\"notebook\": {\"cell\": \"lines\"}}: "
-              + wrong.getOriginalMessage(),
+              + EditedText.jsonProblem(wrong.getOriginalMessage()),
           wrong);
     } catch (IOException failure) {
       throw new NotebookException(file + " cannot be read: " + failure.getMessage(), failure);

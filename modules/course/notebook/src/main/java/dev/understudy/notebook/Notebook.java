@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.launch.TemporaryFiles;
+import dev.understudy.launch.internal.EditedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,10 +82,10 @@ public final class Notebook {
     } catch (JacksonException failure) {
       String place =
           failure.getLocation() == null ? "" : " (line " + failure.getLocation().getLineNr() + ")";
+      String notJson = path + " is not JSON" + place + ": "
+          + EditedText.jsonProblem(failure.getOriginalMessage()) + "; a notebook is a JSON file";
       throw new NotebookException(
-          path + " is not JSON" + place + ": " + failure.getOriginalMessage()
-              + "; a notebook is a JSON file",
-          failure);
+          EditedText.mergeConflict(path.toString(), text).orElse(notJson), failure);
     }
     if (!(node instanceof ObjectNode root)) {
       throw new NotebookException(

@@ -28,6 +28,7 @@ import com.fasterxml.jackson.databind.jsontype.NamedType;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import dev.understudy.launch.internal.EditedText;
 import io.vertx.core.buffer.Buffer;
 import java.io.ByteArrayOutputStream;
 import java.io.CharConversionException;
@@ -241,7 +242,7 @@ public final class RecordCodec {
 
   /** Jackson's message without its hint at a setting that users cannot change. */
   static String reason(JsonProcessingException problem) {
-    return problem.getOriginalMessage().replaceFirst("; `DeserializationFeature.*", "");
+    return EditedText.jsonProblem(problem.getOriginalMessage());
   }
 
   /** Reads times only as text such as {@code "PT0.25S"}, because a bare number has no unit. */

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
 import dev.understudy.cluster.fault.Fault;
+import dev.understudy.launch.internal.EditedText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -63,7 +64,7 @@ final class WrongLine {
     }
     return wrong instanceof MismatchedInputException other && other.getTargetType() != null
         ? "must be " + kind(other.getTargetType())
-        : "is wrong: " + firstLine(wrong.getOriginalMessage());
+        : "is wrong: " + EditedText.jsonProblem(wrong.getOriginalMessage());
   }
 
   private static String kind(Class<?> type) {

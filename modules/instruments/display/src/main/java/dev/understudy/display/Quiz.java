@@ -2,6 +2,7 @@ package dev.understudy.display;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.understudy.launch.internal.EditedText;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -83,8 +84,9 @@ public final class Quiz {
     try {
       return new ObjectMapper().readTree(file.toFile());
     } catch (IOException failure) {
-      throw new IllegalArgumentException("the folder questions next to the notebook must contain "
-          + file.getFileName() + ", but reading it failed: " + failure.getMessage());
+      throw new IllegalArgumentException(
+          "the folder questions next to the notebook must contain " + file.getFileName()
+              + ", but reading it failed: " + EditedText.jsonProblem(failure.getMessage()));
     }
   }
 }

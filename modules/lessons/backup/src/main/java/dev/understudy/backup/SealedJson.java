@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.databind.util.StdConverter;
+import dev.understudy.launch.internal.EditedText;
 import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -81,7 +82,7 @@ final class SealedJson {
       return MAPPER.treeToValue(node, type);
     } catch (JsonProcessingException wrong) {
       throw RefusedBackupException.damaged(
-          "%s cannot be read: %s", name, wrong.getOriginalMessage());
+          "%s cannot be read: %s", name, EditedText.jsonProblem(wrong.getOriginalMessage()));
     }
   }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.understudy.launch.internal.EditedText;
 import dev.understudy.storage.Command;
 import dev.understudy.storage.DiskFile;
 import dev.understudy.storage.DurableStore;
@@ -215,7 +216,8 @@ public final class TableDump {
         JsonNode row = JSON.readTree(line);
         rows.put(row.required("key").textValue(), row.required("value").textValue());
       } catch (JsonProcessingException | IllegalArgumentException wrong) {
-        throw new RefusedBackupException("%s does not contain rows: %s", name, wrong.getMessage());
+        throw new RefusedBackupException(
+            "%s does not contain rows: %s", name, EditedText.jsonProblem(wrong.getMessage()));
       }
     });
     return rows;

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import dev.understudy.checker.Durations;
+import dev.understudy.launch.internal.EditedText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -50,7 +51,7 @@ final class Fields {
       return all;
     } catch (JsonProcessingException problem) {
       int at = problem.getLocation() == null ? 1 : problem.getLocation().getLineNr();
-      String reason = problem.getOriginalMessage().lines().findFirst().orElse("");
+      String reason = EditedText.jsonProblem(problem.getOriginalMessage());
       throw new WrongDesignException(Math.max(1, at), "this is no JSON: " + reason);
     } catch (IOException problem) {
       throw new UncheckedIOException(problem); // cannot happen: the bytes are in memory
@@ -175,6 +176,9 @@ final class Fields {
 
   /** A whole number with its unit, or 0. */
   Duration time(String field) {
+    if (has(field) && values.get(field).content().equals(0)) {
+      return Duration.ZERO;
+    }
     String expected = "a time such as \"30s\", with ms, s, m, h or d, or \"0\"";
     return Durations.parse(text(field, expected)).orElseThrow(() -> wrong(field, expected));
   }

@@ -48,16 +48,37 @@ record Report(Review review, Function<Run, String> command) {
         + (count == 0 ? "nothing found" : count + (count == 1 ? " finding" : " findings"));
   }
 
-  private static String finding(Finding finding) {
+  private String finding(Finding finding) {
+    String consequence = finding.consequence();
+    for (Run run : worstRuns()) {
+      consequence =
+          consequence.replace(run.words(), run.words().replace(run.reason(), reason(run)));
+    }
     return finding.notebook() + "  " + finding.problem()
-        + wrapped(finding.consequence())
+        + wrapped(consequence)
         + wrapped("To do: " + finding.cure() + ".");
   }
 
   private String worst(Cost cost, Run run) {
     String figure = run.rto().equals(cost.rto()) ? "RTO" : "RPO";
     return "Worst " + (cost.worstRuns().size() == 1 ? "RTO and RPO" : figure) + " when "
-        + run.incident().words() + wrapped(run.reason()) + INDENT + command.apply(run);
+        + run.incident().words() + wrapped(reason(run)) + INDENT + command.apply(run);
+  }
+
+  /** A long reason is spelled out only for the first run that has it. */
+  private String reason(Run run) {
+    Run first = worstRuns().stream()
+        .filter(it -> it.reason().equals(run.reason()))
+        .findFirst()
+        .orElse(run);
+    String reference = "as when " + first.incident().words();
+    return first.incident().equals(run.incident()) || run.reason().length() < reference.length()
+        ? run.reason()
+        : reference;
+  }
+
+  private List<Run> worstRuns() {
+    return review.costs().stream().flatMap(cost -> cost.worstRuns().stream()).toList();
   }
 
   private static String wrapped(String text) {

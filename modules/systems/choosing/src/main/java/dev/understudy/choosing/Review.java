@@ -87,7 +87,9 @@ public record Review(Design design, List<Finding> findings, List<Cost> costs) {
           "never-restored",
           design.backups().stream().anyMatch(backup -> backup.restored().equals(Design.NEVER))
               ? "a backup was never restored"
-              : "a backup was not restored for three months",
+              : design.backups().stream().anyMatch(backup -> backup.restored().isAfter(today))
+                  ? "the day in 'restored' is in the future, so it proves nothing"
+                  : "a backup was not restored for three months",
           "Nobody knows whether it can be restored. Backups fail silently, and you find out on the"
               + " worst day.",
           "restore it on another machine, and look at the data",
@@ -99,7 +101,9 @@ public record Review(Design design, List<Finding> findings, List<Cost> costs) {
           "never-drilled",
           design.lastDrill().equals(Design.NEVER)
               ? "no failover was ever tried"
-              : "no failover was tried for half a year",
+              : design.lastDrill().isAfter(today)
+                  ? "the day in 'lastDrill' is in the future, so it proves nothing"
+                  : "no failover was tried for half a year",
           "Passwords, addresses and disk space change unnoticed. The next failover will be the real one.",
           "switch over on a quiet morning, with a stopwatch",
           "N11"));

@@ -99,6 +99,32 @@ class ReviewTest {
   }
 
   @Test
+  @DisplayName("A day in the future is not called old, and a time of 0 needs no quotes")
+  void futureAndZero() {
+    Design design = Changed.design(
+        Example.PAYMENTS,
+        "\"lastDrill\": \"2026 -> \"lastDrill\": \"2062 ; \"rpo\": \"0\" -> \"rpo\": 0");
+    assertThat(design.objectives().rpo()).isZero();
+    assertThat(Review.mistakes(design, Changed.TODAY))
+        .extracting(Finding::problem)
+        .singleElement()
+        .asString()
+        .contains("in the future");
+  }
+
+  @Test
+  @DisplayName("A reason that several losses share is in one finding and one worst run")
+  void sharedReason() {
+    Design design = Changed.design(
+        Example.FIRST_DRAFT,
+        "\"survive\": \"site\" -> \"survive\": \"region\" ; \"greece\" -> \"greece\", \"rome\": \"italy\""
+            + " ; piraeus\", \"role\": \"standby -> rome\", \"role\": \"standby");
+    String report = Review.of(design, Changed.TODAY).report(run -> "").replaceAll("\\s+", " ");
+    assertThat(report.split("while the cut-off part acknowledges", -1)).hasSize(3);
+    assertThat(report).contains("as when machine athens is cut off");
+  }
+
+  @Test
   @DisplayName("A standby that has to wait for the old primary is no rescue")
   void alone() {
     String changes = "\"decisionBy -> \"automaticFailover\":"

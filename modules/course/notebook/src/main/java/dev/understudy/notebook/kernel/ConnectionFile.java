@@ -2,6 +2,7 @@ package dev.understudy.notebook.kernel;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.understudy.launch.internal.EditedText;
 import dev.understudy.notebook.NotebookException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,8 +34,8 @@ public record ConnectionFile(
       json = new ObjectMapper().readTree(path.toFile());
     } catch (IOException failure) {
       throw new NotebookException(
-          "The connection file " + path + " cannot be read (" + failure.getMessage()
-              + "): Jupyter gives its path",
+          "The connection file " + path + " cannot be read ("
+              + EditedText.jsonProblem(failure.getMessage()) + "): Jupyter gives its path",
           failure);
     }
     expect(path, json, "transport", "tcp");

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.launch.TemporaryFiles;
+import dev.understudy.launch.internal.EditedText;
 import dev.understudy.notebook.CellEngine;
 import dev.understudy.notebook.NotebookException;
 import java.io.File;
@@ -71,13 +72,13 @@ public enum OtherKernel {
       TemporaryFiles.replace(script, kernel.startupScript());
       prepend(spec, kernel + "_CLASSPATH", entries(classPath).map(OtherKernel::withSiblings));
       prepend(spec, kernel + "_STARTUP_SCRIPTS_PATH", Stream.of(script.toString()));
-      allowAgent(spec.path("argv"));
+      kernel.allowAgent(spec);
       if (!Files.exists(folder.resolve(ORIGINAL))) {
         Files.copy(file, folder.resolve(ORIGINAL));
       }
       TemporaryFiles.replace(file.toRealPath(), spec.toPrettyString() + "\n");
     } catch (IOException failure) {
-      String reason = failure.toString().lines().findFirst().orElseThrow();
+      String reason = EditedText.jsonProblem(failure.getMessage());
       throw new NotebookException(
           "cannot set up " + file + " (" + reason
               + "): it must be JSON, and you must be allowed to change it",
@@ -96,9 +97,16 @@ public enum OtherKernel {
   }
 
   /** Without the flag, JDK 21 and later print a warning when a world opens its first socket. */
-  private static void allowAgent(JsonNode command) {
-    if (command instanceof ArrayNode words && words.path(1).asText().equals("-jar")) {
-      words.insert(1, "-XX:+EnableDynamicAgentLoading");
+  private void allowAgent(JsonNode spec) {
+    String flag = "-XX:+EnableDynamicAgentLoading";
+    if (spec.path("argv") instanceof ArrayNode words && words.path(1).asText().equals("-jar")) {
+      words.insert(1, flag);
+    }
+    if (this == JJAVA) { // its launcher starts a second JVM, which runs the cells
+      String name = "JJAVA_JVM_OPTS";
+      String theirs = spec.path("env").path(name).asText(System.getenv().getOrDefault(name, ""));
+      spec.withObject("/env")
+          .put(name, theirs.contains(flag) ? theirs : (flag + " " + theirs).strip());
     }
   }
 

@@ -2,6 +2,7 @@ package dev.understudy.notebook.site;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.understudy.launch.internal.EditedText;
 import dev.understudy.notebook.NotebookException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,7 +47,7 @@ final class Questions {
     } catch (IOException failure) {
       throw new NotebookException(
           asks + ", which must be JSON in notebooks/questions: "
-              + failure.getMessage().replaceAll("\\s+", " "),
+              + EditedText.jsonProblem(failure.getMessage()),
           failure);
     }
   }

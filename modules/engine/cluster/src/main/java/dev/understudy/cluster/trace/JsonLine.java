@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.understudy.launch.internal.EditedText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Iterator;
@@ -50,8 +51,7 @@ public record JsonLine(int number, JsonNode object) {
       }
       return Optional.of(new JsonLine(number, object));
     } catch (JsonProcessingException notJson) {
-      String reason =
-          notJson.getOriginalMessage().replaceFirst("(?s)(\n| \\(start marker at ).*", "");
+      String reason = EditedText.jsonProblem(notJson.getOriginalMessage());
       throw wrong(number, "not JSON: " + reason);
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);

@@ -12,6 +12,7 @@ import dev.understudy.checker.History;
 import dev.understudy.checker.Operation;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.trace.JsonLine;
+import dev.understudy.launch.internal.EditedText;
 import dev.understudy.storage.Command;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -153,7 +154,8 @@ public final class JsonLines {
     } catch (JsonProcessingException problem) {
       int line = problem.getLocation() == null ? 1 : problem.getLocation().getLineNr();
       throw new UnreadableHistoryException(
-          before + line, "this is not valid JSON: " + problem.getOriginalMessage());
+          before + line,
+          "this is not valid JSON: " + EditedText.jsonProblem(problem.getOriginalMessage()));
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.understudy.text.trace;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.understudy.launch.internal.EditedText;
 import dev.understudy.text.SharedText;
 import dev.understudy.text.SharedText.Operation;
 import java.io.BufferedInputStream;
@@ -86,8 +87,7 @@ public record Trace(List<Transaction> transactions, String endContent) {
     } catch (JsonProcessingException problem) {
       String where =
           problem.getLocation() == null ? "" : "line " + problem.getLocation().getLineNr() + ": ";
-      String reason = problem.getOriginalMessage().lines().findFirst().orElse("");
-      throw new IOException(where + reason.replaceAll(", from `.*", ")")); // names a Java method
+      throw new IOException(where + EditedText.jsonProblem(problem.getOriginalMessage()));
     }
   }
 }

@@ -11,9 +11,9 @@ import dev.understudy.lab.cli.Progress;
 import dev.understudy.lab.cli.Project;
 import dev.understudy.lab.cli.SeedConverter;
 import dev.understudy.lab.cli.WrongInput;
+import dev.understudy.launch.internal.EditedText;
 import dev.understudy.notebook.site.SiteFolder;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +28,7 @@ import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -47,6 +48,9 @@ public final class ExamCommand implements Callable<Integer> {
   private static final String LIST = "understudy-exam.sha256";
   private static final String PAPERS = "paper.html";
   private static final Pattern PAPER = Pattern.compile("(?s)<article>.*?</article>");
+  private static final Pattern COLUMN_TITLE =
+      Pattern.compile("(?i)(^|[,;\t])[\" ]*((student|first|last|full|sur|user)[ _]?)?"
+          + "(names?|id|identifier|students?|e-?mail( address)?)[\" ]*($|[,;\t])");
 
   @Option(
       names = "--seed",
@@ -182,8 +186,7 @@ public final class ExamCommand implements Callable<Integer> {
     if (papers != null) {
       throw new WrongInput("--papers numbers the papers and --class names them: give one of them");
     }
-    List<String> names = Normalizer.normalize(readClassList(), Normalizer.Form.NFC)
-        .lines()
+    List<String> names = withoutHeader(Normalizer.normalize(readClassList(), Normalizer.Form.NFC))
         .map(line -> line.replaceAll("[\\p{Cntrl}\\p{Z}\\uFEFF]+", " ").strip())
         .filter(name -> !name.isEmpty())
         .toList();
@@ -199,11 +202,27 @@ public final class ExamCommand implements Callable<Integer> {
     return names;
   }
 
+  private Stream<String> withoutHeader(String list) {
+    String first = list.lines().findFirst().orElse("");
+    if (COLUMN_TITLE.matcher(first).find()) {
+      console.tell("the first line is a header, and gets no paper: " + first);
+      return list.lines().skip(1);
+    } else if (first.matches(".*[,;\t].*")) {
+      console.tell("the first line gets a paper too; remove it if it is a header: " + first);
+    }
+    return list.lines();
+  }
+
   private String readClassList() {
     try {
-      return Files.readString(classList);
-    } catch (CharacterCodingException otherEncoding) {
-      throw new WrongInput(classList + " is not text in UTF-8: save it so, one name per line");
+      byte[] bytes = Files.readAllBytes(classList);
+      String text = EditedText.decode(bytes);
+      if (text.contains("\0")) {
+        throw new WrongInput(classList + " is not text: save it as text or CSV, one name per line");
+      } else if (!text.equals(new String(bytes, StandardCharsets.UTF_8))) {
+        console.tell(classList + " is not in UTF-8: check the spelling of the names on the papers");
+      }
+      return text.replace("\uFEFF", "").strip();
     } catch (IOException failure) {
       throw new WrongInput("cannot read " + classList + ": give a text file, one name per line");
     }

@@ -75,7 +75,7 @@ class ExamCommandTest {
     forClass("\uFEFFZoe\u0308 \r\n\r\nalice\r\nbob".getBytes(StandardCharsets.UTF_8));
     assertThat(Files.readString(out("papers/001-zoe.html"))).isEqualTo(paper);
     assertThat(forClass("bob\nbob".getBytes(StandardCharsets.UTF_8)).err()).contains("'bob' twice");
-    assertThat(forClass("bob".getBytes(StandardCharsets.UTF_16)).err()).contains("UTF-8");
+    assertThat(forClass(new byte[] {'P', 'K', 3, 4, 0, 0}).err()).contains("is not text");
     assertThat(forClass(new byte[0]).err()).contains("0 names");
   }
 
@@ -95,6 +95,31 @@ class ExamCommandTest {
     assertThat(result.err()).contains(message);
     assertThat(result.status()).isEqualTo(Exit.WRONG_INPUT);
     assertThat(out("")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "UTF-8|Name",
+        "windows-1252|Nr;\"Last name\"",
+        "UTF-16|Student ID,Group",
+        "UTF-16LE|Group\tE-mail"
+      })
+  @DisplayName("A spreadsheet's export is read in its encoding, and its header gets no paper")
+  void roster(String encoding, String header) throws IOException {
+    var result = forClass((header + "\r\nZoë\r\nbob\r\n").getBytes(encoding));
+    assertThat(result.out()).contains("2 papers");
+    assertThat(result.err()).contains("is a header, and gets no paper");
+    assertThat(Files.readString(out("papers/001-zoe.html"))).contains("Zoë");
+  }
+
+  @Test
+  @DisplayName("A first row that may be a student keeps its paper, with a warning")
+  void unknownHeader() throws IOException {
+    var result = forClass("17;alice\n18;bob".getBytes(StandardCharsets.UTF_8));
+    assertThat(result.out()).contains("2 papers");
+    assertThat(result.err()).contains("remove it if it is a header: 17;alice");
   }
 
   @Test

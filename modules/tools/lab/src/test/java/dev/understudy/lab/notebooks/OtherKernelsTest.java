@@ -75,8 +75,12 @@ class OtherKernelsTest extends InEmptyProject {
   @Test
   @DisplayName("JJava has variables and a script of its own")
   void jjava() throws IOException {
-    Files.writeString(spec, "\uFEFF{\"argv\": [\"java\", \"-jar\", \"jjava.jar\"]}");
+    Files.writeString(
+        spec,
+        "\uFEFF{\"argv\": [\"java\", \"-jar\", \"jjava.jar\"], \"env\": {\"JJAVA_JVM_OPTS\": \"-Xss2m\"}}");
     setUp();
+    setUp();
+    assertThat(variable("JJAVA_JVM_OPTS")).isEqualTo("-XX:+EnableDynamicAgentLoading -Xss2m");
     assertThat(Path.of(variable("JJAVA_STARTUP_SCRIPTS_PATH")))
         .content()
         .contains("notebookKernel()");
