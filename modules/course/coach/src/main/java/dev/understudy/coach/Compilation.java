@@ -5,6 +5,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
@@ -19,6 +21,8 @@ import javax.tools.SimpleJavaFileObject;
  */
 record Compilation(List<String> problems) {
   private static final int MOST_PROBLEMS = 20;
+  private static final Pattern MISSING_CLASS =
+      Pattern.compile("(?:symbol: +class |symbol: +variable (?=\\p{Lu})|^package )(\\S+)");
 
   /** A source file that exists only in memory. */
   private static final class Source extends SimpleJavaFileObject {
@@ -128,6 +132,14 @@ record Compilation(List<String> problems) {
         .endsWith("private access in " + earlier.exercise().className());
   }
 
+  private static String advice(String error) {
+    Matcher missing = MISSING_CLASS.matcher(error);
+    return missing.find()
+        ? " (only this one file is judged: if " + missing.group(1)
+            + " is your own class, move it into this file; if not, check its name and import)"
+        : "";
+  }
+
   /** The error as javac shows it: position and message, the line, and a mark below the column. */
   private static String shown(Diagnostic<?> error, String shownAs, String text) {
     String message = error.getMessage(Locale.ROOT);
@@ -138,7 +150,8 @@ record Compilation(List<String> problems) {
     int index = (int) error.getLineNumber() - 1;
     String line = index < lines.size() ? lines.get(index) : "";
     String[] parts = message.split("\\R", 2);
-    return shownAs + ":" + error.getLineNumber() + ": error: " + parts[0] + "\n" + line + "\n"
+    return shownAs + ":" + error.getLineNumber() + ": error: " + parts[0] + advice(message) + "\n"
+        + line + "\n"
         + " ".repeat((int) Math.max(0, error.getColumnNumber() - 1)) + "^"
         + (parts.length > 1 ? "\n" + parts[1] : "");
   }

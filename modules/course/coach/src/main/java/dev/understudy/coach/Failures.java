@@ -1,16 +1,13 @@
 package dev.understudy.coach;
 
-import dev.understudy.cluster.trace.Trace;
 import dev.understudy.coach.Verdict.Failure;
 import dev.understudy.display.Display;
+import dev.understudy.display.SpaceTimeDiagram;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Turns the exception of a test into a failure that helps the learner. */
 final class Failures {
-  private static final int LAST_LINES = 20;
-
   private Failures() {}
 
   /**
@@ -28,18 +25,20 @@ final class Failures {
     if (!(thrown instanceof TrialFailure failure)) {
       return Failure.plain(String.valueOf(thrown), place);
     }
-    Trace trace = failure.trace();
+    Evidence evidence = new Evidence(failure.trace(), failure.getMessage());
+    String caption = title + Seeds.caption(failure.seed());
+    SpaceTimeDiagram diagram = failure
+        .drawn()
+        .map(options -> Display.diagram(failure.trace(), options.withTitle(caption)))
+        .orElseGet(() -> evidence.diagram(caption));
     return new Failure(
         failure.getMessage(),
         Optional.of(failure.seed()),
         place,
-        trace.last(LAST_LINES).stream().map(Trace::line).collect(Collectors.joining("\n")),
-        trace.events().isEmpty()
+        evidence.text(),
+        failure.trace().events().isEmpty()
             ? ""
-            : Display.diagram(
-                    trace, failure.drawn().withTitle(title + Seeds.caption(failure.seed())))
-                .explaining(failure.getMessage())
-                .svg());
+            : diagram.explaining(failure.getMessage()).svg());
   }
 
   /** The line of the class under test that was running, from the deepest cause that has one. */

@@ -9,6 +9,7 @@ import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -29,6 +30,10 @@ public final class JudgeJvm {
 
   private static final String WATCH = "watch";
   private static final Duration TICK = Duration.ofMillis(200);
+  private static final int MAX_TICKS_ASLEEP = 10;
+  private static final String ASLEEP =
+      "your code sleeps or waits, but no time passes and no message"
+          + " arrives until it returns. Continue in a timer (setTimer) or a callback instead";
 
   private JudgeJvm() {}
 
@@ -53,7 +58,11 @@ public final class JudgeJvm {
       if (order.isLast() || isDisturbed(own)) {
         break;
       }
+      Files.createFile(order.receipt());
       Printed.sayDone(out);
+      if (out.checkError()) { // the class has closed it
+        break;
+      }
     }
     Runtime.getRuntime().halt(0); // threads of the class must not keep this JVM alive
   }
@@ -111,13 +120,11 @@ public final class JudgeJvm {
     Thread watch = new Thread(
         () -> {
           try {
-            awaitLimit(judged, Duration.ofMillis(order.limitMillis()));
+            String why = awaitLimit(judged, order);
+            testimony.broke(why, Failures.place(judged.getStackTrace(), order.className()));
           } catch (InterruptedException done) {
             return;
           }
-          testimony.stuck(
-              Failures.place(judged.getStackTrace(), order.className()),
-              Duration.ofMillis(order.limitMillis()));
           Runtime.getRuntime().halt(1);
         },
         WATCH);
@@ -128,7 +135,9 @@ public final class JudgeJvm {
 
   /** Counts the time that the thread computes or blocks. Waiting for a free core costs no points. */
   @SuppressWarnings("deprecation") // JDK 17 has no Thread.threadId
-  private static void awaitLimit(Thread judged, Duration limit) throws InterruptedException {
+  private static String awaitLimit(Thread judged, Order order) throws InterruptedException {
+    Duration limit = Duration.ofMillis(order.limitMillis());
+    int ticksAsleep = 0;
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     long beforeNanos = threads.getThreadCpuTime(judged.getId());
     long runs = Trial.RUNS.get();
@@ -142,6 +151,18 @@ public final class JudgeJvm {
       boolean computes = nowNanos > beforeNanos && judged.getState() == Thread.State.RUNNABLE;
       usedNanos += computes ? nowNanos - beforeNanos : TICK.toNanos();
       beforeNanos = nowNanos;
+      ticksAsleep += isAsleep(judged, order.className()) ? 1 : 0;
+      if (ticksAsleep > MAX_TICKS_ASLEEP
+          && order.stopsAtFirst()) { // for marks it gets all its time
+        return ASLEEP;
+      }
     }
+    return "it still ran after " + limit.toSeconds() + " s: "
+        + (ticksAsleep > MAX_TICKS_ASLEEP ? ASLEEP : "look for an infinite loop");
+  }
+
+  private static boolean isAsleep(Thread judged, String className) {
+    return Set.of(Thread.State.WAITING, Thread.State.TIMED_WAITING).contains(judged.getState())
+        && !Failures.place(judged.getStackTrace(), className).isEmpty();
   }
 }

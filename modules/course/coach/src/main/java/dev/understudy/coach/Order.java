@@ -60,4 +60,9 @@ record Order(
       throw new IllegalStateException(impossible);
     }
   }
+
+  /** An empty file that is created when the answer is complete. */
+  Path receipt() {
+    return Path.of(answer + ".done");
+  }
 }

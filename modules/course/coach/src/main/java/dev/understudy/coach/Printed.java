@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 
 /**
  * Keeps the beginning of a program's output. The rest is read, too, so that the program does not
@@ -20,7 +21,7 @@ final class Printed implements Runnable {
   private final InputStream source;
   private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
   private long dropped;
-  private boolean isListening;
+  private BooleanSupplier hasFinished = () -> false;
   private boolean isDone;
   private boolean isOver;
 
@@ -57,7 +58,7 @@ final class Printed implements Runnable {
   }
 
   private synchronized void keep(byte[] bytes, int many) {
-    isDone = isListening && bytes[many - 1] == DONE;
+    isDone = bytes[many - 1] == DONE && hasFinished.getAsBoolean();
     int text = isDone ? many - 1 : many;
     int room = Math.min(text, MOST_BYTES - kept.size());
     kept.write(bytes, 0, room);
@@ -71,10 +72,10 @@ final class Printed implements Runnable {
   }
 
   /** Discards the output so far, and waits for the next report that the program has finished. */
-  synchronized void listen() {
+  synchronized void listen(BooleanSupplier hasFinished) {
     kept.reset();
     dropped = 0;
-    isListening = true;
+    this.hasFinished = hasFinished; // the class may print that character too
     isDone = false;
   }
 

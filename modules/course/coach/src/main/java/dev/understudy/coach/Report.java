@@ -2,20 +2,24 @@ package dev.understudy.coach;
 
 import dev.understudy.coach.Verdict.Failure;
 import dev.understudy.coach.Verdict.Test;
+import dev.understudy.coach.internal.FailureText;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Describes a verdict for the learner. */
+/** Describes a verdict for the learner. The verdict comes last, so that it stays on the screen. */
 public final class Report {
+  private static final int MAX_ROWS = 16; // of 24; the commands that follow need the others
+  private static final int COLUMNS = 80;
+  private static final int MAX_HEADLINE = 300;
+
   private Report() {}
 
   /** The verdict without its picture, and without a line break at the end. */
   public static String of(Exercise exercise, Verdict verdict) {
-    String text = verdict.passed() ? passed(exercise, verdict) : notPassed(exercise, verdict);
-    return verdict.printed().isBlank()
-        ? text
-        : text + "\n\nit printed:\n" + indented(verdict.printed().strip());
+    return section("it printed:", verdict.printed())
+        + (verdict.passed() ? passed(exercise, verdict) : notPassed(exercise, verdict));
   }
 
   private static String passed(Exercise exercise, Verdict verdict) {
@@ -30,12 +34,45 @@ public final class Report {
           + many(verdict.problems().size(), "problem") + ".";
     }
     Test test = verdict.firstFailure().get();
-    if (exercise.isProject()) {
-      return levels(verdict) + exercise.name() + ": " + earned(exercise, verdict)
-          + " This level failed:\n\n" + indented(failure(exercise, test));
+    Failure failure = test.failure().orElseThrow();
+    if (exercise.isProject()) { // its evidence is in the text
+      return levels(verdict)
+          + ending(exercise, test, earned(exercise, verdict) + " This level failed:");
     }
-    return exercise.name() + ": " + verdict.passes() + " of " + verdict.tests().size()
-        + " tests passed, then this one did not:\n\n" + indented(failure(exercise, test));
+    return section(
+            "what led to it (a <- b: a receives from b; x: lost; ~: after omitted events)",
+            failure.lastEvents())
+        + ending(
+            exercise,
+            test,
+            verdict.passes() + " of " + verdict.tests().size()
+                + " tests passed, then this one did not:");
+  }
+
+  /** The story, and then the broken promise. One that is too long is told in full before. */
+  private static String ending(Exercise exercise, Test test, String score) {
+    String text = FailureText.plain(test.failure().orElseThrow().text());
+    String promise = FailureText.promise(text);
+    String head = exercise.name() + ": " + score + "\n\n";
+    String ending = head + indented(failure(exercise, test, promise));
+    if (rows(ending) <= MAX_ROWS) {
+      String story = text.substring(0, text.length() - promise.length());
+      return (story.isEmpty() ? "" : story.strip() + "\n\n") + ending;
+    }
+    String headline = Bounded.text(FailureText.headline(promise), MAX_HEADLINE);
+    return text + "\n\n" + head + indented(failure(exercise, test, headline + "\n(details above)"));
+  }
+
+  /** The rows that a terminal needs at most. Bytes are counted, since some characters are wide. */
+  private static int rows(String text) {
+    return text.replace("\t", " ".repeat(8))
+        .lines()
+        .mapToInt(line -> 1 + line.getBytes(StandardCharsets.UTF_8).length / COLUMNS)
+        .sum();
+  }
+
+  private static String section(String title, String text) {
+    return text.isBlank() ? "" : title + "\n" + indented(text.stripTrailing()) + "\n\n";
   }
 
   /** A line for each level that ran. */
@@ -56,14 +93,11 @@ public final class Report {
   }
 
   /** The moral of a failed test, the reason, and the command that reproduces it. */
-  static String failure(Exercise exercise, Test test) {
+  static String failure(Exercise exercise, Test test, String reason) {
     Failure failure = test.failure().orElseThrow();
-    StringBuilder text = new StringBuilder(test.moral()).append("\n\n").append(failure.text());
+    StringBuilder text = new StringBuilder(test.moral()).append("\n\n").append(reason);
     if (!failure.place().isEmpty()) {
       text.append("\nat ").append(failure.place());
-    }
-    if (!failure.lastEvents().isEmpty() && !exercise.isProject()) { // its evidence is in the text
-      text.append("\n\nthe last events were\n").append(failure.lastEvents());
     }
     replay(exercise, test).ifPresent(command -> text.append("\n\nreplay   ").append(command));
     return text.toString();

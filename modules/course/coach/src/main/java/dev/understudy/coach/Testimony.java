@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -60,12 +59,7 @@ final class Testimony implements AutoCloseable {
     write(line);
   }
 
-  /** Reports that the class exceeded the time limit. */
-  void stuck(String place, Duration limit) {
-    broke("it still ran after " + limit.toSeconds() + " s: look for an infinite loop", place);
-  }
-
-  /** Reports that the suite itself failed. */
+  /** Reports that the suite itself failed, or that the class is stuck. */
   void broke(String text, String place) {
     write(line("broke").put("text", text).put("place", place));
   }

@@ -108,7 +108,7 @@ public final class Trial {
         isTheSame ? text : NOT_AGAIN + text,
         failed.schedule().seed(),
         again.trace(),
-        failure.drawn(again),
+        null,
         again.thrown().or(failed::thrown).orElseThrow());
   }
 
@@ -201,8 +201,7 @@ public final class Trial {
   }
 
   private static TrialFailure failure(Duration now, long seed, Trace trace, Throwable wrong) {
-    DiagramOptions drawn = DiagramOptions.titled("").around(now);
-    return new TrialFailure(message(now, seed, wrong), seed, trace, drawn, wrong);
+    return new TrialFailure(message(now, seed, wrong), seed, trace, null, wrong);
   }
 
   /**
@@ -213,7 +212,8 @@ public final class Trial {
     if (wrong instanceof SimulationFailure) { // already has seed and time
       return wrong
           .getMessage()
-          .replace("a verticle failed: " + InvariantBroken.class.getName() + ": ", "");
+          .replace("a verticle failed: " + InvariantBroken.class.getName() + ": ", "")
+          .replace("a verticle failed: ", "a node threw an exception: ");
     }
     boolean isInWords = wrong instanceof InvariantBroken || wrong instanceof AssertionError;
     return String.format(

@@ -1,7 +1,11 @@
 package dev.understudy.coach;
 
 import dev.understudy.cluster.trace.Trace;
+import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.display.DiagramOptions;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /** A promise was broken in a story of a suite. Contains the trace that shows it. */
 public final class TrialFailure extends AssertionError {
@@ -13,7 +17,7 @@ public final class TrialFailure extends AssertionError {
   /** Everything that happened in that run. */
   private final transient Trace trace;
 
-  /** The part of the trace to draw. */
+  /** The part of the trace to draw; null leaves that to {@link Evidence}. */
   private final transient DiagramOptions drawn;
 
   TrialFailure(String message, long seed, Trace trace, DiagramOptions drawn, Throwable cause) {
@@ -31,6 +35,14 @@ public final class TrialFailure extends AssertionError {
     return new TrialFailure(message, told.seed(), told, DiagramOptions.titled(""), null);
   }
 
+  /** The same failure without the events that have nothing to do with the class under test. */
+  public TrialFailure without(Predicate<TraceEvent> isUnrelated) {
+    List<TraceEvent> events =
+        trace.events().stream().filter(isUnrelated.negate()).toList();
+    return new TrialFailure(
+        getMessage(), seed, new Trace(trace.seed(), events, trace.hash()), drawn, getCause());
+  }
+
   /** The seed that reproduces it. */
   public long seed() {
     return seed;
@@ -42,7 +54,7 @@ public final class TrialFailure extends AssertionError {
   }
 
   /** The part of the trace to draw, still without a title. */
-  DiagramOptions drawn() {
-    return drawn;
+  Optional<DiagramOptions> drawn() {
+    return Optional.ofNullable(drawn);
   }
 }

@@ -180,7 +180,8 @@ public final class TwoWayCheck implements AutoCloseable {
    * Checks that the failure names the broken promise, the seed, and the command that reproduces it.
    */
   private static Optional<String> textProblem(Case one, Test test) {
-    String text = Report.failure(one.exercise(), test);
+    String text =
+        Report.failure(one.exercise(), test, test.failure().orElseThrow().text());
     Optional<Long> seed = test.failure().orElseThrow().seed();
     if (seed.isEmpty()) {
       return Optional.of("its failure names no seed:\n" + text);

@@ -75,7 +75,7 @@ final class Witness implements AutoCloseable {
   private void give(Order order) throws IOException {
     OutputStream input = process.getOutputStream();
     if (!order.isLast()) {
-      printed.listen();
+      printed.listen(() -> Files.exists(order.receipt()));
     }
     input.write((order.line() + "\n").getBytes(StandardCharsets.UTF_8));
     input.flush();

@@ -66,7 +66,7 @@ class JudgeRealTimeTest {
     assertThat(Report.of(TinyExercise.in(folder), verdict))
         .contains("1 of 3 tests passed")
         .contains("Twice four is eight")
-        .contains("T4 twice 4 is 8 — but it is 7 [seed 1, virtual time 0.000000 s]")
+        .contains("We promised \"twice 4 is 8\", but it is 7 [seed 1, virtual time 0.000000 s]")
         .contains("./lab exercises run 01 --seed 1");
   }
 
@@ -125,6 +125,40 @@ class JudgeRealTimeTest {
     assertThat(Report.of(TinyExercise.in(folder), verdict))
         .contains(
             "it still ran after " + seconds + " s: look for an infinite loop\n  at Tiny.java:3");
+  }
+
+  @Test
+  void aMissingClassIsExplainedInTheFirstLineOfItsError() throws InterruptedException {
+    Verdict verdict =
+        judge(TinyExercise.with("new Helper(); return Times.TWO * Outer.Inner.ONE * numbr;"));
+    assertThat(verdict.problems())
+        .map(problem -> problem.lines().findFirst().orElseThrow().contains("only this one file"))
+        .containsExactly(true, true, true, false);
+  }
+
+  @Test
+  @Tag("thorough")
+  void aSleepingClassIsStoppedBeforeTheTimeLimit() throws InterruptedException {
+    Verdict verdict = judge(
+        TinyExercise.with(
+            "while (true) { try { Thread.sleep(200); } catch (InterruptedException e) { return 0; } }"));
+    assertThat(Report.of(TinyExercise.in(folder), verdict))
+        .contains("your code sleeps", "at Tiny.java:3")
+        .doesNotContain("still ran");
+  }
+
+  @Test
+  @Tag("thorough")
+  void noOutputOfAWatchedClassChangesItsVerdict() throws InterruptedException {
+    Exercise tiny = TinyExercise.in(folder);
+    try (Judge judge = Judge.forWatching(LIMIT)) {
+      for (String output : List.of("System.err.print((char) 4);", "System.out.close();", "")) {
+        String text = TinyExercise.with(output + " return 2 * number;");
+        assertThat(judge.judge(tiny, text, "Tiny.java", Question.FIRST_FAILURE).passed())
+            .as(output)
+            .isTrue();
+      }
+    }
   }
 
   private static boolean isPlaced(Verdict verdict) {

@@ -7,6 +7,7 @@ import dev.understudy.cluster.ClientMessage.Done;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Node;
+import dev.understudy.storage.Command;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,6 +51,29 @@ class TrialTest {
     assertThat(Failures.of(failure, "Yours", "E00").picture())
         .containsPattern("bold[^>]*>Done\\(sequence 40, answer40")
         .doesNotContain("answer199");
+  }
+
+  @Test
+  void eventsAndPictureHaveTheLostWriteAndWhatTheSuiteDidHoweverLongAgo() {
+    TrialFailure failure = catchThrowableOfType(
+        TrialFailure.class,
+        () -> Trial.withSeeds(1, cluster -> {
+          cluster.outsider("athens");
+          for (int i = 0; i < 300; i++) {
+            String client = i < 250 ? "alice" : "auditor";
+            cluster.tell(client, "athens", new Command.Put("x", "v" + i));
+            cluster.runFor(Duration.ofMillis(5));
+            if (i == 150) {
+              cluster.note("athens", "is tampered with");
+            }
+          }
+          InvariantBroken.unless(false, "X1 writes stay", "v77 is gone");
+        }));
+    Verdict.Failure shown = Failures.of(failure, "Yours", "E00");
+    assertThat(shown.lastEvents())
+        .containsSubsequence("v77", "is tampered with")
+        .doesNotContain("auditor", "v7]", "v200");
+    assertThat(shown.picture()).contains("v77", "is tampered with").doesNotContain("v200");
   }
 
   @Test
@@ -113,7 +137,7 @@ class TrialTest {
           .startsWith(
               thrown instanceof InvariantBroken
                   ? "X1 never — but here [seed 1, virtual time "
-                  : "a verticle failed: java.lang.UnsupportedOperationException: odd [seed 1, ");
+                  : "a node threw an exception: java.lang.UnsupportedOperationException: odd [seed 1, ");
     }
   }
 

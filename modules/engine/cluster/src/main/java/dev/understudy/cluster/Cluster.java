@@ -525,6 +525,12 @@ public final class Cluster implements AutoCloseable {
     return recorder.trace();
   }
 
+  /** Adds a remark to the trace, on the lane of this node: what a test did to it, for example. */
+  public void note(String name, String remark) {
+    members.checkKnown(name);
+    recorder.add(new TraceEvent.Noted(now().toNanos(), name, remark));
+  }
+
   /** Sets how much of the trace is kept from now on. */
   public void keep(Recorder.Keep much) {
     recorder.keep(much);

@@ -8,6 +8,7 @@ import dev.understudy.coach.ExerciseException;
 import dev.understudy.coach.Report;
 import dev.understudy.coach.Verdict;
 import dev.understudy.coach.instructor.Grades.Grade;
+import dev.understudy.coach.internal.FailureText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -140,7 +141,7 @@ public final class Feedback {
     Verdict.Failure failure = test.failure().orElseThrow();
     String html = element("p", "Failed: " + test.moral()) + element("pre", explain(grade, test));
     if (!failure.lastEvents().isEmpty()) {
-      html += "<details><summary>The last events</summary>" + element("pre", failure.lastEvents())
+      html += "<details><summary>What led to it</summary>" + element("pre", failure.lastEvents())
           + "</details>";
     }
     if (!failure.picture().isEmpty()) { // the student's JVM drew it, and an image runs no script
@@ -162,7 +163,7 @@ public final class Feedback {
 
   private static String explain(Grade grade, Verdict.Test test) {
     Verdict.Failure failure = test.failure().orElseThrow();
-    return failure.text()
+    return FailureText.plain(failure.text())
         + (failure.place().isEmpty() ? "" : "\nat " + failure.place())
         + Report.replay(grade.exercise(), test)
             .map(command -> "\n\nreplay: " + command)

@@ -6,6 +6,7 @@ import dev.understudy.coach.Bounded;
 import dev.understudy.coach.Exercise;
 import dev.understudy.coach.Judge;
 import dev.understudy.coach.Verdict;
+import dev.understudy.coach.internal.FailureText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -59,7 +60,7 @@ public record Grades(List<Grade> grades) {
           ? exercise.groups().stream().filter(group -> earned(group) == 0).map(this::reason)
           : verdict.problems().stream().limit(1);
       return Stream.concat(reasons, remarks.stream())
-          .flatMap(note -> note.lines().limit(1))
+          .map(FailureText::headline)
           .map(note -> Bounded.text(note, MAX_NOTE))
           .toList();
     }
@@ -68,13 +69,8 @@ public record Grades(List<Grade> grades) {
       return group.name() + " (-" + group.points() + "): "
           + firstFailure(group)
               .flatMap(Verdict.Test::failure)
-              .map(failure -> exercise.isProject() ? promise(failure.text()) : failure.text())
+              .map(failure -> FailureText.promise(FailureText.plain(failure.text())))
               .orElse("its tests did not run");
-    }
-
-    /** The failure of a project begins with its faults, and a note has room for one line. */
-    private static String promise(String failure) {
-      return failure.substring(Math.max(0, failure.indexOf("We promised")));
     }
 
     public int points() {

@@ -23,7 +23,7 @@ import java.util.SortedMap;
 
 /** The history of a store: its commits with their times, and the backups that were made. */
 final class Past {
-  private final TracedDisk trace;
+  final TracedDisk trace;
   private final SettableClock clock = new SettableClock();
   private final BackupTarget target;
   private final DurableStore store;
@@ -45,6 +45,9 @@ final class Past {
 
   /** Moves the clock; backwards if negative. */
   Past after(long millis) {
+    if (millis < 0) {
+      trace.note("the clock is set back by " + -millis + " ms");
+    }
     clock.forward(Duration.ofMillis(millis));
     return this;
   }

@@ -264,7 +264,7 @@ public abstract class PointInTimeSuite {
           .delete("dogs")
           .append("cats", "kit ")
           .backup(LOG);
-      expectRefused(() -> restoreBeforeDeleteOf(past.archive(), "cats"), "no commit deletes cats");
+      expectRefused(() -> undo(past, "cats"), "no commit deletes cats");
     });
   }
 
@@ -279,8 +279,7 @@ public abstract class PointInTimeSuite {
       past.delete("cats").delete("dogs").snapshot().delete("mice").backup(FULL);
       for (String key : List.of("cats", "dogs")) {
         expectRefused(
-            () -> restoreBeforeDeleteOf(past.archive(), key),
-            "the only snapshot already contains the delete of " + key);
+            () -> undo(past, key), "the only snapshot already contains the delete of " + key);
       }
       expectUndone(past, "mice", 3);
     });
@@ -314,7 +313,7 @@ public abstract class PointInTimeSuite {
   void afterRandomBackups() {
     Trial.onDisks(3, disk -> {
       Past past = new Past(disk);
-      expectRefused(() -> restoreBeforeDeleteOf(past.archive(), "key 0"), "there is no backup");
+      expectRefused(() -> undo(past, "key 0"), "there is no backup");
       past.put("key 0", "").backup(FULL);
       Map<String, Integer> deletes = new TreeMap<>();
       for (int step = 5; step < 45; step++) {
@@ -378,6 +377,7 @@ public abstract class PointInTimeSuite {
   }
 
   private void expect(Past past, Archive archive, Instant time) {
+    past.trace.note("restore to " + Past.time(time));
     if (!past.covers(time)) {
       expectRefused(() -> restoreTo(archive, time), "the backups do not cover " + Past.time(time));
       return;
@@ -412,7 +412,7 @@ public abstract class PointInTimeSuite {
     String typed = String.valueOf(key.toCharArray()); // equal to the key, but not identical
     Found found;
     try {
-      found = restoreBeforeDeleteOf(past.archive(), typed);
+      found = undo(past, typed);
     } catch (RefusedBackupException refused) {
       throw new InvariantBroken(
           UNDONE, "commit " + mistake + " deletes " + key + ", but: " + refused.getMessage());
@@ -423,6 +423,11 @@ public abstract class PointInTimeSuite {
         () -> "the newest delete of " + key + " is commit " + mistake
             + ", but the last restored one is commit " + found.lsn());
     expectState(past, found, UNDONE, "before commit " + mistake + " ");
+  }
+
+  private Found undo(Past past, String key) {
+    past.trace.note("restore to just before the delete of " + key);
+    return restoreBeforeDeleteOf(past.archive(), key);
   }
 
   private static void expectState(Past past, Found found, String promise, String when) {

@@ -68,6 +68,7 @@ final class RestoreRehearsal {
 
   /** Checks that a restore is refused with these words, before anything is written. */
   void expectRefusal(String id, String what, String... words) {
+    disk.note(what);
     long before = writes();
     Future<?> restore = settled(begin(id));
     InvariantBroken.unless(

@@ -75,7 +75,6 @@ public abstract class RestoreSuite {
       RestoreRehearsal rehearsal = new RestoreRehearsal(this, disk);
       List<String> files = filesOfChain(rehearsal.vault);
       String gone = files.get(place);
-      disk.note(gone + " is deleted from the vault");
       rehearsal.vault.remove(gone);
       rehearsal.expectRefusal(TIP, gone + " is missing", owner(gone));
       return place + 1 < files.size();
@@ -90,11 +89,9 @@ public abstract class RestoreSuite {
   void reordered() {
     Trial.onDisks(FEW, disk -> {
       RestoreRehearsal rehearsal = new RestoreRehearsal(this, disk);
-      disk.note("the manifests of two links are swapped");
       rehearsal.vault.swap(ROOT + ".json", OTHER_ROOT + ".json");
       rehearsal.expectRefusal(TIP, "the manifests of two links are swapped", ROOT);
       rehearsal.vault.swap(ROOT + ".json", OTHER_ROOT + ".json");
-      disk.note(TIP + " now names " + ROOT + " as its parent");
       ForgedLink.standingOn(rehearsal.vault.target, TIP, ROOT);
       rehearsal.expectRefusal(
           TIP, TIP + " names " + ROOT + " as its parent, which ends before it begins", TIP);
@@ -109,7 +106,6 @@ public abstract class RestoreSuite {
     for (String id : List.of(ROOT, MIDDLE, TIP)) {
       Trial.onDisks(FEW, disk -> {
         RestoreRehearsal rehearsal = new RestoreRehearsal(this, disk);
-        disk.note(id + " is replaced by that of another store");
         String system = rehearsal.vault.replaceByForeign(id);
         rehearsal.expectRefusal(TIP, id + " is that of another store", id, system);
       });
@@ -148,7 +144,6 @@ public abstract class RestoreSuite {
       rehearsal.vault.flip(file, bit);
       rehearsal.expectRefusal(TIP, "a bit of " + file + " has flipped", owner(file));
       rehearsal.vault.flip(file, bit);
-      disk.note(file + " loses its last byte");
       rehearsal.vault.cut(file);
       rehearsal.expectRefusal(TIP, file + " has lost its last byte", owner(file));
       return place + 1 < files.size();
@@ -376,6 +371,7 @@ public abstract class RestoreSuite {
             TIP,
             from -> from,
             to -> new Point(to.lsn() + more, to.checksum(), to.time()));
+        disk.note("the end in the manifest of " + TIP + " is moved by " + more);
         InvariantBroken.unless(
             verified(rehearsal, TIP, disk).failed(),
             VERIFIED,
@@ -391,6 +387,7 @@ public abstract class RestoreSuite {
   void refusedVerification() {
     Trial.onDisks(1, disk -> {
       RestoreRehearsal rehearsal = new RestoreRehearsal(this, disk);
+      disk.note(MIDDLE + " is replaced by one with another date");
       ForgedLink.madeAt(rehearsal.vault.target, MIDDLE, Instant.parse("2026-02-01T00:00:00Z"));
       InvariantBroken.unless(
           verified(rehearsal, TIP, disk).failed(),

@@ -6,6 +6,7 @@ import dev.understudy.cluster.fault.Fault.Loss;
 import dev.understudy.cluster.fault.Fault.Traffic;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.coach.Trial;
+import dev.understudy.coach.TrialFailure;
 import dev.understudy.coordination.Coordination;
 import dev.understudy.coordination.Orchestrator;
 import dev.understudy.coordination.Session;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.MethodOrderer;
@@ -33,6 +35,10 @@ public abstract class SelfHealingOrchestratorSuite {
   private static final Duration PATIENCE = Duration.ofMillis(500);
   private static final Duration SOON = Duration.ofSeconds(5);
   private static final Duration LATER = Duration.ofSeconds(2);
+
+  /** Raft and the renewal of sessions, which would hide what the workers do. */
+  private static final Pattern OF_THE_SERVICE = Pattern.compile(
+      "^(saves|flushed|timer|becomes)|AppendEntries|Vote|NotLeader|key=session|result=PT");
 
   private static final String REGISTERS =
       "OR1 every worker has its key worker/NAME, and one of them has the lock \"leader\"";
@@ -52,6 +58,14 @@ public abstract class SelfHealingOrchestratorSuite {
 
   /** Begins the program of a worker, given its session, what replaces a node, and for how long that takes. */
   protected abstract void start(Coordination session, Consumer<String> replace, Duration patience);
+
+  private static void withSeeds(int many, Trial.Story story) {
+    try {
+      Trial.withSeeds(many, story);
+    } catch (TrialFailure failure) {
+      throw failure.without(event -> OF_THE_SERVICE.matcher(event.text()).find());
+    }
+  }
 
   /** The nodes, and a record of what the program on trial had replaced. */
   private final class Stage {
@@ -77,6 +91,8 @@ public abstract class SelfHealingOrchestratorSuite {
     }
 
     private void order(String worker, String node, Consumer<String> replace) {
+      boolean fails = broken > 0 || beyondRepair.contains(node);
+      cluster.note(worker, "orders " + node + (fails ? ", which the test keeps down" : ""));
       orders.add(node);
       orderedBy = worker;
       if (node.equals("server-1")) {
@@ -84,7 +100,7 @@ public abstract class SelfHealingOrchestratorSuite {
       }
       if (broken > 0) {
         broken--;
-      } else if (!beyondRepair.contains(node)) {
+      } else if (!fails) {
         replace.accept(node);
       }
     }
@@ -156,7 +172,8 @@ public abstract class SelfHealingOrchestratorSuite {
         InvariantBroken.unless(
             cluster.now().compareTo(last) < 0,
             promise,
-            () -> SOON.toSeconds() + " s " + when + " it is not so; ordered: " + orders);
+            () -> SOON.toSeconds() + " s " + when + ", the test still waits; replacements ordered: "
+                + orders);
         cluster.runFor(Duration.ofMillis(20));
       }
     }
@@ -178,7 +195,7 @@ public abstract class SelfHealingOrchestratorSuite {
   @Tag("servers")
   @DisplayName("A server fails, and one of the three workers that notice it replaces it")
   void server() {
-    Trial.withSeeds(FEW, cluster -> new Stage(cluster).failsAndReturns("server-1", SERVERS));
+    withSeeds(FEW, cluster -> new Stage(cluster).failsAndReturns("server-1", SERVERS));
   }
 
   @Test
@@ -186,7 +203,7 @@ public abstract class SelfHealingOrchestratorSuite {
   @Tag("servers")
   @DisplayName("The next failure is repaired too, and so is the next one of the same server")
   void again() {
-    Trial.withSeeds(1, cluster -> {
+    withSeeds(1, cluster -> {
       Stage stage = new Stage(cluster);
       List.of("server-1", "server-2", "server-1")
           .forEach(server -> stage.failsAndReturns(server, SERVERS));
@@ -198,7 +215,7 @@ public abstract class SelfHealingOrchestratorSuite {
   @Tag("servers")
   @DisplayName("Any worker replaces a server, even if no other one hears of the failure")
   void everyWorker() {
-    Trial.withSeeds(1, cluster -> {
+    withSeeds(1, cluster -> {
       Stage stage = new Stage(cluster);
       for (String worker : List.of(stage.leader(), stage.follower())) {
         List<String> others =
@@ -218,7 +235,7 @@ public abstract class SelfHealingOrchestratorSuite {
   @Tag("servers")
   @DisplayName("Two failures that a watch reports together are both repaired")
   void together() {
-    Trial.withSeeds(1, cluster -> {
+    withSeeds(1, cluster -> {
       Stage stage = new Stage(cluster);
       cluster.runFor(PATIENCE);
       stage.losing("Changed", Site.WORKERS, () -> {
@@ -234,7 +251,7 @@ public abstract class SelfHealingOrchestratorSuite {
   @Tag("servers")
   @DisplayName("A watch misses no change, and does not ask for the same ones indefinitely")
   void nextRevision() {
-    Trial.withSeeds(1, cluster -> {
+    withSeeds(1, cluster -> {
       Stage stage = new Stage(cluster);
       Session operator = cluster.join("operator", new Session(SOON));
       cluster.runFor(PATIENCE);
@@ -268,7 +285,7 @@ public abstract class SelfHealingOrchestratorSuite {
   @Tag("watchers")
   @DisplayName("A worker fails, and the leader of the workers replaces it; and the same once more")
   void worker() {
-    Trial.withSeeds(1, cluster -> {
+    withSeeds(1, cluster -> {
       Stage stage = new Stage(cluster);
       stage.failsAndReturns(stage.follower(), WORKERS);
       stage.failsAndReturns(stage.follower(), WORKERS);
@@ -280,7 +297,7 @@ public abstract class SelfHealingOrchestratorSuite {
   @Tag("watchers")
   @DisplayName("The leader fails, another one is elected, and replaces it; and the same once more")
   void leader() {
-    Trial.withSeeds(FEW, cluster -> {
+    withSeeds(FEW, cluster -> {
       Stage stage = new Stage(cluster);
       stage.failsAndReturns(stage.leader(), LEADERS);
       stage.failsAndReturns(stage.leader(), LEADERS);
@@ -292,7 +309,7 @@ public abstract class SelfHealingOrchestratorSuite {
   @Tag("watchers")
   @DisplayName("Only the leader replaces workers")
   void onlyLeader() {
-    Trial.withSeeds(1, cluster -> new Stage(cluster).expectOnlyLeaderWatches());
+    withSeeds(1, cluster -> new Stage(cluster).expectOnlyLeaderWatches());
   }
 
   @Test
@@ -300,7 +317,7 @@ public abstract class SelfHealingOrchestratorSuite {
   @Tag("goes-on")
   @DisplayName("A replacement that does not start is ordered again")
   void brokenReplacement() {
-    Trial.withSeeds(1, cluster -> {
+    withSeeds(1, cluster -> {
       Stage stage = new Stage(cluster);
       stage.broken = Site.WORKERS.size(); // even if each of them tries once
       stage.site.crash("server-1");
@@ -313,7 +330,7 @@ public abstract class SelfHealingOrchestratorSuite {
   @Tag("goes-on")
   @DisplayName("The worker that repairs a server fails in the middle, and another one goes on")
   void brokenRepair() {
-    Trial.withSeeds(FEW, cluster -> {
+    withSeeds(FEW, cluster -> {
       Stage stage = new Stage(cluster);
       stage.broken = 1;
       stage.site.crash("server-1");
@@ -334,7 +351,7 @@ public abstract class SelfHealingOrchestratorSuite {
   void anyMoment() {
     for (int millis = 0; millis <= 2000; millis += 400) {
       Duration distance = Duration.ofMillis(millis);
-      Trial.withSeeds(1, cluster -> {
+      withSeeds(1, cluster -> {
         Stage stage = new Stage(cluster);
         String first = stage.leader();
         stage.site.crash("server-2");
@@ -355,7 +372,7 @@ public abstract class SelfHealingOrchestratorSuite {
   @Tag("goes-on")
   @DisplayName("A replacement gets its time to start, and other repairs go on meanwhile")
   void patience() {
-    Trial.withSeeds(1, cluster -> {
+    withSeeds(1, cluster -> {
       Duration patience = Duration.ofMillis(800);
       Stage stage = new Stage(cluster, patience);
       stage.beyondRepair.add("server-1");
@@ -381,7 +398,7 @@ public abstract class SelfHealingOrchestratorSuite {
   void sessionsEnd() {
     // The session ends while its worker reads a key, or while it waits.
     for (Duration patience : List.of(PATIENCE, Duration.ofMillis(1300))) {
-      Trial.withSeeds(1, cluster -> {
+      withSeeds(1, cluster -> {
         Stage stage = new Stage(cluster, patience);
         stage.beyondRepair.addAll(Site.WORKERS);
         stage.beyondRepair.add("server-1");

@@ -30,7 +30,7 @@ final class DryRun {
   Route route = new Route(7, "byzantium");
   int surveysOfAthens;
   private long lag;
-  private final Cluster cluster;
+  final Cluster cluster;
   private final Wiretap sent;
 
   private final class StandIn extends Node {
@@ -76,6 +76,9 @@ final class DryRun {
 
   /** Athens lacks this many entries for this long. */
   void lag(long entries, long millis) {
+    if (entries != lag) {
+      cluster.note("athens", "lacks " + entries + " entries from now on");
+    }
     lag = entries;
     cluster.runFor(Duration.ofMillis(millis));
   }

@@ -62,10 +62,16 @@ public abstract class FailbackSuite {
   /** Begins the failback to this member. */
   protected abstract Future<Void> failBack(Node tool, String member);
 
+  private Future<Void> order(Cluster cluster, Node tool) {
+    cluster.note("operator", "is told to fail back to " + FIRST);
+    return failBack(tool, FIRST)
+        .onComplete(end -> cluster.note("operator", end.succeeded() ? "is done" : "gives up"));
+  }
+
   private void dryRun(BiConsumer<DryRun, Future<Void>> story) {
     Trial.withSeeds(1, cluster -> {
       DryRun run = new DryRun(cluster, tool());
-      story.accept(run, failBack(run.tool, FIRST));
+      story.accept(run, order(run.cluster, run.tool));
     });
   }
 
@@ -222,7 +228,7 @@ public abstract class FailbackSuite {
     Trial.withSeeds(1, cluster -> {
       DryRun run = new DryRun(cluster, tool());
       cluster.cut(FIRST, "operator");
-      Future<Void> done = failBack(run.tool, FIRST);
+      Future<Void> done = order(run.cluster, run.tool);
       run.lag(500, 100);
       run.route = new Route(9, FIRST);
       run.lag(0, 100);
@@ -239,7 +245,7 @@ public abstract class FailbackSuite {
       Stage stage = new Stage(cluster);
       cluster.restart(FIRST);
       Node tool = cluster.join("operator", tool());
-      Future<Void> done = failBack(tool, FIRST);
+      Future<Void> done = order(cluster, tool);
       stage.expectLeader(FIRST, SECOND.multipliedBy(3));
       cluster.runFor(SECOND);
       unless(done.succeeded(), RETURNS, "athens leads, but the tool has not said so");
@@ -283,7 +289,7 @@ public abstract class FailbackSuite {
             "its holds last " + run.heldMillis() + " ms");
         unless(done.failed(), GIVES_UP, "the hold is over, and the tool has not failed");
         expectSilence(run);
-        failBack(run.tool, FIRST);
+        order(run.cluster, run.tool);
         run.lag(0, 200);
         run.expectHeld(HOLDS);
         unless(!run.handOvers().isEmpty(), ASKS, "a second failback asks for no change");
@@ -299,7 +305,7 @@ public abstract class FailbackSuite {
     Trial.withSeeds(1, cluster -> {
       DryRun run = new DryRun(cluster, tool());
       cluster.isolate("operator");
-      Future<Void> done = failBack(run.tool, FIRST);
+      Future<Void> done = order(run.cluster, run.tool);
       cluster.runFor(SECOND.multipliedBy(11));
       unless(done.failed(), GIVES_UP, "it has not failed after 11 s");
     });
@@ -312,7 +318,7 @@ public abstract class FailbackSuite {
   void stillStarting() {
     Trial.withSeeds(FEW, cluster -> {
       Stage stage = new Stage(cluster);
-      failBack(cluster.join("operator", tool()), FIRST);
+      order(cluster, cluster.join("operator", tool()));
       cluster.runFor(MOMENT.plus(SECOND));
       stage.expectShortWaits();
       cluster.restart(FIRST);
@@ -332,7 +338,7 @@ public abstract class FailbackSuite {
       cluster.runFor(SECOND);
       cluster.cut(stage.deputy, FIRST);
       cluster.runFor(Duration.ofMillis(50));
-      Future<Void> done = failBack(cluster.join("operator", tool()), FIRST);
+      Future<Void> done = order(cluster, cluster.join("operator", tool()));
       for (int seconds = 0; seconds < 11 && !done.isComplete(); seconds++) {
         cluster.runFor(SECOND);
       }
@@ -351,7 +357,7 @@ public abstract class FailbackSuite {
   void lateHold() {
     Trial.withSeeds(1, cluster -> {
       DryRun run = new DryRun(cluster, tool());
-      Future<Void> done = failBack(run.tool, FIRST);
+      Future<Void> done = order(run.cluster, run.tool);
       run.lag(500, 9700);
       run.lag(5, 200);
       List.of(FIRST, "byzantium").forEach(cluster::isolate);
@@ -374,7 +380,7 @@ public abstract class FailbackSuite {
       Stage stage = new Stage(cluster);
       cluster.restart(FIRST);
       cluster.runFor(SECOND);
-      failBack(cluster.join("operator", tool()), FIRST);
+      order(cluster, cluster.join("operator", tool()));
       RandomStream random = new RandomStream(cluster.trace().seed(), "cut off");
       cluster.runFor(random.nextDuration(Duration.ofMillis(20), Duration.ofMillis(45)));
       cluster.isolate("operator");

@@ -78,6 +78,7 @@ public abstract class StonithAndWitnessSuite {
       old = leader;
       leader = successor;
       sent.clear();
+      cluster.note("failover", "is told to replace " + old + " by " + successor);
       failover.accept(successor);
       cluster.runFor(A_WHILE);
       long before = epoch;
@@ -326,6 +327,7 @@ public abstract class StonithAndWitnessSuite {
       cluster.runFor(SHORT);
       cluster.lose(0.3);
       failover(cluster, "power", THREE, "athens").accept("byzantium");
+      cluster.note("failover", "is told to replace athens by byzantium");
       for (int millis = 0; millis < 3000; millis += 5) {
         cluster.runFor(Duration.ofMillis(5));
         InvariantBroken.unless(

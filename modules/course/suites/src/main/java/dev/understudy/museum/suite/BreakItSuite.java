@@ -13,6 +13,7 @@ import dev.understudy.checker.History;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.coach.Trial;
+import dev.understudy.storage.Command;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -123,11 +124,13 @@ public abstract class BreakItSuite {
   }
 
   private static String whatWasKept(Cluster cluster) {
-    long acknowledged = History.of(cluster.trace()).operations().stream()
+    List<Command> acknowledged = History.of(cluster.trace()).operations().stream()
         .filter(one -> !one.command().isReadOnly() && one.outcome().isOk())
-        .count();
-    return acknowledged == 0
+        .map(one -> one.command())
+        .toList();
+    return acknowledged.isEmpty()
         ? "no write was acknowledged, so none could be lost"
-        : "none is missing after healing; acknowledged writes: " + acknowledged;
+        : "none is missing after healing; acknowledged writes: " + acknowledged.size() + " "
+            + acknowledged;
   }
 }

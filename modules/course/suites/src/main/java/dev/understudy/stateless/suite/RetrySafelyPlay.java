@@ -53,7 +53,7 @@ final class RetrySafelyPlay implements Subject.Play {
   }
 
   private Future<Outcome<String>> append(String client, String token) {
-    return suite.execute(clients.get(client), new Command.Append(DIARY, token));
+    return suite.call(cluster, clients.get(client), new Command.Append(DIARY, token));
   }
 
   @Override
@@ -70,7 +70,8 @@ final class RetrySafelyPlay implements Subject.Play {
       unless(
           last.isOk(),
           Promises.LIVE,
-          () -> "all is healed, and an append of " + client + " ends with " + last);
+          () -> "all is healed, and an append of " + client + " has the outcome: "
+              + RetrySafelySuite.words(last));
     }
     String diary = suite.contentOf(cluster, store).getOrDefault(DIARY, "");
     appends.forEach((token, append) -> judge(token, append.result(), diary));

@@ -83,7 +83,7 @@ public abstract class RetrySafelySuite {
   void asksAgain() {
     Trial.withSeeds(FEW, cluster -> {
       Puppet athens = silentStore(cluster);
-      execute(cluster.join("alice", client()), TOY);
+      call(cluster, cluster.join("alice", client()), TOY);
       cluster.runFor(A_WHILE);
       List<Request> heard = athens.received(Request.class);
       unless(
@@ -111,7 +111,7 @@ public abstract class RetrySafelySuite {
     Trial.withSeeds(FEW, cluster -> {
       Puppet athens = silentStore(cluster);
       Node alice = cluster.join("alice", client());
-      List.of("a", "b", "c").forEach(suffix -> execute(alice, entry(suffix)));
+      List.of("a", "b", "c").forEach(suffix -> call(cluster, alice, entry(suffix)));
       long before = 0;
       for (String suffix : List.of("a", "b", "c")) {
         cluster.runFor(A_WHILE);
@@ -141,8 +141,8 @@ public abstract class RetrySafelySuite {
     Trial.withSeeds(FEW, cluster -> {
       Puppet athens = silentStore(cluster);
       Node alice = cluster.join("alice", client());
-      Future<Outcome<String>> first = execute(alice, entry("a"));
-      Future<Outcome<String>> second = execute(alice, entry("b"));
+      Future<Outcome<String>> first = call(cluster, alice, entry("a"));
+      Future<Outcome<String>> second = call(cluster, alice, entry("b"));
       cluster.runFor(A_WHILE);
       Done answer = new Done(newest(athens).sequence(), "first");
       tell(cluster, athens, "alice", answer);
@@ -168,21 +168,19 @@ public abstract class RetrySafelySuite {
     Trial.withSeeds(FEW, cluster -> {
       Puppet athens = silentStore(cluster);
       Node alice = cluster.join("alice", client());
-      Future<Outcome<String>> write = execute(alice, TOY);
-      Future<Outcome<String>> read = execute(alice, new Command.Get("toy"));
+      Future<Outcome<String>> write = call(cluster, alice, TOY);
+      Future<Outcome<String>> read = call(cluster, alice, new Command.Get("toy"));
       cluster.runFor(LONG);
       unless(
           write.isComplete() && write.result() instanceof Outcome.Unknown<String>,
           KNOWN,
-          "after 30 s without an answer alice says of a write: "
-              + (write.isComplete() ? write.result() : "nothing"));
+          "after 30 s without an answer alice says of a write: " + words(write.result()));
       unless(
           read.isComplete() && read.result() instanceof Outcome.Fail<String>,
           KNOWN,
-          "after 30 s without an answer alice says of a read: "
-              + (read.isComplete() ? read.result() : "nothing"));
+          "after 30 s without an answer alice says of a read: " + words(read.result()));
       long last = newest(athens).sequence();
-      execute(alice, TOY);
+      call(cluster, alice, TOY);
       cluster.runFor(A_WHILE);
       unless(
           newest(athens).sequence() > last,
@@ -200,7 +198,7 @@ public abstract class RetrySafelySuite {
       Puppet athens = silentStore(cluster);
       Node alice = cluster.join("alice", client());
       for (Command command : List.of(TOY, new Command.Get("toy"))) {
-        Future<Outcome<String>> outcome = execute(alice, command);
+        Future<Outcome<String>> outcome = call(cluster, alice, command);
         for (int seconds = 0; seconds < 9; seconds += 3) {
           int before = athens.received(Request.class).size();
           cluster.runFor(A_WHILE);
@@ -226,14 +224,14 @@ public abstract class RetrySafelySuite {
       Puppet athens = silentStore(cluster);
       Node alice = cluster.join("alice", client());
       for (Command command : WRITES) {
-        Future<Outcome<String>> write = execute(alice, command);
+        Future<Outcome<String>> write = call(cluster, alice, command);
         cluster.runFor(LONG);
         unless(
             write.result() instanceof Outcome.Unknown<String>,
             KNOWN,
-            "after 30 s without an answer alice says of " + command + ": " + write.result());
+            "after 30 s without an answer alice says of " + command + ": " + words(write.result()));
         Done late = new Done(newest(athens).sequence(), "late");
-        Future<Outcome<String>> next = execute(alice, TOY);
+        Future<Outcome<String>> next = call(cluster, alice, TOY);
         tell(cluster, athens, "alice", late);
         long number = newest(athens).sequence();
         tell(cluster, athens, "alice", new Done(number + 1, "of another number"));
@@ -254,7 +252,8 @@ public abstract class RetrySafelySuite {
       Node alice = cluster.join("alice", client());
       long before = 0;
       for (int i = 0; i < 140; i++) { // equal Longs are the same object only up to 127
-        Future<Outcome<String>> outcome = execute(alice, i % 4 < 2 ? TOY : new Command.Get("toy"));
+        Future<Outcome<String>> outcome =
+            call(cluster, alice, i % 4 < 2 ? TOY : new Command.Get("toy"));
         cluster.runFor(Duration.ofMillis(100));
         Request sent = newest(athens);
         unless(
@@ -277,8 +276,8 @@ public abstract class RetrySafelySuite {
     Trial.withSeeds(1, cluster -> {
       Puppet athens = silentStore(cluster);
       Node alice = cluster.join("alice", client());
-      execute(alice, entry("a"));
-      Future<Outcome<String>> second = execute(alice, entry("b"));
+      call(cluster, alice, entry("a"));
+      Future<Outcome<String>> second = call(cluster, alice, entry("b"));
       cluster.runFor(A_WHILE);
       Done late = new Done(newest(athens).sequence(), "first");
       tell(cluster, athens, "alice", late);
@@ -303,7 +302,7 @@ public abstract class RetrySafelySuite {
     retryInterval()
         .ifPresent(interval -> Trial.withSeeds(1, cluster -> {
           Puppet athens = silentStore(cluster);
-          execute(cluster.join("alice", client()), TOY);
+          call(cluster, cluster.join("alice", client()), TOY);
           cluster.runFor(interval.multipliedBy(40).minus(interval.dividedBy(2)));
           int sent = athens.received(Request.class).size();
           unless(
@@ -504,6 +503,22 @@ public abstract class RetrySafelySuite {
     Trial.underChaos(MANY, new RetrySafelySubject(this));
   }
 
+  /** Like {@link #execute}, with the command and its outcome in the trace. */
+  final Future<Outcome<String>> call(Cluster cluster, Node client, Command command) {
+    cluster.note(client.self(), "is given " + command);
+    return execute(client, command)
+        .onSuccess(outcome -> cluster.note(client.self(), "outcome: " + words(outcome)));
+  }
+
+  static String words(Outcome<String> outcome) {
+    if (outcome instanceof Outcome.Ok<String> ok) {
+      return "done, with the result " + ok.value();
+    } else if (outcome instanceof Outcome.Fail<String>) {
+      return "failed";
+    }
+    return outcome == null ? "nothing yet" : "unknown";
+  }
+
   private static Puppet silentStore(Cluster cluster) {
     Puppet athens = new Puppet(ClientMessage.class);
     cluster.start(() -> athens, STORE);
@@ -542,8 +557,7 @@ public abstract class RetrySafelySuite {
     unless(
         command.isComplete() && command.result().equals(Outcome.ok(result)),
         ITS_ANSWER,
-        "it got the answer '" + result + "', and its outcome is "
-            + (command.isComplete() ? command.result() : "open"));
+        "it got the answer '" + result + "', and says of the command: " + words(command.result()));
   }
 
   private static void expectAnswer(Done expected, List<Done> answers, String promise) {

@@ -69,7 +69,6 @@ class ExercisesCommandTest extends InEmptyProject {
         .contains("E01 tiny: 1 of 2 tests passed")
         .contains("Twice a thousand is two thousand")
         .contains("T1000 twice is twice [seed 1, ")
-        .contains("the last events were")
         .contains("replay   ./lab exercises run 01 --seed 1")
         .contains("play     ./lab play --exercise 01")
         .contains("hint     ./lab exercises hint 01")

@@ -1,0 +1,189 @@
+package dev.understudy.coach;
+
+import dev.understudy.cluster.trace.Trace;
+import dev.understudy.cluster.trace.TraceEvent;
+import dev.understudy.cluster.trace.TraceEvent.Delivered;
+import dev.understudy.cluster.trace.TraceEvent.Dropped;
+import dev.understudy.cluster.trace.TraceEvent.Sent;
+import dev.understudy.display.DiagramOptions;
+import dev.understudy.display.SpaceTimeDiagram;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The events that explain a failure. A promise is often checked long after it broke, so the end of
+ * the trace will not do. In the order of their importance, they are: what the failure quotes, what
+ * the suite did, and the rare events near the last quoted one.
+ */
+final class Evidence {
+  private static final int MAX_EVENTS = 36;
+  private static final int MAX_LINE = 200;
+  private static final int MAX_FOUND = 2_000;
+  private static final int MAX_REPEATS = 3;
+  private static final int ROUTINE = 12; // times, apart from the numbers in it
+  private static final long USUAL_DELAY_NANOS = 2_000_000;
+  private static final Pattern VALUE = Pattern.compile("(?:value|suffix)=([^,\\]]+)");
+
+  private final Trace trace;
+  private final List<TraceEvent> events;
+  private final Map<TraceEvent, Integer> omittedRepeats = new HashMap<>();
+  private final TreeSet<Integer> chosen = new TreeSet<>(); // indexes of events
+
+  Evidence(Trace trace, String failure) {
+    this.trace = trace;
+    events = withoutNoise(trace.events());
+    Map<String, Long> counts =
+        events.stream().collect(Collectors.groupingBy(Evidence::kind, Collectors.counting()));
+    Predicate<TraceEvent> isRare = event -> counts.get(kind(event)) <= ROUTINE;
+    String headline = Bounded.text(failure, MAX_FOUND).split("\n|\\[seed", 2)[0];
+    String found = headline.substring(headline.indexOf('—') + 1);
+    int end = events.size();
+    choose(3, end, event -> isQuoted(event, found));
+    int focus = chosen.isEmpty() ? end : chosen.last();
+    choose(5, 0, event -> isQuoted(event, found));
+    int start = chosen.isEmpty() ? end : chosen.first();
+    for (int near : List.of(start, end)) {
+      choose(3, near, Evidence::isFault);
+      choose(5, near, Evidence::isStep);
+    }
+    choose(4, focus, event -> true);
+    choose(4, end, isRare);
+    choose(10, focus, isRare.and(event -> found.contains(event.where())));
+    choose(MAX_EVENTS, focus, isRare);
+    choose(MAX_EVENTS, focus, event -> true);
+  }
+
+  /** One event per line. */
+  String text() {
+    List<String> lines = new ArrayList<>();
+    for (int index : chosen) {
+      TraceEvent event = events.get(index);
+      String gap = index > 0 && !chosen.contains(index - 1) ? "~" : " ";
+      int more = omittedRepeats.getOrDefault(event, 0);
+      lines.add(gap
+          + Bounded.text(Trace.line(event), MAX_LINE)
+          + (more == 0 ? "" : " (and " + more + " more)"));
+    }
+    return String.join("\n", lines);
+  }
+
+  /** The same events for a picture, which also needs the lanes and both ends of everything. */
+  SpaceTimeDiagram diagram(String title) {
+    Set<Object> wholes =
+        chosen.stream().map(events::get).map(Evidence::whole).collect(Collectors.toSet());
+    List<TraceEvent> drawn = trace.events().stream()
+        .filter(event -> wholes.contains(whole(event))
+            || isArrival(event)
+            || event instanceof TraceEvent.RoleChanged)
+        .toList();
+    long firstNanos = chosen.isEmpty() ? 0 : events.get(chosen.first()).atNanos();
+    DiagramOptions options = DiagramOptions.titled(title + ", selected events");
+    return SpaceTimeDiagram.of(new Trace(trace.seed(), drawn, trace.hash()), options)
+        .between(Duration.ofNanos(Math.max(0, firstNanos - USUAL_DELAY_NANOS)), options.to())
+        .inFull();
+  }
+
+  /** Adds up to this many events, beginning with those next to an index. */
+  private void choose(int many, int near, Predicate<TraceEvent> test) {
+    chosen.addAll(IntStream.range(0, events.size())
+        .boxed()
+        .sorted(Comparator.comparingInt(index -> Math.abs(index - near)))
+        .filter(index -> !chosen.contains(index) && test.test(events.get(index)))
+        .limit(Math.min(many, MAX_EVENTS - chosen.size()))
+        .toList());
+  }
+
+  /** Leaves one event of a message that is on time, and only the first of many equal ones. */
+  private List<TraceEvent> withoutNoise(List<TraceEvent> all) {
+    Map<Object, Long> endNanos = new HashMap<>();
+    all.stream()
+        .filter(event -> !(event instanceof Sent))
+        .forEach(event -> endNanos.putIfAbsent(whole(event), event.atNanos()));
+    Map<String, List<TraceEvent>> repeats = new HashMap<>();
+    List<TraceEvent> kept = new ArrayList<>();
+    for (TraceEvent event : all) {
+      if (isFault(event)) {
+        repeats.clear(); // the same message may have another effect now
+      }
+      boolean isOnTime = event instanceof Sent
+          && endNanos.getOrDefault(whole(event), Long.MAX_VALUE) - event.atNanos()
+              < USUAL_DELAY_NANOS;
+      String words = event.where() + event.text().replaceFirst("#\\d+", "");
+      boolean isAudit = words.contains("auditor") && !isStep(event);
+      if (isOnTime || isAudit || isArrival(event) || words.contains("note: stops: ")) {
+        continue;
+      }
+      List<TraceEvent> equal = repeats.computeIfAbsent(words, any -> new ArrayList<>());
+      if (isStep(event) || equal.size() < MAX_REPEATS) {
+        equal.add(event);
+        kept.add(event);
+      } else {
+        omittedRepeats.merge(equal.get(MAX_REPEATS - 1), 1, Integer::sum);
+      }
+    }
+    return kept;
+  }
+
+  /** True if the failure has this message, or a value that it writes. */
+  private static boolean isQuoted(TraceEvent event, String found) {
+    return found.contains(content(event))
+        || VALUE
+            .matcher(event.text())
+            .results()
+            .map(value -> value.group(1).strip())
+            .anyMatch(value -> value.length() > 1
+                && found.contains(value)
+                && found.matches(".*(?<!\\w)" + Pattern.quote(value) + "(?!\\w).*"));
+  }
+
+  private static boolean isArrival(TraceEvent event) {
+    return event instanceof TraceEvent.Joined
+        || (event instanceof TraceEvent.Started start && start.incarnation() == 1);
+  }
+
+  private static boolean isFault(TraceEvent event) {
+    return event instanceof TraceEvent.FaultBegan || event instanceof TraceEvent.FaultEnded;
+  }
+
+  private static boolean isStep(TraceEvent event) {
+    return event instanceof TraceEvent.Noted
+        || event instanceof TraceEvent.RoleChanged
+        || event instanceof TraceEvent.ClientCalled
+        || event instanceof TraceEvent.ClientReturned;
+  }
+
+  /** Equal for the beginning and the end of a message, a call or a fault. */
+  private static Object whole(TraceEvent event) {
+    if (event instanceof Sent sent) {
+      return sent.id();
+    } else if (event instanceof Delivered delivered) {
+      return delivered.id();
+    } else if (event instanceof Dropped dropped) {
+      return dropped.id();
+    } else if (event instanceof TraceEvent.ClientCalled called) {
+      return List.of(called.client(), called.call());
+    } else if (event instanceof TraceEvent.ClientReturned returned) {
+      return List.of(returned.client(), returned.call());
+    }
+    return isFault(event) ? "all faults" : event;
+  }
+
+  /** The text, without the peer, number and fate of a message. */
+  private static String content(TraceEvent event) {
+    return event.text().replaceAll("^.*?#\\d+ | dropped: .*", "");
+  }
+
+  private static String kind(TraceEvent event) {
+    return content(event).replaceAll("\\P{Alpha}+", "");
+  }
+}
