@@ -1,10 +1,12 @@
 package dev.understudy.coach;
 
+import dev.understudy.launch.internal.EditedText;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -105,6 +107,10 @@ record Compilation(List<String> problems) {
             + ", which keeps your version, and copy your methods into the new file"));
     for (Diagnostic<? extends JavaFileObject> error : errors) {
       Source source = error.getSource() instanceof Source named ? named : learners;
+      Optional<String> conflict = EditedText.mergeConflict(source.shownAs, source.text);
+      if (conflict.isPresent()) {
+        return List.of(conflict.get());
+      }
       if (!source.equals(trial)) {
         theirs.add(shown(error, source.shownAs, source.text));
       }

@@ -78,7 +78,7 @@ final class Evidence {
   }
 
   /** The same events for a picture, which also needs the lanes and both ends of everything. */
-  SpaceTimeDiagram diagram(String title) {
+  String picture(String title, String failure) {
     Set<Object> wholes =
         chosen.stream().map(events::get).map(Evidence::whole).collect(Collectors.toSet());
     List<TraceEvent> drawn = trace.events().stream()
@@ -90,7 +90,10 @@ final class Evidence {
     DiagramOptions options = DiagramOptions.titled(title + ", selected events");
     return SpaceTimeDiagram.of(new Trace(trace.seed(), drawn, trace.hash()), options)
         .between(Duration.ofNanos(Math.max(0, firstNanos - USUAL_DELAY_NANOS)), options.to())
-        .inFull();
+        .inFull()
+        .explaining(failure)
+        .svg()
+        .replace(" idle</text>", " later</text>"); // omitted events may be in between
   }
 
   /** Adds up to this many events, beginning with those next to an index. */

@@ -2,7 +2,6 @@ package dev.understudy.coach;
 
 import dev.understudy.coach.Verdict.Failure;
 import dev.understudy.display.Display;
-import dev.understudy.display.SpaceTimeDiagram;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -27,18 +26,17 @@ final class Failures {
     }
     Evidence evidence = new Evidence(failure.trace(), failure.getMessage());
     String caption = title + Seeds.caption(failure.seed());
-    SpaceTimeDiagram diagram = failure
+    String picture = failure
         .drawn()
         .map(options -> Display.diagram(failure.trace(), options.withTitle(caption)))
-        .orElseGet(() -> evidence.diagram(caption));
+        .map(diagram -> diagram.explaining(failure.getMessage()).svg())
+        .orElseGet(() -> evidence.picture(caption, failure.getMessage()));
     return new Failure(
         failure.getMessage(),
         Optional.of(failure.seed()),
         place,
         evidence.text(),
-        failure.trace().events().isEmpty()
-            ? ""
-            : diagram.explaining(failure.getMessage()).svg());
+        failure.trace().events().isEmpty() ? "" : picture);
   }
 
   /** The line of the class under test that was running, from the deepest cause that has one. */

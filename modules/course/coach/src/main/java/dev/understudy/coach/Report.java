@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 
 /** Describes a verdict for the learner. The verdict comes last, so that it stays on the screen. */
 public final class Report {
-  private static final int MAX_ROWS = 16; // of 24; the commands that follow need the others
+  private static final int MAX_ROWS = 14; // of 24; the commands that follow need the others
   private static final int COLUMNS = 80;
   private static final int MAX_HEADLINE = 300;
 

@@ -128,6 +128,13 @@ class JudgeRealTimeTest {
   }
 
   @Test
+  void aMergeConflictIsTheOnlyProblem() throws InterruptedException {
+    Verdict verdict =
+        judge(TinyExercise.with("\n<<<<<<< ours\nreturn 1;\n=======\n>>>>>>> theirs\n"));
+    assertThat(verdict.problems()).singleElement().asString().contains("merge conflict in line 4");
+  }
+
+  @Test
   void aMissingClassIsExplainedInTheFirstLineOfItsError() throws InterruptedException {
     Verdict verdict =
         judge(TinyExercise.with("new Helper(); return Times.TWO * Outer.Inner.ONE * numbr;"));

@@ -62,7 +62,7 @@ class TrialTest {
           for (int i = 0; i < 300; i++) {
             String client = i < 250 ? "alice" : "auditor";
             cluster.tell(client, "athens", new Command.Put("x", "v" + i));
-            cluster.runFor(Duration.ofMillis(5));
+            cluster.runFor(Duration.ofMillis(50));
             if (i == 150) {
               cluster.note("athens", "is tampered with");
             }
@@ -73,7 +73,7 @@ class TrialTest {
     assertThat(shown.lastEvents())
         .containsSubsequence("v77", "is tampered with")
         .doesNotContain("auditor", "v7]", "v200");
-    assertThat(shown.picture()).contains("v77", "is tampered with").doesNotContain("v200");
+    assertThat(shown.picture()).contains("v77", "is tampered with").doesNotContain("v200", " idle");
   }
 
   @Test
