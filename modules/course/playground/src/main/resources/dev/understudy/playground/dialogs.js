@@ -57,8 +57,8 @@ export function node(page, name) {
       ]),
       html('h3', {}, isDown ? 'Its memory before the crash' : 'State'),
       table([
-        ...view?.log.length ? [['end of the log', view.log.map(({ index, text }) => `${index}: ${text.replace(/^x\+= (\d+)$/, 'append $1 to x') || 'no command'}`).join(', ')]] : [],
-        ...view?.commitIndex >= 0 ? [[view.term >= 0 ? 'commit index' : 'entries on disk', view.commitIndex]] : [],
+        ...view?.log.length ? [['end of the log', view.log.map(({ index, text }) => `${index}: ${text.replace(/^x\+= (\d+)$/, 'write $1') || 'no command'}`).join(', ')]] : [],
+        ...view?.commitIndex >= 0 ? [[page.run.game.name.startsWith('backup') ? 'entries on disk' : 'commit index', view.commitIndex]] : [],
         ...Object.entries(view?.fields ?? {}),
         ...Object.entries(timers).map(([timer, left]) => [`${timer} timer`, [
           left <= 0 ? 'overdue ' : `in ${Math.ceil(left)} ms `,
