@@ -81,6 +81,15 @@ final class Aim {
     };
   }
 
+  /** A request of a store that checks its objects: the third get in a row. */
+  static Predicate<Record> atCheck() {
+    int[] gets = {0};
+    return request -> {
+      gets[0] = request instanceof GetObject ? gets[0] + 1 : 0;
+      return gets[0] == 3;
+    };
+  }
+
   /** Tells when the vault executes this request. */
   void watch(Predicate<Record> cue, Consumer<Record> action) {
     hasHit = false;
@@ -119,7 +128,7 @@ final class Aim {
   /** Lets requests go wrong almost as often as the contract allows. */
   void mishaps(RandomGenerator random) {
     run.vault.fate = request -> {
-      boolean happens = isMishapAllowed() && random.nextInt(3) == 0;
+      boolean happens = isMishapAllowed() && random.nextBoolean();
       return happens ? begin(MISHAPS.get(random.nextInt(MISHAPS.size()))) : Mishap.NONE;
     };
   }
@@ -128,6 +137,36 @@ final class Aim {
   void lateRequests() {
     run.vault.fate = request ->
         (isChange(request) && isMishapAllowed()) ? begin(Mishap.LATE_REQUEST) : Mishap.NONE;
+  }
+
+  /** Loses such requests as often as the contract allows, and tells of each. */
+  void lose(Predicate<Record> cue, Runnable then) {
+    run.vault.fate = request -> {
+      if (!isMishapAllowed() || !cue.test(request)) {
+        return Mishap.NONE;
+      }
+      say.accept(request + " " + Mishap.LOST_REQUEST.words);
+      then.run();
+      return begin(Mishap.LOST_REQUEST);
+    };
+  }
+
+  /** Loses such requests with a crash, but not within an hour of another or of the 12 hours' end. */
+  void crashesAt(Predicate<Record> cue) {
+    Duration last = run.now().plus(Contract.REPAIR_LIMIT).minus(Contract.HOUR);
+    lose(
+        cue.and(request ->
+            run.now().minus(run.crashedAt()).toHours() > 0 && run.now().compareTo(last) < 0),
+        () -> run.strikeSoon(false, ""));
+  }
+
+  static Predicate<Record> getOf(String name) {
+    return new GetObject(name)::equals;
+  }
+
+  static Predicate<Record> changeOf(String name) {
+    return request -> request.equals(new DeleteObject(name))
+        || (request instanceof PutObject put && put.name().equals(name));
   }
 
   /** Loses the next put, and then the disk, at the last moment before the nth later one is sent. */
@@ -145,7 +184,7 @@ final class Aim {
         say.accept(request + " " + Mishap.LOST_REQUEST.words);
         return begin(Mishap.LOST_REQUEST);
       }
-      boolean wasNeverSent = hasHit && run.now().minus(run.lostAt()).toSeconds() == 0;
+      boolean wasNeverSent = hasHit && run.now().minus(run.crashedAt()).toSeconds() == 0;
       return wasNeverSent ? Mishap.LOST_REQUEST : Mishap.NONE;
     };
   }
@@ -160,33 +199,45 @@ final class Aim {
   }
 
   private Mishap begin(Mishap mishap) {
-    lastMishap = run.now().plusSeconds(15); // by then a late message has arrived
+    lastMishap = run.now().plusSeconds(mishap == Mishap.LOST_REQUEST ? 0 : 15); // when it is over
     return mishap;
   }
 
-  /** Damages an object, and returns it as it is then; null if there is nothing to damage. */
-  Item rot(RandomGenerator random) {
+  /** An object that can rot; null if there is none. */
+  Item victim(RandomGenerator random) {
     List<Item> items =
         run.vault.items().stream().filter(item -> !item.content().isEmpty()).toList();
     if (items.isEmpty()) {
       return null;
     }
-    Item victim = switch (random.nextInt(6)) {
+    return switch (random.nextInt(8)) {
       case 0 -> Collections.max(items, Comparator.comparing(Item::since));
       case 1 -> Collections.min(items, Comparator.comparingInt(Item::bytes));
       case 2 -> Collections.max(items, Comparator.comparingInt(Item::bytes));
+      case 3 -> items.get(0);
+      case 4 -> items.get(items.size() - 1);
       default -> items.get(random.nextInt(items.size()));
     };
+  }
+
+  /** Damages an object, and returns it as it is then. */
+  Item rot(Item victim, RandomGenerator random) {
     String text = victim.content();
-    int at = random.nextInt(random.nextInt(3) == 0 ? Math.min(40, text.length()) : text.length());
+    int edge = random.nextInt(Math.min(random.nextBoolean() ? 1 : 40, text.length()));
+    int at = List.of(edge, text.length() - 1 - edge, random.nextInt(text.length()))
+        .get(random.nextInt(3));
     if (random.nextInt(3) == 0) {
       int kept = random.nextBoolean() ? at : text.lastIndexOf('\n', at - 1) + 1;
       say.accept(victim.name() + " rots: " + kept + " of " + text.length() + " characters remain");
       return run.vault.rot(victim, text.substring(0, kept));
     }
     char old = text.charAt(at);
-    char changed = Character.isDigit(old) ? (char) (old ^ 1) : old == 'a' ? 'b' : 'a';
-    say.accept(victim.name() + " rots: character " + (at + 1) + " becomes " + changed);
+    int bit = (Character.isLetter(old) && random.nextBoolean()) ? 'a' - 'A' : 1;
+    char changed = (old >= '0' && old <= 'z' && random.nextInt(4) > 0)
+        ? (char) (old ^ bit)
+        : old == 'z' ? 'y' : 'z';
+    say.accept(victim.name() + " rots: character " + (at + 1) + " changes from "
+        + (old < ' ' ? "a control character" : old) + " to " + changed);
     String rotten = text.substring(0, at) + changed + text.substring(at + 1);
     return run.vault.rot(victim, rotten);
   }

@@ -34,7 +34,7 @@ public abstract class BackedUpStoreSuite {
   @Tag("level2")
   @DisplayName("Level 2: the disk is lost")
   void lostDisk() {
-    play(2, 3, 6, 60);
+    play(2, 3, 6, 50);
   }
 
   @Test
@@ -74,7 +74,7 @@ public abstract class BackedUpStoreSuite {
   @Tag("level7")
   @DisplayName("Level 7: a rotten object")
   void rot() {
-    play(7, 8, 2, 60);
+    play(7, 8, 3, 50);
   }
 
   @Test
@@ -90,7 +90,7 @@ public abstract class BackedUpStoreSuite {
   @Tag("level9")
   @DisplayName("Level 9: a month")
   void month() {
-    play(9, 1, 24, 1500);
+    play(9, 1, 20, 1600);
   }
 
   @Test

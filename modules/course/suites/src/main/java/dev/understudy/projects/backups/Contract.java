@@ -10,6 +10,8 @@ final class Contract {
   static final String RTO = "RTO 5 min";
   static final String ANY_MINUTE = "any minute of the last day";
   static final String BUDGET = "the budget";
+  static final String REPAIR = "rot is repaired within 12 hours";
+  static final String NO_STATIC_STATE = "no static state";
 
   static final Duration SAFE_AFTER = Duration.ofSeconds(60);
   static final Duration RESTORE_LIMIT = Duration.ofMinutes(5);

@@ -107,7 +107,7 @@ final class History {
           isAfterLostDisk ? Contract.RPO : Contract.DURABLE,
           "Read shows " + shown + ". An earlier Read lacked that write, so it must not return");
     }
-    Version needed = versions.get(oldest);
+    Version needed = versions.get(versions.indexOf(shown) + 1);
     throw new InvariantBroken(
         isAfterLostDisk ? Contract.RPO : Contract.DURABLE,
         "Read shows " + shown + ". It lacks " + needed.name() + ", which was acknowledged at "
@@ -145,7 +145,7 @@ final class History {
     }
     String examples = keys.stream()
         .limit(4)
-        .map(key -> "\n  " + Workload.brief(key) + " " + describe(answer, key, all)
+        .map(key -> "\n  '" + Workload.brief(key) + "' " + describe(answer, key, all)
             + "; in that state it " + describe(closest.state(), key, all))
         .collect(Collectors.joining());
     throw new InvariantBroken(
@@ -164,7 +164,8 @@ final class History {
     return all.stream()
         .filter(version -> value.equals(version.state().get(key)))
         .min(Comparator.comparing(Version::sent))
-        .map(first -> "has the value of " + first.name() + (lost.contains(first) ? " (lost)" : ""))
+        .map(first -> "has the value '" + Workload.brief(value) + "' of " + first.name()
+            + (lost.contains(first) ? " (lost)" : ""))
         .orElse("has a value of " + value.length() + " characters that nobody gave it");
   }
 

@@ -1,8 +1,10 @@
 package dev.understudy.projects.backups;
 
 import dev.understudy.chaos.Storyline;
+import dev.understudy.chaos.Violation;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
+import dev.understudy.cluster.trace.Trace;
 import dev.understudy.projects.backups.Workload.Load;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,7 +34,7 @@ record Level(int number, int scenes, int gapMinutes, Supplier<Node> store)
   /** Before the first scene. A store is full after a day, and has pruned all of that after two. */
   private static final List<Integer> WARM_UP_HOURS = List.of(50, 27, 0);
 
-  private static final List<Load> LOADS = List.of(Load.MIXED, Load.CHURN, Load.MIXED, Load.FULL);
+  private static final List<Load> LOADS = List.of(Load.MIXED, Load.CHURN, Load.BULK, Load.FULL);
   private static final int FULL_LOAD_MINUTES = 75 * 60;
 
   /** The virtual days that shrinking a failure may take. */
@@ -45,8 +47,11 @@ record Level(int number, int scenes, int gapMinutes, Supplier<Node> store)
     List<Move> moves = new ArrayList<>();
     int warmUp = number == 1 ? 0 : WARM_UP_HOURS.get(run % WARM_UP_HOURS.size());
     Load load = number == MONTH ? Load.CHURN : LOADS.get(run % LOADS.size());
-    if (number == BUDGET && run == 0) {
-      moves.add(new Move(FULL_LOAD_MINUTES, Load.FULL, Scene.NOTHING, random.nextLong()));
+    if (number == BUDGET) {
+      Load heavy = run == 0 ? Load.FULL : Load.BULK;
+      moves.add(new Move(FULL_LOAD_MINUTES, heavy, Scene.NOTHING, random.nextLong()));
+    } else if (number == Scene.ROT.level && warmUp > 48) {
+      moves.add(new Move(60 * warmUp, Load.FULL, Scene.WRITE_IN_A_CHECK, random.nextLong()));
     } else {
       int minutes = number < BUDGET ? 30 * warmUp : 60 * warmUp;
       moves.add(new Move(minutes, load, Scene.NOTHING, random.nextLong()));
@@ -54,14 +59,19 @@ record Level(int number, int scenes, int gapMinutes, Supplier<Node> store)
     for (int i = 0; i < scenes; i++) {
       Scene scene = (fresh.isEmpty() || i % 4 == 3)
           ? known.get(random.nextInt(known.size()))
-          : fresh.get((run + i - i / 4) % fresh.size());
+          : fresh.get((run * scenes + i - i / 4) % fresh.size());
       int minutes = gapMinutes / 2 + random.nextInt(gapMinutes);
       moves.add(new Move(minutes, load, scene, random.nextLong()));
     }
     if (number == MONTH) {
-      moves.add(new Move(FULL_LOAD_MINUTES, Load.FULL, Scene.LOSS_WHEN_SAFE, random.nextLong()));
+      moves.add(new Move(FULL_LOAD_MINUTES, Load.FULL, Scene.HOURS_OF_MISHAPS, random.nextLong()));
     } else if (number > 1) {
-      Scene last = number == Scene.ROT.level ? Scene.ROT_AND_EARLY_LOSS : Scene.LOSS_WHEN_SAFE;
+      Scene last = switch (number) {
+        case BUDGET -> Scene.EMPTY_DAY;
+        case 5 -> Scene.LARGEST_WRITES;
+        case 7 -> Scene.ROT_AND_EARLY_LOSS;
+        default -> Scene.LOSS_WHEN_SAFE;
+      };
       moves.add(new Move(gapMinutes, load, last, random.nextLong()));
     }
     return moves;
@@ -70,13 +80,22 @@ record Level(int number, int scenes, int gapMinutes, Supplier<Node> store)
   private static List<Scene> scenesOf(int firstLevel, int lastLevel) {
     return Arrays.stream(Scene.values())
         .filter(scene -> scene.level >= firstLevel && scene.level <= lastLevel)
-        .filter(scene -> scene != Scene.NOTHING && scene != Scene.ROT_AND_EARLY_LOSS)
         .toList();
   }
 
   @Override
   public void play(Cluster cluster, List<Move> moves, Consumer<String> say) {
-    new Stage(cluster, store, number, say).play(moves);
+    try {
+      new Stage(cluster, store, number, say).play(moves);
+    } catch (RuntimeException thrown) {
+      new Evidence(cluster.trace(), Violation.of(thrown, cluster.now())).tell(say);
+      throw thrown;
+    }
+  }
+
+  @Override
+  public Trace shown(Trace trace, Violation violation) {
+    return new Evidence(trace, violation).drawn();
   }
 
   @Override

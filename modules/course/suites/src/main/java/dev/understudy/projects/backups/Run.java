@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * A store, its vault and its client in virtual time. Each method acts as the client, checks the
@@ -93,8 +94,8 @@ final class Run {
   void write(List<Change> changes) {
     Write write = caller.next(id -> new Write(id, changes));
     Map<String, String> after = Workload.apply(history.latest().state(), changes);
-    workload.count(changes.size(), now());
     change(write, "write " + write.id(), after, Contract.ANSWER_LIMIT);
+    workload.count(changes.size(), now());
   }
 
   /** Rewinds to a minute in which no write was in flight. */
@@ -103,8 +104,8 @@ final class Run {
     Version before = history.latest();
     say.accept("the client rewinds to " + time(minute));
     Map<String, String> after = history.at(minute).state();
-    workload.count(History.differing(before.state(), after).size(), now());
     change(rewind, "rewind " + rewind.id(), after, Contract.RESTORE_LIMIT);
+    workload.count(History.differing(before.state(), after).size(), now());
     Data data = history.latest().equals(before) ? null : readOnce();
     if (data != null) {
       history.recall("Read after the Rewind to " + time(minute), minute, data.values());
@@ -136,10 +137,15 @@ final class Run {
     return call(caller.next(Read::new), Data.class, Contract.ANSWER_LIMIT);
   }
 
-  /** Recalls a minute, unless it is outside the last day. */
-  void recall(Duration minute) {
+  /** Recalls those of the minutes that are in the last day. */
+  void recall(Duration... minutes) {
+    say.accept("the client recalls " + (minutes.length > 1 ? "several minutes" : time(minutes[0])));
+    Stream.of(minutes).distinct().forEach(this::recallOne);
+  }
+
+  private void recallOne(Duration minute) {
     Duration age = now().minus(minute);
-    if (minute.isNegative() || age.isNegative() || age.plusSeconds(1).compareTo(Contract.DAY) > 0) {
+    if (minute.isNegative() || age.isNegative() || age.compareTo(Contract.DAY) > 0) {
       return;
     }
     Recall recall = caller.next(id -> new Recall(id, firstDate.plus(minute)));
@@ -188,6 +194,7 @@ final class Run {
         cluster.begin(losesDisk ? new Fault.DiskLost(STORE) : new Fault.Crash(STORE, null));
         hasNewDisk |= losesDisk;
         lostAt = losesDisk ? now() : lostAt;
+        vault.downloadedBytes = losesDisk ? 0 : vault.downloadedBytes;
       }
     };
     wake();
@@ -223,11 +230,14 @@ final class Run {
   /** Loses the disk while a backup is rotten. The store may stay silent, and the run must end. */
   void loseDiskAndBackup() {
     vault.maxBytes = Long.MAX_VALUE;
-    strikeSoon(true, "");
-    await(now(), () -> true);
-    restart();
-    if (caller.answer() instanceof Data data) {
-      history.requireReal("Read", data.values());
+    for (boolean losesDisk : List.of(true, false)) {
+      await(losesDisk ? now() : crashedAt.plus(Contract.HOUR), () -> false);
+      strikeSoon(losesDisk, " while the object is rotten");
+      await(now(), () -> true);
+      restart();
+      if (caller.answer() instanceof Data data) {
+        history.requireReal("Read", data.values());
+      }
     }
   }
 
@@ -240,7 +250,12 @@ final class Run {
         Data.class,
         () -> "the store has answered no Read in the 5 minutes since " + time(crashedAt));
     List<Version> lost = history.read(data.values(), hasNewDisk);
-    if (!lost.isEmpty()) {
+    if (hasNewDisk) {
+      requireDownload(data);
+    }
+    if (lost.isEmpty()) {
+      say.accept("the store is back");
+    } else {
       say.accept("the store is back without " + lost.get(0).name()
           + (lost.size() > 1 ? " and all after it" : "") + ", which is allowed");
       worstRpo = Collections.max(List.of(worstRpo, lostAt.minus(lost.get(0).done())));
@@ -253,9 +268,23 @@ final class Run {
     awaitReturn(); // it may have crashed again at the moment of its answer
   }
 
+  /** Long values are random, so no compression halves them. */
+  private void requireDownload(Data data) {
+    int bytes = data.values().values().stream()
+        .mapToInt(String::length)
+        .filter(length -> length > Contract.MAX_KEY_BYTES)
+        .sum();
+    InvariantBroken.unless(
+        vault.downloadedBytes >= bytes / 2,
+        Contract.NO_STATIC_STATE,
+        "the store is back with at least " + bytes + " bytes of data, and has read "
+            + vault.downloadedBytes + " from the vault. Only the vault may outlive a lost disk");
+  }
+
   /** Restarts the store as often as it crashes, and reads until it answers or its time is up. */
   private void restart() {
     vault.countsRequests = false;
+    vault.requestsToday = 0;
     Read read = caller.next(Read::new);
     while (caller.answer() == null && now().compareTo(deadline()) < 0) {
       if (crash != 0) {
@@ -301,8 +330,8 @@ final class Run {
     woken.tryComplete();
   }
 
-  Duration lostAt() {
-    return lostAt;
+  Duration crashedAt() {
+    return crashedAt;
   }
 
   /** The greatest age of an acknowledged write that a lost disk took with it. */

@@ -2,7 +2,7 @@ package dev.understudy.projects.backups;
 
 /** A kind of trouble. {@link Stage} plays it. */
 enum Scene {
-  NOTHING(1),
+  NOTHING(0),
   CRASH(1),
   CRASH_IN_A_WRITE(1),
   LOSS(2),
@@ -12,6 +12,7 @@ enum Scene {
   RECALLS(3),
   RECALLS_AFTER_A_PRUNING(4),
   IDLE_DAY(4),
+  EMPTY_DAY(0),
   MISHAP_IN_AN_UPLOAD(5),
   MISHAP_IN_A_RESTORE(5),
   MISHAP_IN_A_PRUNING(5),
@@ -22,12 +23,20 @@ enum Scene {
   BLOW_IN_A_PRUNING(6),
   BLOW_IN_AN_UPLOAD(6),
   CRASH_AFTER_PRUNINGS(6),
+  CRASH_IN_BACKGROUND_WORK(6),
+  LARGEST_WRITES(0),
+  WRITE_IN_A_CHECK(0),
   ROT(7),
+  ROT_AND_HOURLY_CRASHES(7),
+  ROT_AND_LOST_GETS(7),
+  ROT_AND_LOST_PUTS(7),
+  ROT_AND_CRASHES_AT_GETS(7),
+  ROT_AND_CRASHES_AT_PUTS(7),
+  BAD_DELETE(8),
   /** Ends the run, because the store need not come back. */
-  ROT_AND_EARLY_LOSS(7),
-  BAD_DELETE(8);
+  ROT_AND_EARLY_LOSS(0);
 
-  /** The first level that has it. */
+  /** The first level that draws it; 0 if {@link Level} gives it a fixed place. */
   final int level;
 
   Scene(int level) {

@@ -62,6 +62,8 @@ final class SlowVault extends Node {
 
   long maxBytes = Long.MAX_VALUE;
   boolean countsRequests = true;
+  int requestsToday;
+  long downloadedBytes; // since the disk was lost
 
   private final boolean isSlow;
   private final Map<String, Item> items = new TreeMap<>();
@@ -72,7 +74,6 @@ final class SlowVault extends Node {
   private long peakBytes;
   private long uploadedBytes;
   private long day;
-  private int requestsToday;
 
   /** Creates an empty vault. One that is not slow is for runs in real time. */
   SlowVault(boolean isSlow) {
@@ -142,6 +143,7 @@ final class SlowVault extends Node {
 
   private void finish(Job job) {
     witness.accept(job.request());
+    downloadedBytes += job.request() instanceof PutObject ? 0 : moved(job.request());
     Record answer = execute(job.request());
     Runnable deliver = () -> {
       if (job.connection() == connection) {
@@ -233,6 +235,10 @@ final class SlowVault extends Node {
 
   List<Item> items() {
     return List.copyOf(items.values());
+  }
+
+  Item item(String name) {
+    return items.get(name);
   }
 
   boolean has(String name) {

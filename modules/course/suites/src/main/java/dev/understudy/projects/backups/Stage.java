@@ -1,6 +1,8 @@
 package dev.understudy.projects.backups;
 
+import dev.understudy.chaos.StorylineRun;
 import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.fault.Fault.Point;
 import dev.understudy.cluster.trace.Recorder.Keep;
@@ -11,17 +13,18 @@ import dev.understudy.projects.backups.SlowVault.Item;
 import dev.understudy.projects.backups.Workload.Load;
 import dev.understudy.sim.RandomStream;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Plays the moves of one run. Most scenes end with a lost disk, which is the test of a backup. */
 final class Stage {
   private static final int RECALL_LEVEL = 3;
   private static final Duration MINUTE = Duration.ofMinutes(1);
+  private static final Duration ALMOST_A_DAY = Contract.DAY.minusMillis(2); // timers round up
   private static final int BURST = 6; // the most changes in a burst
 
   final Run run;
@@ -32,7 +35,7 @@ final class Stage {
   private final Aim aim;
   private final boolean isTraced;
   private RandomStream random;
-  private boolean isLastMove;
+  private boolean isNearEnd;
   private Duration suspect = Duration.ZERO; // a fault may have damaged the history of this time
 
   Stage(Cluster cluster, Supplier<Node> store, int level, Consumer<String> say) {
@@ -49,7 +52,7 @@ final class Stage {
     for (int i = 0; i < moves.size(); i++) {
       Move move = moves.get(i);
       random = new RandomStream(move.seed(), "load");
-      isLastMove = i == moves.size() - 1;
+      isNearEnd = moves.stream().skip(i + 1L).mapToInt(Move::minutes).sum() < 48 * 60;
       run.workload.load = move.load();
       traffic(Duration.ofMinutes(move.minutes()));
       random = new RandomStream(move.seed(), "scene");
@@ -70,6 +73,7 @@ final class Stage {
       case RECALLS -> this::recalls;
       case RECALLS_AFTER_A_PRUNING -> this::recallsAfterAPruning;
       case IDLE_DAY -> this::idleDay;
+      case EMPTY_DAY -> this::emptyDay;
       case MISHAP_IN_AN_UPLOAD -> this::mishapInAnUpload;
       case MISHAP_IN_A_RESTORE -> this::mishapInARestore;
       case MISHAP_IN_A_PRUNING -> this::mishapInAPruning;
@@ -80,7 +84,15 @@ final class Stage {
       case BLOW_IN_A_RESTORE -> this::blowInARestore;
       case BLOW_IN_A_PRUNING -> this::blowInAPruning;
       case BLOW_IN_AN_UPLOAD -> this::blowInAnUpload;
-      case ROT -> this::rot;
+      case CRASH_IN_BACKGROUND_WORK -> this::crashInBackgroundWork;
+      case LARGEST_WRITES -> this::largestWrites;
+      case WRITE_IN_A_CHECK -> this::writeInACheck;
+      case ROT -> () -> rot(name -> aim.blow(Aim.changeOf(name), true));
+      case ROT_AND_HOURLY_CRASHES -> () -> rot(name -> hourlyCrashes());
+      case ROT_AND_LOST_GETS -> () -> rot(name -> aim.lose(Aim.getOf(name), () -> {}));
+      case ROT_AND_LOST_PUTS -> () -> rot(name -> aim.lose(Aim.changeOf(name), () -> {}));
+      case ROT_AND_CRASHES_AT_GETS -> () -> rot(name -> aim.crashesAt(Aim.getOf(name)));
+      case ROT_AND_CRASHES_AT_PUTS -> () -> rot(name -> aim.crashesAt(Aim.changeOf(name)));
       case ROT_AND_EARLY_LOSS -> this::rotAndEarlyLoss;
       case BAD_DELETE -> this::badDelete;
     };
@@ -90,13 +102,17 @@ final class Stage {
     burst();
     run.idle(Duration.ofMillis(random.nextBoolean() ? 0 : random.nextInt(3000)));
     run.strike(false);
+    armInATurn(3, "in the middle of its start");
+    run.strike(false);
+    run.disarm();
     audit();
   }
 
   private void crashInAWrite() {
-    makeRoom(3);
+    int changes = random.nextInt(3) == 0 ? Contract.MAX_CHANGES_PER_WRITE : 3;
+    makeRoom(changes);
     armInATurn(3, "in the middle of a write");
-    write(3);
+    write(changes);
     run.disarm();
     audit();
   }
@@ -150,15 +166,14 @@ final class Stage {
   /** The oldest minute is at risk when a pruning has just ended, and in its last seconds. */
   private void recallsAfterAPruning() {
     for (int i = 0; i < 3; i++) {
-      aim.watch(aim.atPruning(random), request -> {});
-      trafficUntilHit();
+      await(aim.atPruning(random));
       run.idle(Duration.ofSeconds(20));
       run.recall(oldestMinute());
     }
     List<Version> day = run.history.since(oldestMinute());
     if (!day.isEmpty()) {
       Duration minute = run.minuteOf(day.get(0).done());
-      run.idleUntil(minute.plus(Contract.DAY).minusSeconds(2), () -> false);
+      run.idleUntil(minute.plus(ALMOST_A_DAY), () -> false);
       run.recall(minute);
     }
     loseDisk();
@@ -170,6 +185,15 @@ final class Stage {
     run.strike(random.nextBoolean());
     audit();
     lossWhenSafe();
+  }
+
+  private void emptyDay() {
+    while (!run.history.latest().state().isEmpty()) {
+      makeRoom(Contract.MAX_CHANGES_PER_WRITE);
+      delete(0, Contract.MAX_CHANGES_PER_WRITE);
+    }
+    loseDiskWhenSafe();
+    idleDay();
   }
 
   private void mishapInAnUpload() {
@@ -268,57 +292,126 @@ final class Stage {
     lossWhenSafe();
   }
 
-  /** Crashes in between make a store forget when it last checked its objects. */
-  private void rot() {
-    Item rotten = beginRot();
-    Duration end = run.now().plus(Contract.REPAIR_LIMIT);
-    int crashes = random.nextInt(3) == 0 ? 3 : 0;
-    for (int i = 0; i < crashes; i++) {
-      traffic(Duration.ofMinutes(170));
-      run.strike(false);
+  private void crashInBackgroundWork() {
+    for (Predicate<Record> cue : List.of(Aim.atUpload(random, 2), aim.atPruning(random))) {
+      await(cue);
+      armInATurn(2, "in the middle of a turn, after an answer of the vault");
+      run.idle(MINUTE);
+      run.disarm();
     }
+    lossWhenSafe();
+  }
+
+  /** The largest write takes longest to upload and to prune, and is the most likely to be split. */
+  private void largestWrites() {
+    run.workload.load = Load.BULK;
+    makeRoom(Contract.MAX_CHANGES_PER_WRITE);
+    aim.blow(Aim.atUpload(random, 1), true);
+    write(Contract.MAX_CHANGES_PER_WRITE);
+    run.idle(Contract.HOUR);
+    writeWithAMishap(Contract.MAX_CHANGES_PER_WRITE, Contract.MAX_CHANGES_PER_HOUR);
+    run.idleUntil(run.history.latest().done().plus(Contract.DAY), () -> false);
+    aim.watch(Aim.atUpload(random, 1), request -> say.accept("the vault executes " + request));
+    run.idleUntil(run.now().plus(Contract.DAY), aim::hasHit);
+    writeWithAMishap(1, Contract.MAX_CHANGES_PER_HOUR);
+  }
+
+  private void writeInACheck() {
+    await(Aim.atCheck());
+    writeWithAMishap(1, 1);
+  }
+
+  /** The uploads have their 60 s and no more, whatever else the store is doing. */
+  private void writeWithAMishap(int firstChanges, int allChanges) {
+    makeRoom(allChanges);
+    aim.lose(request -> true, () -> {});
+    write(firstChanges);
+    for (int i = firstChanges; i < allChanges; i++) {
+      write(1);
+    }
+    loseDiskWhenSafe();
+    aim.clear();
+  }
+
+  /** An object rots just after it was checked. The trouble gets its name, and hinders the repair. */
+  private void rot(Consumer<String> trouble) {
+    Item rotten = beginRot(true);
     if (rotten != null) {
-      run.recall(run.minuteOf(rotten.since()));
+      awaitRepair(rotten, trouble, true);
     }
-    traffic(end.minus(run.now()));
-    loseDisk();
+  }
+
+  private void awaitRepair(Item rotten, Consumer<String> trouble, boolean mayRotAgain) {
+    Duration began = run.now();
+    Duration end = began.plus(Contract.REPAIR_LIMIT);
+    trouble.accept(rotten.name());
+    run.recall(Collections.max(List.of(oldestMinute(), run.minuteOf(rotten.since()))));
+    if (random.nextBoolean()) {
+      traffic(end.minus(run.now()));
+    }
+    run.idleUntil(end, () -> false);
+    aim.clear();
+    Item current = run.vault.item(rotten.name());
+    boolean isRepaired = !rotten.equals(current);
+    boolean isCalm = isRepaired && run.crashedAt().compareTo(began) < 0;
+    if (mayRotAgain && isCalm && current != null && !current.content().isEmpty()) {
+      awaitRepair(aim.rot(current, random), name -> {}, false);
+      return;
+    }
+    try {
+      loseDisk();
+    } catch (InvariantBroken broken) {
+      throw isRepaired
+          ? broken
+          : new InvariantBroken(
+              Contract.REPAIR,
+              "the object " + rotten.name() + " has been rotten since " + StorylineRun.time(began)
+                  + ".\nSo the restore failed: " + broken.getMessage());
+    }
+  }
+
+  private void hourlyCrashes() {
+    for (int hour = 0; hour < Contract.REPAIR_LIMIT.toHours(); hour++) {
+      run.strike(false);
+      run.idleUntil(run.crashedAt().plus(Contract.HOUR), () -> false);
+    }
   }
 
   private void rotAndEarlyLoss() {
-    Item rotten = beginRot();
+    Item rotten = beginRot(false);
     run.idle(Duration.ofSeconds(random.nextInt(120)));
     if (rotten != null && run.vault.items().contains(rotten)) {
       run.loseDiskAndBackup();
     }
   }
 
-  private Item beginRot() {
-    traffic(run.lostAt().plus(Contract.HOUR).plus(MINUTE).minus(run.now()));
-    Item rotten = aim.rot(random);
-    suspect = rotten == null ? suspect : rotten.since();
-    return rotten;
+  private Item beginRot(boolean awaitsCheck) {
+    traffic(run.crashedAt().plus(Contract.HOUR).minus(run.now()));
+    Item victim = aim.victim(random);
+    if (victim != null && awaitsCheck) {
+      await(Aim.getOf(victim.name()));
+      victim = run.vault.items().contains(victim) ? victim : aim.victim(random);
+    }
+    suspect = victim == null ? suspect : victim.since();
+    return victim == null ? null : aim.rot(victim, random);
   }
 
   private void badDelete() {
-    int later = 5;
+    int later = random.nextBoolean() ? 5 : 0;
     int doomed = Contract.MAX_CHANGES_PER_WRITE - later;
     makeRoom(2 * Contract.MAX_CHANGES_PER_WRITE);
     run.idle(MINUTE.multipliedBy(2));
     Duration good = run.minuteOf(run.now().minusSeconds(1));
-    List<String> keys = new ArrayList<>(run.history.latest().state().keySet());
-    if (keys.size() <= doomed) {
+    int keys = run.history.latest().state().size();
+    if (keys <= doomed) {
       return;
     }
-    int first = random.nextInt(keys.size() - doomed);
-    say.accept("the client deletes " + doomed + " keys by mistake");
-    run.write(keys.subList(first, first + doomed).stream()
-        .map(key -> new Change(key, null))
-        .toList());
+    delete(random.nextInt(keys - doomed), doomed);
     for (int i = 0; i < later; i++) {
       run.idle(Contract.HOUR);
       write(1);
     }
-    run.idle(Contract.HOUR);
+    run.idle(Duration.ofHours(6L - later));
     if (random.nextInt(3) == 0) {
       loseDisk();
     }
@@ -335,8 +428,12 @@ final class Stage {
     run.recall(bad);
     run.strike(false);
     loseDisk();
-    run.recall(bad);
-    run.recall(good);
+    run.recall(bad, good);
+    if (!run.history.at(bad).equals(run.history.latest())) {
+      run.idleUntil(bad.plus(ALMOST_A_DAY), () -> false);
+      run.rewind(bad);
+      loseDiskWhenSafe();
+    }
   }
 
   /** Whatever the last fault left in the vault must not mix with new writes. */
@@ -388,16 +485,15 @@ final class Stage {
     if (level < RECALL_LEVEL) {
       return;
     }
-    run.recall(oldestMinute());
     List<Version> day = run.history.since(run.now().minus(Contract.DAY));
-    if (!day.isEmpty()) {
-      Duration any = day.get(random.nextInt(day.size())).done();
-      Duration recent = run.history.at(suspect.isZero() ? run.now() : suspect).done();
-      run.recall(run.minuteOf(any).plus(random.nextBoolean() ? MINUTE : Duration.ZERO));
-      run.recall(run.minuteOf(recent));
-      run.recall(
-          Collections.min(List.of(run.minuteOf(recent).plus(MINUTE), run.minuteOf(run.now()))));
-    }
+    Duration any =
+        day.isEmpty() ? run.now() : day.get(random.nextInt(day.size())).done();
+    Duration recent = run.history.at(suspect.isZero() ? run.now() : suspect).done();
+    run.recall(
+        oldestMinute(),
+        run.minuteOf(any).plus(random.nextBoolean() ? MINUTE : Duration.ZERO),
+        run.minuteOf(recent),
+        Collections.min(List.of(run.minuteOf(recent).plus(MINUTE), run.minuteOf(run.now()))));
     suspect = Duration.ZERO;
   }
 
@@ -416,29 +512,45 @@ final class Stage {
     }
   }
 
+  /** Ordinary traffic until the vault executes this request. It leaves room for one change. */
+  private void await(Predicate<Record> cue) {
+    aim.watch(cue, request -> say.accept("the vault executes " + request));
+    traffic(Contract.REPAIR_LIMIT, aim::hasHit, 1);
+  }
+
   private void trafficUntilHit() {
-    traffic(Duration.ofHours(8), aim::hasHit);
+    traffic(Duration.ofHours(8), aim::hasHit, 0);
   }
 
   private void traffic(Duration duration) {
-    traffic(duration, () -> false);
+    traffic(duration, () -> false, 0);
   }
 
   /** Writes as much as the contract allows, and now and then much at once. */
-  private void traffic(Duration duration, BooleanSupplier isOver) {
+  private void traffic(Duration duration, BooleanSupplier isOver, int spareChanges) {
     Duration end = run.now().plus(duration);
-    int maxGapMillis = (run.workload.load == Load.FULL ? 14 : 34) * 60_000; // for each change
+    Load load = run.workload.load;
+    int maxGapMillis = (load == Load.FULL ? 14 : 34) * 60_000; // for each change
+    Version before = run.history.latest();
     while (run.now().compareTo(end) < 0 && !isOver.getAsBoolean()) {
-      // Days of events would bury the few that explain a failure.
+      // The events of a month would fill the memory.
       boolean isNearBudget = run.vault.bytes() > run.vault.maxBytes * 0.97;
-      trace(isNearBudget || (isLastMove && end.minus(run.now()).compareTo(Contract.DAY) < 0));
-      int changes = random.nextInt(40) == 0 ? 12 : 1 + random.nextInt(4) / 3;
-      boolean isSoon = random.nextInt(4) == 0;
+      trace(isNearBudget || isNearEnd);
+      int changes = switch (load) {
+        case FULL -> 1;
+        case BULK -> random.nextBoolean() ? 5 : Contract.MAX_CHANGES_PER_WRITE;
+        default ->
+          random.nextInt(60) == 0 ? Contract.MAX_CHANGES_PER_WRITE : 1 + random.nextInt(4) / 3;
+      };
+      boolean isSoon = load == Load.BULK || random.nextInt(4) == 0;
       Duration wish = run.now().plusMillis(random.nextInt(isSoon ? 2000 : changes * maxGapMillis));
-      Duration next = Collections.max(List.of(wish, run.workload.roomFor(changes)));
+      Duration next = Collections.max(List.of(wish, run.workload.roomFor(changes + spareChanges)));
       run.idleUntil(Collections.min(List.of(next, end)), isOver);
       if (next.compareTo(end) < 0 && !isOver.getAsBoolean()) {
-        write(changes);
+        if (run.history.latest().equals(before)) {
+          say.accept("the client begins to write now and then");
+        }
+        run.write(run.workload.draw(random, changes, run.now()));
       }
     }
     trace(true);
@@ -454,7 +566,18 @@ final class Stage {
     run.idleUntil(run.workload.roomFor(changes), () -> false);
   }
 
+  private void delete(int skipped, int count) {
+    List<Change> changes = run.history.latest().state().keySet().stream()
+        .skip(skipped)
+        .limit(count)
+        .map(key -> new Change(key, null))
+        .toList();
+    say.accept("the client deletes " + changes.size() + " keys");
+    run.write(changes);
+  }
+
   private void write(int changes) {
+    say.accept("the client changes " + (changes == 1 ? "1 key" : changes + " keys"));
     run.write(run.workload.draw(random, changes, run.now()));
   }
 }

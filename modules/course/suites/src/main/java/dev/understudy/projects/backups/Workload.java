@@ -12,10 +12,12 @@ import java.util.random.RandomGenerator;
 final class Workload {
   /** What the client does. */
   enum Load {
-    /** It mostly overwrites. */
+    /** It mostly overwrites, and likes odd keys and values. */
     MIXED(12),
-    /** It deletes nothing, and writes as early as it may. This needs the most room. */
+    /** It deletes nothing, and changes one key at a time. This needs the most objects. */
     FULL(0),
+    /** It makes the changes of a day in the largest writes, as early as it may. */
+    BULK(0),
     /** Keys with long names come and go, and never return. */
     CHURN(90);
 
@@ -26,16 +28,22 @@ final class Workload {
     }
   }
 
-  private static final String LETTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
+  private static final String CHARACTERS =
+      "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
 
-  /** A write takes effect a little after it was sent. */
-  private static final Duration MARGIN = Contract.RESTORE_LIMIT;
+  /** Words that look like markers, names of objects, numbers, or each other. */
+  private static final List<String> ODD =
+      List.of(("null NULL nil none deleted DELETED del DEL D X x"
+              + " tombstone TOMBSTONE log base meta manifest index END true 0 007 7 1e3 Aa BB "
+              + "9".repeat(100) + " " + "9".repeat(99) + "8")
+          .split(" ", -1));
 
   Load load = Load.MIXED;
 
   private final History history;
   private final List<Duration> changedAt = new ArrayList<>(); // lost changes too
   private int longKeys;
+  private int oddWords;
   private String hotKey = ""; // changed last, and likely to be changed next
 
   Workload(History history) {
@@ -54,7 +62,7 @@ final class Workload {
     int lastToLeave = changedAt.size() + changes - limit - 1;
     return lastToLeave < 0
         ? Duration.ZERO
-        : changedAt.get(lastToLeave).plus(window).plus(MARGIN);
+        : changedAt.get(lastToLeave).plus(window).plusMillis(1);
   }
 
   void count(int changes, Duration now) {
@@ -63,22 +71,36 @@ final class Workload {
     }
   }
 
-  /** Changes of different keys. They fill the store first, and then keep it almost full. */
+  /** A write that repeats no recent state, because that would hide which writes were lost. */
   List<Change> draw(RandomGenerator random, int count, Duration now) {
+    List<Change> changes = draw(random, count);
+    Map<String, String> after = apply(history.latest().state(), changes);
+    Duration then = now.minus(Contract.HOUR);
+    boolean repeats = history.at(then).state().equals(after)
+        || history.since(then).stream().anyMatch(version -> version.state().equals(after));
+    return repeats ? draw(random, count, now) : changes;
+  }
+
+  /** Changes of different keys. They fill the store first, and then keep it almost full. */
+  private List<Change> draw(RandomGenerator random, int count) {
     Map<String, String> before = history.latest().state();
     List<String> untouched = new ArrayList<>(before.keySet());
     List<Change> changes = new ArrayList<>();
     int keys = before.size();
     while (changes.size() < count) {
-      boolean isHot = untouched.contains(hotKey) && random.nextInt(4) == 0;
-      if (!isHot && keys < Contract.MAX_KEYS) {
+      boolean mustFill = load.deletePercent == 0 && keys < Contract.MAX_KEYS;
+      boolean isHot = !mustFill && untouched.contains(hotKey) && random.nextInt(4) == 0;
+      if (load == Load.MIXED && random.nextInt(20) == 0) {
+        changes.add(new Change(newKey(random, before, changes), null));
+        continue;
+      } else if (!isHot && keys < Contract.MAX_KEYS) {
         changes.add(put(random, newKey(random, before, changes)));
         keys++;
         continue;
       }
       String key = isHot ? hotKey : untouched.get(random.nextInt(untouched.size()));
       untouched.remove(key);
-      boolean deletes = random.nextInt(100) < load.deletePercent && isOld(key, now);
+      boolean deletes = random.nextInt(100) < load.deletePercent;
       changes.add(deletes ? new Change(key, null) : put(random, key));
       keys -= deletes ? 1 : 0;
     }
@@ -86,34 +108,37 @@ final class Workload {
     return changes;
   }
 
-  /** Deleting a key that is not old could repeat a recent state, and hide which writes were lost. */
-  private boolean isOld(String key, Duration now) {
-    Duration then = now.minus(Contract.HOUR);
-    return history.at(then).state().containsKey(key)
-        && history.since(then).stream().allMatch(version -> version.state().containsKey(key));
-  }
-
   private String newKey(RandomGenerator random, Map<String, String> taken, List<Change> changes) {
     if (load == Load.CHURN) {
       return padded(random, "key" + ++longKeys, Contract.MAX_KEY_BYTES);
     }
     while (true) {
-      String key = "k" + random.nextInt(Contract.MAX_KEYS + Contract.MAX_CHANGES_PER_WRITE);
+      String key = isOdd(random)
+          ? ODD.get(random.nextInt(ODD.size()))
+          : "k" + random.nextInt(Contract.MAX_KEYS + Contract.MAX_CHANGES_PER_WRITE);
       if (!taken.containsKey(key) && changes.stream().noneMatch(it -> it.key().equals(key))) {
         return key;
       }
     }
   }
 
-  private static Change put(RandomGenerator random, String key) {
-    String start = "v" + random.nextInt(1000);
-    return new Change(key, padded(random, start, Contract.ENTRY_BYTES - key.length()));
+  private Change put(RandomGenerator random, String key) {
+    if (!isOdd(random)) {
+      return new Change(key, padded(random, "", Contract.ENTRY_BYTES - key.length()));
+    }
+    Duration then = history.latest().done().minusHours(random.nextInt(30));
+    String earlier = random.nextInt(4) == 0 ? history.at(then).state().get(key) : null;
+    return new Change(key, earlier != null ? earlier : ODD.get(oddWords++ % ODD.size()));
+  }
+
+  private boolean isOdd(RandomGenerator random) {
+    return load == Load.MIXED && random.nextInt(3) == 0;
   }
 
   private static String padded(RandomGenerator random, String start, int length) {
     StringBuilder text = new StringBuilder(start);
     while (text.length() < length) {
-      text.append(LETTERS.charAt(random.nextInt(LETTERS.length())));
+      text.append(CHARACTERS.charAt(random.nextInt(CHARACTERS.length())));
     }
     return text.toString();
   }

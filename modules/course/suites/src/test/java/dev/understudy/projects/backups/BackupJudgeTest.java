@@ -31,15 +31,37 @@ class BackupJudgeTest {
   private final NavigableMap<Instant, Map<String, String>> states =
       new TreeMap<>(Map.of(Instant.MIN, Map.of()));
   private final List<Instant> changes = new ArrayList<>();
+  private long oldestRecall; // in milliseconds
+  private long busiestHour;
+  private long busiestDay;
 
   /** Never wrong, because its states are in the test. It checks what the client asks of it. */
   private class Oracle extends Node {
+    boolean isBack;
+
+    /** Reads as many bytes as a restore would, even if one request is lost. */
+    @Override
+    protected void onStart() {
+      for (int i = 0; i < 4; i++) {
+        send(BackupMessage.VAULT, new PutObject("a", "a".repeat(30_000)));
+        setTimer(
+            "get " + i,
+            Duration.ofSeconds(15),
+            () -> send(BackupMessage.VAULT, new GetObject("a")));
+      }
+      setTimer("back", Duration.ofSeconds(40), () -> isBack = true);
+    }
+
     @Override
     protected Handlers handlers() {
       return Handlers.of()
           .on(Write.class, (client, it) -> commit(it.id(), Workload.apply(data(), it.changes())))
           .on(Rewind.class, (client, it) -> commit(it.id(), dataAt(it.minute())))
-          .on(Read.class, (client, it) -> reply(new Data(it.id(), data())))
+          .on(Read.class, (client, it) -> {
+            if (isBack) {
+              reply(new Data(it.id(), data()));
+            }
+          })
           .on(Recall.class, (client, it) -> reply(new Data(it.id(), dataAt(it.minute()))))
           .answers(BackupMessage.Stored.class, BackupMessage.Fetched.class);
     }
@@ -49,7 +71,10 @@ class BackupJudgeTest {
     }
 
     private Map<String, String> dataAt(Instant minute) {
-      assertThat(minute).isBetween(wallClock().minus(Duration.ofDays(1)), wallClock());
+      assertThat(minute)
+          .isBetween(wallClock().minus(Duration.ofDays(1)).minusMillis(10), wallClock());
+      oldestRecall =
+          Math.max(oldestRecall, Duration.between(minute, wallClock()).toMillis());
       assertThat(minute.toEpochMilli() % 60_000).isZero();
       return states.floorEntry(minute).getValue();
     }
@@ -61,8 +86,8 @@ class BackupJudgeTest {
         changes.add(wallClock());
       });
       assertThat(next).hasSizeLessThanOrEqualTo(100);
-      assertThat(changesInTheLast(Duration.ofHours(1))).isLessThanOrEqualTo(30);
-      assertThat(changesInTheLast(Duration.ofDays(1))).isLessThanOrEqualTo(100);
+      busiestHour = Math.max(busiestHour, changesInTheLast(Duration.ofHours(1)));
+      busiestDay = Math.max(busiestDay, changesInTheLast(Duration.ofDays(1)));
       states.put(wallClock(), next);
       acknowledge(id);
     }
@@ -85,17 +110,52 @@ class BackupJudgeTest {
   }
 
   @Test
-  void theClientStaysWithinTheContractInEveryScene() {
+  void theClientGoesToTheLimitsOfTheContractAndNoFurther() {
     List<Level.Move> moves =
         new ArrayList<>(List.of(new Level.Move(1500, Load.FULL, Scene.NOTHING, 0)));
     for (Scene scene : Scene.values()) {
       moves.add(
-          new Level.Move(200, List.of(Load.values()).get(moves.size() % 3), scene, moves.size()));
+          new Level.Move(200, List.of(Load.values()).get(moves.size() % 4), scene, moves.size()));
     }
     try (Cluster cluster = Cluster.simulated(1)) {
       new Level(Level.MONTH, 0, 0, Oracle::new).play(cluster, moves, line -> {});
     }
     assertThat(changes).hasSizeGreaterThan(300);
+    assertThat(busiestHour).isEqualTo(30);
+    assertThat(busiestDay).isEqualTo(100);
+    assertThat(oldestRecall).isGreaterThan(Duration.ofDays(1).toMillis() - 5);
+    assertThat(states.tailMap(changes.get(0)).values())
+        .contains(Map.of())
+        .anyMatch(state -> state.size() == 100);
+  }
+
+  @Test
+  void dataMustReturnFromTheVault() {
+    Supplier<Node> pretending = () -> new Oracle() {
+      @Override
+      protected void onStart() {
+        isBack = true;
+        send(BackupMessage.VAULT, new GetObject("a"));
+      }
+    };
+    assertThat(verdict(2, 1, pretending)).contains("no static state", "has read 0 from the vault");
+  }
+
+  @Test
+  void theReportAndThePictureBeginWithTheLostWrite() {
+    Supplier<Node> forgetful = () -> new Oracle() {
+      @Override
+      protected void onStart() {
+        isBack = true;
+        states.tailMap(Instant.MIN, false).clear();
+      }
+    };
+    StorylineRun.Broken broken = StorylineRun.draw(new Level(1, 1, 600, forgetful), 1, 0)
+        .play(Keep.EVENTS)
+        .orElseThrow();
+    assertThat(broken.text())
+        .containsSubsequence("the store crashes", "Write[id=3,", "It lacks write 3,");
+    assertThat(broken.trace().text()).contains("Write[id=3,").doesNotContain("Write[id=9,");
   }
 
   @Test
@@ -126,6 +186,7 @@ class BackupJudgeTest {
       @Override
       protected void onStart() {
         send(BackupMessage.VAULT, new GetObject("a"));
+        isBack = true;
         setTimer("poll", Duration.ofSeconds(2), this::onStart);
       }
     };
