@@ -27,7 +27,8 @@ import java.util.stream.IntStream;
  */
 final class Evidence {
   private static final int MAX_EVENTS = 36;
-  private static final int MAX_LINE = 200;
+  private static final int MAX_LINE = 280;
+  private static final int LANE_PIXELS = 115; // room for the labels
   private static final int MAX_FOUND = 2_000;
   private static final int MAX_REPEATS = 3;
   private static final int ROUTINE = 12; // times, apart from the numbers in it
@@ -87,7 +88,8 @@ final class Evidence {
             || event instanceof TraceEvent.RoleChanged)
         .toList();
     long firstNanos = chosen.isEmpty() ? 0 : events.get(chosen.first()).atNanos();
-    DiagramOptions options = DiagramOptions.titled(title + ", selected events");
+    DiagramOptions options = DiagramOptions.titled(title + ", selected events")
+        .withWidth(LANE_PIXELS * Math.max(8, trace.lanes().size()));
     return SpaceTimeDiagram.of(new Trace(trace.seed(), drawn, trace.hash()), options)
         .between(Duration.ofNanos(Math.max(0, firstNanos - USUAL_DELAY_NANOS)), options.to())
         .inFull()

@@ -15,9 +15,9 @@ final class Acknowledged {
   static final String SAID = "R1 semi-sync says when it goes on alone, and when it waits again";
   static final String TOGETHER =
       "R1 semi-sync waits for its followers again when they have caught up";
-  static final String REMOVED = "R1 with sync nobody is waited for but who is in sync";
+  static final String REMOVED = "R1 SYNC waits only for in-sync replicas";
   static final String CAUGHT_UP =
-      "R1 in sync is again who has all that was ever acknowledged, and nobody else";
+      "R1 a removed follower returns when it has every acknowledged write, and not before";
 
   private Acknowledged() {}
 }

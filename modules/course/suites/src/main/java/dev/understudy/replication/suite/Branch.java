@@ -81,7 +81,7 @@ final class Branch {
     }
   }
 
-  /** It has gone by beat 9, one step from the leader, so who goes by this may stand below it. */
+  /** It has gone by beat 9, one step from the leader, so a node with the label this may stand below it. */
   void expectNotFedBy(Label below, String meanwhile) {
     int had = length();
     feedsForAWhile(below);
@@ -89,7 +89,7 @@ final class Branch {
         length() == had,
         Tree.NO_CYCLE,
         () -> "delphi went by 9, one step from the leader, and " + meanwhile
-            + ". Then it takes entries of who goes by " + below
+            + ". Then it takes entries of a node with the label " + below
             + ", and may have that label from delphi");
   }
 

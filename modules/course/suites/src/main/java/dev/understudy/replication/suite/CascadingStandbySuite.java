@@ -93,15 +93,17 @@ public abstract class CascadingStandbySuite extends FeedingSuite {
         unless(
             branch.length() == 2 && !isFollowed,
             Tree.NO_CYCLE,
-            () -> "delphi goes by 9, two steps from the leader, and "
-                + (isFollowed ? "follows" : "takes entries of") + " who goes by " + other);
+            () -> "delphi is at beat 9, two hops from the leader, and "
+                + (isFollowed ? "follows" : "takes entries of") + " a node with the label "
+                + other);
       }
       Label better = label(10, 5);
       branch.feedsForAWhile(better);
       unless(
           branch.length() == 3,
           Tree.MOVES,
-          () -> "delphi has long heard nothing new, and does not follow who goes by " + better);
+          () -> "delphi has long heard nothing new, and does not follow a node with the label "
+              + better);
     });
   }
 
@@ -139,7 +141,7 @@ public abstract class CascadingStandbySuite extends FeedingSuite {
   @Test
   @Order(36)
   @Tag("moves")
-  @DisplayName("Not even when one of them has restarted: what it told others it must still know")
+  @DisplayName("A standby does not follow its own downstream after a restart either")
   void orphansRestart() {
     Trial.withSeeds(2 * FEW, cluster -> {
       tree(cluster);
@@ -165,7 +167,8 @@ public abstract class CascadingStandbySuite extends FeedingSuite {
       unless(
           branch.length() == 3,
           Tree.MOVES,
-          () -> "delphi goes by 9, four steps from the leader, and does not follow who has none");
+          () ->
+              "delphi is at beat 9, four hops from the leader, and does not follow a node with 0 hops");
       cluster.crash(Branch.ON_TRIAL);
       cluster.restart(Branch.ON_TRIAL);
       branch.expectNotFedBy(label(9, 2), "restarted");

@@ -99,7 +99,7 @@ public abstract class FeedingSuite {
   @Test
   @Order(13)
   @Tag("feeds")
-  @DisplayName("Whose label is as good as ours, or better, is not fed: we may stand below it")
+  @DisplayName("A subscriber whose label is as good as yours, or better, is not fed")
   void refuses() {
     Trial.withSeeds(1, cluster -> {
       Branch branch = new Branch(cluster, this);
@@ -117,7 +117,7 @@ public abstract class FeedingSuite {
                 && Branch.feeds(heard).isEmpty()
                 && feeds.isEmpty(),
             Tree.NO_CYCLE,
-            () -> "delphi goes by 5, one step from the leader; who goes by " + other
+            () -> "delphi is at beat 5, one hop from the leader; a node with the label " + other
                 + " asks it, is told " + heard + " and is sent " + feeds);
       }
     });
@@ -136,7 +136,7 @@ public abstract class FeedingSuite {
       unless(
           heard.contains(new Refused(label(5, 1))),
           Tree.NOT_AHEAD,
-          () -> "delphi has 3 entries; who has 4 asks it, and is told " + heard);
+          () -> "delphi has 3 entries; a subscriber with 4 asks it, and is told " + heard);
       int before = branch.heardBy(BELOW).size();
       branch.wait(ofMillis(200));
       unless(

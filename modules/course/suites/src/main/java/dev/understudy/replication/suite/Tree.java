@@ -19,7 +19,7 @@ final class Tree {
   static final String POSITION = Promises.POSITION;
   static final String FROM_WHERE_IT_STANDS =
       "R11 a standby catches up from where it stands, whoever feeds it";
-  static final String NO_CYCLE = "R7 no standby follows who stands below it";
+  static final String NO_CYCLE = "R7 no standby follows a node below it";
   static final String NOT_AHEAD = "R7 no standby is ahead of its upstream";
   static final String MOVES =
       "L who hears nothing new of the leader follows somebody who does, if it can reach one";
@@ -56,7 +56,8 @@ final class Tree {
         unless(
             !above.equals(name),
             NO_CYCLE,
-            () -> name + " follows " + upstreams.get(name) + ", and that one in the end " + name);
+            () -> name + " follows " + upstreams.get(name) + ", whose upstreams lead back to "
+                + name);
       }
     }
   }
