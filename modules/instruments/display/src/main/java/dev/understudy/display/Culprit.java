@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 
 /**
  * Finds the moment and the arrow of a broken promise, which may be noticed only much later, and the
- * last fault before it.
+ * last fault before it. The first call that the failure names, as "alice [3]", replaces that fault.
  */
 record Culprit(Optional<Duration> moment, Highlight arrow, Optional<Long> faultAt) {
   private static final int ROUTINE = 12; // times, apart from the numbers in it
@@ -41,8 +41,12 @@ record Culprit(Optional<Duration> moment, Highlight arrow, Optional<Long> faultA
         .map(Culprit::arrow)
         .orElse(Highlight.NONE);
     Optional<TraceEvent> event = caught.or(() -> quoted).or(() -> lastNews(events));
-    Optional<TraceEvent> fault = event.flatMap(
-        found -> last(events, e -> e instanceof FaultBegan && e.atNanos() <= found.atNanos()));
+    Optional<TraceEvent> fault = events.stream()
+        .filter(e -> e instanceof TraceEvent.ClientCalled call
+            && failure.contains(" " + call.client() + " [" + call.call() + "] "))
+        .findFirst()
+        .or(() -> event.flatMap(
+            found -> last(events, e -> e instanceof FaultBegan && e.atNanos() <= found.atNanos())));
     return new Culprit(
         event.map(e -> Duration.ofNanos(e.atNanos())), arrow, fault.map(TraceEvent::atNanos));
   }

@@ -15,6 +15,7 @@ import dev.understudy.cluster.SessionMessage.Stamped;
 import dev.understudy.storage.Command;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -32,13 +33,13 @@ final class Caller extends Node {
   private final Function<RandomGenerator, Optional<Command>> commands; // empty: wait to be woken
   private final int maxThinkMillis;
   private final boolean abandons; // an unanswered read, instead of repeating it
-  private final List<Request> oldWrites = new ArrayList<>();
+  private final List<Request> oldRequests = new ArrayList<>();
   private List<String> pinned; // the only nodes that it asks; empty for all
   private String target = "";
   private Request open; // null between two operations
   private long sequence;
   private int answers;
-  private boolean isIdle; // it got no command, and has no timer
+  private boolean isIdle; // it has no timer
 
   private Caller(
       Ledger ledger,
@@ -87,12 +88,24 @@ final class Caller extends Node {
     begin(unused -> retry(target));
   }
 
-  /** Sends an acknowledged write again, as a network may that has kept a copy. */
-  void repeatOldWrite(String node) {
+  /** Sends an earlier request again, as a network may that has kept a copy. */
+  void repeatOldRequest(List<String> nodes) {
     begin(unused -> {
-      if (!oldWrites.isEmpty()) {
-        send(node, oldWrites.get(random().nextInt(oldWrites.size())));
-      }
+      Request old =
+          oldRequests.get(random().nextInt(4) == 0 ? 0 : random().nextInt(oldRequests.size()));
+      ledger.repeated(old);
+      nodes.forEach(node -> send(node, old));
+    });
+  }
+
+  /** Sends copies of a new request, and is then silent until it is answered or woken. */
+  void submit(Command command, String node, int copies) {
+    begin(unused -> {
+      cancelTimer("next");
+      target = "";
+      isIdle = true;
+      openRequest(command);
+      Collections.nCopies(copies, open).forEach(copy -> send(node, copy));
     });
   }
 
@@ -124,24 +137,31 @@ final class Caller extends Node {
     Optional<Command> next = commands.apply(random());
     isIdle = next.isEmpty();
     next.ifPresent(command -> {
-      open = new Request(self(), ++sequence, command);
-      traceCall(sequence, command);
-      ledger.called(open);
+      openRequest(command);
       attempt(target);
     });
+  }
+
+  private void openRequest(Command command) {
+    open = new Request(self(), ++sequence, command);
+    traceCall(sequence, command);
+    ledger.called(open);
   }
 
   private void abandon() {
     if (open != null) {
       traceReturn(sequence, Outcome.unknown("it gives up"));
+      oldRequests.add(open);
       open = null;
     }
   }
 
   private void retry(String hint) {
-    if (open == null || abandons) {
+    if (open == null || abandons || (isIdle && open.command().isReadOnly())) {
       call();
     } else {
+      isIdle = false;
+      ledger.repeated(open);
       attempt(hint);
     }
   }
@@ -156,13 +176,14 @@ final class Caller extends Node {
   private void onDone(String node, Done done) {
     if (isOpen(done.sequence())) {
       traceReturn(sequence, Outcome.ok(done.result()));
-      if (!open.command().isReadOnly()) {
-        oldWrites.add(open);
-      }
+      oldRequests.add(open);
       answers++;
       ledger.answered(open, done.result(), node);
       open = null;
       think();
+    } else if (done.sequence() == sequence && !oldRequests.isEmpty()) {
+      // No node can know that the first answer has arrived, so this one must be right too.
+      ledger.answeredAgain(oldRequests.get(oldRequests.size() - 1), done.result(), node);
     }
   }
 

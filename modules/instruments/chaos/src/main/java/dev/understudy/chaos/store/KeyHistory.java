@@ -14,6 +14,7 @@ import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.storage.Command;
 import dev.understudy.storage.KeyValueStore;
+import io.vertx.core.json.Json;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -37,6 +38,7 @@ final class KeyHistory {
   private final boolean isRegister; // then a write has no result
   private final Map<Id, Operation<Command, String>> writes = new LinkedHashMap<>(); // no outcomes
   private final List<Answer> answers = new ArrayList<>();
+  private final Map<Id, Duration> repeatedAt = new LinkedHashMap<>(); // the last time
   private String expected; // the value after the operation that was answered last
   private boolean isInAnswerOrder = true; // then that order is a linearization
 
@@ -51,6 +53,10 @@ final class KeyHistory {
         operation(request, Outcome.unknown("no answer"), called, null));
   }
 
+  void addRepetition(Request request, Duration sent) {
+    repeatedAt.put(new Id(request.client(), request.sequence()), sent);
+  }
+
   /** Every command returns the value that it found. Only an unexpected one is worth a search. */
   void addAnswer(Request request, Duration called, Duration returned, String result, String node) {
     answers.add(new Answer(operation(request, Outcome.ok(result), called, returned), result, node));
@@ -59,6 +65,17 @@ final class KeyHistory {
       check();
     }
     expected = valueAfter(request.command(), result);
+  }
+
+  void checkSame(Request write, String result, String node) {
+    Id id = new Id(write.client(), write.sequence());
+    for (Answer first : answers) {
+      InvariantBroken.unless(
+          !id(first.operation()).equals(id) || Objects.equals(first.result(), result),
+          StoreLevel.SAFETY,
+          () -> "one write got two results:" + line(first) + "\n  now " + node
+              + " answers it again, and says it held " + shown(result));
+    }
   }
 
   void check() {
@@ -70,10 +87,7 @@ final class KeyHistory {
   /** True if these answers are wrong even if each other write may or may not have happened. */
   private boolean contradict(List<Answer> some, long maxSteps) {
     Map<Id, Operation<Command, String>> operations = new LinkedHashMap<>(writes);
-    for (Answer answer : some) {
-      Operation<Command, String> operation = answer.operation();
-      operations.put(new Id(operation.client(), operation.number()), operation);
-    }
+    some.forEach(answer -> operations.put(id(answer.operation()), answer.operation()));
     History<Command, String> history = History.of(List.copyOf(operations.values()));
     Model<?, Command, String> model = isRegister ? new RegisterModel() : new KeyValueModel();
     return Linearizability.check(history, model, maxSteps) instanceof Verdict.NotLinearizable;
@@ -83,23 +97,43 @@ final class KeyHistory {
     List<Answer> few = new Shrinker<Answer>(
             answer -> List.of(), some -> contradict(some, MAX_SHRINK_STEPS), MAX_SHRINK_TRIES)
         .shrink(answers);
-    int omitted = Math.max(0, few.size() - MAX_SHOWN_ANSWERS);
-    return "no order of the writes to " + key + ", each taking effect once, explains "
-        + (few.size() == 1 ? "this answer:" : "these answers:")
+    List<Answer> told = withTheirWrites(few);
+    int omitted = Math.max(0, told.size() - MAX_SHOWN_ANSWERS);
+    return "no order of the writes to " + name(key) + ", each taking effect once, explains "
+        + (told.size() == 1 ? "this answer:" : "these answers:")
         + (omitted == 0 ? "" : "\n  (" + omitted + " earlier ones)")
-        + few.stream().skip(omitted).map(this::line).collect(Collectors.joining())
-        + unanswered(few);
+        + unanswered(few)
+        + told.stream().skip(omitted).map(this::line).collect(Collectors.joining());
+  }
+
+  /** Adds the last write before each, and the writes that came again after their answer. */
+  private List<Answer> withTheirWrites(List<Answer> few) {
+    List<Answer> told = new ArrayList<>(few);
+    Answer lastWrite = null;
+    for (Answer answer : answers) {
+      Operation<Command, String> operation = answer.operation();
+      if (few.contains(answer)) {
+        told.add(lastWrite);
+      }
+      if (!operation.command().isReadOnly()) {
+        lastWrite = answer;
+        Duration again = repeatedAt.getOrDefault(id(operation), Duration.ZERO);
+        if (again.compareTo(operation.returned()) > 0) {
+          told.add(answer);
+        }
+      }
+    }
+    return answers.stream().filter(told::contains).toList();
   }
 
   /** The writes without an answer whose values these answers show. */
   private String unanswered(List<Answer> shown) {
     Map<Id, Operation<Command, String>> open = new LinkedHashMap<>(writes);
-    answers.forEach(answer ->
-        open.remove(new Id(answer.operation().client(), answer.operation().number())));
+    answers.forEach(answer -> open.remove(id(answer.operation())));
     return open.values().stream()
         .filter(write -> shown.stream().anyMatch(answer -> shows(answer, write.command())))
-        .map(write -> "\n  since " + StorylineRun.time(write.called()) + "  " + write.client() + " "
-            + words(write.command()) + ", and has no answer yet")
+        .map(write -> "\n  since " + StorylineRun.time(write.called()) + "  " + request(write)
+            + ", and has no answer yet")
         .collect(Collectors.joining());
   }
 
@@ -130,23 +164,42 @@ final class KeyHistory {
   private String line(Answer answer) {
     Operation<Command, String> operation = answer.operation();
     return "\n  " + StorylineRun.time(operation.called()) + " to "
-        + StorylineRun.time(operation.returned()) + "  " + operation.client() + " "
-        + words(operation.command()) + "; " + answer.node()
+        + StorylineRun.time(operation.returned()) + "  " + request(operation) + "; " + answer.node()
         + (hasResult(operation.command())
             ? " says it held " + shown(answer.result())
             : " acknowledges");
   }
 
+  private String request(Operation<Command, String> operation) {
+    Duration again = repeatedAt.get(id(operation));
+    return label(operation.client(), operation.number())
+        + words(operation.command())
+        + (again == null ? "" : " (sent again at " + StorylineRun.time(again) + ")");
+  }
+
+  private static Id id(Operation<Command, String> operation) {
+    return new Id(operation.client(), operation.number());
+  }
+
+  /** How a failure names a request. */
+  static String label(String client, long sequence) {
+    return client + " [" + sequence + "] ";
+  }
+
   static String words(Command command) {
     if (command instanceof Command.Put put) {
-      return "puts " + shown(put.value()) + " into " + put.key();
+      return "puts " + shown(put.value()) + " into " + name(put.key());
     } else if (command instanceof Command.Append append) {
-      return "appends " + shown(append.suffix()) + " to " + append.key();
+      return "appends " + shown(append.suffix()) + " to " + name(append.key());
     } else if (command instanceof Command.CompareAndSet swap) {
-      return "sets " + swap.key() + " to " + shown(swap.value()) + " if it finds "
+      return "sets " + name(swap.key()) + " to " + shown(swap.value()) + " if it finds "
           + shown(swap.expected());
     }
-    return (command.isReadOnly() ? "reads " : "deletes ") + command.key();
+    return (command.isReadOnly() ? "reads " : "deletes ") + name(command.key());
+  }
+
+  private static String name(String key) {
+    return key.matches("k\\d+") ? key : "the key " + shown(key);
   }
 
   private static String shown(String value) {
@@ -154,7 +207,7 @@ final class KeyHistory {
       return "nothing";
     }
     return value.length() <= MAX_SHOWN_LENGTH
-        ? "\"" + value + "\""
-        : "\"" + value.substring(0, 12) + "...\" (" + value.length() + " characters)";
+        ? Json.encode(value)
+        : Json.encode(value.substring(0, 12) + "...") + " (" + value.length() + " characters)";
   }
 }

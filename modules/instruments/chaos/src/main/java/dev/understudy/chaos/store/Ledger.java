@@ -32,6 +32,10 @@ final class Ledger {
     }
   }
 
+  void repeated(Request request) {
+    history(request).addRepetition(request, cluster.now());
+  }
+
   void answered(Request request, String result, String node) {
     history(request)
         .addAnswer(request, calledAt.get(request.client()), cluster.now(), result, node);
@@ -42,6 +46,12 @@ final class Ledger {
       if (ranking.remove(node)) {
         ranking.add(0, node);
       }
+    }
+  }
+
+  void answeredAgain(Request request, String result, String node) {
+    if (!hasRegisters && !request.command().isReadOnly()) {
+      history(request).checkSame(request, result, node);
     }
   }
 

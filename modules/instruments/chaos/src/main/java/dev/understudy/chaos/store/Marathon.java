@@ -1,7 +1,7 @@
 package dev.understudy.chaos.store;
 
 import dev.understudy.chaos.Storyline;
-import dev.understudy.chaos.store.Nemesis.Injury;
+import dev.understudy.chaos.store.Round.Tactic;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Envelope;
 import dev.understudy.cluster.InvariantBroken;
@@ -29,10 +29,17 @@ record Marathon(Supplier<? extends Node> store, List<String> names) implements S
   private static final int MAX_MESSAGE_BYTES = 1 << 20;
   private static final int MAX_MESSAGES_PER_SECOND = 50_000;
   private static final int KEYS = 128;
-  private static final int VALUE_LENGTH = 16 << 10;
+  static final int VALUE_LENGTH = 16 << 10;
   private static final int WRITES_PER_LAP = 1000;
-  private static final int FAILOVERS = 4;
+  private static final int FAILOVERS = 2;
+  private static final int MAX_TRIES = 4; // to make the node serve that has caught up
+  private static final int GUESTS_PER_LAP = 10;
+  private static final int CROWD = 150;
+  private static final Duration FIRST_PIECES = Duration.ofMillis(25);
+  private static final Duration LONG_OUTAGE = Duration.ofMinutes(10);
   private static final Duration CATCH_UP = Duration.ofMillis(300);
+  private static final int LARGE_WRITE_BYTES = 200 << 10;
+  private static final Duration MAX_WAIT = Duration.ofSeconds(5);
   private static final RecordCodec CODEC = new RecordCodec();
 
   @Override
@@ -53,47 +60,113 @@ record Marathon(Supplier<? extends Node> store, List<String> names) implements S
   public void play(Cluster cluster, List<Harm> laps, Consumer<String> say) {
     cluster.keep(Keep.NOTHING); // a trace would hold every value
     cluster.start(store, names.toArray(String[]::new));
-    cluster.network().latency(Duration.ofMillis(1), Duration.ofMillis(10));
     names.forEach(node -> cluster.begin(new Fault.DiskFull(node, MAX_DISK_BYTES)));
-    new Sniffer(cluster, MAX_MESSAGES_PER_SECOND);
+    Sniffer sniffer = new Sniffer(cluster, MAX_MESSAGES_PER_SECOND);
     cluster.network().begin(new Disturbance.Obstacle(new SizeLimit(), "never"));
-    Workload workload = new Workload(cluster, false);
-    Nemesis nemesis = new Nemesis(cluster, workload, say);
-    List<Caller> retired = new ArrayList<>();
-    retired.add(workload.writeOnce("erin", new Command.Append("once", "e")));
-    Writes writes = new Writes();
-    List.of("alice", "bob", "carol").forEach(name -> workload.addWriter(name, writes, 1));
-    for (Harm harm : laps) {
-      String victim = workload.serving();
-      Injury down = nemesis.inflict(Harm.CRASH, victim);
-      verify(workload, retired);
-      retired.add(workload.writeOnce("erin" + retired.size(), new Command.Append("once", "e")));
-      for (int goal = workload.ledger.acks() + WRITES_PER_LAP; workload.ledger.acks() < goal; ) {
-        workload.expectService();
-      }
-      nemesis.heal(down);
-      nemesis.inflict(harm, victim);
-      cluster.runFor(CATCH_UP);
-      nemesis.healAll();
-    }
-    for (int failover = 0; failover < FAILOVERS; failover++) {
-      if (failover == FAILOVERS / 2) {
-        nemesis.restart(names);
-      }
-      nemesis.inflict(Harm.CRASH, workload.serving());
-      verify(workload, retired);
-      nemesis.healAll();
-      cluster.runFor(CATCH_UP);
-    }
+    Workload workload = new Workload(cluster, false, say);
+    new Run(cluster, workload, sniffer, new Nemesis(cluster, workload, say), say).play(laps);
   }
 
-  /** The serving node must have all the data, and the sessions of clients that are long gone. */
-  private static void verify(Workload workload, List<Caller> retired) {
-    workload.expectService();
-    retired.forEach(caller -> caller.repeatOldWrite(workload.serving()));
-    workload.repeatOldWrites();
-    workload.expectService();
-    workload.audit();
+  private record Run(
+      Cluster cluster, Workload workload, Sniffer sniffer, Nemesis nemesis, Consumer<String> say) {
+    void play(List<Harm> laps) {
+      nemesis.setLatency(1, 2);
+      workload.writeOnce("erin", new Command.Append("once", "e"));
+      Writes writes = new Writes();
+      List.of("alice", "bob", "carol").forEach(name -> workload.addWriter(name, writes, 1));
+      attack(Tactic.OVERWRITE);
+      laps.forEach(harm -> lap(harm, laps.indexOf(harm)));
+      attack(Tactic.ENDURE);
+      nemesis.restart(cluster.members());
+      for (int failover = 0; failover < FAILOVERS; failover++) {
+        failOver();
+        verify();
+      }
+      nemesis.healAll();
+      workload.quiesce();
+      nemesis.inflict("all messages are lost", List.of(new Fault.Loss(Fault.Traffic.ALL, 1)));
+      cluster.runFor(LONG_OUTAGE);
+      failOver();
+      verify();
+    }
+
+    private void lap(Harm harm, int number) {
+      List<String> victim = List.of(workload.serving());
+      failOver();
+      admitGuests(number);
+      int goal = workload.ledger.acks() + WRITES_PER_LAP;
+      interruptSnapshot(workload.nodesBut(victim));
+      if (harm == Harm.LOSS) { // its transfer stalls until the sender has a newer snapshot
+        writeUntil(goal - WRITES_PER_LAP * 2 / 5);
+        nemesis.healAll();
+        sniffer.awaitMessage(victim, cluster.members(), MAX_WAIT);
+        cluster.runFor(FIRST_PIECES);
+        nemesis.isolateOnly(victim.get(0));
+      }
+      writeUntil(goal);
+      nemesis.healAll();
+      nemesis.inflict(harm, victim.get(0));
+      cluster.runFor(CATCH_UP);
+      nemesis.healAll();
+      if (harm == Harm.CRASH_AFTER_SYNC) {
+        interruptSnapshot(victim);
+      }
+      for (int tries = 0; tries < MAX_TRIES && !victim.contains(workload.serving()); tries++) {
+        failOver();
+      }
+      verify();
+    }
+
+    /** Many clients write once. They leave odd texts, and delete keys that the victim has. */
+    private void admitGuests(int lap) {
+      workload.quiesce();
+      int guests = lap == 2 ? CROWD : GUESTS_PER_LAP;
+      say.accept(guests + " new clients write once each, to unusual keys");
+      for (int guest = 0; guest < guests; guest++) {
+        int key = guest % Rounds.ODD_TEXTS.size();
+        String text = Rounds.ODD_TEXTS.get(key);
+        workload.writeOnce(
+            "guest" + (lap * GUESTS_PER_LAP + guest),
+            key % 3 == lap ? new Command.Delete(text) : new Command.Append(text, text));
+      }
+      workload.repeatOldRequests();
+      workload.roam();
+    }
+
+    private void writeUntil(int acks) {
+      while (workload.ledger.acks() < acks) {
+        workload.expectService();
+      }
+      say.accept(workload.ledger.acks() + " writes are acknowledged by now");
+    }
+
+    private void interruptSnapshot(List<String> nodes) {
+      sniffer.awaitWrite(nodes, LARGE_WRITE_BYTES, MAX_WAIT).ifPresent(node -> {
+        say.accept(node + " writes a lot to its disk at once, perhaps a snapshot");
+        nemesis.restart(List.of(node));
+      });
+    }
+
+    private void failOver() {
+      nemesis.healAll();
+      nemesis.inflict(Harm.CRASH, workload.serving());
+      workload.expectService();
+      workload.expectService(); // the first answers may have left before the crash
+    }
+
+    private void attack(Tactic tactic) {
+      nemesis.healAll();
+      Round round = new Round(tactic, 0, List.of());
+      new Tactics(StoreLevel.SNAPSHOTS, round, cluster, workload, sniffer, nemesis).play();
+      nemesis.setLatency(1, 10);
+    }
+
+    /** The serving node must have all the data, and the sessions of clients that are long gone. */
+    private void verify() {
+      workload.repeatOldRequests();
+      workload.expectService();
+      workload.audit();
+    }
   }
 
   /** An obstacle that stops nothing, and fails the run at a message that is too large. */
@@ -134,22 +207,22 @@ record Marathon(Supplier<? extends Node> store, List<String> names) implements S
    */
   private static final class Writes implements Function<RandomGenerator, Command> {
     private static final int HOT_KEYS = 32;
+    private static final int NOISE = KEYS * VALUE_LENGTH;
 
     private String noise = "";
     private int count;
 
     @Override
     public Command apply(RandomGenerator random) {
-      if (noise.isEmpty()) {
-        noise =
-            new String(random.ints(2 * VALUE_LENGTH, 'a', 'z' + 1).toArray(), 0, 2 * VALUE_LENGTH);
+      if (noise.isEmpty()) { // as long as the data, or a snapshot could be compressed to nothing
+        noise = new String(random.ints(NOISE, 'a', 'z' + 1).toArray(), 0, NOISE);
       }
       int key = count < KEYS
           ? count
           : random.nextInt(16) == 0
               ? random.nextInt(KEYS)
               : random.nextInt(HOT_KEYS) * (KEYS / HOT_KEYS);
-      int from = random.nextInt(VALUE_LENGTH);
+      int from = random.nextInt(NOISE - VALUE_LENGTH);
       return new Command.Put(
           "k" + key, "v" + ++count + "-" + noise.substring(from, from + VALUE_LENGTH));
     }

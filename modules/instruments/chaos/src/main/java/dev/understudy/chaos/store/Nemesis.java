@@ -21,6 +21,7 @@ final class Nemesis {
   private final Workload workload;
   private final Consumer<String> say;
   private final List<Injury> injuries = new ArrayList<>();
+  private String latency = "";
 
   Nemesis(Cluster cluster, Workload workload, Consumer<String> say) {
     this.cluster = cluster;
@@ -68,6 +69,21 @@ final class Nemesis {
     say.accept("delivered so far: " + hold.words());
     end(hold);
     return begin(hold.words(), hold.faults());
+  }
+
+  void setLatency(int minMillis, int maxMillis) {
+    String words = "a message takes " + minMillis + " to " + maxMillis + " ms";
+    if (!latency.isEmpty() && !latency.equals(words)) {
+      say.accept(words);
+    }
+    latency = words;
+    cluster.network().latency(Duration.ofMillis(minMillis), Duration.ofMillis(maxMillis));
+  }
+
+  /** Ends all faults, and cuts this node off. */
+  void isolateOnly(String node) {
+    healAll();
+    inflict(Harm.ISOLATE, node);
   }
 
   void slowDownDisks(List<String> nodes) {
@@ -139,7 +155,7 @@ final class Nemesis {
     return delays;
   }
 
-  private static String names(List<String> nodes) {
+  static String names(List<String> nodes) {
     return String.join("+", nodes);
   }
 }

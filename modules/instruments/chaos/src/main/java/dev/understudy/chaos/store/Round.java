@@ -22,7 +22,13 @@ record Round(Tactic tactic, long seed, List<Extra> extras) {
     CHURN,
     HAUNT,
     ROTATE,
-    SPLIT;
+    SPLIT,
+    OVERWRITE,
+    ENDURE,
+    /** Also makes old requests arrive again throughout its run. */
+    ABANDON,
+    /** No attack: it gives its whole run odd keys, values and names of clients. */
+    ODD_TEXTS;
 
     /** False if it wins or loses by milliseconds, so that it needs fast links and disks. */
     boolean mayBeSlow() {

@@ -19,10 +19,8 @@ import dev.understudy.chaos.store.Round.Tactic;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.trace.Trace;
-import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.sim.RandomStream;
 import dev.understudy.storage.Command;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -42,6 +40,19 @@ record Rounds(
   private static final int ROUNDS = 8;
   private static final int MAX_MESSAGES_PER_SECOND = 5_000;
   private static final List<String> WRITERS = List.of("alice", "bob", "carol", "dave");
+  // Equal hash codes, equal but for the case, and equal once a number is appended.
+  private static final List<String> ODD_WRITERS = List.of("Ed", "FE", "ed", "ed1");
+  static final List<String> ODD_TEXTS = List.of(
+      "",
+      " ",
+      "null",
+      "Ed",
+      "FE",
+      "ed",
+      " a=b,c;d|e:f/\t\"\\\n\0",
+      "é€😀",
+      "007",
+      "long".repeat(80));
   private static final int MAX_THINK_MILLIS = 100;
 
   @Override
@@ -50,6 +61,10 @@ record Rounds(
     List<Round> rounds = new ArrayList<>();
     while (rounds.size() < ROUNDS) {
       Tactic tactic = tactics().get(own.nextInt(tactics().size()));
+      if (rounds.size() == ROUNDS - 1 && number % 2 == 0) { // these two need little luck
+        boolean mayOverwrite = level.includes(StoreLevel.PARTITIONS) && names.size() == 3;
+        tactic = mayOverwrite && number % 6 < 4 ? Tactic.OVERWRITE : Tactic.ENDURE;
+      }
       List<Extra> extras = new ArrayList<>();
       for (Extra extra : Extra.values()) {
         boolean isSlow = extra == Extra.SLOW_LINKS || extra == Extra.SLOW_DISKS;
@@ -58,6 +73,12 @@ record Rounds(
         }
       }
       rounds.add(new Round(tactic, own.nextLong(), List.copyOf(extras)));
+    }
+    if (number % 4 == 3) {
+      rounds.add(0, new Round(Tactic.ODD_TEXTS, 0, List.of()));
+    }
+    if (level.includes(StoreLevel.LOSSY_NETWORK)) {
+      rounds.add(0, new Round(Tactic.ABANDON, own.nextLong(), List.of()));
     }
     return rounds;
   }
@@ -84,65 +105,48 @@ record Rounds(
     return round.extras().stream().map(round::without).toList();
   }
 
-  /** Leaves out the clients that the failure does not name, if it names any. */
   @Override
   public Trace shown(Trace trace, Violation violation) {
-    List<String> words = List.of(violation.words().split("\\s+", -1));
-    List<String> lanes = new ArrayList<>(names);
-    trace.lanes().stream().filter(words::contains).forEach(lanes::add);
-    if (names.containsAll(lanes)) {
-      return trace;
-    }
-    List<TraceEvent> events = trace.events().stream()
-        .filter(event -> event.where().isEmpty() || lanes.containsAll(ends(event)))
-        .filter(event -> names.contains(event.where()) || !(event instanceof TraceEvent.Noted))
-        .toList();
-    return new Trace(trace.seed(), events, trace.hash());
-  }
-
-  private static List<String> ends(TraceEvent event) {
-    if (event instanceof TraceEvent.Sent sent) {
-      return List.of(sent.from(), sent.to());
-    } else if (event instanceof TraceEvent.Delivered delivered) {
-      return List.of(delivered.from(), delivered.to());
-    } else if (event instanceof TraceEvent.Dropped dropped) {
-      return List.of(dropped.from(), dropped.to());
-    }
-    return List.of(event.where());
+    return new Excerpt(names, violation.words()).of(trace);
   }
 
   @Override
   public void play(Cluster cluster, List<Round> rounds, Consumer<String> say) {
     cluster.start(store, names.toArray(String[]::new));
-    cluster.network().latency(Duration.ofMillis(1), Duration.ofMillis(2));
     Sniffer sniffer = new Sniffer(cluster, MAX_MESSAGES_PER_SECOND);
-    Workload workload = new Workload(cluster, hasRegisters);
+    Workload workload = new Workload(cluster, hasRegisters, say);
     Nemesis nemesis = new Nemesis(cluster, workload, say);
-    Caller erin = workload.writeOnce(
+    nemesis.setLatency(1, 2);
+    List<Tactic> tactics = rounds.stream().map(Round::tactic).toList();
+    boolean isOdd = tactics.contains(Tactic.ODD_TEXTS);
+    if (isOdd) {
+      say.accept("keys and values are unusual, and the writers are called " + ODD_WRITERS);
+    }
+    workload.writeOnce(
         "erin", hasRegisters ? new Command.Put("k0", "e") : new Command.Append("once", "e"));
-    Writes writes = new Writes();
-    WRITERS.forEach(name -> workload.addWriter(name, writes, MAX_THINK_MILLIS));
+    Writes writes = new Writes(isOdd);
+    (isOdd ? ODD_WRITERS : WRITERS)
+        .forEach(name -> workload.addWriter(name, writes, MAX_THINK_MILLIS));
     workload.addReaders();
     workload.expectService();
-    Runnable repeatOldWrites = () -> {
-      if (level.includes(StoreLevel.LOSSY_NETWORK)) {
-        erin.repeatOldWrite(workload.serving());
-        workload.repeatOldWrites();
+    Runnable repeatOldRequests = () -> {
+      if (tactics.contains(Tactic.ABANDON)) {
+        workload.repeatOldRequests();
       }
     };
     for (Round round : rounds) {
       new Tactics(level, round, cluster, workload, sniffer, nemesis).play();
-      repeatOldWrites.run();
+      repeatOldRequests.run();
     }
-    cluster.network().latency(Duration.ofMillis(1), Duration.ofMillis(2));
+    nemesis.setLatency(1, 2);
     workload.expectService();
-    repeatOldWrites.run();
+    repeatOldRequests.run();
     workload.expectService();
     workload.audit();
     if (level.includes(StoreLevel.FAILOVER)) {
       nemesis.inflict(lastHarm(), workload.serving());
       workload.expectService();
-      repeatOldWrites.run();
+      repeatOldRequests.run();
       workload.expectService();
       workload.audit();
     }
@@ -159,19 +163,28 @@ record Rounds(
   private final class Writes implements Function<RandomGenerator, Command> {
     private static final int WRITES_PER_KEY = 6;
 
+    private final boolean isOdd;
     private int count;
+
+    Writes(boolean isOdd) {
+      this.isOdd = isOdd;
+    }
 
     @Override
     public Command apply(RandomGenerator random) {
-      String key = "k" + count / WRITES_PER_KEY;
-      String value = "v" + ++count;
+      int number = count++ / WRITES_PER_KEY;
+      String key = isOdd && number < ODD_TEXTS.size() ? ODD_TEXTS.get(number) : "k" + number;
+      String value = isOdd && random.nextBoolean()
+          ? ODD_TEXTS.get(random.nextInt(ODD_TEXTS.size()))
+          : "v" + count;
       if (hasRegisters) {
         return new Command.Put(key, value);
       }
       return switch (random.nextInt(16)) {
         case 0 -> new Command.Delete(key);
         case 1 -> new Command.CompareAndSet(key, null, value);
-        case 2 -> new Command.CompareAndSet(key, "v" + (count - 1), value);
+        case 2 ->
+          new Command.CompareAndSet(key, "v" + (count - 1), random.nextBoolean() ? value : null);
         case 3, 4 -> new Command.Put(key, value);
         default -> new Command.Append(key, value);
       };

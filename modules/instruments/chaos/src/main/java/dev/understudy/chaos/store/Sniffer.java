@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Sees which node sends to which and when, also if the message is then lost. It reads none. */
+/** Sees when a node sends, also if the message is lost, and when its disk grows. It reads neither. */
 final class Sniffer {
   record Link(String from, String to) {}
 
@@ -70,6 +70,18 @@ final class Sniffer {
           return reply.depth() >= depth && group.contains(link.from()) && group.contains(link.to());
         },
         limit);
+  }
+
+  /** Runs until one of these nodes writes this many bytes within a millisecond, and returns it. */
+  Optional<String> awaitWrite(List<String> group, int bytes, Duration limit) {
+    Map<String, Long> sizes = new LinkedHashMap<>();
+    List<String> seen = new ArrayList<>();
+    Predicate<String> hasGrown = node -> {
+      Long before = sizes.put(node, cluster.diskBytes(node));
+      return before != null && sizes.get(node) - before >= bytes;
+    };
+    cluster.waitFor(() -> seen.addAll(group.stream().filter(hasGrown).toList()), limit);
+    return seen.stream().findFirst();
   }
 
   private Optional<Link> await(Predicate<Link> isWanted, Duration limit) {

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
  */
 public enum StoreLevel {
   /** One node, which crashes, also in the middle of a turn. */
-  ONE_NODE(1, 20),
+  ONE_NODE(1, 12),
   /** Three nodes. Messages are lost, repeated, reordered, and up to 3 s late. */
   LOSSY_NETWORK(3, 10),
   /** The serving node is lost for good. */
@@ -19,9 +19,9 @@ public enum StoreLevel {
   /** Partitions, also one-way and bridged. Clients still reach every node. */
   PARTITIONS(3, 50),
   /** Pauses, clocks that run at 0.8 to 1.25 times the true rate, and dates that jump. */
-  CLOCKS(3, 50),
+  CLOCKS(3, 44),
   /** All of that with five nodes. */
-  FIVE_NODES(5, 20),
+  FIVE_NODES(5, 14),
   /** 48 MiB of writes to 2 MiB of data, on disks of 32 MiB, in messages of at most 1 MiB. */
   SNAPSHOTS(3, 1);
 

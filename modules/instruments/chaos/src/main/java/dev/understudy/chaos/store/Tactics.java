@@ -5,6 +5,7 @@ import dev.understudy.chaos.store.Round.Extra;
 import dev.understudy.chaos.store.Sniffer.Link;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.sim.RandomStream;
+import dev.understudy.storage.Command;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 final class Tactics {
   private static final Duration MAX_WAIT = Duration.ofSeconds(3);
   private static final int HOP_MILLIS = 4; // for a message and a sync, if both are fast
+  private static final int MAX_VOTE_BYTES = 300; // on a disk
 
   private final StoreLevel level;
   private final Round round;
@@ -47,7 +49,7 @@ final class Tactics {
   }
 
   void play() {
-    cluster.network().latency(Duration.ofMillis(1), Duration.ofMillis(maxLatencyMillis));
+    nemesis.setLatency(1, maxLatencyMillis);
     List<String> slow = random.nextBoolean() || followers().isEmpty() ? nodes() : followers();
     if (round.has(Extra.SLOW_DISKS)) {
       nemesis.slowDownDisks(slow);
@@ -64,6 +66,10 @@ final class Tactics {
       case HAUNT -> haunt();
       case ROTATE -> rotate();
       case SPLIT -> split();
+      case OVERWRITE -> overwrite();
+      case ENDURE -> endure();
+      case ABANDON -> abandon();
+      case ODD_TEXTS -> {}
     }
     nemesis.healAll();
     workload.roam();
@@ -198,7 +204,7 @@ final class Tactics {
   /**
    * One node, the pivot, gives the majority to each of two sides in turn, each of which has writes of
    * its own. It changes sides right after a vote, or after a first write.
-   * This is Figure 8 of the Raft paper, and with a restart it asks whether a promise was durable.
+   * With a restart it asks whether a promise was durable.
    */
   private void seesaw() {
     workload.expectService();
@@ -415,6 +421,74 @@ final class Tactics {
     sniffer.awaitExchange(hasLeader ? majority : minority, 5, MAX_WAIT);
     awaitAck();
     readEverywhere();
+  }
+
+  /**
+   * Figure 8 of the Raft paper. Two leaders in turn store writes alone. The first one returns and
+   * copies its old entries to the voter, but none of its new term: the clients are silent, and the
+   * old entries fill more than one message. The second one returns and overwrites them.
+   */
+  private void overwrite() {
+    if (nodes().size() != 3) {
+      return;
+    }
+    workload.expectService();
+    workload.quiesce();
+    boolean isLarge = level == StoreLevel.SNAPSHOTS;
+    String padding = ".".repeat(isLarge ? Marathon.VALUE_LENGTH - 1 : MAX_VOTE_BYTES);
+    int copies = isLarge ? 33 : round.has(Extra.PRELUDE) ? pick(List.of(33, 130)) : 1;
+    String key = workload.ledger.lastWritten();
+    String first = workload.serving();
+    nemesis.isolateOnly(first);
+    workload.submit(1, new Command.Put(key, "x" + padding), first, copies);
+    workload.submit(2, new Command.Put(key, "y" + padding), first, copies);
+    run(HOP_MILLIS);
+    // A candidate writes to its disk first, then its voter. A pre-vote writes nothing.
+    String second = sniffer.awaitWrite(followers(), 1, MAX_WAIT).orElse(pick(followers()));
+    List<String> voter = workload.nodesBut(List.of(first, second));
+    sniffer.awaitWrite(voter, 1, MAX_WAIT);
+    nemesis.inflict(Harm.MUTE, second);
+    run(2 * HOP_MILLIS);
+    workload.submit(0, new Command.Put(key, "z"), second, 1);
+    run(HOP_MILLIS);
+    nemesis.isolateOnly(second);
+    sniffer.awaitWrite(voter, MAX_VOTE_BYTES, MAX_WAIT.multipliedBy(2));
+    nemesis.inflict(Harm.MUTE, first);
+    run(2 * HOP_MILLIS);
+    nemesis.isolateOnly(first);
+    workload.divideWithoutReaders(List.of(first), List.of(second));
+    awaitAck();
+    // The first one may have applied its entries and told nobody. So it must lead once more.
+    nemesis.isolateOnly(voter.get(0));
+    awaitAck();
+    awaitAck();
+    nemesis.isolateOnly(second);
+    workload.expectService();
+  }
+
+  /** A bare majority must serve with the slowest links, disks and clocks that are allowed. */
+  private void endure() {
+    workload.expectService();
+    nemesis.setLatency(29, 30);
+    nemesis.slowDownDisks(nodes());
+    if (level.includes(StoreLevel.CLOCKS)) {
+      nemesis.inflict(Harm.DRIFT, pick(nodes()));
+    }
+    List<String> lost = nodes().subList(0, hasFailover() ? minority() : 0);
+    lost.forEach(node -> nemesis.inflict(Harm.CRASH, node));
+    if (round.has(Extra.AFTERSHOCK)) {
+      nemesis.restart(workload.nodesBut(lost));
+    }
+    workload.expectService();
+  }
+
+  /** Writers give up a read and write at once, so the numbers of their writes have gaps. */
+  private void abandon() {
+    workload.quiesce();
+    workload.submit(0, new Command.Get("unused"), workload.serving(), 1);
+    workload.submit(1, new Command.Get("unused"), pick(nodes()), 1);
+    run(1);
+    workload.expectService();
   }
 
   private void divideWriters(List<String> oldLeader, List<String> others) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -22,13 +23,16 @@ final class Workload {
 
   final Ledger ledger;
   private final Cluster cluster;
+  private final Consumer<String> say;
+  private final List<Caller> retired = new ArrayList<>();
   private final List<Caller> writers = new ArrayList<>();
   private final List<Caller> readers = new ArrayList<>();
   private final Queue<Command> errands = new ArrayDeque<>();
   private final Caller auditor;
   private boolean isQuiet;
 
-  Workload(Cluster cluster, boolean hasRegisters) {
+  Workload(Cluster cluster, boolean hasRegisters, Consumer<String> say) {
+    this.say = say;
     this.cluster = cluster;
     ledger = new Ledger(cluster, hasRegisters);
     auditor = cluster.join(
@@ -40,12 +44,12 @@ final class Workload {
   }
 
   /** A client that writes once. Its session must then survive without being renewed. */
-  Caller writeOnce(String name, Command write) {
+  void writeOnce(String name, Command write) {
     Queue<Command> once = new ArrayDeque<>(List.of(write));
     Caller caller =
         cluster.join(name, Caller.roaming(ledger, random -> Optional.ofNullable(once.poll()), 1));
     expect(List.of(caller), () -> caller.answers() == 1);
-    return caller;
+    retired.add(caller);
   }
 
   /** Each reader asks for the key that was written last, where a stale answer shows first. */
@@ -73,6 +77,7 @@ final class Workload {
 
   /** Begins no more operations, and waits until the logs of all nodes can be equal. */
   void quiesce() {
+    say.accept("the clients pause");
     isQuiet = true;
     expect(writers, () -> writers.stream().allMatch(writer -> writer.open().isEmpty()));
     cluster.runFor(CATCH_UP);
@@ -86,6 +91,8 @@ final class Workload {
 
   /** The same, but readers that are quiet stay so. */
   void divideWithoutReaders(List<String> first, List<String> second) {
+    say.accept(writers.get(0).self() + " writes to " + Nemesis.names(second) + ", the others to "
+        + Nemesis.names(first));
     isQuiet = false;
     writers.forEach(writer -> writer.pin(first));
     writers.get(0).pin(second);
@@ -103,8 +110,18 @@ final class Workload {
     readers.forEach(Caller::wake);
   }
 
-  void repeatOldWrites() {
-    writers.forEach(writer -> writer.repeatOldWrite(serving()));
+  void repeatOldRequests() {
+    say.accept("an old request of each writer is sent again, to every node");
+    Stream.concat(retired.stream(), writers.stream())
+        .forEach(writer -> writer.repeatOldRequest(cluster.members()));
+  }
+
+  /** One writer, counted from 0, sends this and no more. Call it after {@link #quiesce}. */
+  void submit(int writer, Command command, String node, int copies) {
+    say.accept(writers.get(writer).self() + " " + KeyHistory.words(command) + " at " + node
+        + (copies == 1 ? "" : "; the request arrives " + copies + " times")
+        + (command.isReadOnly() ? ", and abandons the read" : ""));
+    writers.get(writer).submit(command, node, copies);
   }
 
   /** Every writer gets an answer. Call it only while a majority is up and connected. */

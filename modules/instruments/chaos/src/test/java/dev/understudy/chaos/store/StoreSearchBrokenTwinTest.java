@@ -10,10 +10,13 @@ import dev.understudy.chaos.StorylineRun;
 import dev.understudy.chaos.StorylineRun.Broken;
 import dev.understudy.chaos.store.Viewstamped.Flaw;
 import dev.understudy.cluster.ClientMessage.Request;
+import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.trace.Recorder.Keep;
+import dev.understudy.cluster.trace.TraceEvent;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -78,16 +81,67 @@ class StoreSearchBrokenTwinTest {
     assertThat(firstFailure(level, () -> new Viewstamped(flaw))).isPresent();
   }
 
+  @ParameterizedTest(name = "timeout {0} ms, no-op {1}, {2} entries in a message, {3}")
+  @CsvSource({
+    "150, false, 9999, PARTITIONS",
+    "1000, true, 1, PARTITIONS",
+    "150, true, 60, SNAPSHOTS"
+  })
+  @DisplayName("A Raft leader that commits an entry of an earlier term fails (Figure 8)")
+  void figureEightIsFound(int timeoutMillis, boolean hasNoOp, int maxBatch, StoreLevel level) {
+    assertThat(firstFailure(level, () -> new TextbookRaft(timeoutMillis, hasNoOp, maxBatch, true))
+            .orElseThrow()
+            .text())
+        .contains("alice puts \"z\"")
+        .doesNotContain("new clients");
+  }
+
+  @Test
+  @DisplayName("The same Raft passes that round if it commits only entries of its own term")
+  void figureEightSparesRaft() {
+    Rounds rounds = new Rounds(
+        StoreLevel.PARTITIONS,
+        () -> new TextbookRaft(150, false, 60, false),
+        StoreLevel.PARTITIONS.names(),
+        false);
+    try (Cluster cluster = Cluster.simulated(1)) {
+      rounds.play(
+          cluster,
+          List.of(new Round(Round.Tactic.OVERWRITE, 1, List.of(Round.Extra.PRELUDE))),
+          line -> {});
+    }
+  }
+
+  @Test
+  @DisplayName("A repeated request is a step of the story, and the trace begins with its write")
+  void repetitionIsTold() {
+    StorylineRun<?> run = StorylineRun.draw(
+        StoreLevel.LOSSY_NETWORK.storyline(() -> new Viewstamped(Flaw.APPLIES_OLD_REQUESTS)), 1, 0);
+    Broken broken = run.play(Keep.EVENTS).orElseThrow();
+    TraceEvent.Sent first = (TraceEvent.Sent) broken.trace().events().stream()
+        .filter(TraceEvent.Sent.class::isInstance)
+        .findFirst()
+        .orElseThrow();
+    Request write = (Request) first.message();
+
+    assertThat(write.command().isReadOnly()).isFalse();
+    assertThat(broken.text())
+        .contains(
+            "an old request of each writer is sent again",
+            "(sent again at ",
+            KeyHistory.label(write.client(), write.sequence()));
+  }
+
   @Test
   @Tag("thorough")
   @DisplayName(
-      "A failure shows its faults, two answers with their nodes, and the wrong one's arrow")
+      "A failure shows its faults, a few answers with their nodes, and the wrong one's arrow")
   void failureIsShort() {
     Findings findings = Chaos.linearizableStore(() -> new Viewstamped(Flaw.LEASE_NEVER_ENDS));
 
     assertThat(findings.report()).contains(StoreLevel.SAFETY, "What happened:");
     assertThat(findings.report().lines().filter(line -> line.matches(".*; \\w+ says it held .*")))
-        .hasSizeBetween(1, 2);
+        .hasSizeBetween(2, 5);
     assertThat(findings.diagram().text()).containsPattern("highlighted: .* -> reader-\\w+ Done");
   }
 
@@ -115,7 +169,7 @@ class StoreSearchBrokenTwinTest {
             .orElseThrow()
             .text())
         .contains("no message exceeds 1 MiB")
-        .hasSizeLessThan(2000);
+        .hasSizeLessThan(3000);
   }
 
   @Test
