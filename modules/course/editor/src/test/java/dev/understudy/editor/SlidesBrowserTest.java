@@ -73,7 +73,7 @@ class SlidesBrowserTest {
 
   @Test
   @DisplayName(
-      "Any stored picture that a teacher puts on a slide of its own has labels of 18 pixels")
+      "A stored picture of our notebooks, alone on a slide, has labels of 18 pixels")
   void picturesFit() throws Exception {
     Path slides = course();
     Path questions = ROOT.resolve("notebooks/questions");
