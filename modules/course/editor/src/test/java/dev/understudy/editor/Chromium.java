@@ -54,6 +54,7 @@ public final class Chromium implements AutoCloseable {
   private WebSocket socket;
   private String session;
   private int questions;
+  private boolean isLoading;
 
   /** Starts the browser, which stores its own files in {@code folder}. */
   public Chromium(Path folder) throws Exception {
@@ -82,15 +83,43 @@ public final class Chromium implements AutoCloseable {
               "Target.attachToTarget",
               new JsonObject().put("targetId", target).put("flatten", true))
           .getString("sessionId");
+      ask("Page.enable", new JsonObject());
     } catch (Exception failure) {
       close();
       throw failure;
     }
   }
 
-  /** Opens a page instead of the current one. */
+  /** Opens a page instead of the current one, and waits until it has loaded. */
   public void open(URI page) throws Exception {
-    ask("Page.navigate", new JsonObject().put("url", page.toString()));
+    isLoading = true;
+    JsonObject answer = ask("Page.navigate", new JsonObject().put("url", page.toString()));
+    if (answer.containsKey("loaderId")) { // otherwise only the fragment has changed
+      awaitLoad();
+    }
+  }
+
+  /** Loads the page again, and waits for that. */
+  public void reload() throws Exception {
+    isLoading = true;
+    ask("Page.reload", new JsonObject());
+    awaitLoad();
+  }
+
+  /** A question before that may reach the old page, and is lost with it. */
+  private void awaitLoad() throws Exception {
+    while (isLoading) {
+      receive("the request for a page");
+    }
+  }
+
+  private JsonObject receive(Object question) throws Exception {
+    JsonObject message = answers.messages.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    if (message == null || message.containsKey("error")) {
+      throw new IOException(question + " was answered with " + message);
+    }
+    isLoading &= !message.getString("method", "").equals("Page.loadEventFired");
+    return message;
   }
 
   private String announcement() throws IOException {
@@ -116,10 +145,7 @@ public final class Chromium implements AutoCloseable {
     }
     socket.sendText(question.encode(), true).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
     while (true) {
-      JsonObject message = answers.messages.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
-      if (message == null || message.containsKey("error")) {
-        throw new IOException(question + " was answered with " + message);
-      }
+      JsonObject message = receive(question);
       if (message.getInteger("id", 0) == questions) { // the others are events
         return message.getJsonObject("result");
       }

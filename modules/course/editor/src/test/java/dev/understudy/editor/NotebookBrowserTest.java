@@ -75,7 +75,7 @@ class NotebookBrowserTest {
         ServedNotebook.TEXT
             .replace("# Votes", "**Predict.** How many?")
             .replace("[], \"source\": \"nodes *", stored + ", \"source\": \"nodes *"));
-    browser.evaluate("location.reload()");
+    browser.reload();
     await(LAST + ".outputs", "Show the answer");
     assertThat((String) browser.evaluate("document.body.innerText")).doesNotContain("300");
     press(LAST, "Run to here");

@@ -72,8 +72,7 @@ class SlidesBrowserTest {
   }
 
   @Test
-  @DisplayName(
-      "A stored picture of our notebooks, alone on a slide, has labels of 18 pixels")
+  @DisplayName("A stored picture of our notebooks, alone on a slide, has labels of 18 pixels")
   void picturesFit() throws Exception {
     Path slides = course();
     Path questions = ROOT.resolve("notebooks/questions");
