@@ -17,7 +17,9 @@ import dev.understudy.cluster.Node;
 import dev.understudy.coach.Trial;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
@@ -282,6 +284,33 @@ public abstract class VersionVectorsSuite {
       clients.expectEverywhere("y", NUMBERS, "bread");
       clients.expectEverywhere("x", NUMBERS, "apples");
     });
+    Trial.withSeeds(1, cluster -> expectNewDots(new Clients(cluster, this::store)));
+  }
+
+  /** Many disks and many writes, so that names which are chosen by chance repeat. */
+  private static void expectNewDots(Clients clients) {
+    Map<Dot, String> carts = new HashMap<>();
+    clients.partition();
+    for (int i = 0; i < 600; i++) {
+      String cart = "cart" + i;
+      clients.writeUnread("alice", "athens", cart, cart);
+      for (Version version :
+          clients.ask("delphi", "athens", new Sync(NONE), Update.class).versions()) {
+        String first = carts.computeIfAbsent(version.dot(), dot -> version.value());
+        InvariantBroken.unless(
+            first.equals(version.value()),
+            NUMBERS,
+            () -> "athens gave " + version.dot() + " to " + first + " and to " + version.value()
+                + ". It has crashed after every second write, and lost its disk after every fourth");
+      }
+      if (i % 2 == 1) {
+        clients.cluster.crash("athens");
+        if (i % 4 == 3) {
+          clients.cluster.loseDisk("athens");
+        }
+        clients.cluster.restart("athens");
+      }
+    }
   }
 
   @Test

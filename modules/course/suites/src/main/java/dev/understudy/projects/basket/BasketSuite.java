@@ -30,7 +30,7 @@ public abstract class BasketSuite {
   @Tag("level2")
   @DisplayName("Level 2: a region forgets nothing in a crash")
   void aRegionForgetsNothingInACrash() {
-    Trial.along(new Level(2, this::newBasket), 25);
+    Trial.along(new Level(2, this::newBasket), 21);
   }
 
   @Test
@@ -62,7 +62,7 @@ public abstract class BasketSuite {
   @Tag("level6")
   @DisplayName("Level 6: a region may return after a day, or empty")
   void aRegionMayReturnAfterADayOrEmpty() {
-    Trial.along(new Level(6, this::newBasket), 36);
+    Trial.along(new Level(6, this::newBasket), 32);
   }
 
   @Test

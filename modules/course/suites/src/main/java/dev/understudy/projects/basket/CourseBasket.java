@@ -26,10 +26,13 @@ final class CourseBasket extends CrdtNode<OrSet> {
         .on(
             Remove.class,
             (shopper, remove) -> change(remove, (set, replica) -> set.remove(remove.item())))
-        .on(
-            Look.class,
-            (shopper, look) ->
-                reply(new Items(look.request(), List.copyOf(state().elements()))));
+        .on(Look.class, (shopper, look) -> onLook(look));
+  }
+
+  /** Queues up behind the updates, so that it overtakes no change. */
+  private void onLook(Look look) {
+    replyWhen(this.<Items>begin(
+        answer -> answer.complete(new Items(look.request(), List.copyOf(state().elements())))));
   }
 
   private void change(BasketMessage request, BiFunction<OrSet, String, OrSet> change) {

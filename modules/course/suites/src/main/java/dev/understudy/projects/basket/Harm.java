@@ -22,13 +22,15 @@ enum Harm {
   DEAF(4, Kind.LINKS, "%s hears no region", "%s hears again"),
   BRIDGE(
       4, Kind.LINKS, "the others reach each other only through %s", "the link around %s is back"),
-  SLOW_CLOCK(5, Kind.RATE, "the clock of %s runs slow", "the clock of %s runs true"),
-  FAST_CLOCK(5, Kind.RATE, "the clock of %s runs fast", "the clock of %s runs true"),
+  SLOW_CLOCK(
+      5, Kind.RATE, "the clock of %s runs at 0.8 times the rate", "the clock of %s runs true"),
+  FAST_CLOCK(
+      5, Kind.RATE, "the clock of %s runs at 1.25 times the rate", "the clock of %s runs true"),
   DATE_BEHIND(5, Kind.DATE, "the date of %s jumps back by 3 days", "the date of %s is right"),
   DATE_AHEAD(5, Kind.DATE, "the date of %s jumps ahead by 3 days", "the date of %s is right"),
   WIPE(6, Kind.LIFE, "%s crashes and loses its disk", "");
 
-  /** What it affects. Only harms of the links can be combined with others of their kind. */
+  /** What it affects. Only a crash and harms of the links can be combined with others of their kind. */
   enum Kind {
     LIFE,
     DISK,
@@ -46,7 +48,7 @@ enum Harm {
     this.level = level;
     this.kind = kind;
     this.begins = begins;
-    this.ends = kind == Kind.LIFE ? "%s runs again" : ends;
+    this.ends = kind == Kind.LIFE ? "%s restarts after its crash" : ends;
   }
 
   /** True if no message can pass from one region to the other. */

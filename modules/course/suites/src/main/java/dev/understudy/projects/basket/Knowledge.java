@@ -4,6 +4,7 @@ import dev.understudy.chaos.StorylineRun;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.projects.basket.BasketMessage.Add;
 import dev.understudy.projects.basket.BasketMessage.Remove;
+import io.vertx.core.json.Json;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -122,6 +123,12 @@ final class Knowledge {
     return additionsOf(item).stream().allMatch(add -> proof(region, add, false) != null);
   }
 
+  /** These looks, and the last add and the last remove of an item that one of them lists. */
+  List<Call> withLastChanges(String item, Call one, Call other) {
+    Call add = additionsOf(item).get(additionsOf(item).size() - 1).call();
+    return List.of(add, lastRemoves.getOrDefault(item, add), one, other);
+  }
+
   /** Takes note of a call, and throws if its answer breaks a promise. */
   void take(Call call) {
     if (call.request() instanceof Add add) {
@@ -171,7 +178,7 @@ final class Knowledge {
           RETURNS,
           look,
           item,
-          "lists " + item + ", which nobody has added for it to know",
+          "lists " + Json.encode(item) + ", which nobody has added for it to know",
           List.of());
     }
     List<Addition> possible =
@@ -183,7 +190,12 @@ final class Knowledge {
       if (!last.threats().contains(proof.shown())) {
         calls.add(last.threats().get(0));
       }
-      throw broken(RETURNS, look, item, "lists " + item + " after its removal" + why(proof), calls);
+      throw broken(
+          RETURNS,
+          look,
+          item,
+          "lists " + Json.encode(item) + " after its removal" + why(proof),
+          calls);
     } else if (possible.size() == 1) {
       prove(look, possible.get(0), false);
     }
@@ -198,7 +210,7 @@ final class Knowledge {
       if (add.threats().stream().noneMatch(remove -> mayKnow(look.region(), remove))) {
         Proof proof = proof(look.region(), add, false);
         List<Call> calls = new ArrayList<>(List.of(add.call(), proof.shown()));
-        String found = "does not list " + item + why(proof);
+        String found = "does not list " + Json.encode(item) + why(proof);
         Call remove = lastRemoves.get(item);
         if (remove != null && !add.threats().contains(remove)) {
           calls.add(remove);

@@ -1,8 +1,10 @@
 package dev.understudy.projects.basket;
 
 import dev.understudy.chaos.Storyline;
+import dev.understudy.chaos.Violation;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
+import dev.understudy.cluster.trace.Trace;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -24,12 +26,18 @@ record Level(int level, Supplier<Node> basket) implements Storyline<Consumer<Run
   @Override
   public void play(Cluster cluster, List<Consumer<Run>> moves, Consumer<String> say) {
     Run run = new Run(cluster, basket, say);
+    run.customers.hasBudgets = level == BUDGETS;
     moves.forEach(move -> move.accept(run));
   }
 
   @Override
   public List<Consumer<Run>> simpler(Consumer<Run> move) {
     return move instanceof Watch watch ? watch.withFewerLooks() : List.of();
+  }
+
+  @Override
+  public Trace shown(Trace trace, Violation violation) {
+    return Evidence.of(trace, violation.words());
   }
 
   /** The runs for the budgets are long, and have few faults to begin with. */

@@ -7,9 +7,11 @@ import dev.understudy.projects.basket.Shop.Wish;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Draws the moves of one run. Most rounds are made for a case that random faults seldom produce.
@@ -19,6 +21,15 @@ final class Plot {
   private static final List<String> STAPLES = List.of("tea", "milk", "rice");
   private static final List<String> GOODS =
       List.of("apple", "bread", "candle", "egg", "fig", "jam");
+  /** Items that a careless design takes for each other, or cannot read back. */
+  private static final List<String> ODD_ITEMS = Stream.of(
+          List.of("oil", "Oil", " oil", "oil ", "", " ", "null", "7", "07"),
+          List.of("Aa", "BB", "twenty characters: 1", "twenty characters: 2"),
+          List.of("\u00e9", "e\u0301", "茶", "🍵", "a\tb\r\nc\0"),
+          List.of("-!\"#$%&'()*+,./", ":;<=>?@[\\]^_`{|}~"))
+      .flatMap(List::stream)
+      .toList();
+
   private static final List<Harm> WITHIN_A_TURN =
       List.of(Harm.SECOND_WRITE, Harm.THIRD_WRITE, Harm.BEFORE_SYNC, Harm.AFTER_SYNC);
   private static final long NEWS_MILLIS = Knowledge.NEWS.toMillis();
@@ -41,12 +52,27 @@ final class Plot {
   /** Three rounds. The second is one of those that are new in this level, which take turns. */
   List<Consumer<Run>> rounds(int number) {
     List<List<Runnable>> byLevel = List.of(
-        List.of(this::crowd, this::twins),
-        List.of(this::blackout, this::relapses, this::relay, this::lonelyRestarts, this::storm),
+        List.of(this::crowd, this::twins, this::oddItems),
+        List.of(
+            this::blackout,
+            this::relapses,
+            this::relay,
+            this::lonelyRestarts,
+            this::storm,
+            this::ambush,
+            this::absence),
         List.of(this::echo, this::gap, this::storm),
         List.of(this::duel, this::bridge, this::gap, this::storm),
-        List.of(this::duel, this::storm),
-        List.of(this::empty, this::day, this::refill, this::relay, this::gap, this::rollingWipe));
+        List.of(this::duel, this::storm, this::crawl),
+        List.of(
+            this::empty,
+            this::day,
+            this::refill,
+            this::relay,
+            this::gap,
+            this::rollingWipe,
+            this::manyWipes,
+            this::absence));
     List<Runnable> all =
         byLevel.subList(0, level).stream().flatMap(List::stream).toList();
     List<Runnable> own = byLevel.get(level - 1);
@@ -65,44 +91,63 @@ final class Plot {
     return moves;
   }
 
-  /** A large basket at rest and under load, also after a region has returned empty. */
+  /** The largest basket, under load and at rest. It goes through faults, and is then emptied. */
   List<Consumer<Run>> bandwidth() {
-    int size = 480;
-    customers(size, size);
-    for (int perSecond : List.of(0, 1, MAX_PER_SECOND)) {
-      moves.add(run -> run.customers.checkBandwidth(perSecond, size));
-    }
-    bounce(Harm.WIPE, victim);
-    bounce(Harm.CRASH, witness);
+    int size = 500 - ODD_ITEMS.size();
+    Shop.REGIONS.forEach(region -> begin(Harm.FAST_CLOCK, region));
+    ODD_ITEMS.forEach(item -> ask(Wish.add(third, item)));
+    absence(Harm.ISOLATE, () -> customers(List.of(witness, third), size, size));
     begin(Harm.LOSS, third);
     customers(40, size);
-    for (int perSecond : List.of(0, 1)) {
-      moves.add(run -> run.customers.checkBandwidth(perSecond, size));
-    }
+    end(Harm.LOSS, third);
+    watch(NEWS_MILLIS);
+    bounce(Harm.WIPE, witness);
+    customers(820, size);
+    moves.add(run -> run.customers.shop(Shop.REGIONS, 35, 1, size));
+    again(List.of(Wish.add(victim, "oil"), Wish.remove(witness, "tea")), 35, 1);
+    Shop.REGIONS.forEach(region -> bounce(Harm.CRASH, region)); // puts their timers in step
+    rest(25);
+    absence(Harm.ISOLATE, this::clear);
+    customers(List.of(witness), 1_050, FEW);
     return moves;
   }
 
   /** Thousands of removes, of which a region misses many. Then the faults test what was kept. */
   List<Consumer<Run>> tombstones() {
     stock();
+    relapse(Harm.CRASH, 100);
+    longAbsences();
     customers(1_100, FEW);
-    begin(Harm.ISOLATE, victim);
-    STAPLES.forEach(item -> ask(Wish.remove(witness, item)));
-    customers(List.of(witness, third), 2_200, FEW);
-    end(Harm.ISOLATE, victim);
-    watch(NEWS_MILLIS);
-    restartAlone(victim);
+    moves.add(Run::settle);
+    begin(Harm.DATE_BEHIND, third);
+    begin(Harm.SLOW_DISK, victim);
     bounce(Harm.WIPE, witness);
     watch(NEWS_MILLIS);
     restartAlone(witness);
-    customers(3_600, FEW);
-    moves.add(run -> run.customers.addAgain("salt", 1_400));
-    moves.add(run -> run.customers.checkBandwidth(0, FEW));
+    customers(2_000, FEW);
+    again(
+        Shop.REGIONS.stream().map(region -> Wish.add(region, "tea")).toList(),
+        1_400,
+        MAX_PER_SECOND);
+    rest(10);
     blackout();
     moves.add(Run::heal);
     Shop.REGIONS.forEach(this::repeatOldMessages);
     moves.add(Run::settle);
     return moves;
+  }
+
+  /** A region misses more changes than its peers are likely to keep for it. */
+  private void longAbsences() {
+    absence(Harm.ISOLATE, () -> addAgain(1_100));
+    absence(Harm.ISOLATE, () -> rest(20));
+    STAPLES.forEach(item -> ask(Wish.add(third, item)));
+    absence(Harm.ISOLATE, () -> {
+      ask(Wish.remove(victim, "milk"), Wish.remove(witness, "rice"));
+      customers(List.of(victim, witness), 2_400, FEW);
+      begin(Harm.BRIDGE, third);
+    });
+    moves.add(Run::settle);
   }
 
   /** Items that all regions know. */
@@ -115,6 +160,7 @@ final class Plot {
   /** Changes in quick succession, with no new fault. */
   private void crowd() {
     shopping(12, Shop.REGIONS);
+    ask(Collections.nCopies(50, Wish.add(victim, "tea")).toArray(Wish[]::new));
   }
 
   /** Two regions add the same item at once. One remove must cancel both adds. */
@@ -123,6 +169,56 @@ final class Plot {
     ask(Wish.add(victim, item), Wish.add(witness, item));
     watch(NEWS_MILLIS);
     ask(Wish.remove(pick(Shop.REGIONS), item));
+  }
+
+  /** Items that are alike are added, and some of them removed. */
+  private void oddItems() {
+    ODD_ITEMS.forEach(item -> ask(Wish.add(victim, item)));
+    watch(NEWS_MILLIS);
+    for (int i = 0; i < ODD_ITEMS.size(); i += 2) {
+      ask(Wish.remove(witness, ODD_ITEMS.get(i)));
+    }
+  }
+
+  /** Everything is as slow as it may be, and news must still arrive in time. */
+  private void crawl() {
+    moves.add(Run::heal);
+    Shop.REGIONS.forEach(region -> begin(Harm.SLOW_CLOCK, region));
+    Shop.REGIONS.forEach(region -> begin(Harm.SLOW_DISK, region));
+    List<String> link = List.of(victim, witness);
+    moves.add(run -> run.customers.chase(link.get(0), link.get(1)));
+  }
+
+  /** Crashes in turns that no shopper causes: those of a start, of news and of timers. */
+  private void ambush() {
+    for (Harm harm : WITHIN_A_TURN) {
+      customers(pick(List.of(10, 45)), FEW);
+      begin(harm, victim);
+      if (random.nextBoolean()) {
+        bounce(Harm.CRASH, victim);
+      }
+      watch(2_000);
+      end(harm, victim);
+      watch(0);
+    }
+  }
+
+  private void absence() {
+    Harm away = level >= 4 ? pick(List.of(Harm.CRASH, Harm.ISOLATE, Harm.DEAF)) : Harm.CRASH;
+    absence(away, random.nextBoolean() ? this::clear : () -> addAgain(3));
+  }
+
+  /** The victim misses changes. Its remove then shows whether it has learned and kept their adds. */
+  private void absence(Harm away, Runnable meanwhile) {
+    watch(NEWS_MILLIS);
+    begin(away, victim);
+    meanwhile.run();
+    moves.add(new Watch(Knowledge.NEWS, List.of(witness), false));
+    end(away, victim);
+    watch(NEWS_MILLIS);
+    bounce(Harm.CRASH, victim);
+    ask(Wish.look(victim), Wish.remove(victim, "tea"));
+    watch(NEWS_MILLIS);
   }
 
   /** One or two harms of any kind, and another before the regions have caught up. */
@@ -264,6 +360,7 @@ final class Plot {
     end(away, victim);
     watch(NEWS_MILLIS);
     restartAlone(victim);
+    repeatOldMessages(witness);
   }
 
   /** An empty region takes changes before it has caught up, and meets messages of its old disk. */
@@ -326,6 +423,17 @@ final class Plot {
     }
   }
 
+  /** One region has many disks, whose adds must not be confused. Then two are lost at once. */
+  private void manyWipes() {
+    for (int i = 0; i < 20; i++) {
+      bounce(Harm.WIPE, victim);
+      buy(victim);
+      moves.add(new Watch(Knowledge.NEWS, List.of(third), false));
+    }
+    begin(Harm.WIPE, witness);
+    bounce(Harm.WIPE, victim);
+  }
+
   /** Random changes: of staples, which come and go, and of goods, which are added only once. */
   private void shopping(int changes, List<String> regions) {
     for (int i = 0; i < changes; i++) {
@@ -334,8 +442,8 @@ final class Plot {
       switch (random.nextInt(8)) {
         case 0, 1 -> ask(Wish.add(region, item));
         case 2, 3 -> ask(Wish.remove(region, item));
-        case 4 -> ask(Wish.remove(region, item), Wish.add(region, item));
-        case 5 -> ask(Wish.add(region, item), Wish.remove(region, item));
+        case 4 -> ask(Wish.remove(region, item), Wish.look(region), Wish.add(region, item));
+        case 5 -> ask(Wish.add(region, item), Wish.remove(region, item), Wish.look(region));
         case 6 -> buy(region);
         default -> ask(Wish.remove(region, goods.isEmpty() ? item : goods.remove(0)));
       }
@@ -374,16 +482,32 @@ final class Plot {
 
   private void customers(List<String> regions, int changes, int size) {
     if (changes > 0) {
-      moves.add(run -> {
-        run.tell("the shoppers begin %s changes, of items that are added only once", "" + changes);
-        run.customers.shop(regions, changes, MAX_PER_SECOND, size);
-      });
+      moves.add(run -> run.customers.shop(regions, changes, MAX_PER_SECOND, size));
     }
   }
 
+  private void addAgain(int times) {
+    again(List.of(Wish.add(witness, "tea")), times, MAX_PER_SECOND);
+  }
+
+  private void again(List<Wish> changes, int times, int perSecond) {
+    moves.add(run -> run.customers.again(changes, times, perSecond));
+  }
+
+  /** A long silence. The first change after it must travel as fast as any other. */
+  private void rest(int minutes) {
+    moves.add(run -> run.customers.rest(minutes));
+    ask(Wish.remove(witness, "oil"), Wish.remove(witness, "rice"));
+    watch(NEWS_MILLIS);
+  }
+
+  private void clear() {
+    String region = witness;
+    moves.add(run -> run.customers.clear(region));
+  }
+
   private void repeatOldMessages(String region) {
-    long seed = random.nextLong();
-    moves.add(run -> run.repeatOldMessages(region, seed));
+    random.longs(10).forEach(seed -> moves.add(run -> run.repeatOldMessages(region, seed)));
   }
 
   private void cast() {

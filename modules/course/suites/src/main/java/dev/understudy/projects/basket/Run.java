@@ -1,5 +1,6 @@
 package dev.understudy.projects.basket;
 
+import dev.understudy.chaos.StorylineRun;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Node;
@@ -53,9 +54,11 @@ final class Run {
   void changeAloud(List<Wish> changes) {
     changes.stream()
         .filter(change -> isUp(change.region()))
-        .forEach(change -> tell(
-            "%s is asked to " + (change.adds() ? "add " : "remove ") + change.item(),
-            change.region()));
+        .distinct()
+        .forEach(change -> tell("%s is asked to %s", change.region(), change.words()));
+    if (changes.size() > 1) {
+      tell("  (%d requests at once)", changes.size());
+    }
     change(changes);
   }
 
@@ -70,13 +73,13 @@ final class Run {
     return looks;
   }
 
-  private static void checkContains(Call one, Call other) {
+  private void checkContains(Call one, Call other) {
     for (String item : other.items()) {
       InvariantBroken.unless(
           one.items().contains(item),
           "BA4 regions in touch agree",
           () -> "they differ after " + AGREEMENT.toSeconds() + " s without a change or a fault:"
-              + Call.table(item, List.of(one, other)));
+              + Call.table(item, knowledge.withLastChanges(item, one, other)));
     }
   }
 
@@ -97,7 +100,8 @@ final class Run {
   /** Begins a harm, unless the region has it already, or one that excludes it. */
   void begin(Harm harm, String region) {
     Blow blow = new Blow(harm, region);
-    if (blows.containsKey(blow) || (harm.kind != Kind.LINKS && suffers(region, harm.kind))) {
+    boolean combines = harm.kind == Kind.LINKS || harm == Harm.CRASH;
+    if (blows.containsKey(blow) || (!combines && suffers(region, harm.kind))) {
       return;
     }
     tell(harm.begins, region);
@@ -108,7 +112,7 @@ final class Run {
     }
   }
 
-  /** Ends a harm, if it is in effect, and waits until its region runs. */
+  /** Ends a harm, if it is in effect, and waits until its region runs if no other can stop it. */
   void end(Harm harm, String region) {
     List<Long> faults = blows.remove(new Blow(harm, region));
     if (faults == null) {
@@ -118,6 +122,7 @@ final class Run {
     tell(isSpared ? "%s has not reached that point, and is spared" : harm.ends, region);
     faults.forEach(cluster::end);
     if (harm.kind == Kind.LIFE
+        && !suffers(region, Kind.LIFE)
         && !cluster.waitFor(() -> cluster.isRunning(region), Knowledge.NEWS)) {
       throw new InvariantBroken(PROMPT, region + " does not start");
     }
@@ -132,8 +137,7 @@ final class Run {
   /** Ends all harms, and waits until the regions must agree. */
   void settle() {
     heal();
-    cluster.runFor(AGREEMENT);
-    look(Shop.REGIONS);
+    new Watch(AGREEMENT, Shop.REGIONS, false).accept(this);
   }
 
   /**
@@ -141,20 +145,23 @@ final class Run {
    * one item again and again.
    */
   void relapse(Harm harm, String region, int times, int size) {
-    tell(harm.begins + ", at each of " + times + " changes, and restarts at once", region);
+    tell(
+        harm.begins + ", at each of %d changes; it restarts, and its shopper looks", region, times);
     Consumer<String> aloud = say;
     say = line -> {};
-    change(List.of(Wish.add(region, "salt")));
+    change(List.of(Wish.add(region, "tea")));
     for (int i = 1; i <= times; i++) {
       if (harm != Harm.CRASH) {
         begin(harm, region);
       }
       if (i % 5 == 0) {
-        change(List.of(Wish.add(region, "salt")));
+        change(List.of(Wish.add(region, "tea")));
+      } else if (i % 5 == 2) {
+        change(List.of(new Wish(region, i % 2 == 0, "milk"), Wish.look(region)));
       } else {
         customers.change(List.of(region), size);
       }
-      cluster.runFor(Duration.ofMillis(15)); // for a snapshot that is written in the background
+      cluster.runFor(Duration.ofMillis(i % 3 == 0 ? i % 4 : 15)); // in or after a background write
       if (harm == Harm.CRASH) {
         begin(harm, region);
       }
@@ -164,22 +171,22 @@ final class Run {
     say = aloud;
   }
 
-  /** Sends a region some of its old messages again, a few at a time. */
+  /** Sends a region one old message of each type again, so that rare types get their turn. */
   void repeatOldMessages(String region, long seed) {
-    tell("old messages to %s arrive again", region);
-    List<Wire.Letter> old = wire.sentTo(region);
     RandomStream random = new RandomStream(seed, "run");
-    for (int batch = 0; batch < 8 && !old.isEmpty(); batch++) {
-      outOfTouch(() -> {
-        random
-            .ints(3, 0, old.size())
-            .mapToObj(old::get)
-            .filter(letter -> cluster.isRunning(letter.from()))
-            .forEach(letter -> cluster.tell(letter.from(), region, letter.message()));
-        cluster.runFor(Shop.ONE_MESSAGE);
-      });
-      look(List.of(region));
-    }
+    outOfTouch(() -> {
+      for (List<Wire.Letter> ofType : wire.sentTo(region)) {
+        Wire.Letter old = ofType.get(random.nextInt(ofType.size()));
+        tell(
+            "the %s that %s sent to %s at %s is repeated",
+            old.message().getClass().getSimpleName(),
+            old.from(),
+            region,
+            StorylineRun.time(old.sent()));
+        cluster.tell(old.from(), region, old.message());
+      }
+      new Watch(Shop.ONE_MESSAGE, List.of(region), false).accept(this);
+    });
   }
 
   /** Lets a day pass. The nodes are paused for most of it, so that their gossip costs little. */
@@ -207,6 +214,7 @@ final class Run {
   }
 
   private void outOfTouch(Runnable fault) {
+    quietSince = cluster.now();
     knowledge.connect(cluster.now(), this::isOpen, (from, to) -> false);
     fault.run();
     connect();
@@ -231,7 +239,7 @@ final class Run {
         .anyMatch(blow -> blow.region().equals(region) && blow.harm().kind == kind);
   }
 
-  void tell(String words, String region) {
-    say.accept(String.format(Locale.ROOT, words, region));
+  void tell(String words, Object... values) {
+    say.accept(String.format(Locale.ROOT, words, values));
   }
 }

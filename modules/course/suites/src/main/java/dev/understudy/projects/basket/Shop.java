@@ -6,6 +6,7 @@ import dev.understudy.projects.basket.BasketMessage.Add;
 import dev.understudy.projects.basket.BasketMessage.Look;
 import dev.understudy.projects.basket.BasketMessage.Remove;
 import io.vertx.core.Future;
+import io.vertx.core.json.Json;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -37,18 +38,23 @@ final class Shop {
       return new Wish(region, false, null);
     }
 
+    String words() {
+      return item == null ? "list its items" : (adds ? "add " : "remove ") + Json.encode(item);
+    }
+
     private BasketMessage numbered(long request) {
       if (item == null) {
         return new Look(request);
       }
-      return adds ? new Add(request, item) : new Remove(request, item);
+      String copy = String.valueOf(item.toCharArray()); // as from a network: equal, not identical
+      return adds ? new Add(request, copy) : new Remove(request, copy);
     }
   }
 
   private final Cluster cluster;
   private final Duration timeout;
   private final Map<String, Shopper> shoppers = new LinkedHashMap<>();
-  private long requests;
+  private int callsSoFar;
 
   Shop(Cluster cluster, Supplier<Node> basket, Duration timeout) {
     this.cluster = cluster;
@@ -68,7 +74,7 @@ final class Shop {
     List<BasketMessage> sent = new ArrayList<>();
     Map<Future<BasketMessage>, String> answers = new LinkedHashMap<>();
     for (Wish wish : wishes) {
-      BasketMessage request = wish.numbered(++requests);
+      BasketMessage request = wish.numbered(shoppers.get(wish.region()).nextNumber());
       sent.add(request);
       answers.put(shoppers.get(wish.region()).request(request), wish.region());
     }
@@ -80,8 +86,8 @@ final class Shop {
       cluster.runFor(TO_SHOPPER.multipliedBy(2)); // an answer may have left before the crash
     }
     List<Call> calls = new ArrayList<>();
-    answers.forEach((answer, region) ->
-        calls.add(new Call(region, sent.get(calls.size()), cluster.now(), answer.result())));
+    answers.forEach((answer, region) -> calls.add(
+        new Call(++callsSoFar, region, sent.get(calls.size()), cluster.now(), answer.result())));
     return calls;
   }
 }

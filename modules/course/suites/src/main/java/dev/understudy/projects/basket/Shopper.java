@@ -17,6 +17,7 @@ final class Shopper extends Node {
 
   private final String region;
   private final Map<Long, Open> open = new TreeMap<>(); // volatile: a shopper never restarts
+  private long requests; // volatile
 
   Shopper(String region) {
     this.region = region;
@@ -25,6 +26,11 @@ final class Shopper extends Node {
   @Override
   protected Handlers handlers() {
     return Handlers.of().on(Done.class, this::onAnswer).on(Items.class, this::onAnswer);
+  }
+
+  /** 1, 0, 3, 2, …: the numbers need not rise, and other shoppers use them too. */
+  long nextNumber() {
+    return requests++ ^ 1;
   }
 
   /** Sends a request. The future never completes if there is no answer of the right type. */

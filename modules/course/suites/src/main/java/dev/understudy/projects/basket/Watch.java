@@ -16,6 +16,11 @@ record Watch(Duration duration, List<String> regions, boolean isClose) implement
 
   @Override
   public void accept(Run run) {
+    if (!regions.isEmpty()) {
+      run.tell(
+          "shoppers look in %s %s %d ms",
+          String.join(", ", regions), isClose ? "during the next" : "after", duration.toMillis());
+    }
     Duration left = duration;
     for (Duration step = Shop.ONE_MESSAGE; isClose && !left.isZero(); step = step.multipliedBy(2)) {
       run.look(regions);

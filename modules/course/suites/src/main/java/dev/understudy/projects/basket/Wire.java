@@ -5,22 +5,22 @@ import dev.understudy.cluster.Envelope;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.RecordCodec;
 import dev.understudy.sim.Disturbance;
-import java.util.LinkedHashSet;
+import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 
 /** Counts the messages between regions, and keeps some so that they can arrive again. */
 final class Wire {
   private static final RecordCodec CODEC = new RecordCodec();
   private static final int HEADER_BYTES = 20;
   private static final int MAX_PER_SECOND = 5_000;
-  private static final int MAX_REMEMBERED = 2_000;
+  private static final int MAX_REMEMBERED = 300; // of each type
 
-  record Letter(String from, String to, Record message) {}
+  record Letter(String from, String to, Record message, Duration sent) {}
 
   private final Cluster cluster;
-  private final Set<Letter> old = new LinkedHashSet<>(); // so that equal heartbeats count once
-  private int seen;
+  private final Map<Class<?>, Map<List<Object>, Letter>> old = new LinkedHashMap<>();
   private long second;
   private int inThisSecond;
   private boolean isWeighing;
@@ -36,7 +36,7 @@ final class Wire {
               if (Shop.REGIONS.contains(from)
                   && Shop.REGIONS.contains(to)
                   && body instanceof Envelope sent) {
-                count(new Letter(from, to, (Record) sent.message()));
+                count(new Letter(from, to, (Record) sent.message(), cluster.now()));
               }
               return false;
             },
@@ -54,22 +54,32 @@ final class Wire {
     if (isWeighing) {
       bytes += HEADER_BYTES + CODEC.encode(letter.message()).length();
     }
-    if (seen++ < MAX_REMEMBERED) {
-      old.add(letter);
+    var ofType = old.computeIfAbsent(letter.message().getClass(), unused -> new LinkedHashMap<>());
+    if (ofType.size() < MAX_REMEMBERED) { // equal heartbeats count once
+      ofType.putIfAbsent(List.of(letter.from(), letter.to(), letter.message()), letter);
     }
+  }
+
+  /** The bytes that the regions have sent each other since the first call. */
+  long bytes() {
+    isWeighing = true;
+    return bytes;
   }
 
   /** The bytes that the regions send each other during an action. */
   long bytesDuring(Runnable action) {
-    bytes = 0;
-    isWeighing = true;
+    long before = bytes();
     action.run();
-    isWeighing = false;
-    return bytes;
+    return bytes - before;
   }
 
-  /** Messages that were sent to this region, whether they have arrived or not. */
-  List<Letter> sentTo(String region) {
-    return old.stream().filter(letter -> letter.to().equals(region)).toList();
+  /** Messages to this region whose senders run, whether they have arrived or not, by type. */
+  List<List<Letter>> sentTo(String region) {
+    return old.values().stream()
+        .map(ofType -> ofType.values().stream()
+            .filter(letter -> letter.to().equals(region) && cluster.isRunning(letter.from()))
+            .toList())
+        .filter(letters -> !letters.isEmpty())
+        .toList();
   }
 }

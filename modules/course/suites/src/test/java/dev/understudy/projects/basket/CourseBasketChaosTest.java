@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.understudy.chaos.StorylineRun;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.trace.Recorder.Keep;
+import dev.understudy.cluster.trace.TraceEvent.Sent;
 import dev.understudy.coach.Trial;
+import dev.understudy.projects.basket.BasketMessage.Add;
+import dev.understudy.projects.basket.BasketMessage.Done;
+import dev.understudy.projects.basket.BasketMessage.Items;
 import dev.understudy.projects.basket.BasketMessage.Look;
 import java.time.Duration;
 import java.util.List;
@@ -19,14 +24,14 @@ import org.junit.jupiter.api.Test;
 class CourseBasketChaosTest {
   @Test
   void theSetOfTheLessonSurvivesAllFaults() {
-    Trial.along(new Level(6, CourseBasket::new), 6);
+    Trial.along(new Level(6, CourseBasket::new), 8);
   }
 
   @Test
   void sendingTheWholeSetBreaksTheBudgetForBandwidth() {
     assertThat(broken(CourseBasket::new, run -> {
           run.customers.shop(Shop.REGIONS, 20, Customers.MAX_PER_SECOND, 20);
-          run.customers.checkBandwidth(0, 20);
+          run.customers.rest(1);
         }))
         .startsWith("BA6");
   }
@@ -35,6 +40,28 @@ class CourseBasketChaosTest {
   void aJournalWithoutSnapshotsBreaksTheBudgetForTheDisk() {
     assertThat(broken(CourseBasket::new, run -> run.customers.shop(Shop.REGIONS, 1_000, 20, 2)))
         .startsWith("BA7");
+  }
+
+  @Test
+  void thePictureBeginsWithTheAddThatVanishedAndHasNoOtherItem() {
+    Supplier<Node> forgetful = () -> new Node() {
+      @Override
+      protected Handlers handlers() {
+        return Handlers.of()
+            .on(Add.class, (shopper, add) -> reply(new Done(add.request())))
+            .on(Look.class, (shopper, look) -> reply(new Items(look.request(), List.of())));
+      }
+    };
+    var broken =
+        StorylineRun.draw(new Level(1, forgetful), 1, 0).play(Keep.EVENTS).orElseThrow();
+    List<Object> messages = broken.trace().events().stream()
+        .filter(Sent.class::isInstance)
+        .map(event -> ((Sent) event).message())
+        .toList();
+
+    assertThat(messages).hasExactlyElementsOfTypes(Add.class, Done.class, Look.class, Items.class);
+    assertThat(broken.text())
+        .contains("shoppers look in", "does not list \"" + ((Add) messages.get(0)).item());
   }
 
   @Test
@@ -62,7 +89,7 @@ class CourseBasketChaosTest {
   private static void play(Supplier<Node> basket, Consumer<Run> move) {
     try (Cluster cluster = Cluster.simulated(1)) {
       cluster.keep(Keep.NOTHING);
-      new Level(1, basket).play(cluster, List.of(move), line -> {});
+      new Level(Level.BUDGETS, basket).play(cluster, List.of(move), line -> {});
     }
   }
 }

@@ -1,0 +1,76 @@
+package dev.understudy.projects.basket;
+
+import dev.understudy.cluster.trace.Trace;
+import dev.understudy.cluster.trace.TraceEvent;
+import dev.understudy.cluster.trace.TraceEvent.Delivered;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Selects the events for the picture of a wrong answer. */
+final class Evidence {
+  private static final int MAX_FAULT_EVENTS = 12;
+
+  private Evidence() {}
+
+  /**
+   * The requests that the failure names, and the last faults. For each region: the first and the
+   * last message and write with their item, and the message before its first write after a start. A
+   * failure that names no add keeps the whole trace.
+   */
+  static Trace of(Trace trace, String failure) {
+    String item = null;
+    Set<Object> shown = new HashSet<>();
+    List<Object> faults = new ArrayList<>();
+    Map<String, Object> last = new HashMap<>(); // by region, and by why it is shown
+    Set<String> justStarted = new HashSet<>();
+    for (TraceEvent event : trace.events()) {
+      String where = event.where();
+      if (event instanceof TraceEvent.Started) {
+        justStarted.add(where);
+        faults.add(event);
+      } else if (event instanceof TraceEvent.FaultBegan || event instanceof TraceEvent.FaultEnded) {
+        faults.add(whole(event));
+      } else if (event instanceof Delivered got && got.message() instanceof BasketMessage message) {
+        if (failure.contains(
+            Call.name(Shop.REGIONS.contains(where) ? where : got.from(), message))) {
+          shown.add(got.id());
+          item = message instanceof BasketMessage.Add add ? add.item() : item;
+        }
+      } else if (Shop.REGIONS.contains(where) && !(event instanceof TraceEvent.Sent)) {
+        if (event instanceof TraceEvent.Saved) {
+          justStarted.remove(where);
+        } else if (item != null && event instanceof Delivered && justStarted.contains(where)) {
+          last.put(where, whole(event));
+        }
+        boolean hasItem = item != null && event.text().contains(item);
+        if (hasItem && last.put(where + event.getClass(), whole(event)) == null) {
+          shown.add(whole(event));
+        }
+      }
+    }
+    shown.addAll(last.values());
+    shown.addAll(faults.subList(Math.max(0, faults.size() - MAX_FAULT_EVENTS), faults.size()));
+    List<TraceEvent> events = trace.events().stream()
+        .filter(event -> event instanceof TraceEvent.Joined || shown.contains(whole(event)))
+        .toList();
+    return item == null ? trace : new Trace(trace.seed(), events, trace.hash());
+  }
+
+  /** Equal for the beginning and the end of a message or a fault. */
+  private static Object whole(TraceEvent event) {
+    if (event instanceof TraceEvent.Sent sent) {
+      return sent.id();
+    } else if (event instanceof TraceEvent.Dropped dropped) {
+      return dropped.id();
+    } else if (event instanceof TraceEvent.FaultBegan began) {
+      return "fault " + began.fault();
+    } else if (event instanceof TraceEvent.FaultEnded ended) {
+      return "fault " + ended.fault();
+    }
+    return event instanceof Delivered delivered ? (Object) delivered.id() : event;
+  }
+}
