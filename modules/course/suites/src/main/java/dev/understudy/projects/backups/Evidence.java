@@ -44,7 +44,7 @@ final class Evidence {
       write = isNamedWrite(step) ? i : write;
       boolean isNear = i < write + CONTEXT || i >= steps.size() - CONTEXT;
       for (int last = Math.max(0, crashes.length - 2); last < crashes.length; last++) {
-        isNear |= i <= crashes[last] && i > crashes[last] - CONTEXT;
+        isNear |= i <= crashes[last] + 1 && i > crashes[last] - CONTEXT;
       }
       if (concernsAnObject(step, i < write + CONTEXT) || isNear) {
         chosen.add(step);
@@ -68,7 +68,10 @@ final class Evidence {
     Set<Long> messages = chosen.stream()
         .map(step -> step instanceof Sent sent ? sent.id() : -1L)
         .collect(Collectors.toSet());
+    long from = chosen.isEmpty() ? 0 : chosen.get(0).atNanos();
     List<TraceEvent> events = trace.events().stream()
+        .filter(event -> event.atNanos() >= from
+            || (event instanceof TraceEvent.Started start && start.incarnation() == 1))
         .filter(event -> chosen.contains(event)
             || isCrash(event)
             || event instanceof TraceEvent.Started

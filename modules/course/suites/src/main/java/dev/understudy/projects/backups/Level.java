@@ -64,7 +64,8 @@ record Level(int number, int scenes, int gapMinutes, Supplier<Node> store)
       moves.add(new Move(minutes, load, scene, random.nextLong()));
     }
     if (number == MONTH) {
-      moves.add(new Move(FULL_LOAD_MINUTES, Load.FULL, Scene.HOURS_OF_MISHAPS, random.nextLong()));
+      moves.add(new Move(FULL_LOAD_MINUTES, Load.FULL, Scene.ROT_OF_THE_NEWEST, random.nextLong()));
+      moves.add(new Move(24 * 60, Load.FULL, Scene.HOURS_OF_MISHAPS, random.nextLong()));
     } else if (number > 1) {
       Scene last = switch (number) {
         case BUDGET -> Scene.EMPTY_DAY;

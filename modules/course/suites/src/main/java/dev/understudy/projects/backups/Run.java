@@ -192,9 +192,12 @@ final class Run {
       if (crash == 0) {
         say.accept((losesDisk ? "the store loses its disk" : "the store crashes") + when);
         cluster.begin(losesDisk ? new Fault.DiskLost(STORE) : new Fault.Crash(STORE, null));
-        hasNewDisk |= losesDisk;
-        lostAt = losesDisk ? now() : lostAt;
-        vault.downloadedBytes = losesDisk ? 0 : vault.downloadedBytes;
+        if (losesDisk) {
+          cluster.note(STORE, "its disk is lost");
+          hasNewDisk = true;
+          lostAt = now();
+          vault.downloadedBytes = 0;
+        }
       }
     };
     wake();

@@ -32,6 +32,7 @@ enum Scene {
   ROT_AND_LOST_PUTS(7),
   ROT_AND_CRASHES_AT_GETS(7),
   ROT_AND_CRASHES_AT_PUTS(7),
+  ROT_OF_THE_NEWEST(0),
   BAD_DELETE(8),
   /** Ends the run, because the store need not come back. */
   ROT_AND_EARLY_LOSS(0);

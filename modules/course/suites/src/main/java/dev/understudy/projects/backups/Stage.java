@@ -7,6 +7,7 @@ import dev.understudy.cluster.Node;
 import dev.understudy.cluster.fault.Fault.Point;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.projects.backups.BackupMessage.Change;
+import dev.understudy.projects.backups.BackupMessage.PutObject;
 import dev.understudy.projects.backups.History.Version;
 import dev.understudy.projects.backups.Level.Move;
 import dev.understudy.projects.backups.SlowVault.Item;
@@ -14,6 +15,7 @@ import dev.understudy.projects.backups.Workload.Load;
 import dev.understudy.sim.RandomStream;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -93,6 +95,7 @@ final class Stage {
       case ROT_AND_LOST_PUTS -> () -> rot(name -> aim.lose(Aim.changeOf(name), () -> {}));
       case ROT_AND_CRASHES_AT_GETS -> () -> rot(name -> aim.crashesAt(Aim.getOf(name)));
       case ROT_AND_CRASHES_AT_PUTS -> () -> rot(name -> aim.crashesAt(Aim.changeOf(name)));
+      case ROT_OF_THE_NEWEST -> this::rotOfTheNewest;
       case ROT_AND_EARLY_LOSS -> this::rotAndEarlyLoss;
       case BAD_DELETE -> this::badDelete;
     };
@@ -368,6 +371,18 @@ final class Stage {
               "the object " + rotten.name() + " has been rotten since " + StorylineRun.time(began)
                   + ".\nSo the restore failed: " + broken.getMessage());
     }
+  }
+
+  /** No write follows, so the object stays the last that a check reaches. */
+  private void rotOfTheNewest() {
+    makeRoom(1);
+    write(1);
+    await(PutObject.class::isInstance);
+    run.vault.items().stream()
+        .filter(item -> !item.content().isEmpty())
+        .max(Comparator.comparing(Item::since))
+        .ifPresent(item ->
+            awaitRepair(aim.rot(item, random), name -> run.idle(Contract.REPAIR_LIMIT), false));
   }
 
   private void hourlyCrashes() {
