@@ -65,9 +65,8 @@ final class Evidence {
 
   /** The steps, and what a diagram needs to draw them. */
   Trace drawn() {
-    Set<Long> messages = chosen.stream()
-        .map(step -> step instanceof Sent sent ? sent.id() : -1L)
-        .collect(Collectors.toSet());
+    List<Long> messages =
+        chosen.stream().map(step -> step instanceof Sent sent ? sent.id() : -1L).toList();
     long from = chosen.isEmpty() ? 0 : chosen.get(0).atNanos();
     List<TraceEvent> events = trace.events().stream()
         .filter(event -> event.atNanos() >= from
