@@ -66,7 +66,7 @@ class JudgeRealTimeTest {
     assertThat(Report.of(TinyExercise.in(folder), verdict))
         .contains("1 of 3 tests passed")
         .contains("Twice four is eight")
-        .contains("We promised \"twice 4 is 8\", but it is 7 [seed 1, virtual time 0.000000 s]")
+        .contains("T4 twice 4 is 8 — but it is 7 [seed 1, virtual time 0.000000 s]")
         .contains("./lab exercises run 01 --seed 1");
   }
 

@@ -7,7 +7,8 @@ public final class FailureText {
   /** The text without the label of its promise, which the page of an exercise does not use. */
   public static String plain(String failure) {
     return failure.replaceFirst(
-        "^(?:(?:[A-Z]+\\d+|[B-HJ-Z])(?:-[A-Z])? )?(.*?) — but ", "We promised \"$1\", but ");
+        "^(?!java\\.|a node threw)(?:(?:[A-Z]+\\d+|[B-HJ-Z])(?:-[A-Z])? )?(.*?) — but ",
+        "We promised \"$1\", but ");
   }
 
   /** The text without the story that precedes the promise in a project. */
