@@ -17,7 +17,7 @@ import dev.understudy.cluster.Node;
 import dev.understudy.coach.Trial;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -289,7 +289,7 @@ public abstract class VersionVectorsSuite {
 
   /** Many disks and many writes, so that names which are chosen by chance repeat. */
   private static void expectNewDots(Clients clients) {
-    Map<Dot, String> carts = new HashMap<>();
+    Map<Dot, String> carts = new LinkedHashMap<>();
     clients.partition();
     for (int i = 0; i < 600; i++) {
       String cart = "cart" + i;

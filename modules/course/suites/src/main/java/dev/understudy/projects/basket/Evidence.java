@@ -4,8 +4,8 @@ import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.cluster.trace.TraceEvent.Delivered;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,20 +13,21 @@ import java.util.Set;
 /** Selects the events for the picture of a wrong answer. */
 final class Evidence {
   private static final int MAX_FAULT_EVENTS = 12;
+  private static final int LAST_EVENTS = 2_000;
 
   private Evidence() {}
 
   /**
    * The requests that the failure names, and the last faults. For each region: the first and the
    * last message and write with their item, and the message before its first write after a start. A
-   * failure that names no add keeps the whole trace.
+   * failure that names no add keeps the last events.
    */
   static Trace of(Trace trace, String failure) {
     String item = null;
-    Set<Object> shown = new HashSet<>();
+    Set<Object> shown = new LinkedHashSet<>();
     List<Object> faults = new ArrayList<>();
-    Map<String, Object> last = new HashMap<>(); // by region, and by why it is shown
-    Set<String> justStarted = new HashSet<>();
+    Map<String, Object> last = new LinkedHashMap<>(); // by region, and by why it is shown
+    Set<String> justStarted = new LinkedHashSet<>();
     for (TraceEvent event : trace.events()) {
       String where = event.where();
       if (event instanceof TraceEvent.Started) {
@@ -54,10 +55,14 @@ final class Evidence {
     }
     shown.addAll(last.values());
     shown.addAll(faults.subList(Math.max(0, faults.size() - MAX_FAULT_EVENTS), faults.size()));
+    if (item == null) {
+      int skipped = Math.max(0, trace.events().size() - LAST_EVENTS);
+      trace.events().stream().skip(skipped).map(Evidence::whole).forEach(shown::add);
+    }
     List<TraceEvent> events = trace.events().stream()
         .filter(event -> event instanceof TraceEvent.Joined || shown.contains(whole(event)))
         .toList();
-    return item == null ? trace : new Trace(trace.seed(), events, trace.hash());
+    return new Trace(trace.seed(), events, trace.hash());
   }
 
   /** Equal for the beginning and the end of a message or a fault. */
