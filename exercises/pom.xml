@@ -128,6 +128,7 @@
             <configuration>
               <testExcludes>
                 <exclude>*.java</exclude>
+                <exclude>steps/*.java</exclude>
               </testExcludes>
             </configuration>
           </plugin>

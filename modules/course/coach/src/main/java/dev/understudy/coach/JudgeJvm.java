@@ -86,6 +86,7 @@ public final class JudgeJvm {
       System.setProperty(Seeds.PROPERTY, Seeds.text(order.seeds()));
       System.setProperty(Seeds.SECRET_PROPERTY, Seeds.text(order.secretSeeds()));
       System.setProperty(Trial.GLANCE_PROPERTY, String.valueOf(!order.explains()));
+      System.setProperty(Printed.BY_RUN_PROPERTY, String.valueOf(order.stopsAtFirst()));
       OwnClasses own = OwnClasses.in(order.classes());
       Thread.currentThread().setContextClassLoader(own); // JUnit loads the suite again through it
       Class<?> suite = Class.forName(order.suite(), false, own);

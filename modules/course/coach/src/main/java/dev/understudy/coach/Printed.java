@@ -18,10 +18,14 @@ final class Printed implements Runnable {
   /** The character "end of transmission", with which the program reports that it has finished. */
   private static final byte DONE = 4;
 
+  private static final byte NEW_RUN = (byte) 0xfe; // no text in UTF-8 has it
+  static final String BY_RUN_PROPERTY = "understudy.prints.by.run";
+
   private final InputStream source;
   private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
   private long dropped;
   private BooleanSupplier hasFinished = () -> false;
+  private boolean isOfEarlierRun;
   private boolean isDone;
   private boolean isOver;
 
@@ -43,6 +47,14 @@ final class Printed implements Runnable {
     out.flush();
   }
 
+  /** Lets the next print replace the earlier ones, which would not fit the run that fails. */
+  static void sayNewRun() {
+    if (Boolean.getBoolean(BY_RUN_PROPERTY)) {
+      System.out.write(NEW_RUN);
+      System.out.flush();
+    }
+  }
+
   @Override
   public void run() {
     byte[] buffer = new byte[1 << 13];
@@ -60,9 +72,18 @@ final class Printed implements Runnable {
   private synchronized void keep(byte[] bytes, int many) {
     isDone = bytes[many - 1] == DONE && hasFinished.getAsBoolean();
     int text = isDone ? many - 1 : many;
-    int room = Math.min(text, MOST_BYTES - kept.size());
-    kept.write(bytes, 0, room);
-    dropped += text - room;
+    for (int i = 0; i < text; i++) {
+      if (isOfEarlierRun && bytes[i] != NEW_RUN) {
+        kept.reset();
+        dropped = 0;
+      }
+      isOfEarlierRun = bytes[i] == NEW_RUN;
+      if (!isOfEarlierRun && kept.size() < MOST_BYTES) {
+        kept.write(bytes[i]);
+      } else if (!isOfEarlierRun) {
+        dropped++;
+      }
+    }
     notifyAll();
   }
 
@@ -94,7 +115,8 @@ final class Printed implements Runnable {
   }
 
   synchronized String text() {
-    String text = kept.toString(StandardCharsets.UTF_8);
+    String text = (isOfEarlierRun && kept.size() > 0 ? "(in an earlier run)\n" : "")
+        + kept.toString(StandardCharsets.UTF_8);
     return dropped == 0 ? text : text + "\n... and " + dropped + " bytes more";
   }
 }

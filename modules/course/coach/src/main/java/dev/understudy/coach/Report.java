@@ -30,7 +30,12 @@ public final class Report {
 
   private static String notPassed(Exercise exercise, Verdict verdict) {
     if (verdict.firstFailure().isEmpty()) {
-      return String.join("\n", verdict.problems()) + "\n" + exercise.name() + ": not passed, "
+      String problems = String.join("\n", verdict.problems());
+      if (verdict.problems().size() > 1 && rows(problems) > MAX_ROWS) {
+        problems += "\n\nBegin with the first, which may cause the others:\n"
+            + verdict.problems().get(0);
+      }
+      return problems + "\n" + exercise.name() + ": not passed, "
           + many(verdict.problems().size(), "problem") + ".";
     }
     Test test = verdict.firstFailure().get();

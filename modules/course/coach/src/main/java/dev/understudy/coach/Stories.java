@@ -97,6 +97,7 @@ public final class Stories implements AutoCloseable {
   }
 
   static void hear(long seed, Trial.Story story) {
+    Printed.sayNewRun();
     LISTENER.get().accept(new Told(seed, story));
   }
 

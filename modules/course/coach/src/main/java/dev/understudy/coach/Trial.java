@@ -102,6 +102,7 @@ public final class Trial {
     Failure failure = Failure.of(subject, failed, MOST_TRIES);
     Result again = failure.again();
     Stories.hear(subject, failure.schedule());
+    ChaosRun.of(subject, failure.schedule(), Keep.NOTHING); // for its prints
     String text = failure.report().text();
     boolean isTheSame = again.violation().filter(failure.violation()::equals).isPresent();
     return new TrialFailure(
@@ -179,6 +180,7 @@ public final class Trial {
   }
 
   private static boolean tell(long seed, StoryOfPlaces story, int place) {
+    Printed.sayNewRun();
     TracedDisk disk = new TracedDisk(seed);
     try {
       return story.tell(disk, place);

@@ -319,6 +319,18 @@ class JudgeRealTimeTest {
     }
   }
 
+  @Test
+  @DisplayName("The prints that are shown are those of the run that failed")
+  void printsOfTheFailure() throws InterruptedException {
+    String threeRuns = "int[] run = {0}; dev.understudy.coach.Trial.withSeeds(3, cluster -> {"
+        + " System.out.print(++run[0]); if (run[0] == 2) throw new AssertionError(); }); return 0;";
+    try (Judge judge = Judge.forWatching(LIMIT)) {
+      Verdict verdict = judge.judge(
+          TinyExercise.in(folder), TinyExercise.with(threeRuns), "", Question.FIRST_FAILURE);
+      assertThat(verdict.printed()).isEqualTo("2");
+    }
+  }
+
   private static List<String> processes(Verdict verdict) {
     return List.of(verdict.printed().strip().split(" "));
   }

@@ -65,8 +65,13 @@ public final class ExercisesCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    list(desk.all());
+    return Exit.HOLDS;
+  }
+
+  void list(List<Exercise> shown) {
     List<Exercise> all = desk.all();
-    for (Exercise exercise : all) {
+    for (Exercise exercise : shown) {
       desk.console()
           .answer(String.format(
               Locale.ROOT,
@@ -81,7 +86,6 @@ public final class ExercisesCommand implements Callable<Integer> {
     desk.console()
         .answer(
             all.size() + " exercises, " + passed + " passed; ./lab watch continues with the next");
-    return Exit.HOLDS;
   }
 
   private String progress(Exercise exercise) {

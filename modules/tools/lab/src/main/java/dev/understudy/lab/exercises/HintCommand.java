@@ -12,10 +12,16 @@ import picocli.CommandLine.Parameters;
 /** Gives the next hint, which says more than the previous one. */
 @Command(name = "hint", description = "Gives a hint; each time a stronger one.")
 final class HintCommand implements Callable<Integer> {
-  @Parameters(arity = "0..1", paramLabel = "NN", description = "the exercise, or the current one")
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "NN",
+      description = "the exercise, or the first that has not passed")
   private String name;
 
-  @Option(names = "--level", paramLabel = "N", description = "repeat this hint: 1, 2 or 3")
+  @Option(
+      names = "--level",
+      paramLabel = "N",
+      description = "how strong: 1, 2 or 3; a project's level is that of your last run")
   private Integer level;
 
   private final ExerciseDesk desk;

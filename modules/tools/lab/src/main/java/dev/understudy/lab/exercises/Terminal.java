@@ -20,6 +20,7 @@ final class Terminal implements AutoCloseable {
     }
   }
 
+  @SuppressWarnings("SystemConsoleNull") // the property brings that back
   private synchronized void open() throws InterruptedException {
     System.setProperty("jdk.console", "java.base"); // or JDK 22 to 24 take a pipe for a console
     usersSettings = System.console() == null ? Optional.empty() : stty("-g");

@@ -13,6 +13,7 @@ import dev.understudy.lab.cli.Jobs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -151,11 +152,17 @@ final class WatchExercise implements Callable<Integer> {
       desk.console().answer("");
       switch (key) {
         case 'h' -> new HintCommand(desk).give(exercise);
-        case 'l' -> new ExercisesCommand(desk).call();
+        case 'l' -> new ExercisesCommand(desk).list(around(exercise));
         default -> openPicture(desk.memory(exercise).picture());
       }
     }
     return key != 'q';
+  }
+
+  /** As many exercises as fit on a screen of 24 rows. */
+  private List<Exercise> around(Exercise exercise) {
+    int place = desk.all().stream().map(Exercise::id).toList().indexOf(exercise.id());
+    return desk.all().stream().skip(Math.max(0, place - 14)).limit(18).toList();
   }
 
   private void openPicture(Path picture) {
