@@ -1,9 +1,8 @@
 package dev.understudy.coach;
 
+import dev.understudy.cluster.internal.Traces;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
-import dev.understudy.cluster.trace.TraceEvent.Delivered;
-import dev.understudy.cluster.trace.TraceEvent.Dropped;
 import dev.understudy.cluster.trace.TraceEvent.Sent;
 import dev.understudy.display.DiagramOptions;
 import dev.understudy.display.SpaceTimeDiagram;
@@ -13,7 +12,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -23,7 +21,7 @@ import java.util.stream.IntStream;
 /**
  * The events that explain a failure. A promise is often checked long after it broke, so the end of
  * the trace will not do. In the order of their importance, they are: what the failure quotes, what
- * the suite did, and the rare events near the last quoted one.
+ * the suite did, the first of a routine, and the rare events near the last quoted one.
  */
 final class Evidence {
   private static final int MAX_EVENTS = 36;
@@ -43,9 +41,9 @@ final class Evidence {
   Evidence(Trace trace, String failure) {
     this.trace = trace;
     events = withoutNoise(trace.events());
-    Map<String, Long> counts =
-        events.stream().collect(Collectors.groupingBy(Evidence::kind, Collectors.counting()));
-    Predicate<TraceEvent> isRare = event -> counts.get(kind(event)) <= ROUTINE;
+    Map<String, List<TraceEvent>> kinds =
+        events.stream().collect(Collectors.groupingBy(Evidence::kind));
+    Predicate<TraceEvent> isRare = event -> kinds.get(kind(event)).size() <= ROUTINE;
     String headline = Bounded.text(failure, MAX_FOUND).split("\n|\\[seed", 2)[0];
     String found = headline.substring(headline.indexOf('—') + 1);
     int end = events.size();
@@ -59,6 +57,7 @@ final class Evidence {
     }
     choose(4, focus, event -> true);
     choose(4, end, isRare);
+    choose(4, focus, isRare.negate().and(event -> kinds.get(kind(event)).get(0).equals(event)));
     choose(10, focus, isRare.and(event -> found.contains(event.where())));
     choose(MAX_EVENTS, focus, isRare);
     choose(MAX_EVENTS, focus, event -> true);
@@ -80,17 +79,13 @@ final class Evidence {
 
   /** The same events for a picture, which also needs the lanes and both ends of everything. */
   String picture(String title, String failure) {
-    Set<Object> wholes =
-        chosen.stream().map(events::get).map(Evidence::whole).collect(Collectors.toSet());
-    List<TraceEvent> drawn = trace.events().stream()
-        .filter(event -> wholes.contains(whole(event))
-            || isArrival(event)
-            || event instanceof TraceEvent.RoleChanged)
-        .toList();
-    long firstNanos = chosen.isEmpty() ? 0 : events.get(chosen.first()).atNanos();
+    List<TraceEvent> told = chosen.stream().map(events::get).toList();
+    Trace drawn = Traces.select(
+        trace, told, it -> isArrival(it) || isFault(it) || it instanceof TraceEvent.RoleChanged);
+    long firstNanos = told.isEmpty() ? 0 : told.get(0).atNanos();
     DiagramOptions options = DiagramOptions.titled(title + ", selected events")
         .withWidth(LANE_PIXELS * Math.max(8, trace.lanes().size()));
-    return SpaceTimeDiagram.of(new Trace(trace.seed(), drawn, trace.hash()), options)
+    return SpaceTimeDiagram.of(drawn, options)
         .between(Duration.ofNanos(Math.max(0, firstNanos - USUAL_DELAY_NANOS)), options.to())
         .inFull()
         .explaining(failure)
@@ -113,7 +108,7 @@ final class Evidence {
     Map<Object, Long> endNanos = new HashMap<>();
     all.stream()
         .filter(event -> !(event instanceof Sent))
-        .forEach(event -> endNanos.putIfAbsent(whole(event), event.atNanos()));
+        .forEach(event -> endNanos.putIfAbsent(Traces.whole(event), event.atNanos()));
     Map<String, List<TraceEvent>> repeats = new HashMap<>();
     List<TraceEvent> kept = new ArrayList<>();
     for (TraceEvent event : all) {
@@ -121,7 +116,7 @@ final class Evidence {
         repeats.clear(); // the same message may have another effect now
       }
       boolean isOnTime = event instanceof Sent
-          && endNanos.getOrDefault(whole(event), Long.MAX_VALUE) - event.atNanos()
+          && endNanos.getOrDefault(Traces.whole(event), Long.MAX_VALUE) - event.atNanos()
               < USUAL_DELAY_NANOS;
       String words = event.where() + event.text().replaceFirst("#\\d+", "");
       boolean isAudit = words.contains("auditor") && !isStep(event);
@@ -165,22 +160,6 @@ final class Evidence {
         || event instanceof TraceEvent.RoleChanged
         || event instanceof TraceEvent.ClientCalled
         || event instanceof TraceEvent.ClientReturned;
-  }
-
-  /** Equal for the beginning and the end of a message, a call or a fault. */
-  private static Object whole(TraceEvent event) {
-    if (event instanceof Sent sent) {
-      return sent.id();
-    } else if (event instanceof Delivered delivered) {
-      return delivered.id();
-    } else if (event instanceof Dropped dropped) {
-      return dropped.id();
-    } else if (event instanceof TraceEvent.ClientCalled called) {
-      return List.of(called.client(), called.call());
-    } else if (event instanceof TraceEvent.ClientReturned returned) {
-      return List.of(returned.client(), returned.call());
-    }
-    return isFault(event) ? "all faults" : event;
   }
 
   /** The text, without the peer, number and fate of a message. */

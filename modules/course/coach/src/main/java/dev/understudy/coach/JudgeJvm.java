@@ -31,9 +31,8 @@ public final class JudgeJvm {
   private static final String WATCH = "watch";
   private static final Duration TICK = Duration.ofMillis(200);
   private static final int MAX_TICKS_ASLEEP = 10;
-  private static final String ASLEEP =
-      "your code sleeps or waits, but no time passes and no message"
-          + " arrives until it returns. Continue in a timer (setTimer) or a callback instead";
+  private static final String ASLEEP = "your code sleeps or waits, but no time passes and no"
+      + " message arrives until it returns. Continue in a timer (setTimer) or a callback instead";
 
   private JudgeJvm() {}
 
@@ -153,8 +152,7 @@ public final class JudgeJvm {
       usedNanos += computes ? nowNanos - beforeNanos : TICK.toNanos();
       beforeNanos = nowNanos;
       ticksAsleep += isAsleep(judged, order.className()) ? 1 : 0;
-      if (ticksAsleep > MAX_TICKS_ASLEEP
-          && order.stopsAtFirst()) { // for marks it gets all its time
+      if (ticksAsleep > MAX_TICKS_ASLEEP && order.stopsAtFirst()) { // grading gives it all its time
         return ASLEEP;
       }
     }

@@ -64,7 +64,7 @@ public final class Report {
       String story = text.substring(0, text.length() - promise.length());
       return (story.isEmpty() ? "" : story.strip() + "\n\n") + ending;
     }
-    String headline = Bounded.text(promise.lines().findFirst().orElse(""), MAX_HEADLINE);
+    String headline = Bounded.text(promise.split("\\R", 2)[0].replace('\t', ' '), MAX_HEADLINE);
     return text + "\n\n" + head + indented(failure(exercise, test, headline + "\n(details above)"));
   }
 

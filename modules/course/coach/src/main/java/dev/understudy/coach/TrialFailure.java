@@ -1,5 +1,6 @@
 package dev.understudy.coach;
 
+import dev.understudy.cluster.internal.Traces;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.display.DiagramOptions;
@@ -37,10 +38,8 @@ public final class TrialFailure extends AssertionError {
 
   /** The same failure without the events that have nothing to do with the class under test. */
   public TrialFailure without(Predicate<TraceEvent> isUnrelated) {
-    List<TraceEvent> events =
-        trace.events().stream().filter(isUnrelated.negate()).toList();
-    return new TrialFailure(
-        getMessage(), seed, new Trace(trace.seed(), events, trace.hash()), drawn, getCause());
+    Trace related = Traces.select(trace, List.of(), isUnrelated.negate());
+    return new TrialFailure(getMessage(), seed, related, drawn, getCause());
   }
 
   /** The seed that reproduces it. */

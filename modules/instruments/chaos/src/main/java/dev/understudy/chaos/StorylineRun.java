@@ -20,6 +20,8 @@ public final class StorylineRun<M> {
   /** Fewer moves shift all later random numbers, so a shorter run gets other seeds too. */
   private static final int SEEDS_PER_TRY = 3;
 
+  private static final int MAX_UNSHRUNK_STEPS = 24;
+
   /**
    * A run that broke a promise.
    *
@@ -73,6 +75,11 @@ public final class StorylineRun<M> {
         return Optional.empty();
       } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
         Violation violation = Violation.of(thrown, cluster.now());
+        int omitted = story.size() - MAX_UNSHRUNK_STEPS;
+        if (storyline.maxShrinkRuns() == 0 && omitted > 1) {
+          story.subList(0, omitted).clear();
+          story.add(0, "(" + omitted + " earlier steps)");
+        }
         Trace shown = storyline.shown(cluster.trace(), violation);
         return Optional.of(
             new Broken(violation, List.copyOf(story), shown, cluster.view(), thrown));

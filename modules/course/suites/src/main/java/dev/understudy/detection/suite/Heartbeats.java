@@ -5,6 +5,7 @@ import static dev.understudy.cluster.InvariantBroken.unless;
 import dev.understudy.detection.FailureDetector;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.stream.LongStream;
 
 /** Gives a detector heartbeats at exact times, without a network. All numbers are milliseconds. */
 final class Heartbeats {
@@ -49,9 +50,18 @@ final class Heartbeats {
       unless(
           isSuspected == (silence > limit),
           rule,
-          () -> "%s: phi is 8 after a silence of %d ms, but after %d ms the process is %s"
-              .formatted(story, limit, silence, isSuspected ? "suspected" : "not suspected"));
+          () -> "%s: phi is 8 after a silence of %d ms, but after %d ms the process is %s; %s"
+              .formatted(
+                  story, limit, silence, isSuspected ? "suspected" : "not suspected", onset()));
     }
+  }
+
+  private String onset() {
+    return LongStream.rangeClosed(0, 100_000)
+        .filter(silence -> detector.isSuspected(last.plusMillis(silence)))
+        .mapToObj(silence -> "your detector first suspects it after " + silence + " ms")
+        .findFirst()
+        .orElse("your detector does not suspect it within 100 s");
   }
 
   private void beat(long interval) {

@@ -286,7 +286,8 @@ public abstract class FailbackSuite {
         unless(
             run.heldMillis() <= HOLD.toMillis(),
             SHORT,
-            "its holds last " + run.heldMillis() + " ms");
+            () -> "its holds last " + run.heldMillis() + " ms, over 1000; the first is "
+                + run.holds().get(0).message());
         unless(done.failed(), GIVES_UP, "the hold is over, and the tool has not failed");
         expectSilence(run);
         order(run.cluster, run.tool);

@@ -130,7 +130,9 @@ public abstract class StonithAndWitnessSuite {
       sent.clear();
       cluster.runFor(Duration.ofSeconds(1));
       InvariantBroken.unless(
-          sent.stream().anyMatch(one -> one.to().equals(to)), REPEATS, to + " gets nothing more");
+          sent.stream().anyMatch(one -> one.to().equals(to)),
+          REPEATS,
+          to + " has not answered, and is sent nothing for 1 s; the voters are " + voters);
       expectRightOrders();
     }
   }

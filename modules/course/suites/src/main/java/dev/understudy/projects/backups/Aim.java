@@ -160,10 +160,6 @@ final class Aim {
         () -> run.strikeSoon(false, ""));
   }
 
-  static Predicate<Record> getOf(String name) {
-    return new GetObject(name)::equals;
-  }
-
   static Predicate<Record> changeOf(String name) {
     return request -> request.equals(new DeleteObject(name))
         || (request instanceof PutObject put && put.name().equals(name));

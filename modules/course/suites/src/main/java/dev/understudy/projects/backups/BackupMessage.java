@@ -20,7 +20,7 @@ public sealed interface BackupMessage {
     @Override
     public String toString() {
       String name = Workload.brief(key);
-      return value == null ? "delete " + name : name + "=" + Workload.brief(value);
+      return value == null ? "delete " + name : name + "='" + Workload.brief(value) + "'";
     }
   }
 

@@ -2,18 +2,20 @@ package dev.understudy.projects.backups;
 
 import dev.understudy.chaos.StorylineRun;
 import dev.understudy.chaos.Violation;
+import dev.understudy.cluster.internal.Traces;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
+import dev.understudy.cluster.trace.TraceEvent.Saved;
 import dev.understudy.cluster.trace.TraceEvent.Sent;
 import dev.understudy.projects.backups.BackupMessage.PutObject;
 import dev.understudy.projects.backups.BackupMessage.Write;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -65,20 +67,11 @@ final class Evidence {
 
   /** The steps, and what a diagram needs to draw them. */
   Trace drawn() {
-    List<Long> messages =
-        chosen.stream().map(step -> step instanceof Sent sent ? sent.id() : -1L).toList();
     long from = chosen.isEmpty() ? 0 : chosen.get(0).atNanos();
-    List<TraceEvent> events = trace.events().stream()
-        .filter(event -> event.atNanos() >= from
-            || (event instanceof TraceEvent.Started start && start.incarnation() == 1))
-        .filter(event -> chosen.contains(event)
-            || isCrash(event)
-            || event instanceof TraceEvent.Started
-            || event instanceof TraceEvent.FaultEnded
-            || (event instanceof TraceEvent.Dropped lost && messages.contains(lost.id()))
-            || (event instanceof TraceEvent.Delivered it && messages.contains(it.id())))
-        .toList();
-    return new Trace(trace.seed(), events, trace.hash());
+    Predicate<TraceEvent> showsUptime = event -> event instanceof TraceEvent.Started start
+        ? (start.atNanos() >= from || start.incarnation() == 1)
+        : (event.atNanos() >= from && (isCrash(event) || event instanceof TraceEvent.FaultEnded));
+    return Traces.select(trace, chosen, showsUptime);
   }
 
   private boolean isNamedWrite(TraceEvent step) {
@@ -110,9 +103,7 @@ final class Evidence {
   private static boolean isStep(TraceEvent event) {
     return event instanceof Sent sent
         ? !(sent.message() instanceof BackupMessage.Read)
-        : (event instanceof TraceEvent.Saved
-            || event instanceof TraceEvent.Noted
-            || isCrash(event));
+        : (event instanceof Saved || event instanceof TraceEvent.Noted || isCrash(event));
   }
 
   private static boolean isCrash(TraceEvent event) {
@@ -122,11 +113,9 @@ final class Evidence {
 
   private static String line(TraceEvent step) {
     String text = isCrash(step) ? "crashes" : step.text().replaceFirst(" #\\d+ ", "");
-    return String.format(
-        Locale.ROOT,
-        "\n  %s  %s %s",
-        StorylineRun.time(Duration.ofNanos(step.atNanos())),
-        step.where(),
-        text.replaceAll("(\\w{7})\\w{30,}", "$1...").replaceFirst("(?s)(.{100}).+", "$1..."));
+    String brief = text.replaceAll("(\\w{7})\\w{30,}", "$1...")
+        .replaceFirst("(?s)^(.{110}).{6,}(.{60})$", "$1 ... $2");
+    String time = StorylineRun.time(Duration.ofNanos(step.atNanos()));
+    return "\n  " + time + "  " + step.where() + " " + brief;
   }
 }

@@ -143,6 +143,8 @@ final class History {
     if (keys.isEmpty()) {
       return closest;
     }
+    Version newest = Collections.max(all, Comparator.comparing(Version::sent));
+    Version named = newest.state().equals(closest.state()) ? newest : closest; // by a rewind
     String examples = keys.stream()
         .limit(4)
         .map(key -> "\n  '" + Workload.brief(key) + "' " + describe(answer, key, all)
@@ -150,7 +152,7 @@ final class History {
         .collect(Collectors.joining());
     throw new InvariantBroken(
         Contract.REAL_STATES,
-        question + " shows a state that never existed. The closest is " + closest
+        question + " shows a state that never existed. The closest is " + named
             + ", from which it differs in " + keys.size() + (keys.size() == 1 ? " key:" : " keys:")
             + examples);
   }

@@ -7,6 +7,7 @@ import dev.understudy.cluster.Node;
 import dev.understudy.cluster.fault.Fault.Point;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.projects.backups.BackupMessage.Change;
+import dev.understudy.projects.backups.BackupMessage.GetObject;
 import dev.understudy.projects.backups.BackupMessage.PutObject;
 import dev.understudy.projects.backups.History.Version;
 import dev.understudy.projects.backups.Level.Move;
@@ -91,9 +92,9 @@ final class Stage {
       case WRITE_IN_A_CHECK -> this::writeInACheck;
       case ROT -> () -> rot(name -> aim.blow(Aim.changeOf(name), true));
       case ROT_AND_HOURLY_CRASHES -> () -> rot(name -> hourlyCrashes());
-      case ROT_AND_LOST_GETS -> () -> rot(name -> aim.lose(Aim.getOf(name), () -> {}));
+      case ROT_AND_LOST_GETS -> () -> rot(name -> aim.lose(new GetObject(name)::equals, () -> {}));
       case ROT_AND_LOST_PUTS -> () -> rot(name -> aim.lose(Aim.changeOf(name), () -> {}));
-      case ROT_AND_CRASHES_AT_GETS -> () -> rot(name -> aim.crashesAt(Aim.getOf(name)));
+      case ROT_AND_CRASHES_AT_GETS -> () -> rot(name -> aim.crashesAt(new GetObject(name)::equals));
       case ROT_AND_CRASHES_AT_PUTS -> () -> rot(name -> aim.crashesAt(Aim.changeOf(name)));
       case ROT_OF_THE_NEWEST -> this::rotOfTheNewest;
       case ROT_AND_EARLY_LOSS -> this::rotAndEarlyLoss;
@@ -404,7 +405,7 @@ final class Stage {
     traffic(run.crashedAt().plus(Contract.HOUR).minus(run.now()));
     Item victim = aim.victim(random);
     if (victim != null && awaitsCheck) {
-      await(Aim.getOf(victim.name()));
+      await(new GetObject(victim.name())::equals);
       victim = run.vault.items().contains(victim) ? victim : aim.victim(random);
     }
     suspect = victim == null ? suspect : victim.since();

@@ -8,7 +8,6 @@ import io.vertx.core.json.Json;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
@@ -29,12 +28,8 @@ record Call(int number, String region, BasketMessage request, Duration at, Baske
     return calls.stream()
         .distinct()
         .sorted(Comparator.comparing(Call::number))
-        .map(call -> String.format(
-            Locale.ROOT,
-            "\n%14s  %-24s %s",
-            StorylineRun.time(call.at),
-            name(call.region, call.request),
-            call.on(item)))
+        .map(call -> "\n%14s  %-24s %s"
+            .formatted(StorylineRun.time(call.at), name(call.region, call.request), call.on(item)))
         .collect(Collectors.joining());
   }
 

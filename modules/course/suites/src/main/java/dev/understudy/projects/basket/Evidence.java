@@ -1,5 +1,6 @@
 package dev.understudy.projects.basket;
 
+import dev.understudy.cluster.internal.Traces;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.cluster.trace.TraceEvent.Delivered;
@@ -24,9 +25,9 @@ final class Evidence {
    */
   static Trace of(Trace trace, String failure) {
     String item = null;
-    Set<Object> shown = new LinkedHashSet<>();
-    List<Object> faults = new ArrayList<>();
-    Map<String, Object> last = new LinkedHashMap<>(); // by region, and by why it is shown
+    Set<TraceEvent> shown = new LinkedHashSet<>();
+    List<TraceEvent> faults = new ArrayList<>();
+    Map<String, TraceEvent> last = new LinkedHashMap<>(); // by region, and by why it is shown
     Set<String> justStarted = new LinkedHashSet<>();
     for (TraceEvent event : trace.events()) {
       String where = event.where();
@@ -34,22 +35,22 @@ final class Evidence {
         justStarted.add(where);
         faults.add(event);
       } else if (event instanceof TraceEvent.FaultBegan || event instanceof TraceEvent.FaultEnded) {
-        faults.add(whole(event));
+        faults.add(event);
       } else if (event instanceof Delivered got && got.message() instanceof BasketMessage message) {
         if (failure.contains(
             Call.name(Shop.REGIONS.contains(where) ? where : got.from(), message))) {
-          shown.add(got.id());
+          shown.add(got);
           item = message instanceof BasketMessage.Add add ? add.item() : item;
         }
       } else if (Shop.REGIONS.contains(where) && !(event instanceof TraceEvent.Sent)) {
         if (event instanceof TraceEvent.Saved) {
           justStarted.remove(where);
         } else if (item != null && event instanceof Delivered && justStarted.contains(where)) {
-          last.put(where, whole(event));
+          last.put(where, event);
         }
         boolean hasItem = item != null && event.text().contains(item);
-        if (hasItem && last.put(where + event.getClass(), whole(event)) == null) {
-          shown.add(whole(event));
+        if (hasItem && last.put(where + event.getClass(), event) == null) {
+          shown.add(event);
         }
       }
     }
@@ -57,25 +58,8 @@ final class Evidence {
     shown.addAll(faults.subList(Math.max(0, faults.size() - MAX_FAULT_EVENTS), faults.size()));
     if (item == null) {
       int skipped = Math.max(0, trace.events().size() - LAST_EVENTS);
-      trace.events().stream().skip(skipped).map(Evidence::whole).forEach(shown::add);
+      trace.events().stream().skip(skipped).forEach(shown::add);
     }
-    List<TraceEvent> events = trace.events().stream()
-        .filter(event -> event instanceof TraceEvent.Joined || shown.contains(whole(event)))
-        .toList();
-    return new Trace(trace.seed(), events, trace.hash());
-  }
-
-  /** Equal for the beginning and the end of a message or a fault. */
-  private static Object whole(TraceEvent event) {
-    if (event instanceof TraceEvent.Sent sent) {
-      return sent.id();
-    } else if (event instanceof TraceEvent.Dropped dropped) {
-      return dropped.id();
-    } else if (event instanceof TraceEvent.FaultBegan began) {
-      return "fault " + began.fault();
-    } else if (event instanceof TraceEvent.FaultEnded ended) {
-      return "fault " + ended.fault();
-    }
-    return event instanceof Delivered delivered ? (Object) delivered.id() : event;
+    return Traces.select(trace, shown, TraceEvent.Joined.class::isInstance);
   }
 }

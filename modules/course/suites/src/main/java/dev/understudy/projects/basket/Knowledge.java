@@ -186,7 +186,10 @@ final class Knowledge {
     if (possible.isEmpty()) {
       Addition last = heard.get(heard.size() - 1);
       Proof proof = proof(region, last, true);
-      List<Call> calls = new ArrayList<>(List.of(last.call(), proof.shown()));
+      List<Call> calls = new ArrayList<>(List.of(proof.shown()));
+      heard.stream()
+          .skip(Math.max(0, heard.size() - regions.size()))
+          .forEach(add -> calls.add(add.call()));
       if (!last.threats().contains(proof.shown())) {
         calls.add(last.threats().get(0));
       }

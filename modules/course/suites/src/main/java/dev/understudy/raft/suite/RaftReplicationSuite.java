@@ -157,7 +157,7 @@ public abstract class RaftReplicationSuite {
       stage.expect(
           got.containsAll(log(1, 1, 1)),
           AGAIN,
-          "heard that cyrene has two entries, and skipped the third");
+          "did not send entry 3 after cyrene's success up to index 2, as if cyrene lacked nothing");
     });
   }
 

@@ -54,7 +54,7 @@ final class Promises {
         under <= most,
         BOUNDED,
         "byzantium has flushed " + flushed + " entries and was sent " + under
-            + " more, which is over " + most);
+            + " more, which is over " + most + " (MOST_UNDER_WAY and one full message)");
   }
 
   /** One entry for each of these requests, in their order; what a leader adds for itself is its own. */

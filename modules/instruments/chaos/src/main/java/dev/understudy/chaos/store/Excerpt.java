@@ -2,6 +2,7 @@ package dev.understudy.chaos.store;
 
 import dev.understudy.cluster.ClientMessage.Done;
 import dev.understudy.cluster.ClientMessage.Request;
+import dev.understudy.cluster.internal.Traces;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import java.util.List;
@@ -13,10 +14,7 @@ record Excerpt(List<String> nodes, String failure) {
     return trace.events().stream()
         .filter(event -> event instanceof TraceEvent.ClientCalled && has(event, true))
         .findFirst()
-        .map(first -> trace.events().stream()
-            .filter(event -> has(event, event.atNanos() >= first.atNanos()))
-            .toList())
-        .map(events -> new Trace(trace.seed(), events, trace.hash()))
+        .map(call -> Traces.select(trace, List.of(), it -> has(it, it.atNanos() >= call.atNanos())))
         .orElse(trace);
   }
 

@@ -30,15 +30,14 @@ final class KeyHistory {
   private static final int MAX_SHOWN_ANSWERS = 8;
   private static final int MAX_SHOWN_LENGTH = 48;
 
-  private record Id(String client, long sequence) {}
-
   private record Answer(Operation<Command, String> operation, String result, String node) {}
 
   private final String key;
   private final boolean isRegister; // then a write has no result
-  private final Map<Id, Operation<Command, String>> writes = new LinkedHashMap<>(); // no outcomes
+  private final Map<String, Operation<Command, String>> writes =
+      new LinkedHashMap<>(); // no outcomes
   private final List<Answer> answers = new ArrayList<>();
-  private final Map<Id, Duration> repeatedAt = new LinkedHashMap<>(); // the last time
+  private final Map<String, Duration> repeatedAt = new LinkedHashMap<>(); // the last time
   private String expected; // the value after the operation that was answered last
   private boolean isInAnswerOrder = true; // then that order is a linearization
 
@@ -48,13 +47,12 @@ final class KeyHistory {
   }
 
   void addWrite(Request request, Duration called) {
-    writes.put(
-        new Id(request.client(), request.sequence()),
-        operation(request, Outcome.unknown("no answer"), called, null));
+    var open = operation(request, Outcome.unknown("no answer"), called, null);
+    writes.put(id(open), open);
   }
 
   void addRepetition(Request request, Duration sent) {
-    repeatedAt.put(new Id(request.client(), request.sequence()), sent);
+    repeatedAt.put(label(request.client(), request.sequence()), sent);
   }
 
   /** Every command returns the value that it found. Only an unexpected one is worth a search. */
@@ -68,7 +66,7 @@ final class KeyHistory {
   }
 
   void checkSame(Request write, String result, String node) {
-    Id id = new Id(write.client(), write.sequence());
+    String id = label(write.client(), write.sequence());
     for (Answer first : answers) {
       InvariantBroken.unless(
           !id(first.operation()).equals(id) || Objects.equals(first.result(), result),
@@ -86,7 +84,7 @@ final class KeyHistory {
 
   /** True if these answers are wrong even if each other write may or may not have happened. */
   private boolean contradict(List<Answer> some, long maxSteps) {
-    Map<Id, Operation<Command, String>> operations = new LinkedHashMap<>(writes);
+    Map<String, Operation<Command, String>> operations = new LinkedHashMap<>(writes);
     some.forEach(answer -> operations.put(id(answer.operation()), answer.operation()));
     History<Command, String> history = History.of(List.copyOf(operations.values()));
     Model<?, Command, String> model = isRegister ? new RegisterModel() : new KeyValueModel();
@@ -128,7 +126,7 @@ final class KeyHistory {
 
   /** The writes without an answer whose values these answers show. */
   private String unanswered(List<Answer> shown) {
-    Map<Id, Operation<Command, String>> open = new LinkedHashMap<>(writes);
+    Map<String, Operation<Command, String>> open = new LinkedHashMap<>(writes);
     answers.forEach(answer -> open.remove(id(answer.operation())));
     return open.values().stream()
         .filter(write -> shown.stream().anyMatch(answer -> shows(answer, write.command())))
@@ -172,13 +170,13 @@ final class KeyHistory {
 
   private String request(Operation<Command, String> operation) {
     Duration again = repeatedAt.get(id(operation));
-    return label(operation.client(), operation.number())
+    return id(operation)
         + words(operation.command())
         + (again == null ? "" : " (sent again at " + StorylineRun.time(again) + ")");
   }
 
-  private static Id id(Operation<Command, String> operation) {
-    return new Id(operation.client(), operation.number());
+  private static String id(Operation<Command, String> operation) {
+    return label(operation.client(), operation.number());
   }
 
   /** How a failure names a request. */
@@ -199,7 +197,8 @@ final class KeyHistory {
   }
 
   private static String name(String key) {
-    return key.matches("k\\d+") ? key : "the key " + shown(key);
+    String article = key.isBlank() ? "the blank key " : "the key ";
+    return key.matches("k\\d+") ? key : article + shown(key);
   }
 
   private static String shown(String value) {

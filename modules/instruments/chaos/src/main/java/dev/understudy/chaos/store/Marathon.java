@@ -104,6 +104,7 @@ record Marathon(Supplier<? extends Node> store, List<String> names) implements S
         nemesis.isolateOnly(victim.get(0));
       }
       writeUntil(goal);
+      say.accept(victim.get(0) + " has missed hundreds of writes, and must catch up");
       nemesis.healAll();
       nemesis.inflict(harm, victim.get(0));
       cluster.runFor(CATCH_UP);
@@ -137,7 +138,6 @@ record Marathon(Supplier<? extends Node> store, List<String> names) implements S
       while (workload.ledger.acks() < acks) {
         workload.expectService();
       }
-      say.accept(workload.ledger.acks() + " writes are acknowledged by now");
     }
 
     private void interruptSnapshot(List<String> nodes) {

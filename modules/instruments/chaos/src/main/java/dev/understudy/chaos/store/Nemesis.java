@@ -39,7 +39,8 @@ final class Nemesis {
     if (faults.stream().anyMatch(Fault.Drift.class::isInstance) && isDrifting()) {
       return new Injury(words, List.of(), List.of()); // the rates of two drifts would multiply
     }
-    say.accept(words);
+    boolean hitsServer = workload.ledger.acks() > 0 && words.contains(workload.serving());
+    say.accept(words + (hitsServer ? " (" + workload.serving() + " was serving)" : ""));
     return begin(words, faults);
   }
 
@@ -115,16 +116,14 @@ final class Nemesis {
 
   void heal(Injury injury) {
     if (injuries.contains(injury)) {
-      say.accept("over: " + injury.words());
+      boolean movesDate = injury.faults().stream().anyMatch(Fault.Skew.class::isInstance);
+      say.accept((movesDate ? "undone by the opposite jump: " : "over: ") + injury.words());
       end(injury);
     }
   }
 
   void healAll() {
-    if (!injuries.isEmpty()) {
-      say.accept("all faults end, and crashed nodes restart");
-      List.copyOf(injuries).forEach(this::end);
-    }
+    List.copyOf(injuries).forEach(this::heal);
   }
 
   private Injury begin(String words, List<Fault> faults) {
