@@ -18,7 +18,6 @@ record Comparison(Measure measure, String what, String ours, String other, doubl
 
   private static final Measure P50 = new Measure("p50", 1, WriteCost::p50Micros);
   private static final Measure RATE = new Measure("writes/s", 256, WriteCost::writesPerSecond);
-  private static final Measure P99 = new Measure("p99", 256, WriteCost::p99Micros);
   private static final Measure CPU = new Measure("CPU", 256, WriteCost::cpuMicros);
   private static final String QUORUM = "replica QUORUM";
   private static final String PARALLEL = "parallel QUORUM";
@@ -38,17 +37,13 @@ record Comparison(Measure measure, String what, String ours, String other, doubl
       new Comparison(RATE, "sync / floor to all", "replica SYNC", "floor SYNC", 0.5),
       new Comparison(RATE, "quorum / MicroRaft", QUORUM, "microRaft QUORUM", 1.0),
       new Comparison(RATE, "raft / MicroRaft", RAFT, "microRaft QUORUM", 1.5),
-      new Comparison(P99, "quorum / floor", QUORUM, FLOOR, 1.3),
-      new Comparison(P99, "quorum with parallel sync / floor", PARALLEL, FLOOR, 1.3),
-      new Comparison(P99, "raft / floor", RAFT, FLOOR, 1.3),
       new Comparison(CPU, "quorum / floor", QUORUM, FLOOR, 1.25),
       new Comparison(CPU, "sync / floor to all", "replica SYNC", "floor SYNC", 1.25));
 
-  /** The ratio, if both were measured. The 99th percentile has an aim only with disks. */
+  /** The ratio, if both were measured. */
   Optional<Ratio> of(List<WriteCost> rows, Kind kind) {
     String words = measure.words() + " at " + measure.concurrency() + ", " + what + kind.suffix();
     return find(rows, ours)
-        .filter(figure -> kind.onDisk() || !measure.equals(P99))
         .flatMap(figure -> find(rows, other).map(figure::over))
         .map(ratio -> measure.equals(RATE)
             ? Ratio.atLeast(words, kind.members(), ratio, aim)

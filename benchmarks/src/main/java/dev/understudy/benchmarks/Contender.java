@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,6 +30,16 @@ final class Contender implements AutoCloseable {
 
   /** One round. The processor time is that of the members, including their work after the round. */
   record Round(double writesPerSecond, Histogram micros, double processorMicrosPerWrite) {
+    /** Two rounds of the same length as one. */
+    Round and(Round other) {
+      Histogram both = micros.copy();
+      both.add(other.micros);
+      return new Round(
+          (writesPerSecond + other.writesPerSecond) / 2,
+          both,
+          (processorMicrosPerWrite + other.processorMicrosPerWrite) / 2);
+    }
+
     static Figure figure(List<Round> rounds, Function<Round, Double> value) {
       return Figure.of(rounds.stream().map(value).toList());
     }
@@ -41,10 +52,11 @@ final class Contender implements AutoCloseable {
   private final Runnable end;
   private final PostgresCluster postgres; // null for other systems
   private final List<Long> pids;
-  private final List<Putter> clients;
+  private final BiConsumer<Loop, Integer> clients; // runs a loop with this many writers
   private final List<ProcessHandle> processes; // PostgreSQL has one for each connection
 
-  private Contender(Runnable end, PostgresCluster postgres, List<Long> pids, List<Putter> clients) {
+  private Contender(
+      Runnable end, PostgresCluster postgres, List<Long> pids, BiConsumer<Loop, Integer> clients) {
     this.end = end;
     this.postgres = postgres;
     this.pids = pids;
@@ -58,7 +70,17 @@ final class Contender implements AutoCloseable {
   /** Ours or etcd. A client sends its next write from the thread that got the answer. */
   static Contender of(MeasuredCluster cluster) {
     List<Putter> clients = Stream.generate(cluster::client).limit(CLIENTS).toList();
-    return new Contender(cluster::close, null, cluster.pids(), clients);
+    return new Contender(
+        cluster::close, null, cluster.pids(), (loop, writers) -> loop.run(clients, writers));
+  }
+
+  static Contender of(FloorCluster floor) {
+    return new Contender(
+        floor::close,
+        null,
+        floor.pids(),
+        (loop, writers) ->
+            floor.write(writers, loop.values().get(0), loop.endNanos(), loop.micros()));
   }
 
   /** PostgreSQL that waits for this many standbys. A client has a connection and a thread. */
@@ -81,7 +103,7 @@ final class Contender implements AutoCloseable {
       cluster.close();
       scratch.remove();
     };
-    return new Contender(end, cluster, pids, clients);
+    return new Contender(end, cluster, pids, (loop, writers) -> loop.run(clients, writers));
   }
 
   private static CompletableFuture<?> execute(PreparedStatement upsert, String key, String value) {
@@ -105,22 +127,20 @@ final class Contender implements AutoCloseable {
     return pids;
   }
 
-  /** Each writer writes one value after the other for this long. */
-  Round write(int writers, List<String> values, Duration time) throws InterruptedException {
-    return write(writers, values, time, Integer.MAX_VALUE);
+  /** One round of this system and one of the other, in the order ABBA, which cancels a drift. */
+  List<Round> takeTurns(Contender other, int writers, List<String> values, Duration turn)
+      throws InterruptedException {
+    Round first = write(writers, values, turn);
+    Round theirs = other.write(writers, values, turn).and(other.write(writers, values, turn));
+    return List.of(first.and(write(writers, values, turn)), theirs);
   }
 
-  /** The same with a limit for each writer. Returns when the members are idle again. */
-  Round write(int writers, List<String> values, Duration time, int maxWrites)
-      throws InterruptedException {
+  /** Each writer writes one value after the other. Returns when the members are idle again. */
+  Round write(int writers, List<String> values, Duration time) throws InterruptedException {
     long used = processorNanos();
     Histogram micros = new ConcurrentHistogram(3);
     long began = System.nanoTime();
-    Loop loop = new Loop(values, began + time.toNanos(), maxWrites, micros);
-    IntStream.range(0, writers)
-        .mapToObj(number -> loop.start(clients.get(number), number))
-        .toList()
-        .forEach(CompletableFuture::join);
+    clients.accept(new Loop(values, began + time.toNanos(), micros), writers);
     double rate = micros.getTotalCount() * 1e9 / (System.nanoTime() - began);
     settle();
     return new Round(rate, micros, (processorNanos() - used) / 1e3 / micros.getTotalCount());
@@ -158,15 +178,22 @@ final class Contender implements AutoCloseable {
   }
 
   /** The closed loop of a round, for clients that block and for those that do not. */
-  private record Loop(List<String> values, long endNanos, int maxWrites, Histogram micros) {
-    CompletableFuture<Void> start(Putter client, int number) {
+  private record Loop(List<String> values, long endNanos, Histogram micros) {
+    void run(List<Putter> clients, int writers) {
+      IntStream.range(0, writers)
+          .mapToObj(number -> start(clients.get(number), number))
+          .toList()
+          .forEach(CompletableFuture::join);
+    }
+
+    private CompletableFuture<Void> start(Putter client, int number) {
       CompletableFuture<Void> end = new CompletableFuture<>();
       new Thread(() -> writeFrom(0, client, number, end), "writer " + number).start();
       return end;
     }
 
     private void writeFrom(int first, Putter client, int number, CompletableFuture<Void> end) {
-      for (int i = first; i == 0 || (i < maxWrites && System.nanoTime() < endNanos); i++) {
+      for (int i = first; i == 0 || System.nanoTime() < endNanos; i++) {
         String key = "key" + (number * KEYS + i % KEYS);
         String value = values.get((number * KEYS + i) % values.size());
         long began = System.nanoTime();

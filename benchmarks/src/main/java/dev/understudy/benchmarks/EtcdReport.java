@@ -33,14 +33,14 @@ record EtcdReport(
     }
   }
 
-  /** How long a client waits when the leader is killed. */
+  /** How long a client waits when the leader is killed. An interval of p95 would need 59 kills. */
   record Failover(Side side, Percentiles millis, Figure p50, Figure p95) {
-    static Failover of(Side side, List<Double> millis) {
+    static Failover of(Side side, List<Double> millis, int starts) {
       return new Failover(
           side,
           Percentiles.of(millis),
-          Figure.percentile(50, millis),
-          Figure.percentile(95, millis));
+          Figure.median(millis, starts),
+          Figure.of(List.of(Percentiles.at(95, millis))));
     }
   }
 
@@ -59,7 +59,6 @@ record EtcdReport(
     Failover theirs = failovers.get(1);
     String what = " of the wait after a kill, raft / etcd";
     ratios.add(Ratio.atMost("p50" + what, MEMBERS, ours.p50().over(theirs.p50()), 0.8));
-    ratios.add(Ratio.atMost("p95" + what, MEMBERS, ours.p95().over(theirs.p95()), 1));
     return new EtcdReport(
         "understudy-bench-etcd-1",
         effort.isQuick(),

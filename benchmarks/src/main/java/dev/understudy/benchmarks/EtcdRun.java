@@ -8,18 +8,19 @@ import dev.understudy.drills.EtcdComparison.Side;
 import dev.understudy.drills.MeasuredCluster;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Measures real processes of our Raft and of etcd in alternating rounds. */
+/** Measures real processes of our Raft and of etcd in turns. Each value is from a new start. */
 final class EtcdRun {
   static final int CLIENTS = Contender.CLIENTS;
   static final Duration SHORT_TIMEOUT = Duration.ofMillis(200);
-  private static final Duration ROUND = Duration.ofSeconds(4);
-  private static final int WARM_UP = 6; // rounds of each length, until our JVMs have compiled
+  private static final Duration ROUND = Duration.ofSeconds(2);
+  private static final int WARM_UP = 10; // rounds of each length, until our JVMs have compiled
+  private static final int KILLS = 6; // in each start
   private static final List<Integer> LENGTHS = List.of(Kind.SHORT, 1024);
 
   private final Effort effort;
@@ -36,28 +37,27 @@ final class EtcdRun {
   }
 
   private List<Throughput> throughput() throws InterruptedException {
-    try (Contender ours = Contender.of(MeasuredCluster.ours("raft", Contender.TIMEOUT));
-        Contender etcd = Contender.of(MeasuredCluster.etcd(Contender.TIMEOUT))) {
-      progress.accept("etcd: warming up");
-      for (int bytes : LENGTHS) {
-        List<String> values = Contender.values(bytes);
-        ours.write(CLIENTS, values, ROUND.multipliedBy(effort.isQuick() ? 2 : WARM_UP));
-        etcd.write(CLIENTS, values, ROUND);
-      }
-      List<Throughput> rows = new ArrayList<>();
-      for (int bytes : LENGTHS) {
-        progress.accept("etcd: " + CLIENTS + " clients write values of " + Kind.words(bytes));
-        List<String> values = Contender.values(bytes);
-        List<Round> ourRounds = new ArrayList<>();
-        List<Round> theirRounds = new ArrayList<>();
-        for (int round = 0; round < (effort.isQuick() ? 3 : 7); round++) {
-          ourRounds.add(ours.write(CLIENTS, values, ROUND));
-          theirRounds.add(etcd.write(CLIENTS, values, ROUND));
+    Map<Integer, List<List<Round>>> starts = new TreeMap<>(); // by length
+    for (int start = 1; start <= effort.forks(); start++) {
+      progress.accept("etcd: start " + start + " of " + effort.forks());
+      try (Contender ours = Contender.of(MeasuredCluster.ours("raft", Contender.TIMEOUT));
+          Contender etcd = Contender.of(MeasuredCluster.etcd(Contender.TIMEOUT))) {
+        for (int bytes : LENGTHS) {
+          List<String> values = Contender.values(bytes);
+          ours.write(CLIENTS, values, ROUND.multipliedBy(effort.isQuick() ? 4 : WARM_UP));
+          etcd.write(CLIENTS, values, ROUND);
+          starts
+              .computeIfAbsent(bytes, first -> new ArrayList<>())
+              .add(ours.takeTurns(etcd, CLIENTS, values, ROUND));
         }
-        rows.addAll(List.of(row(Side.OURS, bytes, ourRounds), row(Side.ETCD, bytes, theirRounds)));
       }
-      return rows;
     }
+    List<Throughput> rows = new ArrayList<>();
+    starts.forEach((bytes, pairs) -> {
+      rows.add(row(Side.OURS, bytes, pairs.stream().map(pair -> pair.get(0)).toList()));
+      rows.add(row(Side.ETCD, bytes, pairs.stream().map(pair -> pair.get(1)).toList()));
+    });
+    return rows;
   }
 
   private static Throughput row(Side side, int bytes, List<Round> rounds) {
@@ -70,20 +70,20 @@ final class EtcdRun {
   }
 
   List<Failover> failovers() {
-    int kills = effort.isQuick() ? 5 : 30;
-    Map<Side, List<Double>> millis = new EnumMap<>(Side.class);
-    try (EtcdComparison both = new EtcdComparison(SHORT_TIMEOUT)) {
-      for (int kill = 1; kill <= kills; kill++) {
-        progress.accept("etcd: kill " + kill + " of " + kills);
-        for (Side side : Side.values()) {
-          millis
-              .computeIfAbsent(side, first -> new ArrayList<>())
-              .add(both.killLeader(side).toNanos() / 1e6);
+    Map<Side, List<Double>> millis =
+        Map.of(Side.OURS, new ArrayList<>(), Side.ETCD, new ArrayList<>());
+    for (int start = 1; start <= effort.forks(); start++) {
+      progress.accept("etcd: killing leaders, start " + start + " of " + effort.forks());
+      try (EtcdComparison both = new EtcdComparison(SHORT_TIMEOUT)) {
+        for (int kill = 0; kill < KILLS; kill++) {
+          for (Side side : Side.values()) {
+            millis.get(side).add(both.killLeader(side).toNanos() / 1e6);
+          }
         }
       }
     }
     return Stream.of(Side.values())
-        .map(side -> Failover.of(side, millis.get(side)))
+        .map(side -> Failover.of(side, millis.get(side), effort.forks()))
         .toList();
   }
 }

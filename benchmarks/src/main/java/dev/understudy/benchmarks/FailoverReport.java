@@ -46,8 +46,8 @@ public record FailoverReport(
             crashes,
             Math.round(millis.least()),
             millis.text(),
-            Figure.percentile(95, millis.values()).text(),
-            Figure.percentile(99, millis.values()).text(),
+            Math.round(percentiles.p95()),
+            Math.round(percentiles.p99()),
             Math.round(millis.greatest()),
             acknowledged,
             lost)));

@@ -73,7 +73,7 @@ final class FailoverRun {
         NODES.length,
         ELECTION_TIMEOUT.toMillis(),
         crashes,
-        Figure.of(millis),
+        Figure.of(millis).withoutInterval(),
         Percentiles.of(millis),
         written,
         lost,

@@ -43,15 +43,18 @@ public record Figure(
         List.copyOf(values));
   }
 
-  /** A percentile of single events, with its interval from five rounds of consecutive ones. */
-  static Figure percentile(int percent, List<Double> events) {
-    int rounds = Math.min(5, events.size());
-    return of(IntStream.range(0, rounds)
-            .mapToObj(
-                i -> events.subList(i * events.size() / rounds, (i + 1) * events.size() / rounds))
-            .map(round -> Percentiles.at(percent, round))
+  /** The median of single events, of which each of these starts has given equally many in a row. */
+  static Figure median(List<Double> events, int starts) {
+    int each = events.size() / starts;
+    return of(IntStream.range(0, starts)
+            .mapToObj(i -> Percentiles.at(50, events.subList(i * each, (i + 1) * each)))
             .toList())
-        .around(Percentiles.at(percent, events));
+        .around(Percentiles.at(50, events));
+  }
+
+  /** For values of one start, and for a percentile of too few events. */
+  Figure withoutInterval() {
+    return new Figure(median, least, greatest, median, median, values);
   }
 
   /** The same with a better estimate in the middle, such as a percentile of all samples. */

@@ -112,9 +112,14 @@ record ModesReport(
   }
 
   private static Figure percentile(Forks<Subject> forks, Subject subject, int percent) {
-    return forks
+    Figure figure = forks
         .figure(subject, fork -> percentile(fork, percent))
         .around(percentile(forks.all(subject), percent));
+    long events = forks.all(subject).stream()
+        .mapToLong(one -> one.getPrimaryResult().getSampleCount())
+        .sum();
+    // The chance that no event was above the percentile: p99 needs 299 of them.
+    return Math.pow(percent / 100.0, (double) events) > 0.05 ? figure.withoutInterval() : figure;
   }
 
   private static double percentile(List<IterationResult> iterations, int percent) {

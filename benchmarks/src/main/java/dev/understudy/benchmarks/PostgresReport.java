@@ -6,7 +6,7 @@ import dev.understudy.display.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Map;
 import java.util.function.Function;
 
 /** Processes of ours, of PostgreSQL and of etcd in one run. {@code etcd} is "" if there is none. */
@@ -22,20 +22,20 @@ record PostgresReport(
     List<Ratio> ratios) {
   static final String ALONE = "one writer";
   static final String MANY = Contender.CLIENTS + " writers";
-  static final String COLD = "first " + PostgresRun.FIRST_WRITES + " writes";
-  static final String WARM = PostgresRun.FIRST_WRITES + " warm writes";
 
-  /** The rounds of one system under one load. */
+  /** One system under one load, with a value for each start. {@code partner} is "" if it ran alone. */
   record Row(
       String system,
+      String partner,
       String load,
       Figure writesPerSecond,
       Figure p50Millis,
       Figure p99Millis,
       Figure processorMicrosPerWrite) {
-    static Row of(String system, String load, List<Round> rounds) {
+    static Row of(String system, String partner, String load, List<Round> rounds) {
       return new Row(
           system,
+          partner,
           load,
           Round.figure(rounds, Round::writesPerSecond),
           Round.millis(rounds, 50),
@@ -48,21 +48,12 @@ record PostgresReport(
       Effort effort, String postgres, String etcd, double idle, List<Row> rows) {
     List<Ratio> ratios = new ArrayList<>();
     for (Row ours : rows) {
-      if (!PostgresRun.WITH_AIMS.contains(ours.system())) {
-        continue;
-      }
-      switch (ours.load()) {
-        case ALONE ->
-          find(rows, "postgres-any-1", ALONE)
-              .ifPresent(peer -> ratios.add(p50(ours, peer, peer.system(), 1)));
-        case COLD ->
-          find(rows, ours.system(), WARM).ifPresent(warm -> ratios.add(p50(ours, warm, "warm", 2)));
-        case MANY -> {
-          find(rows, "postgres-any-1", MANY).ifPresent(peer -> ratios.add(rate(ours, peer, 2)));
-          find(rows, "etcd", MANY).ifPresent(peer -> ratios.add(rate(ours, peer, 3)));
-        }
-        default -> {}
-      }
+      rows.stream()
+          .filter(peer -> List.of("quorum", "raft").contains(ours.system()))
+          .filter(
+              peer -> peer.system().equals(ours.partner()) && peer.partner().equals(ours.system()))
+          .filter(peer -> peer.load().equals(ours.load()))
+          .forEach(peer -> ratios.addAll(compare(ours, peer)));
     }
     return new PostgresReport(
         "understudy-bench-postgres-1",
@@ -76,34 +67,40 @@ record PostgresReport(
         ratios);
   }
 
-  private static Optional<Row> find(List<Row> rows, String system, String load) {
-    return rows.stream()
-        .filter(row -> row.system().equals(system) && row.load().equals(load))
-        .findFirst();
-  }
-
-  private static Ratio p50(Row ours, Row other, String name, double aim) {
-    String what = ours.load() + ", p50, " + ours.system() + " / " + name;
-    return Ratio.atMost(what, 3, ours.p50Millis().over(other.p50Millis()), aim);
-  }
-
-  private static Ratio rate(Row ours, Row peer, double aim) {
-    String what = ours.load() + ", writes/s, " + ours.system() + " / " + peer.system();
-    return Ratio.atLeast(what, 3, ours.writesPerSecond().over(peer.writesPerSecond()), aim);
+  private static List<Ratio> compare(Row ours, Row peer) {
+    String both = ours.system() + " / " + peer.system();
+    if (ours.load().equals(MANY)) {
+      double aim = Map.of("floor", 0.18, "etcd", 3.0, "postgres-any-1", 2.5).get(peer.system());
+      Figure rate = ours.writesPerSecond().over(peer.writesPerSecond());
+      return List.of(Ratio.atLeast(MANY + ", writes/s, " + both, 3, rate, aim));
+    }
+    return peer.system().startsWith("postgres")
+        ? List.of(
+            Ratio.atMost(ALONE + ", p50, " + both, 3, ours.p50Millis().over(peer.p50Millis()), 1),
+            Ratio.atMost(ALONE + ", p99, " + both, 3, ours.p99Millis().over(peer.p99Millis()), 1.2))
+        : List.of();
   }
 
   String conditions() {
     return machine + "; " + postgres + "; " + (etcd.isEmpty() ? "no etcd on the PATH" : etcd)
-        + String.format(Locale.ROOT, "; idle members use %.2f processors", idleProcessors);
+        + String.format(Locale.ROOT, "; an idle cluster uses %.2f processors", idleProcessors);
   }
 
   Table table() {
     return Display.table(
-        List.of(Kind.words(bytes), "system", "writes/s", "p50 ms", "p99 ms", "processor µs/write"),
+        List.of(
+            Kind.words(bytes),
+            "system",
+            "next to",
+            "writes/s",
+            "p50 ms",
+            "p99 ms",
+            "processor µs/write"),
         rows.stream()
             .map(row -> Display.row(
                 row.load(),
                 row.system(),
+                row.partner(),
                 row.writesPerSecond().text(),
                 row.p50Millis().text(),
                 row.p99Millis().text(),
@@ -115,7 +112,7 @@ record PostgresReport(
     Drawing drawing = new Drawing(
         "Next to PostgreSQL",
         "Three processes each on one disk, values of " + Kind.words(bytes),
-        "Pale bars are the intervals from the rounds");
+        "Pale bars are the intervals from the starts");
     int y = draw(drawing, 92, ALONE, "p50 of a write in ms, less is better", Row::p50Millis);
     y = draw(drawing, y + 32, MANY, "writes/s, more is better", Row::writesPerSecond);
     return drawing.finish(y + 16);

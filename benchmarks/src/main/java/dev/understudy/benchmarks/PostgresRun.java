@@ -11,41 +11,42 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/** Measures processes of ours, of PostgreSQL and of etcd, which take turns in short rounds. */
+/**
+ * Measures processes of ours next to those of one other system at a time. Each value of a figure comes
+ * from a new start of both, because the rounds of one start share its compiled code and its files.
+ */
 final class PostgresRun {
   static final int BYTES = 1024;
-  static final int FIRST_WRITES = 1000;
-  static final List<String> WITH_AIMS = List.of("quorum", "raft");
+  private static final Duration TURN = Duration.ofMillis(1500);
 
   /** The environment variable that names some of the systems, with commas between them. */
   private static final String ONLY = "UNDERSTUDY_SYSTEMS";
 
-  /** In the order of their turns, in which those that are compared are close. */
-  private static final List<String> SYSTEMS = List.of(
-      "postgres-async",
-      "async",
-      "quorum",
-      "postgres-any-1",
-      "raft",
-      "etcd",
-      "postgres-any-2",
-      "sync");
+  /** Our systems, and those that each is compared with. */
+  private static final Map<String, List<String>> PARTNERS = new TreeMap<>(Map.of(
+      "async", List.of("postgres-async"),
+      "quorum", List.of("postgres-any-1"),
+      "raft", List.of("postgres-any-1", "floor", "etcd"),
+      "sync", List.of("postgres-any-2")));
+
+  private record Series(String system, String partner, String load) {}
 
   private final Effort effort;
   private final Consumer<String> progress;
   private final Installation installation =
       Installation.find().orElseThrow(() -> new IllegalStateException(Installation.MISSING));
   private final List<String> values = Contender.values(BYTES);
-  private final Map<String, Contender> running = new LinkedHashMap<>();
-  private final List<Row> rows = new ArrayList<>();
+  private final Map<Series, List<Round>> starts = new LinkedHashMap<>();
+  private final List<Double> idleProcessors = new ArrayList<>();
 
   PostgresRun(Effort effort, Consumer<String> progress) {
     this.effort = effort;
@@ -54,36 +55,35 @@ final class PostgresRun {
 
   PostgresReport run() throws InterruptedException {
     Optional<String> etcd = EtcdComparison.version();
+    List<String> chosen = chosen(etcd.isPresent());
     try {
-      for (String system : chosen(etcd.isPresent())) {
-        running.put(system, start(system));
-        progress.accept(system + " runs as processes " + running.get(system).pids());
-      }
-      warmUp();
-      double idle = idleProcessors();
-      Duration time = Duration.ofMillis(effort.isQuick() ? 500 : 1000);
-      takeTurns(PostgresReport.ALONE, 1, time.dividedBy(2));
-      takeTurns(PostgresReport.MANY, Contender.CLIENTS, time);
-      for (String system : WITH_AIMS) {
-        if (running.containsKey(system)) {
-          startAgain(system);
+      for (int start = 1; start <= effort.forks(); start++) {
+        for (String system : chosen) {
+          if (chosen.stream().noneMatch(ours -> partners(ours, chosen).contains(system))) {
+            progress.accept(system + ", start " + start + " of " + effort.forks());
+            measure(system, partners(system, chosen));
+          }
         }
       }
-      return PostgresReport.of(effort, installation.version(), etcd.orElse(""), idle, rows);
     } catch (IOException | SQLException failed) {
-      throw new IllegalStateException("PostgreSQL does not start: " + failed.getMessage(), failed);
-    } finally {
-      running.values().forEach(Contender::close);
+      throw new IllegalStateException("a system does not start: " + failed.getMessage(), failed);
     }
+    List<Row> rows = new ArrayList<>();
+    starts.forEach((it, rounds) -> rows.add(Row.of(it.system(), it.partner(), it.load(), rounds)));
+    double idle = Figure.of(idleProcessors).median();
+    return PostgresReport.of(effort, installation.version(), etcd.orElse(""), idle, rows);
   }
 
   static boolean isOurs(String system) {
-    return !system.startsWith("postgres") && !system.equals("etcd");
+    return PARTNERS.containsKey(system);
   }
 
-  private List<String> chosen(boolean hasEtcd) {
-    List<String> present =
-        SYSTEMS.stream().filter(name -> hasEtcd || !name.equals("etcd")).toList();
+  private static List<String> chosen(boolean hasEtcd) {
+    List<String> present = Stream.concat(
+            PARTNERS.keySet().stream(), PARTNERS.values().stream().flatMap(List::stream))
+        .filter(name -> hasEtcd || !name.equals("etcd"))
+        .distinct()
+        .toList();
     String only = System.getenv(ONLY);
     List<String> asked = only == null ? present : List.of(only.split(",", -1));
     if (!present.containsAll(asked)) {
@@ -93,11 +93,18 @@ final class PostgresRun {
     return present.stream().filter(asked::contains).toList();
   }
 
+  private static List<String> partners(String system, List<String> chosen) {
+    return PARTNERS.getOrDefault(system, List.of()).stream()
+        .filter(chosen::contains)
+        .toList();
+  }
+
   private Contender start(String system) throws IOException, InterruptedException, SQLException {
     return switch (system) {
       case "postgres-async" -> Contender.postgres(installation, 0);
       case "postgres-any-1" -> Contender.postgres(installation, 1);
       case "postgres-any-2" -> Contender.postgres(installation, 2);
+      case "floor" -> Contender.of(new FloorCluster());
       case "etcd" -> Contender.of(MeasuredCluster.etcd(Contender.TIMEOUT));
       case "raft" -> Contender.of(MeasuredCluster.ours(system, Contender.TIMEOUT));
       default -> {
@@ -108,58 +115,43 @@ final class PostgresRun {
     };
   }
 
+  private void measure(String system, List<String> partners)
+      throws IOException, InterruptedException, SQLException {
+    try (Contender first = start(system)) {
+      warmUp(system, first);
+      if (partners.isEmpty()) {
+        add(system, "", 1, first.write(1, values, TURN));
+        add(system, "", Contender.CLIENTS, first.write(Contender.CLIENTS, values, TURN));
+      }
+      for (String partner : partners) {
+        try (Contender second = start(partner)) {
+          warmUp(partner, second);
+          for (int writers : List.of(1, Contender.CLIENTS)) {
+            List<Round> both = first.takeTurns(second, writers, values, TURN);
+            add(system, partner, writers, both.get(0));
+            add(partner, system, writers, both.get(1));
+          }
+        }
+      }
+      long before = first.processorNanos();
+      Thread.sleep(2000);
+      idleProcessors.add((first.processorNanos() - before) / 2e9);
+    }
+  }
+
   /** Ours need longer, until three JVMs have compiled. A lone writer takes other branches. */
-  private void warmUp() throws InterruptedException {
-    for (String system : running.keySet()) {
-      progress.accept("warming up " + system);
-      boolean isOurs = isOurs(system);
-      for (int i = 0; i < (isOurs && !effort.isQuick() ? 5 : 1); i++) {
-        running.get(system).write(1, values, Duration.ofMillis(isOurs ? 5000 : 300));
-        running.get(system).write(Contender.CLIENTS, values, Duration.ofSeconds(isOurs ? 3 : 1));
-      }
+  private void warmUp(String system, Contender contender) throws InterruptedException {
+    progress.accept("warming up " + system + ", which runs as processes " + contender.pids());
+    for (int i = 0; i < (isOurs(system) && !effort.isQuick() ? 5 : 1); i++) {
+      contender.write(Contender.CLIENTS, values, Duration.ofSeconds(isOurs(system) ? 3 : 1));
+      contender.write(1, values, Duration.ofSeconds(isOurs(system) ? 5 : 2));
     }
   }
 
-  /** How many processors all members together use while nobody writes. */
-  private double idleProcessors() throws InterruptedException {
-    long before = running.values().stream().mapToLong(Contender::processorNanos).sum();
-    Thread.sleep(2000);
-    return (running.values().stream().mapToLong(Contender::processorNanos).sum() - before) / 2e9;
-  }
-
-  /** Every other round goes backwards, so that a drift of the machine favours no system. */
-  private void takeTurns(String load, int writers, Duration time) throws InterruptedException {
-    List<String> order = new ArrayList<>(running.keySet());
-    Map<String, List<Round>> rounds = new LinkedHashMap<>();
-    order.forEach(system -> rounds.put(system, new ArrayList<>()));
-    int count = effort.isQuick() ? 3 : 10;
-    for (int round = 1; round <= count; round++) {
-      progress.accept(load + ", round " + round + " of " + count);
-      for (String system : order) {
-        rounds.get(system).add(running.get(system).write(writers, values, time));
-      }
-      Collections.reverse(order);
-    }
-    rounds.forEach((system, its) -> rows.add(Row.of(system, load, its)));
-  }
-
-  /** Pairs the first writes to new members with as many to the warm ones. The client is warm. */
-  private void startAgain(String system) throws IOException, InterruptedException, SQLException {
-    List<Round> cold = new ArrayList<>();
-    List<Round> warm = new ArrayList<>();
-    int count = effort.isQuick() ? 3 : 5;
-    for (int start = 1; start <= count; start++) {
-      progress.accept(system + " start " + start + " of " + count);
-      try (Contender started = start(system)) {
-        cold.add(firstWrites(started));
-      }
-      warm.add(firstWrites(running.get(system)));
-    }
-    rows.add(Row.of(system, PostgresReport.COLD, cold));
-    rows.add(Row.of(system, PostgresReport.WARM, warm));
-  }
-
-  private Round firstWrites(Contender contender) throws InterruptedException {
-    return contender.write(1, values, Duration.ofMinutes(1), FIRST_WRITES);
+  private void add(String system, String partner, int writers, Round round) {
+    String load = writers == 1 ? PostgresReport.ALONE : PostgresReport.MANY;
+    starts
+        .computeIfAbsent(new Series(system, partner, load), first -> new ArrayList<>())
+        .add(round);
   }
 }

@@ -12,6 +12,7 @@ import dev.understudy.raft.RaftServer;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Replica;
 import dev.understudy.replication.Status;
+import io.microraft.RaftConfig;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,9 +68,14 @@ final class Replicas implements Replicated {
     return new Replicas(() -> new Replica(mode), kind, false);
   }
 
-  /** Our Raft with its default batches and snapshots, once it has elected a leader. */
+  /** Our Raft once it has a leader. In memory it takes snapshots as often as {@link MicroRaft}. */
   static Replicas raft(Kind kind) {
-    RaftOptions options = RaftOptions.defaults().withElectionTimeout(ELECTION_TIMEOUT);
+    RaftOptions usual = RaftOptions.defaults().withElectionTimeout(ELECTION_TIMEOUT);
+    RaftOptions options = kind.onDisk()
+        ? usual
+        : usual
+            .withSnapshotBytes(Integer.MAX_VALUE)
+            .withSnapshotEvery(RaftConfig.DEFAULT_COMMIT_COUNT_TO_TAKE_SNAPSHOT);
     Replicas raft = new Replicas(() -> new RaftServer(new KeyValueMachine(), options), kind, false);
     raft.put();
     return raft;

@@ -69,7 +69,8 @@ final class Results {
   void writeAnswer() throws IOException {
     Path answer = Files.createDirectories(folder.resolve("answer"));
     paragraphs.add(
-        "In brackets: the interval from the forks or rounds. A ratio is unclear if that includes its aim.");
+        "In brackets: the interval from five starts. A ratio is unclear if that includes its aim.\n"
+            + "With --quick, and in crdt, checker and snapshot, there is one start: brackets show only its spread.");
     Files.writeString(answer.resolve("text"), String.join("\n\n", paragraphs));
     Map<String, Object> all =
         new TreeMap<>(Map.of("schema", "understudy-bench-1", "reports", reports));

@@ -37,30 +37,32 @@ class PeerReportsTest {
         List.of(
             Throughput.of(Side.OURS, 16, of(3000), of(1), of(8)),
             Throughput.of(Side.ETCD, 16, of(2000), of(1), of(16))),
-        List.of(Failover.of(Side.OURS, upTo(100)), Failover.of(Side.ETCD, upTo(200))));
+        List.of(Failover.of(Side.OURS, upTo(100), 5), Failover.of(Side.ETCD, upTo(200), 5)));
     assertThat(report.ratios())
         .extracting(ratio -> ratio.value() + " " + ratio.reached())
-        .containsExactly("1.5 false", "0.5 true", "0.5 true", "0.5 true");
+        .containsExactly("1.5 false", "0.5 true", "0.5 true");
+    assertThat(report.failovers().get(0).p50().text()).isEqualTo("50.0 (10.0–90.0)");
+    assertThat(report.failovers().get(0).p95().text()).isEqualTo("95.0");
   }
 
   @Test
   @DisplayName("Each aim next to PostgreSQL is judged against its own partner, if that has run")
   void postgres() {
     List<Row> rows = List.of(
-        row("raft", PostgresReport.ALONE, of(1, 3)),
-        row("postgres-async", PostgresReport.ALONE, of(9, 9)),
-        row("postgres-any-1", PostgresReport.ALONE, of(2, 2)),
-        row("raft", PostgresReport.MANY, of(6, 6)),
-        row("postgres-any-1", PostgresReport.MANY, of(2, 2)),
-        row("raft", PostgresReport.COLD, of(4, 4)),
-        row("raft", PostgresReport.WARM, of(1, 1)));
+        row("raft", "postgres-any-1", PostgresReport.ALONE, of(1, 3)),
+        row("postgres-any-1", "quorum", PostgresReport.ALONE, of(9, 9)),
+        row("postgres-any-1", "raft", PostgresReport.ALONE, of(2, 2)),
+        row("raft", "postgres-any-1", PostgresReport.MANY, of(6, 6)),
+        row("postgres-any-1", "raft", PostgresReport.MANY, of(2, 2)),
+        row("raft", "floor", PostgresReport.MANY, of(4, 4)),
+        row("floor", "raft", PostgresReport.MANY, of(40, 40)));
     assertThat(PostgresReport.of(Effort.QUICK, "", "", 0, rows).ratios())
         .extracting(ratio -> ratio.value() + " " + ratio.verdict())
-        .containsExactly("0.5 unclear", "3.0 reached", "4.0 missed");
+        .containsExactly("0.5 unclear", "0.5 unclear", "3.0 reached", "0.1 missed");
   }
 
-  private static Row row(String system, String load, Figure all) {
-    return new Row(system, load, all, all, all, all);
+  private static Row row(String system, String partner, String load, Figure all) {
+    return new Row(system, partner, load, all, all, all, all);
   }
 
   @Test

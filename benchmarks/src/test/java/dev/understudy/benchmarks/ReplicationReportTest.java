@@ -116,7 +116,6 @@ class ReplicationReportTest {
             "CPU at 256, quorum / floor, 1 KiB 2.0",
             "p50 at 1, quorum / floor, 1 KiB, on disk 1.1",
             "writes/s at 256, quorum / floor, 1 KiB, on disk 0.6666666666666667",
-            "p99 at 256, quorum / floor, 1 KiB, on disk 1.5",
             "CPU at 256, quorum / floor, 1 KiB, on disk 1.5");
     assertThat(kinds.throughputOnDisk().orElseThrow())
         .contains("1 KiB × quorum", "1 KiB × floor, quorum")
