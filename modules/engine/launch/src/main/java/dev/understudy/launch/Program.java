@@ -78,6 +78,11 @@ public final class Program {
     if (Runtime.version().feature() >= FIRST_JDK_TO_WARN_OF_NATIVE_ACCESS) {
       flags.add("--enable-native-access=ALL-UNNAMED");
     }
+    String archive = System.getProperty("understudy.classes"); // from the script lab
+    if (archive != null) { // a JVM ignores one that does not fit, but would log that to its output
+      flags.addAll(List.of(
+          "-XX:SharedArchiveFile=" + archive, "-Xlog:cds*=off", "-Dunderstudy.classes=" + archive));
+    }
     return List.copyOf(flags);
   }
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisabledOnOs(OS.WINDOWS)
 class LabScriptTest {
   private static final String TOOLS =
-      "cat cmp cp dirname find flock head id locale ls mkdir mv readlink rm sed sh sleep tr";
+      "cat cksum cmp cp dirname find flock head id locale ls mkdir mv nice nohup readlink rm sed sh sleep tr";
 
   @TempDir
   private Path folder;
@@ -257,6 +257,33 @@ class LabScriptTest {
     }
   }
 
+  @Test
+  @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  @DisplayName("No command waits for the class archive, or gets one of other jars or another JDK")
+  void classArchive() throws Exception {
+    Path pipe = folder.resolve("pipe");
+    Program.of("mkfifo", pipe.toString()).output(Duration.ofMinutes(1));
+    program(java.resolve("bin/java"), """
+        #!/bin/sh
+        for last; do :; done
+        case $* in *ClassArchive*) printf %s "$last" >pipe ;; *) echo "$@" ;; esac
+        """);
+    assertThat(withArchive(java, "sim")).doesNotContain("SharedArchiveFile");
+    Path archive = write(Path.of(Files.readString(pipe) + ".jsa"), ""); // its maker has waited here
+    assertThat(withArchive(java, "drill")).contains("-XX:SharedArchiveFile=" + archive);
+
+    Path otherJava = java("17.0.2");
+    write(otherJava.resolve("lib/modules"), "");
+    assertThat(withArchive(otherJava, "drill")).contains("drill").doesNotContain(".jsa");
+    write(project.resolve(".lab/lib/one.jar"), "another jar");
+    assertThat(withArchive(java, "drill")).contains("drill").doesNotContain(".jsa");
+  }
+
+  private String withArchive(Path javaHome, String command) throws Exception {
+    var variables = Map.of("JAVA_HOME", javaHome.toString(), "UNDERSTUDY_CLASS_ARCHIVE", "");
+    return run(project.resolve("lab"), variables, command).out();
+  }
+
   private Result lab(Path javaHome, String... arguments) throws Exception {
     return run(project.resolve("lab"), Map.of("JAVA_HOME", javaHome.toString()), arguments);
   }
@@ -279,6 +306,7 @@ class LabScriptTest {
         .redirectError(folder.resolve("err").toFile());
     builder.environment().clear();
     builder.environment().put("PATH", tools.toString());
+    builder.environment().put("UNDERSTUDY_CLASS_ARCHIVE", "off");
     builder.environment().putAll(environment);
     return builder.start();
   }
