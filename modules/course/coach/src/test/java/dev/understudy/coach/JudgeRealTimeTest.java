@@ -50,9 +50,9 @@ class JudgeRealTimeTest {
   void passes() throws InterruptedException {
     Verdict verdict = judge(TinyExercise.with("System.out.print(number); return 2 * number;"));
     assertThat(verdict.passed()).isTrue();
-    assertThat(verdict.printed()).startsWith("3334441000");
+    assertThat(verdict.printed()).as("of the last run").isEqualTo("1000");
     assertThat(Report.of(TinyExercise.in(folder), verdict))
-        .contains("passed, all 3 tests", "it printed:\n  3334441000");
+        .contains("passed, all 3 tests", "it printed:\n  1000");
   }
 
   @Test
