@@ -125,6 +125,7 @@ class StoreSearchBrokenTwinTest {
     Request write = (Request) first.message();
 
     assertThat(write.command().isReadOnly()).isFalse();
+    assertThat(broken.trace().events()).noneMatch(TraceEvent.Saved.class::isInstance);
     assertThat(broken.text())
         .contains(
             "an old request of each writer is sent again",
