@@ -299,7 +299,7 @@ class JudgeRealTimeTest {
       assertThat(Report.of(tiny, ended)).contains("it ended the JVM (status 0)");
       Verdict last = judge.judge(tiny, right, "right", Question.FIRST_FAILURE);
       assertThat(last.passed()).isTrue();
-      assertThat(processes(last)).hasSize(9).doesNotContainAnyElementsOf(processes(first));
+      assertThat(processes(last)).hasSize(1).doesNotContainAnyElementsOf(processes(first));
     }
   }
 
