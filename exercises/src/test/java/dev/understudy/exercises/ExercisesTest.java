@@ -38,7 +38,7 @@ class ExercisesTest {
   /** For a suite that hangs; all others are only slow where the machine is busy. */
   private static final Duration LIMIT = Duration.ofMinutes(10);
 
-  private static final int MUTANTS_OF_PROJECT = 3;
+  private static final int MUTANTS_OF_PROJECT = Boolean.getBoolean("understudy.exhaustive") ? 3 : 1;
   private static final int MUTANTS_OF_EXERCISE =
       Boolean.getBoolean("understudy.exhaustive") ? Integer.MAX_VALUE : 3;
 
