@@ -1,5 +1,6 @@
 package dev.understudy.cluster;
 
+import io.vertx.core.buffer.Buffer;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -48,14 +49,14 @@ abstract class BinaryForm {
     }
   }
 
-  /** Writes a record for a field of this type; empty if it needs JSON. */
-  static Optional<byte[]> encode(Object value, Class<?> declared) {
+  /** Writes a prefix and a record for a field of this type; empty if it needs JSON. */
+  static Optional<Buffer> encode(byte[] prefix, Object value, Class<?> declared) {
     try {
       require(value instanceof Record && declared.isInstance(value));
       Cbor.Writer to = WRITER.get().clear();
       OF_CLASS.get(declared).write(value, to, 0);
       require(to.size() <= MOST_BYTES);
-      return Optional.of(to.bytes());
+      return Optional.of(to.buffer(prefix));
     } catch (NotCovered | ClassCastException | ReflectiveOperationException other) {
       return Optional.empty();
     }

@@ -3,6 +3,7 @@ package dev.understudy.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.util.Arrays;
 
@@ -80,16 +81,19 @@ final class Cbor {
       char[] from = chars;
       byte[] to = bytes;
       int end = begin;
-      for (int i = 0; i < count; i++) {
-        int letter = from[i];
-        if (letter < 0x80) {
-          to[end++] = (byte) letter;
-          continue;
-        } else if (Character.isSurrogate(from[i])) {
-          letter = Character.codePointAt(from, i++, count);
-          if (letter <= Character.MAX_VALUE) {
-            return -1;
-          }
+      for (int i = 0; i < count; ) {
+        int shift = end - i;
+        for (; i < count && from[i] < 0x80; i++) { // the JIT unrolls a loop that is this simple
+          to[i + shift] = (byte) from[i];
+        }
+        end = i + shift;
+        if (i == count) {
+          break;
+        }
+        int letter = Character.codePointAt(from, i, count);
+        i += Character.charCount(letter);
+        if (letter >= Character.MIN_SURROGATE && letter <= Character.MAX_SURROGATE) {
+          return -1;
         }
         int more = letter < 0x800 ? 1 : letter < 0x10000 ? 2 : 3;
         to[end++] = (byte) ((0xff80 >> more) | (letter >> (6 * more)));
@@ -123,6 +127,11 @@ final class Cbor {
 
     byte[] bytes() {
       return Arrays.copyOf(bytes, size);
+    }
+
+    /** The values after this prefix, copied only once. */
+    Buffer buffer(byte[] prefix) {
+      return Buffer.buffer(prefix.length + size).appendBytes(prefix).appendBytes(bytes, 0, size);
     }
 
     private void makeRoom(int more) {

@@ -147,24 +147,27 @@ public final class RecordCodec {
    * Writes a record. Equal records give equal bytes, unless they contain a set, which has no order.
    */
   public Buffer encode(Object value) {
-    return Buffer.buffer(bytes(value));
+    return encodeAfter(new byte[0], value);
   }
 
-  byte[] bytes(Object value) {
-    return asBinary(value, value == null ? Object.class : value.getClass())
-        .orElseGet(() -> encode(value, writer));
+  Buffer encodeAfter(byte[] prefix, Object value) {
+    return asBinary(prefix, value, value == null ? Object.class : value.getClass())
+        .orElseGet(() -> {
+          byte[] json = encode(value, writer);
+          return Buffer.buffer(prefix.length + json.length).appendBytes(prefix).appendBytes(json);
+        });
   }
 
   /**
    * Writes a value for a field of this type; if that is a sealed interface, with the record's name.
    */
   public Buffer encode(Object value, Class<?> declared) {
-    return Buffer.buffer(
-        asBinary(value, declared).orElseGet(() -> encode(value, mapper.writerFor(declared))));
+    return asBinary(new byte[0], value, declared)
+        .orElseGet(() -> Buffer.buffer(encode(value, mapper.writerFor(declared))));
   }
 
-  private Optional<byte[]> asBinary(Object value, Class<?> declared) {
-    return isBinary ? BinaryForm.encode(value, declared) : Optional.empty();
+  private Optional<Buffer> asBinary(byte[] prefix, Object value, Class<?> declared) {
+    return isBinary ? BinaryForm.encode(prefix, value, declared) : Optional.empty();
   }
 
   private static byte[] encode(Object value, ObjectWriter writer) {

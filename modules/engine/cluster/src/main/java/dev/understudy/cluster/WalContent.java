@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,12 +56,8 @@ final class WalContent {
           + LONGEST_NAME
           + " that a journal has for it: give it a shorter one");
     }
-    byte[] json = codec.bytes(value);
-    return Buffer.buffer(2 + name.length + json.length)
-        .appendByte(kind)
-        .appendUnsignedByte((short) name.length)
-        .appendBytes(name)
-        .appendBytes(json);
+    ByteBuffer prefix = ByteBuffer.allocate(2 + name.length).put(kind).put((byte) name.length);
+    return codec.encodeAfter(prefix.put(name).array(), value);
   }
 
   /** Encodes a truncation of the log to this length. */

@@ -2,6 +2,7 @@ package dev.understudy.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -82,6 +83,18 @@ class BinaryFormTest {
       assertThat(trees.readTree(binary.asJson(bytes)))
           .isEqualTo(trees.readTree(json.encode(tree, Tree.class).getBytes()));
       assertThat(binary.decode(json.encode(tree, Tree.class), Tree.class)).isEqualTo(tree);
+    }
+  }
+
+  @Test
+  @DisplayName("Every letter is written as UTF-8, and half a surrogate pair is refused anywhere")
+  void everyLetter() {
+    Cbor.Writer writer = new Cbor.Writer();
+    for (int point = 0; point <= Character.MAX_CODE_POINT; point++) {
+      String letter = Character.toString(point);
+      String text = List.of(letter, letter + "a", "a" + letter + letter).get(point % 3);
+      String read = writer.clear().text(text) ? new Cbor.Reader(writer.bytes()).text() : "refused";
+      assertEquals(Character.getType(point) == Character.SURROGATE ? "refused" : text, read);
     }
   }
 
