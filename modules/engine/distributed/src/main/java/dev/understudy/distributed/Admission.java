@@ -29,6 +29,8 @@ final class Admission {
   /** How long a would-be founder may be silent before its backers look for another. */
   static final int BACKING_TICKS = 10 * GRACE_TICKS;
 
+  private static final int QUIET_TICKS = 4; // so a member stays recent if one greeting is lost
+
   static final String REMOVED = "is out of use: the member was removed";
   static final String REPLACED = "is out of use: the member was replaced";
   static final String DAMAGED = "has a damaged " + IdentityFile.NAME;
@@ -54,6 +56,8 @@ final class Admission {
   // Volatile.
   private final SortedMap<String, Heard> heard = new TreeMap<>();
   private long ticks;
+  private Greeting lastGreeting;
+  private long quietSince; // a tick
   private String backs = "";
   private boolean mayRejoinEmpty;
   private boolean awaitsSeat;
@@ -136,6 +140,18 @@ final class Admission {
   void onTick() {
     ticks++;
     decide();
+  }
+
+  /** Asked at each tick. Greetings become rare while all members are there and nothing changes. */
+  boolean isGreetingDue(List<String> voters) {
+    Greeting greeting = new Greeting(own, isAdmitted, backs, voters);
+    long peers =
+        greetingsWithin(GRACE_TICKS).stream().filter(Greeting::isAdmitted).count();
+    if (!greeting.equals(lastGreeting) || peers + 1 != own.cluster().members().size()) {
+      lastGreeting = greeting;
+      quietSince = ticks;
+    }
+    return ticks - quietSince < GRACE_TICKS || ticks % QUIET_TICKS == 0;
   }
 
   /** An operator or the protocol has changed the members. */

@@ -42,7 +42,7 @@ public record ClusterFile(
     SortedMap<String, String> members,
     SortedMap<String, String> clients,
     ClusterIdentity identity) {
-  private static final String NAME = "cluster.json";
+  static final String NAME = "cluster.json";
   private static final String ENDED = "ended.json";
   private static final String LOOPBACK = "127.0.0.1";
   private static final int LOWEST_PORT = 10_000;

@@ -22,7 +22,7 @@ import java.util.Optional;
  * @param home the folder of the member, to tell it from a copy
  */
 record Endpoint(long pid, String started, long parent, int port, String token, String home) {
-  private static final String NAME = "endpoint.json";
+  static final String NAME = "endpoint.json";
   private static final RecordCodec CODEC = new RecordCodec();
   private static final int START = 20; // in /proc/PID/stat, behind the name of the program
 

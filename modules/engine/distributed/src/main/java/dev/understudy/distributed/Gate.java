@@ -219,7 +219,9 @@ final class Gate implements AutoCloseable {
       agreement.onTick(identity.vote());
       save();
     });
-    greet();
+    if (admission.isGreetingDue(voters())) {
+      greet();
+    }
     admission.unknownAddress().filter(fresh -> trouble.isEmpty()).ifPresent(it -> LOG.warning(it));
     trouble = admission.unknownAddress();
   }

@@ -12,8 +12,11 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -60,6 +63,7 @@ public final class MemberProcess {
   private boolean obeysClients;
   private boolean bringsList;
   private ClusterIdentity recorded = ClusterIdentity.NONE;
+  private List<Object> seen = List.of(); // at the last look
   private volatile DistributedCluster.Joined joined; // null until it runs
   private volatile boolean hasNode;
   private volatile boolean hasFailed;
@@ -167,8 +171,7 @@ public final class MemberProcess {
     endpoint.write(data.resolve(options.name()));
     onReady.run();
     while (!endsWithin(hasNode ? LOOK_MILLIS : GLANCE_MILLIS)) {
-      look();
-      endpoint.mend(data.resolve(options.name()));
+      look(endpoint);
       startIfDue(node);
     }
     return end.join();
@@ -270,11 +273,21 @@ public final class MemberProcess {
     }
   }
 
-  private void look() {
-    if (!gate().list().isStillIn(data)) {
-      endOthers();
-      end("its cluster has ended");
-      return;
+  private void look(Endpoint own) {
+    ClusterFile list = gate().list();
+    List<Object> now = new ArrayList<>(List.of(list, contentOf(data.resolve(ClusterFile.NAME))));
+    list.members()
+        .keySet()
+        .forEach(name -> now.add(contentOf(data.resolve(name).resolve(Endpoint.NAME))));
+    if (!now.equals(seen)) { // parsing the files costs several times as much as reading them
+      seen = now;
+      if (!list.isStillIn(data)) {
+        endOthers();
+        end("its cluster has ended");
+        return;
+      }
+      others = others();
+      own.mend(data.resolve(options.name()));
     }
     gate()
         .failure()
@@ -283,7 +296,14 @@ public final class MemberProcess {
         .or(joined.placement()::refusal)
         .ifPresent(cause -> hasFailed = end.complete(cause));
     recordList();
-    others = others();
+  }
+
+  private static String contentOf(Path file) {
+    try {
+      return Files.readString(file, StandardCharsets.ISO_8859_1);
+    } catch (IOException unreadable) {
+      return unreadable.toString();
+    }
   }
 
   private String causeOf(Throwable failure) {

@@ -79,6 +79,30 @@ class AdmissionTest {
   }
 
   @Test
+  @DisplayName("A member greets at every fourth tick, but at each after news or while one is away")
+  void quietGreetings() {
+    meet(a, b, c);
+    greetingsOfA(20, b, c);
+    assertThat(greetingsOfA(40, b, c)).isEqualTo(10);
+
+    write(a, 1);
+    assertThat(greetingsOfA(10, b, c)).isEqualTo(10);
+
+    greetingsOfA(Admission.GRACE_TICKS, b);
+    assertThat(greetingsOfA(40, b)).isEqualTo(40);
+  }
+
+  private int greetingsOfA(int ticks, Admission... present) {
+    int greetings = 0;
+    for (int tick = 0; tick < ticks; tick++) {
+      Stream.of(present).forEach(peer -> greet(peer, a));
+      a.onTick();
+      greetings += a.isGreetingDue(List.of()) ? 1 : 0;
+    }
+    return greetings;
+  }
+
+  @Test
   @DisplayName("However greetings are delayed or lost at the start, five folders found one cluster")
   void oneFounder() {
     ClusterFile five = listOf("a", "b", "c", "d", "e");

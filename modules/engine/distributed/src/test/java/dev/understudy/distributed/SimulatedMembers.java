@@ -178,7 +178,9 @@ final class SimulatedMembers {
             .onChange(known -> known.withMembers(raft.status().commitIndex(), members));
       }
     }
-    greet(name);
+    if (process.admission().isGreetingDue(votersOf(name))) {
+      greet(name);
+    }
   }
 
   private void handle(String name, Runnable event) {
