@@ -59,7 +59,7 @@ if defined extra if errorlevel 1 exit /b 2
 :run
 set "compiler=-XX:TieredStopAtLevel=1"
 for %%c in (store backup explore play) do if "%~1"=="%%c" set "compiler=-XX:+TieredCompilation"
-if "%~1"=="node" set "compiler=-XX:Tier3DelayOn=1 -XX:Tier3DelayOff=0 -XX:MaxInlineLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=600 -XX:Tier3LoadFeedback=10000 -XX:Tier3InvocationThreshold=60 -XX:Tier0InvokeNotifyFreqLog=5 -XX:-UseSerialGC -XX:+UseG1GC -XX:MaxNewSize=32m -XX:MaxGCPauseMillis=20 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -Dio.netty.leakDetection.level=disabled -Dvertx.disableContextTimings=true -Dvertx.disableFileCPResolving=true -XX:+ExitOnOutOfMemoryError"
+if "%~1"=="node" set "compiler=-XX:Tier3DelayOn=1 -XX:Tier3DelayOff=0 -XX:MaxInlineLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=600 -XX:Tier3LoadFeedback=10000 -XX:Tier3InvocationThreshold=60 -XX:Tier0InvokeNotifyFreqLog=5 -XX:-UseSerialGC -XX:+UseG1GC -XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockExperimentalVMOptions -XX:G1ExpandByPercentOfAvailable=0 -XX:InitialRAMPercentage=0 -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=25 -XX:G1HeapRegionSize=1m -Xmn16m -XX:MaxTenuringThreshold=0 -XX:-ClassUnloadingWithConcurrentMark -XX:MaxGCPauseMillis=20 -Dio.netty.leakDetection.level=disabled -Dvertx.disableContextTimings=true -Dvertx.disableFileCPResolving=true -XX:+ExitOnOutOfMemoryError"
 rem A variable keeps the characters that the launcher would replace: see WindowsArguments.
 set UNDERSTUDY_ARGUMENTS=%*
 rem The output is UTF-8. The console gets its own code page back afterwards, unless that may clear its screen.

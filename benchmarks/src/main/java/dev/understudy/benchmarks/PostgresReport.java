@@ -112,7 +112,7 @@ record PostgresReport(
     Drawing drawing = new Drawing(
         "Next to PostgreSQL",
         "Three processes each on one disk, values of " + Kind.words(bytes),
-        "Pale bars are the intervals from the starts");
+        "Ours (blue) ran next to the one below it. Pale bars: intervals from the starts");
     int y = draw(drawing, 92, ALONE, "p50 of a write in ms, less is better", Row::p50Millis);
     y = draw(drawing, y + 32, MANY, "writes/s, more is better", Row::writesPerSecond);
     return drawing.finish(y + 16);

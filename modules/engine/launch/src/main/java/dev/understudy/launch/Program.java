@@ -30,6 +30,7 @@ import java.util.stream.Stream;
  */
 public final class Program {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final String ARCHIVE = System.getProperty("understudy.classes"); // from ./lab
   private static final int FIRST_JDK_TO_WARN_OF_NATIVE_ACCESS = 24;
 
   private final ProcessBuilder builder;
@@ -78,10 +79,11 @@ public final class Program {
     if (Runtime.version().feature() >= FIRST_JDK_TO_WARN_OF_NATIVE_ACCESS) {
       flags.add("--enable-native-access=ALL-UNNAMED");
     }
-    String archive = System.getProperty("understudy.classes"); // from the script lab
-    if (archive != null) { // a JVM ignores one that does not fit, but would log that to its output
+    if (ARCHIVE != null) { // a JVM ignores one that does not fit, but would log that to its output
       flags.addAll(List.of(
-          "-XX:SharedArchiveFile=" + archive, "-Xlog:cds*=off", "-Dunderstudy.classes=" + archive));
+          "-XX:SharedArchiveFile=" + ARCHIVE, "-Xlog:cds*=off", "-Dunderstudy.classes=" + ARCHIVE));
+      // At its own address, JVMs share its pages. At a random one, each has a copy.
+      flags.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
     }
     return List.copyOf(flags);
   }
@@ -89,7 +91,8 @@ public final class Program {
   /**
    * Flags for a server. They switch the optimizing compiler on, and let it inline little: with its
    * defaults, three members on two cores spend their first minute under load compiling. The collector
-   * is G1, because the serial one stops a member while it walks the whole state.
+   * is G1, because the serial one stops a member while it walks the whole state. The heap grows with
+   * the state, and not with the load.
    */
   public static List<String> serverFlags() {
     return List.of(
@@ -104,11 +107,17 @@ public final class Program {
         "-XX:Tier0InvokeNotifyFreqLog=5",
         "-XX:-UseSerialGC",
         "-XX:+UseG1GC",
-        "-XX:MaxNewSize=32m",
+        "-XX:+IgnoreUnrecognizedVMOptions", // a later JDK may drop some
+        "-XX:+UnlockExperimentalVMOptions",
+        "-XX:G1ExpandByPercentOfAvailable=0", // or the heap doubles whenever pauses take 1 %
+        "-XX:InitialRAMPercentage=0", // unlike -Xms, this yields to the user's -Xms and -Xmx
+        "-XX:MinHeapFreeRatio=10",
+        "-XX:MaxHeapFreeRatio=25",
+        "-XX:G1HeapRegionSize=1m",
+        "-Xmn16m",
+        "-XX:MaxTenuringThreshold=0", // what survives once is an entry, and lives until a snapshot
+        "-XX:-ClassUnloadingWithConcurrentMark", // a pause of 20 ms in each cycle
         "-XX:MaxGCPauseMillis=20",
-        "-XX:+IgnoreUnrecognizedVMOptions", // only Linux knows the next one
-        "-XX:+UseTransparentHugePages",
-        "-Xlog:pagesize=off",
         "-Dio.netty.leakDetection.level=disabled",
         "-Dvertx.disableContextTimings=true",
         "-Dvertx.disableFileCPResolving=true"); // or each kill leaves a cache folder behind
@@ -116,8 +125,11 @@ public final class Program {
 
   /** Like {@link #java(Class, String...)}, with the {@link #serverFlags}. */
   public static Program server(Class<?> main, String... flags) {
-    return java(
-        main, Stream.concat(serverFlags().stream(), Stream.of(flags)).toArray(String[]::new));
+    List<String> all = new ArrayList<>(serverFlags());
+    if (ARCHIVE != null) {
+      all.add("-XX:SharedArchiveFile=" + ARCHIVE + ".server");
+    }
+    return java(main, Stream.concat(all.stream(), Stream.of(flags)).toArray(String[]::new));
   }
 
   /** A word as it is typed into a shell, for commands in messages. */

@@ -188,6 +188,7 @@ final class BenchCommand implements Callable<Integer> {
     Program benchmarks = Program.of(
             Program.javaExecutable().toString(), "-XX:+UseSerialGC", "-XX:-UsePerfData")
         .with(OF_PROCESSES.containsAll(parts) ? Program.serverFlags() : List.of())
+        .with(OF_PROCESSES.containsAll(parts) ? List.of("-Xms256m", "-Xmn64m") : List.of())
         .with("-Djava.io.tmpdir=" + scratch, "-Djmh.ignoreLock=true")
         .with("-Dunderstudy.earlier=" + (out == null ? project.benchmarkResults() : out))
         .with(node == null ? List.of() : List.of(compileNode(scratch.resolve("node"))))

@@ -29,9 +29,17 @@ final class ClassArchive {
 
   private ClassArchive() {}
 
-  /** Takes the scratch folder, and writes FOLDER.jsa. After a failure the folder stays. */
+  /** Takes the scratch folder, and writes FOLDER.jsa last. After a failure the folder stays. */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     Path folder = Path.of(arguments[0]);
+    Process member = lab(
+            folder, "node a --child --data data --http-port 0 --members a=127.0.0.1:" + freePort())
+        .errorsTo(folder.resolve("member.log"))
+        .start();
+    member.getInputStream().read(); // it says that it is ready
+    Program.end(member);
+    dump(folder, ".jsa.server"); // without the compiler, it takes less of a member's memory
+
     Exercise exercise =
         new Catalogue(Project.ofThisProcess().exercises()).find("01").orElseThrow();
     Path submission = Files.createDirectories(folder.resolve("submissions/stub"));
@@ -41,13 +49,12 @@ final class ClassArchive {
     lab(folder, "exercises grade 01 --submissions submissions --feedback feedback")
         .answer(TIMEOUT);
     lab(folder, "notebooks --run cell.ipynb").output(TIMEOUT);
-    Process member = lab(
-            folder, "node a --child --data data --http-port 0 --members a=127.0.0.1:" + freePort())
-        .errorsTo(folder.resolve("member.log"))
-        .start();
-    member.getInputStream().read(); // it says that it is ready
-    Program.end(member);
+    dump(folder, ".jsa");
+    TemporaryFiles.delete(folder);
+  }
 
+  /** Archives the classes that have been loaded so far. */
+  private static void dump(Path folder, String suffix) throws IOException, InterruptedException {
     Path part = TemporaryFiles.nextTo(folder.resolve("archive"));
     Files.write(folder.resolve("classes"), loadedClasses(folder));
     Program.server(
@@ -58,8 +65,7 @@ final class ClassArchive {
         .in(folder)
         .output(TIMEOUT);
     part.toFile().setWritable(true); // the JVM leaves it read-only, and a sync needs to write
-    TemporaryFiles.renameDurably(part, Path.of(folder + ".jsa"));
-    TemporaryFiles.delete(folder);
+    TemporaryFiles.renameDurably(part, Path.of(folder + suffix));
   }
 
   /** The variable also reaches the JVMs that the command starts. */

@@ -46,6 +46,9 @@ class ClassArchiveRealTimeTest {
             "dev.understudy.coach.JudgeJvm",
             "dev.understudy.distributed.AdminServer");
 
+    assertThat(java(flag + ".server", "-XX:+PrintSharedArchiveAndExit").split("\\s+"))
+        .contains("dev.understudy.distributed.AdminServer")
+        .doesNotContain("jdk.jshell.JShell");
     byte[] whole = Files.readAllBytes(archive);
     Files.write(archive, Arrays.copyOf(whole, whole.length / 2));
     assertThat(java(flag, "-Xlog:cds*=off", Lab.class.getName(), "--version"))

@@ -270,7 +270,8 @@ class LabScriptTest {
         """);
     assertThat(withArchive(java, "sim")).doesNotContain("SharedArchiveFile");
     Path archive = write(Path.of(Files.readString(pipe) + ".jsa"), ""); // its maker has waited here
-    assertThat(withArchive(java, "drill")).contains("-XX:SharedArchiveFile=" + archive);
+    assertThat(withArchive(java, "drill")).contains("-XX:SharedArchiveFile=" + archive + " ");
+    assertThat(withArchive(java, "node")).contains("-XX:SharedArchiveFile=" + archive + ".server");
 
     Path otherJava = java("17.0.2");
     write(otherJava.resolve("lib/modules"), "");
