@@ -8,6 +8,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 
@@ -25,13 +26,8 @@ final class FloorCluster implements AutoCloseable {
 
   private String start(Path folder, String... followers) throws IOException {
     String file = folder.resolve("log" + members.size()).toString();
-    members.add(
-        0,
-        Program.server(FloorMember.class)
-            .with(file)
-            .with(followers)
-            .showingErrors()
-            .start());
+    Program member = Program.server(FloorMember.class).with(file).with(followers);
+    members.add(0, member.showingErrors().start());
     return members.get(0).inputReader(StandardCharsets.UTF_8).readLine();
   }
 
@@ -59,6 +55,7 @@ final class FloorCluster implements AutoCloseable {
 
   @Override
   public void close() {
+    Collections.reverse(members); // followers would complain if their leader ended first
     members.forEach(Program::kill);
     scratch.remove();
   }

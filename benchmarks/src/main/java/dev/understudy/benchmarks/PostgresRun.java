@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  */
 final class PostgresRun {
   static final int BYTES = 1024;
+  private static final int WARM_WRITES = 40_000; // the JIT counts calls, not seconds
   private static final Duration TURN = Duration.ofMillis(1500);
 
   /** The environment variable that names some of the systems, with commas between them. */
@@ -142,9 +143,11 @@ final class PostgresRun {
   /** Ours need longer, until three JVMs have compiled. A lone writer takes other branches. */
   private void warmUp(String system, Contender contender) throws InterruptedException {
     progress.accept("warming up " + system + ", which runs as processes " + contender.pids());
-    for (int i = 0; i < (isOurs(system) && !effort.isQuick() ? 5 : 1); i++) {
+    int maxRounds = isOurs(system) && !effort.isQuick() ? 15 : 1;
+    for (long round = 0, lone = 0; round < maxRounds && lone < WARM_WRITES; round++) {
       contender.write(Contender.CLIENTS, values, Duration.ofSeconds(isOurs(system) ? 3 : 1));
-      contender.write(1, values, Duration.ofSeconds(isOurs(system) ? 5 : 2));
+      Round alone = contender.write(1, values, Duration.ofSeconds(isOurs(system) ? 5 : 2));
+      lone += alone.micros().getTotalCount();
     }
   }
 

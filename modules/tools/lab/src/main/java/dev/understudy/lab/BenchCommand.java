@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
       "  crdt         data types, against Pekko and diamond-types",
       "  checker      the time to check a history",
       "  etcd         real processes, against the etcd on the PATH (10 min)",
-      "  postgres     processes in each mode, against PostgreSQL, etcd, a floor (30 min)",
+      "  postgres     processes, against PostgreSQL, etcd and a floor (30 to 60 min)",
       "  endurance    heap, disk and restart time of members in a long run (8 min)",
       "  snapshot     the longest wait while processes take snapshots of 200 MB (6 min)",
       "",
