@@ -171,7 +171,8 @@ public final class MemberProcess {
     endpoint.write(data.resolve(options.name()));
     onReady.run();
     while (!endsWithin(hasNode ? LOOK_MILLIS : GLANCE_MILLIS)) {
-      look(endpoint);
+      look();
+      endpoint.mend(data.resolve(options.name()));
       startIfDue(node);
     }
     return end.join();
@@ -273,7 +274,7 @@ public final class MemberProcess {
     }
   }
 
-  private void look(Endpoint own) {
+  private void look() {
     ClusterFile list = gate().list();
     List<Object> now = new ArrayList<>(List.of(list, contentOf(data.resolve(ClusterFile.NAME))));
     list.members()
@@ -287,7 +288,6 @@ public final class MemberProcess {
         return;
       }
       others = others();
-      own.mend(data.resolve(options.name()));
     }
     gate()
         .failure()
