@@ -91,8 +91,8 @@ public final class Program {
   /**
    * Flags for a server. They switch the optimizing compiler on, and let it inline little: with its
    * defaults, three members on two cores spend their first minute under load compiling. The collector
-   * is G1, because the serial one stops a member while it walks the whole state. The heap grows with
-   * the state, and not with the load.
+   * is G1, because the serial one stops a member while it walks the whole state. The heap is kept
+   * small, which costs some throughput.
    */
   public static List<String> serverFlags() {
     return List.of(
