@@ -166,6 +166,7 @@ class ClusterOperatorRealTimeTest {
   /**
    * Raft's members have snapshots. In 0.3 one was replaced, and the first leader of replication lags.
    * The journals of 1.0.0 are binary, and those of replication's followers end in zeros.
+   * In 1.1.0 the cluster file and the identities have checksums.
    */
   @ParameterizedTest
   @CsvSource({
@@ -176,7 +177,11 @@ class ClusterOperatorRealTimeTest {
     "1.0.0, RAFT, raft",
     "1.0.0, RAFT, restored",
     "1.0.0, REPLICATION, replication",
-    "1.0.0, REPLICATION, restored"
+    "1.0.0, REPLICATION, restored",
+    "1.1.0, RAFT, raft",
+    "1.1.0, RAFT, restored",
+    "1.1.0, REPLICATION, replication",
+    "1.1.0, REPLICATION, restored"
   })
   @DisplayName("A cluster of an earlier release continues from its folders, and from its backup")
   void continues(String release, ProcessProtocol protocol, String folder) throws Exception {
@@ -208,10 +213,11 @@ class ClusterOperatorRealTimeTest {
     assertThat(readWith("0.3/Shops.java")).contains("1275 bears of 1275; the books agree: true");
   }
 
-  @Test
-  @DisplayName("An application of release 1.0.0 continues from its folders and from its backup")
-  void embeddedApplication() throws Exception {
-    unpack("1.0.0/releases.zip", "");
+  @ParameterizedTest
+  @CsvSource({"1.0.0", "1.1.0"})
+  @DisplayName("An application of 1.0.0 continues from the folders and the backup of each release")
+  void embeddedApplication(String release) throws Exception {
+    unpack(release + "/releases.zip", "");
     assertThat(readWith("1.0.0/Releases.java"))
         .contains(Stream.of("mixed", "second", "restored")
             .map(folder -> folder + ": worth 1395 of 1395, foxes 21 of 21")
