@@ -9,6 +9,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -17,6 +18,11 @@ abstract class DiskContract {
 
   /** The disk, which is empty at the beginning and the same during a test. */
   abstract Disk disk();
+
+  /** Makes a call as a node would. Journals and stores must not be called next to their callbacks. */
+  <T> T asNode(Supplier<Future<T>> call) throws Exception {
+    return await(call.get());
+  }
 
   static <T> T await(Future<T> future) throws Exception {
     return future.toCompletionStage().toCompletableFuture().get(10, TimeUnit.MINUTES);
@@ -102,18 +108,22 @@ abstract class DiskContract {
   @DisplayName("A journal on this disk is recovered completely")
   void journal() throws Exception {
     WriteAheadLog.Options small = new WriteAheadLog.Options(100, 50);
-    WriteAheadLog log = await(WriteAheadLog.open(disk(), small)).log();
-    for (int i = 1; i <= 10; i++) {
-      assertThat(log.append(Buffer.buffer("record " + i))).isEqualTo(i);
-    }
-    await(log.flush());
+    WriteAheadLog log = asNode(() -> WriteAheadLog.open(disk(), small)).log();
+    asNode(() -> {
+      for (int i = 1; i <= 10; i++) {
+        assertThat(log.append(Buffer.buffer("record " + i))).isEqualTo(i);
+      }
+      return log.flush();
+    });
     assertThat(log.durableLsn()).isEqualTo(10);
     log.close();
 
-    Recovered again = await(WriteAheadLog.open(disk(), small));
+    Recovered again = asNode(() -> WriteAheadLog.open(disk(), small));
     assertThat(again.records()).hasSize(10).last().hasToString("record 10");
-    assertThat(again.log().append(Buffer.buffer("record 11"))).isEqualTo(11);
-    await(again.log().flush());
+    asNode(() -> {
+      assertThat(again.log().append(Buffer.buffer("record 11"))).isEqualTo(11);
+      return again.log().flush();
+    });
     again.log().close();
     assertThat(disk().list()).hasSizeGreaterThan(2).allMatch(name -> name.startsWith("wal-000"));
   }
@@ -125,17 +135,19 @@ abstract class DiskContract {
         new DurableStore.Options(new WriteAheadLog.Options(200, 1000), 100);
     Clock clock = Clock.fixed(Instant.EPOCH, ZoneOffset.UTC);
     String system = "0123456789abcdef0123456789abcdef";
-    DurableStore store = await(DurableStore.open(disk(), small, clock, system));
+    DurableStore store = asNode(() -> DurableStore.open(disk(), small, clock, system));
     for (int i = 1; i <= 40; i++) {
-      await(store.execute("alice", i, new Command.Append("key " + i % 5, "." + i)));
+      int sequence = i;
+      Command append = new Command.Append("key " + i % 5, "." + i);
+      asNode(() -> store.execute("alice", sequence, append));
       if (i % 10 == 0 && i < 40) {
-        await(store.snapshot());
+        asNode(store::snapshot);
       }
     }
     store.close();
     assertThat(disk().exists("wal-0000000000000001.log")).isFalse();
 
-    DurableStore again = await(DurableStore.open(disk(), small, clock, "f".repeat(32)));
+    DurableStore again = asNode(() -> DurableStore.open(disk(), small, clock, "f".repeat(32)));
     assertThat(again.report().snapshotLsn()).isEqualTo(30);
     assertThat(again.report().isClean()).isTrue();
     assertThat(again.lastLsn()).isEqualTo(40);

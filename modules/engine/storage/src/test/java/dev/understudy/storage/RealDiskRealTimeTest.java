@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,6 +51,11 @@ class RealDiskRealTimeTest extends DiskContract {
   @Override
   Disk disk() {
     return disk;
+  }
+
+  @Override
+  <T> T asNode(Supplier<Future<T>> call) {
+    return OnContext.await(vertx, call);
   }
 
   @Test

@@ -37,8 +37,7 @@ class ReserveRealTimeTest {
     journal = open(folder).journal();
     for (int i = 0; i < 12; i++) {
       records.add(Buffer.buffer("record " + i));
-      journal.append(List.of(records.get(i)));
-      journal.flush().await();
+      write(journal, records.get(i));
     }
     for (Extent extent : journal.extents()) {
       Files.copy(folder.resolve(extent.file()), killed.resolve(extent.file()));
@@ -52,7 +51,18 @@ class ReserveRealTimeTest {
   }
 
   private SnapshotJournal.Opened open(Path at) {
-    return SnapshotJournal.open(new RealDisk(vertx, at), OPTIONS).await();
+    return open(at, OPTIONS);
+  }
+
+  private SnapshotJournal.Opened open(Path at, DurableStore.Options options) {
+    return OnContext.await(vertx, () -> SnapshotJournal.open(new RealDisk(vertx, at), options));
+  }
+
+  private void write(SnapshotJournal to, Buffer... added) {
+    OnContext.await(vertx, () -> {
+      List.of(added).forEach(record -> to.append(List.of(record)));
+      return to.flush();
+    });
   }
 
   private Extent last() {
@@ -96,13 +106,8 @@ class ReserveRealTimeTest {
   @Test
   @DisplayName("A small write between large ones gets no zeros, which would double what is written")
   void betweenLargeWrites(@TempDir Path other) throws IOException {
-    SnapshotJournal busy = SnapshotJournal.open(
-            new RealDisk(vertx, other), DurableStore.Options.defaults())
-        .await()
-        .journal();
-    busy.append(List.of(Buffer.buffer(new byte[20_000])));
-    busy.append(List.of(Buffer.buffer("small")));
-    busy.flush().await();
+    SnapshotJournal busy = open(other, DurableStore.Options.defaults()).journal();
+    write(busy, Buffer.buffer(new byte[20_000]), Buffer.buffer("small"));
     Extent only = busy.extents().get(0);
     long size = Files.size(other.resolve(only.file()));
     busy.close();
