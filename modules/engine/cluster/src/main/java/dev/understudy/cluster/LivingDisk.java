@@ -2,6 +2,7 @@ package dev.understudy.cluster;
 
 import dev.understudy.storage.Disk;
 import dev.understudy.storage.DiskFile;
+import dev.understudy.storage.internal.ForwardingFile;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.nio.ByteBuffer;
@@ -98,21 +99,9 @@ final class LivingDisk implements Disk {
   }
 
   /** A file of it. */
-  private final class LivingFile implements DiskFile {
-    private final DiskFile file;
-
+  private final class LivingFile extends ForwardingFile {
     LivingFile(DiskFile file) {
-      this.file = file;
-    }
-
-    @Override
-    public String name() {
-      return file.name();
-    }
-
-    @Override
-    public long size() {
-      return file.size();
+      super(file);
     }
 
     @Override

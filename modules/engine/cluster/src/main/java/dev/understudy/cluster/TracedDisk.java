@@ -9,6 +9,7 @@ import dev.understudy.storage.Disk;
 import dev.understudy.storage.DiskFile;
 import dev.understudy.storage.SimulatedDisk;
 import dev.understudy.storage.UnsyncedLoss;
+import dev.understudy.storage.internal.ForwardingFile;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -271,21 +272,9 @@ public final class TracedDisk implements Disk {
   }
 
   /** A file that records what is done to it. */
-  private final class TracedFile implements DiskFile {
-    private final DiskFile file;
-
+  private final class TracedFile extends ForwardingFile {
     TracedFile(DiskFile file) {
-      this.file = file;
-    }
-
-    @Override
-    public String name() {
-      return file.name();
-    }
-
-    @Override
-    public long size() {
-      return file.size();
+      super(file);
     }
 
     @Override
@@ -315,11 +304,6 @@ public final class TracedDisk implements Disk {
         tell(NODE, CACHE, new Cut(size, name()));
       }
       file.truncate(size);
-    }
-
-    @Override
-    public void close() {
-      file.close();
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.understudy.backup;
 import dev.understudy.storage.Disk;
 import dev.understudy.storage.DiskFile;
 import dev.understudy.storage.SimulatedDisk;
+import dev.understudy.storage.internal.ForwardingFile;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -112,21 +113,9 @@ public final class WatchedDisk implements Disk {
     return synced(disk::syncDirectory);
   }
 
-  private final class WatchedFile implements DiskFile {
-    private final DiskFile file;
-
+  private final class WatchedFile extends ForwardingFile {
     WatchedFile(DiskFile file) {
-      this.file = file;
-    }
-
-    @Override
-    public String name() {
-      return file.name();
-    }
-
-    @Override
-    public long size() {
-      return file.size();
+      super(file);
     }
 
     @Override
@@ -149,11 +138,6 @@ public final class WatchedDisk implements Disk {
     public void truncate(long size) {
       change();
       file.truncate(size);
-    }
-
-    @Override
-    public void close() {
-      file.close();
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.understudy.storage.zoo;
 
 import dev.understudy.storage.Disk;
 import dev.understudy.storage.DiskFile;
+import dev.understudy.storage.internal.ForwardingFile;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.nio.ByteBuffer;
@@ -50,17 +51,11 @@ public final class BufferedInTheProcess implements Disk {
     return disk.syncDirectory();
   }
 
-  private static final class Buffered implements DiskFile {
-    private final DiskFile file;
+  private static final class Buffered extends ForwardingFile {
     private Buffer unwritten = Buffer.buffer();
 
     Buffered(DiskFile file) {
-      this.file = file;
-    }
-
-    @Override
-    public String name() {
-      return file.name();
+      super(file);
     }
 
     @Override
