@@ -242,7 +242,8 @@ public record ClusterFile(
       throw new IllegalArgumentException(
           file + " is damaged: " + wrong.getMessage()
               + ". Put a copy back; or delete it, which ends the members here, and start them with"
-              + " their first options. If you have edited it on purpose, remove its field crc32c",
+              + " their first options. If you have edited it on purpose, remove its field crc32c"
+              + " and the comma before it",
           wrong);
     }
   }

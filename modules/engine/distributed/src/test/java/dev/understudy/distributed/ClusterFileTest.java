@@ -63,6 +63,9 @@ class ClusterFileTest {
     assertThat(file.isStillIn(data)).as("another one is there").isFalse();
     Files.writeString(data.resolve("cluster.json"), "{\"protocol\":\"raft\"}");
     assertThatThrownBy(() -> ClusterFile.read(data)).hasMessageContaining("is damaged");
+    Files.writeString(data.resolve("cluster.json"), "{\n\"protocol\":\"raft\",}");
+    assertThatThrownBy(() -> ClusterFile.read(data))
+        .hasMessageContainingAll("line: 2, column: 19", "the comma before it");
   }
 
   @Test

@@ -38,9 +38,10 @@ final class Fields {
     this.line = line;
   }
 
-  /** Reads an object. The bytes may begin with a byte-order mark. */
+  /** Reads an object, in any encoding that editors save. */
   static Fields read(byte[] json) {
-    try (JsonParser parser = JSON.createParser(json)) {
+    try (JsonParser parser =
+        JSON.createParser(EditedText.decode(json).replaceFirst("^\uFEFF", ""))) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
         throw new WrongDesignException(1, "a design is a JSON object and begins with {");
       }

@@ -51,5 +51,9 @@ class DesignTest {
     for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
       assertThat(Design.read(windows.getBytes(charset))).isEqualTo(plain);
     }
+    String french = json.replaceFirst("\"name\": \"", "$0é");
+    assertThat(french).contains("é");
+    assertThat(Design.read(french.getBytes(Charset.forName("windows-1252"))))
+        .isEqualTo(Design.read(french.getBytes(StandardCharsets.UTF_8)));
   }
 }

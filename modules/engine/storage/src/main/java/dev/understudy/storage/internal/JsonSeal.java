@@ -1,5 +1,6 @@
 package dev.understudy.storage.internal;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
@@ -30,7 +31,11 @@ public final class JsonSeal {
       }
       return content;
     } catch (DecodeException notJson) {
-      throw new IllegalArgumentException("it is no JSON object", notJson);
+      String place =
+          notJson.getCause() instanceof JsonProcessingException it && it.getLocation() != null
+              ? " (see " + it.getLocation().offsetDescription() + ")"
+              : "";
+      throw new IllegalArgumentException("it is no JSON object" + place, notJson);
     }
   }
 }
