@@ -57,9 +57,24 @@ if "%extra%"=="managers" call :bring_up_to_date modules\engine\managers managers
 if defined extra if errorlevel 1 exit /b 2
 
 :run
-set "compiler=-XX:TieredStopAtLevel=1"
-for %%c in (store backup explore play) do if "%~1"=="%%c" set "compiler=-XX:+TieredCompilation"
-if "%~1"=="node" set "compiler=-XX:Tier3DelayOn=1 -XX:Tier3DelayOff=0 -XX:MaxInlineLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=600 -XX:Tier3LoadFeedback=10000 -XX:Tier3InvocationThreshold=60 -XX:Tier0InvokeNotifyFreqLog=5 -XX:-UseSerialGC -XX:+UseG1GC -XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockExperimentalVMOptions -XX:G1ExpandByPercentOfAvailable=0 -XX:InitialRAMPercentage=0 -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=25 -XX:G1HeapRegionSize=1m -Xmn16m -XX:MaxTenuringThreshold=0 -XX:-ClassUnloadingWithConcurrentMark -XX:MaxGCPauseMillis=20 -Dio.netty.leakDetection.level=disabled -Dvertx.disableContextTimings=true -Dvertx.disableFileCPResolving=true -XX:+ExitOnOutOfMemoryError"
+rem A JVM lets its command line override these variables, so each flag of ours that they set too is left out.
+setlocal EnableDelayedExpansion
+set "theirs=: !JAVA_TOOL_OPTIONS! !JDK_JAVA_OPTIONS! !_JAVA_OPTIONS!"
+set theirs=!theirs:"=!
+for %%c in (Serial Parallel G1 Z Shenandoah Epsilon) do if not "!theirs:+Use%%cGC=!"=="!theirs!" set "theirs=!theirs! UseSerialGC UseG1GC"
+for %%n in (NewSize NewRatio) do if not "!theirs:%%n=!"=="!theirs!" set "theirs=!theirs! -Xmn"
+for /f "delims=" %%t in ("!theirs!") do endlocal & set "theirs=%%t"
+set "flags="
+call :offer "-XX:+UseSerialGC"
+call :offer "-XX:-UsePerfData"
+set "is_short=yes"
+for %%c in (store backup explore play node) do if "%~1"=="%%c" set "is_short="
+if defined is_short call :offer "-XX:TieredStopAtLevel=1"
+set "file=%root%\modules\engine\launch\src\main\resources\dev\understudy\launch\member.flags"
+if exist "%root%\lib" set "file=%root%\lib\member.flags"
+if "%~1"=="node" for /f "usebackq eol=# tokens=1" %%f in ("%file%") do call :offer "%%f"
+set temporary="-Djava.io.tmpdir=%private%\tmp"
+if not "%theirs:java.io.tmpdir=%"=="%theirs%" set "temporary="
 rem A variable keeps the characters that the launcher would replace: see WindowsArguments.
 set UNDERSTUDY_ARGUMENTS=%*
 rem The output is UTF-8. The console gets its own code page back afterwards, unless that may clear its screen.
@@ -67,10 +82,23 @@ set "page="
 for /f "tokens=2 delims=:." %%p in ('chcp ^<nul') do set "page=%%p"
 for %%p in (932 936 949 950) do if "%page%"==" %%p" set "page="
 chcp 65001 <nul >nul 2>&1
-"%java%" -XX:+UseSerialGC %compiler% -XX:-UsePerfData -Xshare:auto "-Djava.io.tmpdir=%private%\tmp" -cp "%class_path%" "-Dunderstudy.home=%root%" "-Dunderstudy.private=%private%" -Dunderstudy.arguments=UNDERSTUDY_ARGUMENTS dev.understudy.lab.Lab %*
+"%java%" %flags% %temporary% -cp "%class_path%" "-Dunderstudy.home=%root%" "-Dunderstudy.private=%private%" -Dunderstudy.arguments=UNDERSTUDY_ARGUMENTS dev.understudy.lab.Lab %*
 set "status=%errorlevel%"
 if defined page chcp %page% <nul >nul 2>&1
 exit /b %status%
+
+rem Adds a flag, unless the user's options have its name.
+:offer
+set "name=%~1"
+set "name=%name:-XX:+=%"
+set "name=%name:-XX:-=%"
+set "name=%name:-XX:=%"
+if "%name:~0,4%"=="-Xmn" set "name=-Xmn"
+setlocal EnableDelayedExpansion
+for /f "delims==" %%n in ("!name!") do if not "!theirs:%%n=!"=="!theirs!" exit /b 0
+endlocal
+set "flags=%flags% %~1"
+exit /b 0
 
 rem Takes a module, and the names of its folder of jars and of its stamp.
 :bring_up_to_date

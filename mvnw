@@ -38,6 +38,12 @@ UTF-8 | '') ;;
 *) export LC_ALL=C.UTF-8 ;;
 esac
 
+# Added for Understudy: the collector that builds fastest, unless the user has chosen one. A JVM refuses two.
+case "${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-} ${_JAVA_OPTIONS-} ${MAVEN_OPTS-}" in
+*+Use*GC*) ;;
+*) export MAVEN_OPTS="-XX:+UseParallelGC ${MAVEN_OPTS-}" ;;
+esac
+
 # OS specific support.
 native_path() { printf %s\\n "$1"; }
 case "$(uname)" in

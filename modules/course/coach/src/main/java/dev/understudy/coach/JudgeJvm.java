@@ -46,6 +46,8 @@ public final class JudgeJvm {
     Launcher launcher = SuiteRun.launcher();
     warmUp();
     PrintStream out = System.out; // the class may replace it
+    out.write(Printed.STARTED);
+    out.flush();
     Set<Thread> own = Thread.getAllStackTraces().keySet();
     BufferedReader input =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));

@@ -19,6 +19,7 @@ final class Printed implements Runnable {
   private static final byte DONE = 4;
 
   private static final byte NEW_RUN = (byte) 0xfe; // no text in UTF-8 has it
+  static final byte STARTED = (byte) 0xfd; // what comes before it is the JVM's own output
   static final String BY_RUN_PROPERTY = "understudy.prints.by.run";
 
   private final InputStream source;
@@ -73,14 +74,15 @@ final class Printed implements Runnable {
     isDone = bytes[many - 1] == DONE && hasFinished.getAsBoolean();
     int text = isDone ? many - 1 : many;
     for (int i = 0; i < text; i++) {
-      if (isOfEarlierRun && bytes[i] != NEW_RUN) {
+      if (bytes[i] == STARTED || (isOfEarlierRun && bytes[i] != NEW_RUN)) {
         kept.reset();
         dropped = 0;
       }
       isOfEarlierRun = bytes[i] == NEW_RUN;
-      if (!isOfEarlierRun && kept.size() < MOST_BYTES) {
+      boolean isText = !isOfEarlierRun && bytes[i] != STARTED;
+      if (isText && kept.size() < MOST_BYTES) {
         kept.write(bytes[i]);
-      } else if (!isOfEarlierRun) {
+      } else if (isText) {
         dropped++;
       }
     }

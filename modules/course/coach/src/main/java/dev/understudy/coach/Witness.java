@@ -2,6 +2,7 @@ package dev.understudy.coach;
 
 import dev.understudy.launch.Program;
 import dev.understudy.launch.TemporaryFiles;
+import dev.understudy.launch.internal.UserOptions;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -17,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 final class Witness implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
   private static final int MOST_SLOWDOWN = 10; // of a busy machine
+  private static final String NO_LOG = "-Xlog:all=off"; // it would pass for the learner's output
 
   private final Path folder;
   private final Process process;
@@ -33,9 +35,10 @@ final class Witness implements AutoCloseable {
   static Witness start(List<String> flags) {
     try {
       Path folder = Files.createTempDirectory("judge");
-      List<String> all = new ArrayList<>(List.of("-Xmx512m", "-Djava.io.tmpdir=" + folder));
-      all.addAll(flags);
-      Process process = Program.java(JudgeJvm.class, all.toArray(String[]::new))
+      List<String> all = new ArrayList<>(flags);
+      all.addAll(List.of("-Xmx512m", "-Djava.io.tmpdir=" + folder, NO_LOG));
+      Process process = Program.java(
+              JudgeJvm.class, UserOptions.unlessSet(all.toArray(String[]::new)))
           .in(folder) // so that files of the class are deleted with it
           .start();
       return new Witness(folder, process);

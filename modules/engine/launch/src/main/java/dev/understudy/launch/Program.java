@@ -1,8 +1,10 @@
 package dev.understudy.launch;
 
+import dev.understudy.launch.internal.UserOptions;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
@@ -31,6 +33,7 @@ import java.util.stream.Stream;
 public final class Program {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
   private static final String ARCHIVE = System.getProperty("understudy.classes"); // from ./lab
+  private static final String PICKED_UP = "(NOTE: )?Picked up \\w*JAVA\\w*_OPTIONS: .*"; // by a JVM
   private static final int FIRST_JDK_TO_WARN_OF_NATIVE_ACCESS = 24;
 
   private final ProcessBuilder builder;
@@ -61,7 +64,7 @@ public final class Program {
         .collect(Collectors.joining(File.pathSeparator));
     return of(javaExecutable().toString())
         .with(javaFlags())
-        .with("-XX:-UsePerfData")
+        .with(UserOptions.unlessSet("-XX:-UsePerfData"))
         .with(flags)
         .with("-cp", classPath, main);
   }
@@ -72,7 +75,10 @@ public final class Program {
     return Path.of(System.getProperty("java.home"), "bin", isWindows ? "java.exe" : "java");
   }
 
-  /** Flags for a quick start rather than a high speed later, and without warnings about Netty. */
+  /**
+   * Flags for a quick start rather than a high speed later, and without warnings about Netty. Those
+   * that the user sets, as in {@code JAVA_TOOL_OPTIONS}, are left out.
+   */
   public static List<String> javaFlags() {
     List<String> flags =
         new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xshare:auto"));
@@ -82,52 +88,28 @@ public final class Program {
     if (ARCHIVE != null) { // a JVM ignores one that does not fit, but would log that to its output
       flags.addAll(List.of(
           "-XX:SharedArchiveFile=" + ARCHIVE, "-Xlog:cds*=off", "-Dunderstudy.classes=" + ARCHIVE));
-      // At its own address, JVMs share its pages. At a random one, each has a copy.
-      flags.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
     }
-    return List.copyOf(flags);
+    return List.of(UserOptions.unlessSet(flags.toArray(String[]::new)));
   }
 
   /**
-   * Flags for a server. They switch the optimizing compiler on, and let it inline little: with its
-   * defaults, three members on two cores spend their first minute under load compiling. The collector
-   * is G1, because the serial one stops a member while it walks the whole state. The heap is kept
-   * small, which costs some throughput.
+   * Flags for a server: the optimizing compiler, short pauses, a small heap, and an exit when that is
+   * full. The resource {@code member.flags} gives their reasons. Those that the user sets are left out.
    */
   public static List<String> serverFlags() {
-    return List.of(
-        "-XX:TieredStopAtLevel=4",
-        "-XX:Tier3DelayOn=1",
-        "-XX:Tier3DelayOff=0",
-        "-XX:MaxInlineLevel=4",
-        "-XX:FreqInlineSize=80",
-        "-XX:InlineSmallCode=600",
-        "-XX:Tier3LoadFeedback=10000", // these three end the interpreting early
-        "-XX:Tier3InvocationThreshold=60",
-        "-XX:Tier0InvokeNotifyFreqLog=5",
-        "-XX:-UseSerialGC",
-        "-XX:+UseG1GC",
-        "-XX:+IgnoreUnrecognizedVMOptions", // a later JDK may drop some
-        "-XX:+UnlockExperimentalVMOptions",
-        "-XX:G1ExpandByPercentOfAvailable=0", // or the heap doubles whenever pauses take 1 %
-        "-XX:InitialRAMPercentage=0", // unlike -Xms, this yields to the user's -Xms and -Xmx
-        "-XX:MinHeapFreeRatio=10",
-        "-XX:MaxHeapFreeRatio=25",
-        "-XX:G1HeapRegionSize=1m",
-        "-Xmn16m",
-        "-XX:MaxTenuringThreshold=0", // what survives once is an entry, and lives until a snapshot
-        "-XX:-ClassUnloadingWithConcurrentMark", // a pause of 20 ms in each cycle
-        "-XX:MaxGCPauseMillis=20",
-        "-Dio.netty.leakDetection.level=disabled",
-        "-Dvertx.disableContextTimings=true",
-        "-Dvertx.disableFileCPResolving=true"); // or each kill leaves a cache folder behind
+    try (InputStream file = Program.class.getResourceAsStream("member.flags")) {
+      String text = new String(file.readAllBytes(), StandardCharsets.UTF_8);
+      return List.of(UserOptions.unlessSet(text.replaceAll("#.*", "").strip().split("\\s+")));
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
   }
 
   /** Like {@link #java(Class, String...)}, with the {@link #serverFlags}. */
   public static Program server(Class<?> main, String... flags) {
     List<String> all = new ArrayList<>(serverFlags());
     if (ARCHIVE != null) {
-      all.add("-XX:SharedArchiveFile=" + ARCHIVE + ".server");
+      all.addAll(List.of(UserOptions.unlessSet("-XX:SharedArchiveFile=" + ARCHIVE + ".server")));
     }
     return java(main, Stream.concat(all.stream(), Stream.of(flags)).toArray(String[]::new));
   }
@@ -252,7 +234,7 @@ public final class Program {
   public static Thread read(Process process, Consumer<String> lines, Runnable atTheEnd) {
     Runnable reading = () -> {
       try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
-        output.lines().forEach(lines);
+        output.lines().filter(line -> !line.matches(PICKED_UP)).forEach(lines);
       } catch (IOException | UncheckedIOException killed) {
         // Killing a process closes its output, so this is its end too.
       }

@@ -3,6 +3,7 @@ package dev.understudy.drills;
 import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.OtherManagers;
 import dev.understudy.launch.Program;
+import dev.understudy.launch.internal.UserOptions;
 import io.vertx.core.spi.cluster.ClusterManager;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -64,7 +65,8 @@ public final class DrilledManager {
     Server(Path folder, Workspace workspace) {
       try {
         Files.createDirectories(folder);
-        process = Program.java(OtherManagers.load().zooKeeperServer(), "-Xmx128m")
+        process = Program.java(
+                OtherManagers.load().zooKeeperServer(), UserOptions.unlessSet("-Xmx128m"))
             .with(folder.toAbsolutePath().toString())
             .errorsTo(folder.resolve("log"))
             .start();

@@ -5,6 +5,7 @@ import dev.understudy.distributed.JoinOptions;
 import dev.understudy.distributed.OtherManagers;
 import dev.understudy.distributed.ProcessCluster;
 import dev.understudy.launch.Program;
+import dev.understudy.launch.internal.UserOptions;
 import dev.understudy.service.ProcessProtocol;
 import dev.understudy.service.StoreMember;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ final class DrilledMember {
 
   /** The command line; {@code haQuorum} is 0 unless Vert.x's own high availability runs too. */
   static List<String> command(Path data, String name, String manager, int haQuorum) {
-    return Program.server(DrilledMember.class, "-Xmx256m", "-XX:+ExitOnOutOfMemoryError")
+    return Program.server(DrilledMember.class, UserOptions.unlessSet("-Xmx256m"))
         .with(data.toAbsolutePath().toString(), name, manager, String.valueOf(haQuorum))
         .command();
   }

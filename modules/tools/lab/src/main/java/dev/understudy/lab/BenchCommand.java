@@ -11,6 +11,7 @@ import dev.understudy.lab.cli.Project;
 import dev.understudy.lab.cli.WrongInput;
 import dev.understudy.launch.Program;
 import dev.understudy.launch.TemporaryFiles;
+import dev.understudy.launch.internal.UserOptions;
 import dev.understudy.postgres.Installation;
 import dev.understudy.service.OwnNode;
 import java.io.IOException;
@@ -184,11 +185,12 @@ final class BenchCommand implements Callable<Integer> {
 
   private int measure(Path scratch) throws InterruptedException, IOException {
     Path results = Files.createDirectory(scratch.resolve("results"));
+    boolean isLoad = OF_PROCESSES.containsAll(parts);
     // Without the flags for a quick start, which would switch the better compiler off.
-    Program benchmarks = Program.of(
-            Program.javaExecutable().toString(), "-XX:+UseSerialGC", "-XX:-UsePerfData")
-        .with(OF_PROCESSES.containsAll(parts) ? Program.serverFlags() : List.of())
-        .with(OF_PROCESSES.containsAll(parts) ? List.of("-Xms256m", "-Xmn64m") : List.of())
+    Program benchmarks = Program.of(Program.javaExecutable().toString())
+        .with(UserOptions.unlessSet("-XX:+UseSerialGC", "-XX:-UsePerfData"))
+        .with(isLoad ? Program.serverFlags() : List.of())
+        .with(isLoad ? UserOptions.unlessSet("-Xms256m", "-Xmn64m") : new String[0])
         .with("-Djava.io.tmpdir=" + scratch, "-Djmh.ignoreLock=true")
         .with("-Dunderstudy.earlier=" + (out == null ? project.benchmarkResults() : out))
         .with(node == null ? List.of() : List.of(compileNode(scratch.resolve("node"))))

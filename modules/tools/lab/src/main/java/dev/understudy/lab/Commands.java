@@ -198,7 +198,9 @@ record Commands(
             "list which faults are tested where",
             () -> new FaultsCommand(console, Lessons::faults)),
         new Entry(
-            "bench", "run the benchmarks", () -> new BenchCommand(project, console, interruption)));
+            "bench", "run the benchmarks", () -> new BenchCommand(project, console, interruption)),
+        new Entry(
+            "class-archive", "make all commands start sooner", () -> new ClassArchive(project)));
   }
 
   private List<Group> groups() {

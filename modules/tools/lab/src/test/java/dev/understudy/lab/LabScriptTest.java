@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.launch.Program;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -14,67 +12,15 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import javax.tools.ToolProvider;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 
-/** The script {@code lab} in a project of scarecrows: its Java and its Maven only say that they were called. */
+/** How the script {@code lab} finds Java, and what it builds. */
 @DisabledOnOs(OS.WINDOWS)
-class LabScriptTest {
-  private static final String TOOLS =
-      "cat cksum cmp cp dirname find flock head id locale ls mkdir mv nice nohup readlink rm sed sh sleep tr";
-
-  @TempDir
-  private Path folder;
-
-  private Path project;
-  private Path java;
-  private Path source;
-  private Path tools;
-
-  @BeforeEach
-  void writeScarecrows() throws IOException {
-    project = folder.resolve("a project");
-    source = write(project.resolve("modules/tools/lab/src/main/java/Lab.java"), "");
-    write(project.resolve("modules/tools/lab/pom.xml"), "");
-    write(project.resolve("pom.xml"), "");
-    program(project.resolve("lab"), Files.readString(Path.of("../../../lab")));
-    program(project.resolve("mvnw"), """
-        #!/bin/sh
-        until [ "$1" = -pl ]; do shift; done
-        echo "$2" >>maven-calls
-        echo noise of maven
-        echo '[INFO] Building Understudy :: raft 1.0    [7/30]'
-        echo '[INFO] Compiling'
-        mkdir -p "$2/target/lab/lib"
-        echo jar >"$2/target/lab/lib/one.jar"
-        echo jar >"$2/target/lab/understudy-${2##*/}-1.jar"
-        """);
-    java = java("17.0.1");
-    tools = tools();
-    Instant past = Instant.parse("2020-01-01T00:00:00Z");
-    for (Path file :
-        List.of(project.resolve("pom.xml"), project.resolve("modules/tools/lab/pom.xml"))) {
-      Files.setLastModifiedTime(file, FileTime.from(past));
-    }
-  }
-
-  private record Result(int status, String out, String err) {}
-
-  @Test
-  @DisplayName("A member that is started by hand gets the compiler flags of any other")
-  void serverFlags() throws Exception {
-    List<String> flags = Program.serverFlags().stream()
-        .filter(flag -> !flag.equals("-XX:TieredStopAtLevel=4")) // the JVM's default
-        .toList();
-    assertThat(lab(java, "node").out()).contains(flags).doesNotContain("TieredStopAtLevel");
-    assertThat(Files.readString(Path.of("../../../lab.cmd"))).contains(flags);
-  }
-
+class LabScriptTest extends ScriptOnTrial {
   @Test
   @DisplayName("It builds once, and again only when a source is newer or gone")
   void buildsWhatIsStale() throws Exception {
@@ -255,89 +201,5 @@ class LabScriptTest {
       assertThat(result.status()).isEqualTo(Exit.WRONG_INPUT);
       assertThat(Files.readAllLines(project.resolve("maven-calls"))).hasSize(calls);
     }
-  }
-
-  @Test
-  @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-  @DisplayName("No command waits for the class archive, or gets one of other jars or another JDK")
-  void classArchive() throws Exception {
-    Path pipe = folder.resolve("pipe");
-    Program.of("mkfifo", pipe.toString()).output(Duration.ofMinutes(1));
-    program(java.resolve("bin/java"), """
-        #!/bin/sh
-        for last; do :; done
-        case $* in *ClassArchive*) printf %s "$last" >pipe ;; *) echo "$@" ;; esac
-        """);
-    assertThat(withArchive(java, "sim")).doesNotContain("SharedArchiveFile");
-    Path archive = write(Path.of(Files.readString(pipe) + ".jsa"), ""); // its maker has waited here
-    assertThat(withArchive(java, "drill")).contains("-XX:SharedArchiveFile=" + archive + " ");
-    assertThat(withArchive(java, "node")).contains("-XX:SharedArchiveFile=" + archive + ".server");
-
-    Path otherJava = java("17.0.2");
-    write(otherJava.resolve("lib/modules"), "");
-    assertThat(withArchive(otherJava, "drill")).contains("drill").doesNotContain(".jsa");
-    write(project.resolve(".lab/lib/one.jar"), "another jar");
-    assertThat(withArchive(java, "drill")).contains("drill").doesNotContain(".jsa");
-  }
-
-  private String withArchive(Path javaHome, String command) throws Exception {
-    var variables = Map.of("JAVA_HOME", javaHome.toString(), "UNDERSTUDY_CLASS_ARCHIVE", "");
-    return run(project.resolve("lab"), variables, command).out();
-  }
-
-  private Result lab(Path javaHome, String... arguments) throws Exception {
-    return run(project.resolve("lab"), Map.of("JAVA_HOME", javaHome.toString()), arguments);
-  }
-
-  private Result run(Path script, Map<String, String> environment, String... arguments)
-      throws Exception {
-    Process process = start(script, environment, arguments);
-    int status = process.waitFor();
-    return new Result(
-        status, Files.readString(folder.resolve("out")), Files.readString(folder.resolve("err")));
-  }
-
-  private Process start(Path script, Map<String, String> environment, String... arguments)
-      throws IOException {
-    List<String> command = new java.util.ArrayList<>(List.of(script.toString()));
-    command.addAll(List.of(arguments));
-    ProcessBuilder builder = new ProcessBuilder(command)
-        .directory(folder.toFile())
-        .redirectOutput(folder.resolve("out").toFile())
-        .redirectError(folder.resolve("err").toFile());
-    builder.environment().clear();
-    builder.environment().put("PATH", tools.toString());
-    builder.environment().put("UNDERSTUDY_CLASS_ARCHIVE", "off");
-    builder.environment().putAll(environment);
-    return builder.start();
-  }
-
-  /** The script's whole PATH: what it needs, and nothing else that this machine has. */
-  private Path tools() throws IOException {
-    Path tools = Files.createDirectories(folder.resolve("tools"));
-    for (String tool : TOOLS.split(" ")) {
-      Path program = Path.of(Files.exists(Path.of("/usr/bin", tool)) ? "/usr/bin" : "/bin", tool);
-      if (Files.exists(program)) {
-        program(tools.resolve(tool), "#!/bin/sh\nexec " + program + " \"$@\"\n");
-      }
-    }
-    return tools;
-  }
-
-  private Path java(String version) throws IOException {
-    Path home = folder.resolve("java " + version);
-    write(home.resolve("release"), "JAVA_VERSION=\"" + version + "\"\n");
-    program(home.resolve("bin/java"), "#!/bin/sh\nprintf '%s|' \"$@\"\n");
-    program(home.resolve("bin/javac"), "#!/bin/sh\n");
-    return home;
-  }
-
-  private static void program(Path file, String text) throws IOException {
-    assertThat(write(file, text).toFile().setExecutable(true)).isTrue();
-  }
-
-  private static Path write(Path file, String text) throws IOException {
-    Files.createDirectories(file.getParent());
-    return Files.write(file, text.getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -25,6 +25,8 @@ public final class StudentEdition {
       "CONTRIBUTING.md",
       "LICENSE",
       "README.md",
+      "SECURITY.md",
+      "THIRD-PARTY.txt", // in an archive
       "benchmarks",
       "bom",
       "dist",

@@ -1,5 +1,6 @@
 package dev.understudy.lab.cli;
 
+import dev.understudy.launch.internal.UserOptions;
 import dev.understudy.notebook.JavaCommand;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,9 +15,10 @@ public final class LabJava {
   public static JavaCommand of(Project project) {
     JavaCommand own = JavaCommand.ofThisJvm();
     List<String> flags = new ArrayList<>(own.flags());
-    flags.add("-XX:-UsePerfData"); // would be a file outside the project
-    flags.add("-XX:+EnableDynamicAgentLoading"); // or a world with sockets causes a warning
-    flags.add("-Djava.io.tmpdir=" + project.privateFolder("tmp"));
+    flags.addAll(List.of(UserOptions.unlessSet(
+        "-XX:-UsePerfData", // would be a file outside the project
+        "-XX:+EnableDynamicAgentLoading", // or a world with sockets causes a warning
+        "-Djava.io.tmpdir=" + project.privateFolder("tmp"))));
     return new JavaCommand(own.java(), own.classPath(), flags);
   }
 }

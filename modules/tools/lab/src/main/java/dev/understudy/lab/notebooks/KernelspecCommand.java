@@ -4,10 +4,12 @@ import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.LabJava;
 import dev.understudy.lab.cli.Project;
+import dev.understudy.notebook.JavaCommand;
 import dev.understudy.notebook.JavaRuntime;
 import dev.understudy.notebook.kernel.KernelSpec;
 import dev.understudy.notebook.kernel.OtherKernel;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -100,7 +102,11 @@ public final class KernelspecCommand {
     }
   }
 
+  /** Selects no collector: the JVM options with which Jupyter will start it may select another. */
   private KernelSpec spec() {
-    return new KernelSpec(LabJava.of(project));
+    JavaCommand own = LabJava.of(project);
+    List<String> flags =
+        own.flags().stream().filter(flag -> !flag.endsWith("SerialGC")).toList();
+    return new KernelSpec(new JavaCommand(own.java(), own.classPath(), flags));
   }
 }

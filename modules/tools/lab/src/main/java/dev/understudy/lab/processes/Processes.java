@@ -17,8 +17,7 @@ final class Processes {
 
   /** The command that runs a member as a child of this process. */
   static List<String> command(Path data, String name, Duration lifetime) {
-    return new ArrayList<>(Program.server(
-            NodeCommand.class, "-XX:+ExitOnOutOfMemoryError", "-XX:+DisplayVMOutputToStderr")
+    return new ArrayList<>(Program.server(NodeCommand.class, "-XX:+DisplayVMOutputToStderr")
         .with(name, "--data", PathConverter.forChild(data))
         .with("--child", "--for", lifetime.toSeconds() + "s")
         .command());

@@ -97,7 +97,11 @@ class NotebooksCommandTest extends InEmptyProject {
     var result = lab.call("kernelspec", "install", "--to", to.toString());
     assertThat(result.lastLine())
         .isEqualTo(to.resolve("kernels").resolve("java").toString());
-    assertThat(to.resolve("kernels/java/kernel.json")).exists();
+    assertThat(to.resolve("kernels/java/kernel.json"))
+        .content()
+        .as("the variables of a hub may select a collector, and a JVM refuses two")
+        .contains("KernelMain")
+        .doesNotContain("SerialGC");
     lab.call("kernelspec", "install", "--sys-prefix", folder.resolve("venv").toString());
     assertThat(folder.resolve("venv/share/jupyter/kernels/java/kernel.json")).exists();
   }
