@@ -14,6 +14,15 @@
       <source>README.md</source>
       <fileMode>0644</fileMode>
     </file>
+    <file>
+      <source>target/THIRD-PARTY.txt</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>../modules/engine/launch/src/main/resources/dev/understudy/launch/member.flags</source>
+      <outputDirectory>lib</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
   </files>
 
   <fileSets>
@@ -33,6 +42,7 @@
         <include>.binder/**</include>
         <include>.devcontainer/**</include>
         <include>LICENSE</include>
+        <include>SECURITY.md</include>
         <include>docs/**</include>
         <include>benchmarks/results/**</include>
         <include>notebooks/**</include>
