@@ -89,8 +89,6 @@
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.1</archunit.version>
     <jqwik.version>1.9.3</jqwik.version>
-    <!-- The last one that runs on JDK 17. -->
-    <errorprone.version>2.42.0</errorprone.version>
     <edn-java.version>0.7.1</edn-java.version>
     <jmh.version>1.37</jmh.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -341,6 +339,8 @@
           <version>3.5.1</version>
           <configuration>
             <archive>
+              <!-- It would be the flattened POM in some builds only, and every build of a commit gives the same jars. -->
+              <addMavenDescriptor>false</addMavenDescriptor>
               <manifestEntries>
                 <Automatic-Module-Name>dev.understudy.${understudy.module}</Automatic-Module-Name>
                 <!-- The Javadoc of the site groups its packages by this. -->
@@ -390,6 +390,10 @@
         <version>1.8.0</version>
         <configuration>
           <outputDirectory>${project.build.directory}</outputDirectory>
+          <pomElements>
+            <name>interpolate</name>
+            <description>interpolate</description>
+          </pomElements>
         </configuration>
         <executions>
           <execution>
@@ -593,38 +597,6 @@
                 <phase>none</phase>
               </execution>
             </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- Error Prone. The script .ci/lint runs it, and says which files are left out. -->
-      <id>lint</id>
-      <properties>
-        <!-- Apart from the usual build, whose classes Maven would not compile again. -->
-        <lint.folder>target/lint</lint.folder>
-      </properties>
-      <build>
-        <directory>${project.basedir}/${lint.folder}</directory>
-        <plugins>
-          <plugin>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <!-- StringSplitter wants Guava, JdkObsolete refuses SortedMap, DefaultPackage the exercises. -->
-                <arg>-Xplugin:ErrorProne -Xep:StringSplitter:OFF -Xep:JdkObsolete:OFF -Xep:DefaultPackage:OFF -XepExcludedPaths:${lint.left.out}</arg>
-              </compilerArgs>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${errorprone.version}</version>
-                </path>
-              </annotationProcessorPaths>
-            </configuration>
           </plugin>
         </plugins>
       </build>

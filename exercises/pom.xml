@@ -12,10 +12,6 @@
   <name>Understudy :: exercises</name>
   <description>What learners write, and the proof that its judges can tell right from wrong</description>
 
-  <properties>
-    <exercises.folder>yours</exercises.folder>
-  </properties>
-
   <dependencies>
     <dependency>
       <!-- Brings all lessons, and the coach. -->
@@ -41,55 +37,55 @@
             </goals>
             <configuration>
               <sources>
-                <source>00-warm-up/${exercises.folder}</source>
+                <source>00-warm-up/yours</source>
                 <source>00-warm-up/suite</source>
-                <source>01-retry-safely/${exercises.folder}</source>
+                <source>01-retry-safely/yours</source>
                 <source>01-retry-safely/suite</source>
-                <source>02-write-ahead-log/${exercises.folder}</source>
+                <source>02-write-ahead-log/yours</source>
                 <source>02-write-ahead-log/suite</source>
-                <source>03-backup-and-verified-restore/${exercises.folder}</source>
+                <source>03-backup-and-verified-restore/yours</source>
                 <source>03-backup-and-verified-restore/suite</source>
-                <source>04-point-in-time-recovery/${exercises.folder}</source>
+                <source>04-point-in-time-recovery/yours</source>
                 <source>04-point-in-time-recovery/suite</source>
-                <source>05-log-shipping/${exercises.folder}</source>
+                <source>05-log-shipping/yours</source>
                 <source>05-log-shipping/suite</source>
-                <source>06-semi-sync-and-sync/${exercises.folder}</source>
+                <source>06-semi-sync-and-sync/yours</source>
                 <source>06-semi-sync-and-sync/suite</source>
-                <source>07-quorum-reads-and-writes/${exercises.folder}</source>
+                <source>07-quorum-reads-and-writes/yours</source>
                 <source>07-quorum-reads-and-writes/suite</source>
-                <source>08-cascading-and-catch-up/${exercises.folder}</source>
+                <source>08-cascading-and-catch-up/yours</source>
                 <source>08-cascading-and-catch-up/suite</source>
-                <source>09-failure-detector/${exercises.folder}</source>
+                <source>09-failure-detector/yours</source>
                 <source>09-failure-detector/suite</source>
-                <source>10-bully-election/${exercises.folder}</source>
+                <source>10-bully-election/yours</source>
                 <source>10-bully-election/suite</source>
-                <source>11-raft-election/${exercises.folder}</source>
+                <source>11-raft-election/yours</source>
                 <source>11-raft-election/suite</source>
-                <source>12-raft-log-replication/${exercises.folder}</source>
+                <source>12-raft-log-replication/yours</source>
                 <source>12-raft-log-replication/suite</source>
-                <source>13-self-healing-orchestrator/${exercises.folder}</source>
+                <source>13-self-healing-orchestrator/yours</source>
                 <source>13-self-healing-orchestrator/suite</source>
-                <source>14-failover-controller/${exercises.folder}</source>
+                <source>14-failover-controller/yours</source>
                 <source>14-failover-controller/suite</source>
-                <source>15-break-it/${exercises.folder}</source>
+                <source>15-break-it/yours</source>
                 <source>15-break-it/suite</source>
-                <source>16-epochs-and-leases/${exercises.folder}</source>
+                <source>16-epochs-and-leases/yours</source>
                 <source>16-epochs-and-leases/suite</source>
-                <source>17-stonith-and-witness/${exercises.folder}</source>
+                <source>17-stonith-and-witness/yours</source>
                 <source>17-stonith-and-witness/suite</source>
-                <source>18-failback/${exercises.folder}</source>
+                <source>18-failback/yours</source>
                 <source>18-failback/suite</source>
-                <source>19-version-vectors/${exercises.folder}</source>
+                <source>19-version-vectors/yours</source>
                 <source>19-version-vectors/suite</source>
-                <source>20-two-crdts/${exercises.folder}</source>
+                <source>20-two-crdts/yours</source>
                 <source>20-two-crdts/suite</source>
-                <source>21-capstone/${exercises.folder}</source>
+                <source>21-capstone/yours</source>
                 <source>21-capstone/suite</source>
-                <source>p1-store/${exercises.folder}</source>
+                <source>p1-store/yours</source>
                 <source>p1-store/suite</source>
-                <source>p2-backups/${exercises.folder}</source>
+                <source>p2-backups/yours</source>
                 <source>p2-backups/suite</source>
-                <source>p3-basket/${exercises.folder}</source>
+                <source>p3-basket/yours</source>
                 <source>p3-basket/suite</source>
               </sources>
             </configuration>
@@ -131,35 +127,6 @@
                 <exclude>steps/*.java</exclude>
               </testExcludes>
             </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- Error Prone checks solutions and trials. Their classes stay off the class path of the judges. -->
-      <id>lint</id>
-      <properties>
-        <exercises.folder>solution</exercises.folder>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>solutions</id>
-                <goals>
-                  <goal>testCompile</goal>
-                </goals>
-                <configuration>
-                  <outputDirectory>${project.build.directory}/solutions</outputDirectory>
-                  <testExcludes combine.self="override"/>
-                  <testIncludes>
-                    <include>*.java</include>
-                  </testIncludes>
-                </configuration>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>

@@ -11,10 +11,16 @@ permissions:
   contents: read
 
 jobs:
+  # The steps of .ci/run, next to each other.
   build:
     if: github.event_name != 'schedule'
+    name: ${{ matrix.step }}
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 75
+    strategy:
+      fail-fast: false
+      matrix:
+        step: [checks, tests, archive, library, lint, later-jdk]
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
@@ -22,8 +28,32 @@ jobs:
           distribution: temurin
           java-version: "17"
           cache: maven
-      - name: Build and test
-        run: .ci/run
+      - run: .ci/run ${{ matrix.step }}
+
+  # What a learner does first: one scenario, one notebook, one exercise.
+  platform:
+    if: github.event_name != 'schedule'
+    name: ${{ matrix.os }}
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 20
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - os: windows-latest
+            lab: .\lab.cmd
+          - os: macos-latest
+            lab: ./lab
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: "17"
+          cache: maven
+      - run: ${{ matrix.lab }} sim zombie-leader --seed 42
+      - run: ${{ matrix.lab }} notebooks --run "00"
+      - run: ${{ matrix.lab }} exercises check "01"
 
   # What takes too long for every change. Each line is a job of its own.
   weekly:
@@ -37,6 +67,8 @@ jobs:
         include:
           - name: Every test in full
             run: .ci/run exhaustive
+          - name: Two bundles for Maven Central
+            run: .ci/run bundle
           - name: New seeds
             run: ./lab soak --seeds 100 --seed "${GITHUB_RUN_NUMBER}000"
           - name: Mutation tests of the exercises

@@ -238,5 +238,35 @@
         </dependency>
       </dependencies>
     </profile>
+    <profile>
+      <!-- With -Dquick -Pwith-tests: only the checks of documents and architecture, on the classes of the script lab. -->
+      <id>checks</id>
+      <properties>
+        <maven.test.skip>false</maven.test.skip>
+        <test>TidyTest,ArchitectureTest,ApiPageTest,FrontDoorTest,ReleasedApiTest</test>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <phase>test-compile</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>test</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>

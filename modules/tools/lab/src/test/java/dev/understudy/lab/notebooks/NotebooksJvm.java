@@ -29,8 +29,6 @@ final class NotebooksJvm {
       JavaCommand java = JavaCommand.ofThisJvm();
       java.writeArguments(arguments);
       List<String> line = java.line(arguments, NotebooksJvm.class.getName());
-      line.replaceAll(
-          flag -> flag.replace("StopAtLevel=1", "StopAtLevel=4")); // it runs for minutes
       line.add(mode.name());
       notebooks.forEach(notebook -> line.add(notebook.getFileName().toString()));
       Process child = new ProcessBuilder(line)
