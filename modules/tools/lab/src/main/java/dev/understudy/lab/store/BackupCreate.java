@@ -81,12 +81,12 @@ final class BackupCreate implements Callable<Integer> {
   private final Output output;
 
   private final Console console;
-  private final Interruption interruption;
+  private final StoreCalls calls;
 
   BackupCreate(Console console, Interruption interruption) {
     this.console = console;
     this.output = new Output(console);
-    this.interruption = interruption;
+    this.calls = new StoreCalls(console, interruption);
   }
 
   @Override
@@ -100,17 +100,16 @@ final class BackupCreate implements Callable<Integer> {
     }
     kind = "full";
     request().checkIsOutside(where.data());
-    return new StoreCalls(console, interruption)
-        .withCluster(Files.createTempDirectory("backup"), store -> {
-          if (credential == null) {
-            return backUp(store, ClusterBackup.export(where.data(), store, this::onLoss));
-          }
-          if (!Files.isRegularFile(credential)) {
-            throw new WrongInput("--credential " + credential + ": give a file with the secret");
-          }
-          ClusterBackup.exportRunning(where.data(), Files.readString(credential).strip(), store);
-          return backUp(store, "");
-        });
+    return calls.withCluster(Files.createTempDirectory("backup"), store -> {
+      if (credential == null) {
+        return backUp(store, ClusterBackup.export(where.data(), store, this::onLoss));
+      }
+      if (!Files.isRegularFile(credential)) {
+        throw new WrongInput("--credential " + credential + ": give a file with the secret");
+      }
+      ClusterBackup.exportRunning(where.data(), Files.readString(credential).strip(), store);
+      return backUp(store, "");
+    });
   }
 
   private void onLoss(String statement) {
@@ -138,8 +137,7 @@ final class BackupCreate implements Callable<Integer> {
           line.path("what").asText(),
           line.path("bytes").asLong(),
           line.path("total").asLong());
-      ObjectNode answer = new StoreCalls(console, interruption)
-          .ask(data, "backup create", store -> store.backUp(request, show));
+      ObjectNode answer = calls.ask(data, "backup create", store -> store.backUp(request, show));
       progress.end();
       if (answer.has("notNoted")) {
         console.tell("lab: " + answer.path("notNoted").asText());

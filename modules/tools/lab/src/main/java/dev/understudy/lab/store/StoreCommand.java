@@ -28,11 +28,12 @@ public final class StoreCommand {
 
   /** The command with its subcommands. */
   public static CommandLine over(Console console, Interruption interruption) {
+    StoreCalls calls = new StoreCalls(console, interruption);
     return new CommandLine(new StoreCommand())
-        .addSubcommand(new StorePut(console, interruption))
-        .addSubcommand(new StoreGet(console, interruption))
-        .addSubcommand(new StoreLoad(console, interruption))
-        .addSubcommand(new StoreServe(console, interruption));
+        .addSubcommand(new StorePut(calls))
+        .addSubcommand(new StoreGet(calls))
+        .addSubcommand(new StoreLoad(calls))
+        .addSubcommand(new StoreServe(calls));
   }
 
   /** The option for the folder of the store. */

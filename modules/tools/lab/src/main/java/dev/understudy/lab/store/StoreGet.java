@@ -1,9 +1,7 @@
 package dev.understudy.lab.store;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
-import dev.understudy.lab.cli.Interruption;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.WrongInput;
 import java.util.concurrent.Callable;
@@ -23,25 +21,22 @@ final class StoreGet implements Callable<Integer> {
   @Mixin
   private final Output output;
 
-  private final Console console;
-  private final Interruption interruption;
+  private final StoreCalls calls;
 
-  StoreGet(Console console, Interruption interruption) {
-    this.console = console;
-    this.output = new Output(console);
-    this.interruption = interruption;
+  StoreGet(StoreCalls calls) {
+    this.calls = calls;
+    this.output = new Output(calls.console());
   }
 
   @Override
   public Integer call() throws InterruptedException {
-    ObjectNode answer = new StoreCalls(console, interruption)
-        .ask(where.data(), "store get", store -> store.get(key));
+    ObjectNode answer = calls.ask(where.data(), "store get", store -> store.get(key));
     if (output.isJson()) {
-      console.answer(answer.toString());
+      calls.console().answer(answer.toString());
     } else if (answer.path("value").isNull()) {
       throw new WrongInput("there is nothing under '" + key + "' in " + where.data());
     } else {
-      console.verbatim(answer.path("value").asText());
+      calls.console().verbatim(answer.path("value").asText());
     }
     return Exit.HOLDS;
   }

@@ -1,7 +1,5 @@
 package dev.understudy.lab.store;
 
-import dev.understudy.lab.cli.Console;
-import dev.understudy.lab.cli.Interruption;
 import dev.understudy.lab.cli.Progress;
 import dev.understudy.lab.cli.Seed;
 import dev.understudy.lab.cli.WrongInput;
@@ -62,30 +60,27 @@ final class StoreLoad implements Callable<Integer> {
   @Mixin
   private StoreCommand.Snapshots snapshots;
 
-  private final Console console;
-  private final Interruption interruption;
+  private final StoreCalls calls;
 
-  StoreLoad(Console console, Interruption interruption) {
-    this.console = console;
-    this.interruption = interruption;
+  StoreLoad(StoreCalls calls) {
+    this.calls = calls;
   }
 
   @Override
   public Integer call() throws InterruptedException {
     LoadPlan plan = plan();
     var options = new StoreServer.Options("store load", snapshots.bytes(), false);
-    return new StoreCalls(console, interruption)
-        .serve(where.data(), options, (server, stoppable) -> {
-          Progress progress = new Progress(console);
-          StoreServer.Loaded loaded = server.load(plan, stoppable::isStopped, number -> {
-            if (each) {
-              console.answer("acknowledged " + number + " " + plan.key(number));
-            }
-            progress.bytes("load", number * valueBytes, records * valueBytes);
-          });
-          progress.end();
-          console.answer(summary(loaded));
-        });
+    return calls.serve(where.data(), options, (server, stoppable) -> {
+      Progress progress = new Progress(calls.console());
+      StoreServer.Loaded loaded = server.load(plan, stoppable::isStopped, number -> {
+        if (each) {
+          calls.console().answer("acknowledged " + number + " " + plan.key(number));
+        }
+        progress.bytes("load", number * valueBytes, records * valueBytes);
+      });
+      progress.end();
+      calls.console().answer(summary(loaded));
+    });
   }
 
   private LoadPlan plan() {

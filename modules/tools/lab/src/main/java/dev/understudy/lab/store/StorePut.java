@@ -1,9 +1,7 @@
 package dev.understudy.lab.store;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
-import dev.understudy.lab.cli.Interruption;
 import dev.understudy.lab.cli.Output;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -28,19 +26,16 @@ final class StorePut implements Callable<Integer> {
   @Mixin
   private final Output output;
 
-  private final Console console;
-  private final Interruption interruption;
+  private final StoreCalls calls;
 
-  StorePut(Console console, Interruption interruption) {
-    this.console = console;
-    this.output = new Output(console);
-    this.interruption = interruption;
+  StorePut(StoreCalls calls) {
+    this.calls = calls;
+    this.output = new Output(calls.console());
   }
 
   @Override
   public Integer call() throws InterruptedException {
-    ObjectNode answer = new StoreCalls(console, interruption)
-        .ask(where.data(), "store put", store -> store.put(key, value));
+    ObjectNode answer = calls.ask(where.data(), "store put", store -> store.put(key, value));
     output.answer(
         () -> answer,
         () -> "durable: " + key + "; the store is at record "

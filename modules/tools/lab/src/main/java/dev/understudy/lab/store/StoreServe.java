@@ -1,7 +1,5 @@
 package dev.understudy.lab.store;
 
-import dev.understudy.lab.cli.Console;
-import dev.understudy.lab.cli.Interruption;
 import dev.understudy.store.StoreServer;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -26,22 +24,20 @@ final class StoreServe implements Callable<Integer> {
           "open a store even if acknowledged records at the end of its journal are missing")
   private boolean acceptsLoss;
 
-  private final Console console;
-  private final Interruption interruption;
+  private final StoreCalls calls;
 
-  StoreServe(Console console, Interruption interruption) {
-    this.console = console;
-    this.interruption = interruption;
+  StoreServe(StoreCalls calls) {
+    this.calls = calls;
   }
 
   @Override
   public Integer call() throws InterruptedException {
     var options = new StoreServer.Options("store serve", snapshots.bytes(), acceptsLoss);
-    return new StoreCalls(console, interruption)
-        .serve(where.data(), options, (server, stoppable) -> {
-          console.answer(
-              "serving " + where.data() + " at " + server.address() + "; Ctrl-C ends it");
-          stoppable.awaitStop();
-        });
+    return calls.serve(where.data(), options, (server, stoppable) -> {
+      calls
+          .console()
+          .answer("serving " + where.data() + " at " + server.address() + "; Ctrl-C ends it");
+      stoppable.awaitStop();
+    });
   }
 }
