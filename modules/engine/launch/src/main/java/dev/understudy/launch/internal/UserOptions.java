@@ -17,21 +17,17 @@ public final class UserOptions {
 
   /** Those of our flags about which the user says nothing. */
   public static String[] unlessSet(String... ours) {
-    return Stream.of(ours)
-        .filter(flag -> !rivals(flag).matcher(GIVEN).find())
-        .toArray(String[]::new);
+    return Stream.of(ours).filter(flag -> !isSet(flag)).toArray(String[]::new);
   }
 
-  private static Pattern rivals(String flag) {
+  private static boolean isSet(String flag) {
     String name = flag.replaceFirst("^-XX:[+-]?", "").replaceFirst("=.*|:\\w+$|\\d+m$", "");
-    return Pattern.compile(
-        switch (name) {
-          case "UseSerialGC", "UseG1GC" ->
-            "\\+Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC|" + name;
-          case "-Xms", "-Xmx" ->
-            "-Xm[sx]|RAMPercentage|HeapSize"; // one of theirs may contradict either
-          case "-Xmn" -> "-Xmn|NewSize|NewRatio";
-          default -> "(?<!\\w)" + Pattern.quote(name) + "\\b";
-        });
+    String rivals = switch (name) {
+      case "UseSerialGC", "UseG1GC" -> "\\+Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC|" + name;
+      case "-Xms", "-Xmx" -> "-Xm[sx]|RAMPercentage|HeapSize"; // each may contradict ours
+      case "-Xmn" -> "-Xmn|NewSize|NewRatio";
+      default -> "(?<!\\w)" + Pattern.quote(name) + "\\b";
+    };
+    return Pattern.compile(rivals).matcher(GIVEN).find();
   }
 }
