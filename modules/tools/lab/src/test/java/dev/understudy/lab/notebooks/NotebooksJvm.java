@@ -22,24 +22,25 @@ final class NotebooksJvm {
 
   private NotebooksJvm() {}
 
-  /** Runs notebooks of the same folder, and returns what is printed about them. */
-  static String run(RunMode mode, List<Path> notebooks) throws IOException {
-    Path arguments = Files.createTempFile("notebooks", ".args");
-    try {
-      JavaCommand java = JavaCommand.ofThisJvm();
-      java.writeArguments(arguments);
-      List<String> line = java.line(arguments, NotebooksJvm.class.getName());
-      line.add(mode.name());
-      notebooks.forEach(notebook -> line.add(notebook.getFileName().toString()));
-      Process child = new ProcessBuilder(line)
-          .directory(notebooks.get(0).getParent().toFile())
-          .redirectErrorStream(true)
-          .start();
-      child.getOutputStream().close(); // nobody answers cells that read input
-      return new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    } finally {
-      Files.delete(arguments);
-    }
+  /** Begins to run notebooks of the same folder. */
+  static Process start(RunMode mode, List<Path> notebooks, Path scratch) throws IOException {
+    Path arguments = Files.createTempFile(scratch, "notebooks", ".args");
+    JavaCommand java = JavaCommand.ofThisJvm();
+    java.writeArguments(arguments);
+    List<String> line = java.line(arguments, NotebooksJvm.class.getName());
+    line.add(mode.name());
+    notebooks.forEach(notebook -> line.add(notebook.getFileName().toString()));
+    Process child = new ProcessBuilder(line)
+        .directory(notebooks.get(0).getParent().toFile())
+        .redirectErrorStream(true)
+        .start();
+    child.getOutputStream().close(); // nobody answers cells that read input
+    return child;
+  }
+
+  /** Waits for the end, and returns what was printed about the notebooks. */
+  static String summary(Process child) throws IOException {
+    return new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
   }
 
   /** Takes the mode and the names of notebooks in the current folder. */

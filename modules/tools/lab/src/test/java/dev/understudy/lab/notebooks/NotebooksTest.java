@@ -62,9 +62,19 @@ class NotebooksTest {
   @Execution(ExecutionMode.CONCURRENT)
   @DisplayName("Notebooks run without an error and give the outputs that are committed with them")
   void outputs() throws IOException {
-    assertThat(NotebooksJvm.run(RunMode.COMPARE, notebooks()))
+    // Two JVMs at once, or this test would end long after all others, with one core idle.
+    List<Path> all = notebooks();
+    List<Path> first = all.subList(0, all.size() / 2);
+    List<Path> second = all.subList(first.size(), all.size());
+    Process firstJvm = NotebooksJvm.start(RunMode.COMPARE, first, folder);
+    Process secondJvm = NotebooksJvm.start(RunMode.COMPARE, second, folder);
+    assertThat(NotebooksJvm.summary(firstJvm) + "\n" + NotebooksJvm.summary(secondJvm))
         .as("./lab notebooks --run --update writes new outputs, if they are meant to be new")
-        .matches(notebooks().size() + " notebooks, [1-9][0-9]* cells, 0 errors");
+        .matches(withoutErrors(first) + "\n" + withoutErrors(second));
+  }
+
+  private static String withoutErrors(List<Path> notebooks) {
+    return notebooks.size() + " notebooks, [1-9][0-9]* cells, 0 errors";
   }
 
   static List<String> releases() throws IOException {
@@ -93,8 +103,8 @@ class NotebooksTest {
         .filter(file -> !today.contains(code(file)))
         .toList();
     assumeFalse(released.isEmpty(), "their code is that of today's notebooks, which run anyway");
-    assertThat(NotebooksJvm.run(RunMode.RUN, released))
-        .matches(released.size() + " notebooks, [1-9][0-9]* cells, 0 errors");
+    assertThat(NotebooksJvm.summary(NotebooksJvm.start(RunMode.RUN, released, folder)))
+        .matches(withoutErrors(released));
   }
 
   private static List<String> code(Path file) {
