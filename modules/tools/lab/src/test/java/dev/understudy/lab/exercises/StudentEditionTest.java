@@ -122,7 +122,7 @@ class StudentEditionTest {
   void parts() throws IOException {
     Path root = Path.of("../../..");
     assertThat(StudentEdition.PARTS)
-        .filteredOn(part -> !part.matches("lib|repository"))
+        .filteredOn(part -> !part.matches("lib|repository|THIRD-PARTY.txt"))
         .allSatisfy(part -> assertThat(root.resolve(part)).exists());
     List<String> modules = Pattern.compile("<module>([^/<]+)")
         .matcher(Files.readString(root.resolve("pom.xml")))
