@@ -60,10 +60,14 @@ if defined extra if errorlevel 1 exit /b 2
 rem A JVM lets its command line override these variables, so each flag of ours that they set too is left out.
 setlocal EnableDelayedExpansion
 set "theirs=: !JAVA_TOOL_OPTIONS! !JDK_JAVA_OPTIONS! !_JAVA_OPTIONS!"
-set theirs=!theirs:"=!
-for %%c in (Serial Parallel G1 Z Shenandoah Epsilon) do if not "!theirs:+Use%%cGC=!"=="!theirs!" set "theirs=!theirs! UseSerialGC UseG1GC"
-for %%n in (NewSize NewRatio) do if not "!theirs:%%n=!"=="!theirs!" set "theirs=!theirs! -Xmn"
-for /f "delims=" %%t in ("!theirs!") do endlocal & set "theirs=%%t"
+set "theirs=%theirs:"=%"
+endlocal & set "theirs=%theirs%"
+set "collector="
+for %%c in (Serial Parallel G1 Z Shenandoah Epsilon) do call :if_theirs +Use%%cGC collector
+if defined collector set "theirs=%theirs% UseSerialGC UseG1GC"
+set "young="
+for %%n in (NewSize NewRatio) do call :if_theirs %%n young
+if defined young set "theirs=%theirs% -Xmn"
 set "flags="
 call :offer "-XX:+UseSerialGC"
 call :offer "-XX:-UsePerfData"
@@ -94,10 +98,15 @@ set "name=%name:-XX:+=%"
 set "name=%name:-XX:-=%"
 set "name=%name:-XX:=%"
 if "%name:~0,4%"=="-Xmn" set "name=-Xmn"
-setlocal EnableDelayedExpansion
-for /f "delims==" %%n in ("!name!") do if not "!theirs:%%n=!"=="!theirs!" exit /b 0
-endlocal
-set "flags=%flags% %~1"
+set "is_set="
+for /f "delims==" %%n in ("%name%") do call :if_theirs %%n is_set
+if not defined is_set set "flags=%flags% %~1"
+exit /b 0
+
+rem Takes a text, and a variable to define if the user's options contain that text.
+:if_theirs
+call set "rest=%%theirs:%1=%%"
+if not "%rest%"=="%theirs%" set "%2=yes"
 exit /b 0
 
 rem Takes a module, and the names of its folder of jars and of its stamp.
