@@ -51,6 +51,17 @@ class ScriptArchiveTest extends ScriptOnTrial {
   }
 
   @Test
+  @DisplayName("The explicit command replaces an archive that Java refuses; a stop is no failure")
+  void refused() throws Exception {
+    javaDoes(SUCCEEDS, "");
+    assertThat(lab("class-archive").err()).contains("making");
+    assertThat(lab("class-archive").err()).isEmpty();
+    javaDoes("exit 130", "[ \"$1\" != -Xshare:on ] || exit 1");
+    assertThat(lab("class-archive").err()).contains("making", "could not be made");
+    assertThat(archiveFiles()).isEmpty();
+  }
+
+  @Test
   @DisplayName("A folder whose lib is a link uses the archive of that installation")
   void shared() throws Exception {
     javaDoes(SUCCEEDS, "");
