@@ -18,7 +18,6 @@ import java.util.concurrent.TimeUnit;
 final class Witness implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
   private static final int MOST_SLOWDOWN = 10; // of a busy machine
-  private static final String NO_LOG = "-Xlog:all=off"; // it would pass for the learner's output
 
   private final Path folder;
   private final Process process;
@@ -36,9 +35,10 @@ final class Witness implements AutoCloseable {
     try {
       Path folder = Files.createTempDirectory("judge");
       List<String> all = new ArrayList<>(flags);
-      all.addAll(List.of("-Xmx512m", "-Djava.io.tmpdir=" + folder, NO_LOG));
-      Process process = Program.java(
-              JudgeJvm.class, UserOptions.unlessSet(all.toArray(String[]::new)))
+      all.addAll(List.of("-Xmx512m", "-Djava.io.tmpdir=" + folder));
+      all = new ArrayList<>(List.of(UserOptions.unlessSet(all.toArray(String[]::new))));
+      all.addAll(List.of("-Xlog:all=off", "-Xlog:all=off:stderr")); // not the learner's output
+      Process process = Program.java(JudgeJvm.class, all.toArray(String[]::new))
           .in(folder) // so that files of the class are deleted with it
           .start();
       return new Witness(folder, process);
