@@ -100,6 +100,9 @@
     <!-- Without tiers the JVM keeps only 48 MB of compiled code, and stops compiling when that is full. -->
     <!-- Tests run in the user's locale. Only its digits are fixed, since tests compare the numbers in messages. -->
     <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xmx2g -Duser.extensions=u-nu-latn</test.jvm.flags>
+    <!-- Added where a JVM computes for minutes: the optimizing compiler, with short compilations as in member.flags. -->
+    <test.jvm.optimizing>-XX:TieredStopAtLevel=4 -XX:MaxInlineLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=600 -XX:Tier3DelayOn=1 -XX:Tier3DelayOff=0 -XX:-OmitStackTraceInFastThrow</test.jvm.optimizing>
+    <test.jvm.compiler/>
     <!-- false in a module whose tests share what a JVM has only one of. -->
     <test.classes.at.once>true</test.classes.at.once>
     <!-- More in a module whose tests mostly wait for other processes. -->
@@ -313,7 +316,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${test.jvm.flags}</argLine>
+            <argLine>${test.jvm.flags} ${test.jvm.compiler}</argLine>
             <groups>${test.tags}</groups>
             <excludedGroups>${test.tags.left.out}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
@@ -330,6 +333,7 @@
             </properties>
             <systemPropertyVariables>
               <jqwik.database>${project.build.directory}/jqwik-database</jqwik.database>
+              <test.jvm.optimizing>${test.jvm.optimizing}</test.jvm.optimizing>
               <vertx.disableDnsResolver>true</vertx.disableDnsResolver>
             </systemPropertyVariables>
           </configuration>

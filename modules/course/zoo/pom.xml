@@ -13,6 +13,10 @@
   <name>Understudy :: zoo</name>
   <description>The subjects of chaos and the broken twins of the lessons, and their catalogue</description>
 
+  <properties>
+    <test.jvm.compiler>${test.jvm.optimizing}</test.jvm.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

@@ -15,6 +15,7 @@
 
   <properties>
     <test.classes.per.core>2</test.classes.per.core>
+    <test.jvm.compiler>${test.jvm.optimizing}</test.jvm.compiler>
   </properties>
 
   <dependencies>

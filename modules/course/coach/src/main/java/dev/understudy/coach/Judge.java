@@ -28,6 +28,17 @@ public final class Judge implements AutoCloseable {
       "-Xmn128m",
       "-XX:MetaspaceSize=128m");
 
+  /** With the optimizing compiler's own limits on inlining, half of a project's time is compiling. */
+  private static final List<String> OPTIMIZING = List.of(
+      "-XX:TieredStopAtLevel=4",
+      "-XX:MaxInlineLevel=4",
+      "-XX:FreqInlineSize=80",
+      "-XX:InlineSmallCode=600",
+      "-XX:Tier3DelayOn=1",
+      "-XX:Tier3DelayOff=0",
+      "-XX:-OmitStackTraceInFastThrow", // or a frequent exception loses its message and its place
+      "-Xmn128m");
+
   private final Duration limit;
   private final boolean keepsJvm;
   private final List<String> jvmFlags;
@@ -90,7 +101,7 @@ public final class Judge implements AutoCloseable {
     if (next == null) {
       List<String> flags = new ArrayList<>(jvmFlags);
       if (judgesProject || (keepsJvm && jvmFlags.isEmpty())) {
-        flags.add("-XX:TieredStopAtLevel=4"); // it runs long enough for the optimizing compiler
+        flags.addAll(OPTIMIZING); // it runs long enough for the optimizing compiler
       }
       next = Witness.start(flags);
     }
