@@ -25,11 +25,11 @@ class SiteBrowserTest {
         {"cell_type": "markdown", "metadata": {}, "source": "# Votes\\n\\n**Predict.** Who wins?"},
         {"cell_type": "code", "metadata": {}, "source": "first()",
          "outputs": [{"output_type": "stream", "name": "stdout", "text": "athens"}]},
-        {"cell_type": "code", "metadata": {}, "source": "second()",
+        {"cell_type": "code", "metadata": {}, "source": "second() // a comment that is much wider than the screen of a phone",
          "outputs": [{"output_type": "stream", "name": "stdout", "text": "cyrene"}]},
         {"cell_type": "markdown", "metadata": {}, "source": "The longer log."},
         {"cell_type": "markdown", "metadata": {},
-         "source": "Or a later term.\\n\\n## Quorums\\n\\nTwo majorities overlap."},
+         "source": "Or a later term.\\n\\n## Quorums\\n\\nTwo majorities overlap, so neighbors are linearizable."},
         {"cell_type": "code", "metadata": {}, "outputs": [],
          "source": "Quiz.check(\\"v\\", 1, \\"?\\")\\nQuiz.check(\\"v\\", 2, \\"?\\")"},
         {"cell_type": "code", "metadata": {}, "outputs": [],
@@ -87,6 +87,35 @@ class SiteBrowserTest {
   }
 
   @Test
+  @DisplayName("One button opens all answers, and closes them again")
+  void allAnswers() throws Exception {
+    open("notebooks/votes.html");
+    browser.click(".facts button");
+    assertThat(visibleText()).contains("athens", "Half of five");
+    browser.click(".facts button");
+    assertThat(visibleText()).doesNotContain("athens", "Half of five");
+  }
+
+  @Test
+  @DisplayName("On a phone the contents fold away, and on paper answers unfold and lines wrap")
+  void layout() throws Exception {
+    String scrolls =
+        "[...document.querySelectorAll('pre')].some((it) => it.scrollWidth > it.clientWidth)";
+    open("notebooks/votes.html");
+    assertThat(visibleText()).doesNotContain("The whole book");
+    browser.click(".side summary");
+    assertThat(visibleText()).contains("The whole book");
+    assertThat(browser.evaluate(scrolls)).isEqualTo(true);
+    assertThat(browser.evaluate("document.documentElement.scrollWidth")).isEqualTo(390);
+    browser.evaluate("[...document.styleSheets[0].cssRules]"
+        + ".find((rule) => rule.conditionText === 'print').media.mediaText = 'all'");
+    assertThat(visibleText())
+        .contains("athens", "a later term", "Half of five")
+        .doesNotContain("The whole book");
+    assertThat(browser.evaluate(scrolls)).isEqualTo(false);
+  }
+
+  @Test
   @DisplayName("An answer is judged as in the notebook, with the reason or a hint")
   void questions() throws Exception {
     open("notebooks/votes.html");
@@ -116,5 +145,9 @@ class SiteBrowserTest {
     browser.click("#words");
     browser.type("overlap majorit");
     assertThat(visibleText()).contains("Quorums", "Two majorities overlap");
+    open("search.html");
+    browser.click("#words");
+    browser.type("what is a linearisable neighbour?");
+    assertThat(visibleText()).contains("1 found", "Quorums");
   }
 }

@@ -8,7 +8,6 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -18,19 +17,21 @@ import java.util.stream.Stream;
  */
 record Course(Path root) {
   static final String FRONT = "README.md";
+  static final String GLOSSARY = "docs/GLOSSARY.md";
+  /** The text of the front page. */
+  static final String INTRODUCTION = "docs/FRONT.md";
 
   /** The files to include, without solutions, mutants, hints and answers. */
   private static final String PAGES =
       "notebooks/([^/]+\\.ipynb|README\\.md)|exercises/(p?\\d+-[^/]+/)?README\\.md|docs/.+\\.md";
   /** The guide for instructors. */
   private static final String NOTES = "docs/INSTRUCTOR.md";
-  /** The heading of the table of lessons in the README. */
-  private static final String TABLE = "\n## The course\n";
 
   /** The paths of the files in the project, separated by '/' and sorted by folder. */
   List<String> files() {
     return Stream.of("notebooks", "exercises", "docs")
         .flatMap(folder -> filesIn(folder, PAGES))
+        .filter(file -> !file.equals(INTRODUCTION))
         .toList();
   }
 
@@ -56,57 +57,6 @@ record Course(Path root) {
     return file.endsWith(".ipynb")
         ? SafeHtml.ofNotebook(Notebook.read(root.resolve(file)))
         : SafeHtml.ofMarkdown(text(file));
-  }
-
-  /** The front page in Markdown, with an introduction and all lessons. */
-  String front() {
-    String readme = text(FRONT);
-    String what = readme
-        .lines()
-        .dropWhile(line -> line.isBlank() || line.startsWith("#"))
-        .takeWhile(line -> !line.isBlank())
-        .collect(Collectors.joining(" "));
-    return """
-        # Understudy
-
-        %s
-
-        **To read**, open a notebook below: it shows what its code did in the last run. **To run it yourself** you need the project
-        folder from your instructor and a JDK 17 or later:
-
-        ```
-        ./lab                       opens the notebooks, to run and to change
-        ./lab watch                 leads through the exercises, and judges whenever you save
-        ```
-
-        %s
-
-        ## To look things up
-
-        %s
-        """.formatted(
-            what,
-            readme.contains(TABLE) ? table(readme) : list("notebooks/.*|exercises/README\\.md"),
-            list("docs/[^/]+"));
-  }
-
-  /** The table of the README without its last column, which names modules. */
-  private static String table(String readme) {
-    return readme
-        .substring(readme.indexOf(TABLE) + TABLE.length())
-        .lines()
-        .dropWhile(line -> !line.startsWith("|"))
-        .takeWhile(line -> line.startsWith("|"))
-        .map(row -> row.replaceFirst("[^|]*\\|$", ""))
-        .collect(Collectors.joining("\n"));
-  }
-
-  /** Links to the pages of these files. */
-  private String list(String which) {
-    return files().stream()
-        .filter(file -> file.matches(which))
-        .map(file -> "- [" + Page.read(this, file).title() + "](<" + file + ">)")
-        .collect(Collectors.joining("\n"));
   }
 
   /** @throws NotebookException if the file is not in UTF-8 */

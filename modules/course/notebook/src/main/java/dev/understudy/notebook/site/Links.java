@@ -64,6 +64,22 @@ final class Links {
     return up + uri(target).getRawPath().substring(1);
   }
 
+  static Element link(Page from, String target, String text) {
+    return new Element("a").attr("href", address(from, target)).text(text);
+  }
+
+  /** The path in the project to which a link leads; "" if it leads elsewhere. */
+  static String file(Page page, String href) {
+    return inProject(page, href).map(URI::getPath).orElse("").replaceAll("^/|/$", "");
+  }
+
+  /** The same for each link in a part of a page. */
+  static List<String> files(Page page, Element part) {
+    return part.select("a[href]").stream()
+        .map(link -> file(page, link.attr("href")))
+        .toList();
+  }
+
   /** The page of the site that describes this source file. Other paths stay as they are. */
   static String inJavadoc(String file) {
     return file.replace("package-info", "package-summary")
@@ -75,13 +91,14 @@ final class Links {
       return Optional.of(href);
     }
     Optional<URI> place = inProject(page, href);
-    String file = place.map(URI::getPath).orElse("/").replaceAll("^/|/$", "");
+    String file = file(page, href);
     String javadoc = inJavadoc(file);
     if (attached.contains(javadoc)) {
-      return Optional.of(address(page, javadoc));
+      String part = javadoc.equals(file) ? href.replaceFirst("^[^#]*", "") : "";
+      return Optional.of(address(page, javadoc) + part);
     }
     Optional<Page> other = pages.values().stream()
-        .filter(one -> one.file().equals(file) || one.file().startsWith(file + "/"))
+        .filter(one -> one.isAt(file) || one.target().equals(file))
         .findFirst();
     if (other.isEmpty()) {
       return picture(file).map(bytes -> {

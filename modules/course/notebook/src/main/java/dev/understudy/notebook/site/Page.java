@@ -1,7 +1,6 @@
 package dev.understudy.notebook.site;
 
 import dev.understudy.notebook.JavaColors;
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
@@ -17,6 +16,19 @@ import org.jsoup.nodes.Element;
 record Page(String file, Element body) {
   static Page read(Course course, String file) {
     return of(file, course.html(file));
+  }
+
+  boolean isFront() {
+    return file.equals(Course.FRONT);
+  }
+
+  boolean isExercise() {
+    return file.matches("exercises/.+/README\\.md");
+  }
+
+  /** True if the path names its file, or a folder around it. */
+  boolean isAt(String path) {
+    return file.equals(path) || file.startsWith(path + "/");
   }
 
   boolean isNotebook() {
@@ -56,6 +68,17 @@ record Page(String file, Element body) {
     return heading == null ? file : heading.text();
   }
 
+  /** "N04" if the title is "N04 · Replication"; "" if it has no such beginning. */
+  String label() {
+    return title().matches("\\S{1,5} · .+") ? title().split(" ", 2)[0] : "";
+  }
+
+  /** A link to this page, with the label apart from the rest of the title. */
+  Element linkFrom(Page other) {
+    String name = label().isEmpty() ? title() : title().split(" · ", 2)[1];
+    return Links.link(other, target(), " " + name).prependChild(new Element("span").text(label()));
+  }
+
   /** Adds an anchor to each heading, with the same name as on code-hosting sites. */
   private void nameHeadings() {
     Set<String> names = new TreeSet<>();
@@ -71,24 +94,5 @@ record Page(String file, Element body) {
       }
       heading.id(free);
     }
-  }
-
-  /** Adds a list of the sections below the title, if there are enough of them. */
-  void addContents() {
-    List<Element> sections = body.select("h2");
-    Element title = body.selectFirst("h1");
-    if (sections.size() < 3 || title == null) {
-      return;
-    }
-    Element contents = new Element("details").addClass("contents");
-    contents.appendElement("summary").text("On this page");
-    Element list = contents.appendElement("ul");
-    for (Element section : sections) {
-      list.appendElement("li")
-          .appendElement("a")
-          .attr("href", "#" + section.id())
-          .text(section.text());
-    }
-    title.after(contents);
   }
 }

@@ -2,6 +2,7 @@ package dev.understudy.notebook.site;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import org.jsoup.nodes.Element;
 
 /**
@@ -23,9 +24,9 @@ final class Search {
 
   private Search() {}
 
-  static Page of(List<Page> pages, Set<String> attached) {
+  static Page of(List<Page> pages, Function<Page, String> subjects, Set<String> attached) {
     Search search = new Search();
-    pages.forEach(search::addSections);
+    pages.forEach(page -> search.addSections(page, subjects.apply(page)));
     attached.stream().filter(file -> file.matches(CLASS_PAGE)).sorted().forEach(file -> {
       String name = file.replaceAll(".*/|\\.html", "");
       search.add(file, name, "Javadoc").parent().attr("hidden", true);
@@ -33,15 +34,20 @@ final class Search {
     return search.page;
   }
 
-  private void addSections(Page source) {
+  private void addSections(Page source, String subjects) {
     String address = Links.address(page, source.file());
-    Element text = add(address, source.title(), "");
-    for (Element block : source.body().select("body > :not(.cell), .cell > *")) {
+    Element text = add(address, source.title(), subjects);
+    text.parent().addClass("whole");
+    String section = source.title();
+    Element body = source.body().clone();
+    body.select(".in-words").remove(); // lists of arrows, in which every name would be found
+    for (Element block : body.select("body > :not(.cell), .cell > *")) {
       if (block.is("h2, h3")) {
-        text = add(address + "#" + block.id(), block.text(), source.title());
+        section = block.text();
+        text = add(address + "#" + block.id(), section, source.title());
       } else if (block.is(".answer")) {
         Element answer =
-            add(address + "#" + block.id(), "The answer to a prediction", source.title());
+            add(address + "#" + block.id(), section, source.title() + ", in an answer");
         answer.text(block.text()).parent().addClass("spoiler").attr("hidden", true);
       } else if (!block.is("h1, .number, .question")) {
         text.appendText(block.text() + " ");

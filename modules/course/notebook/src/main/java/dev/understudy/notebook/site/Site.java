@@ -10,6 +10,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,8 +20,8 @@ import org.jsoup.nodes.Element;
 import org.jsoup.nodes.Entities;
 
 /**
- * Creates the pages of the course: notebooks with their outputs, exercises, documents, slides, the notes
- * and a search. The same project gives the same bytes.
+ * Creates the pages of the course: notebooks with their outputs, exercises, documents, slides, the notes,
+ * the book and a search. The same project gives the same bytes.
  */
 public final class Site {
   /**
@@ -38,8 +39,9 @@ public final class Site {
       <style>%s</style>
       </head>
       <body>
-      %s
-      <main class="%s">%s</main>
+      <a class="skip" href="#Text">Skip to the text</a>
+      <nav class="side" aria-label="Contents"><div>%s</div><details><summary>Contents</summary>%s</details></nav>
+      <main id="Text" class="%s">%s</main>
       %s
       <script>%s</script>
       </body>
@@ -52,19 +54,29 @@ public final class Site {
   private final String script = resource("site.js");
   private final List<Page> pages = new ArrayList<>();
   private final Map<String, byte[]> files;
-  private final Links links;
+  private final Map<Page, Lesson> lessons = new LinkedHashMap<>();
+  private final Course course;
+  private final Contents contents;
+  private final Page front;
 
   private Site(Course course, Map<String, byte[]> attached, String practice) {
+    this.course = course;
     files = new TreeMap<>(attached);
-    pages.add(Page.of(Course.FRONT, SafeHtml.ofMarkdown(course.front())));
+    Page readme = Page.read(course, Course.FRONT);
     course.files().forEach(file -> pages.add(Page.read(course, file)));
-    List<Page> notebooks = pages.stream().filter(Page::isNotebook).toList();
-    Optional<Page> notes = Notes.of(notebooks);
-    for (Page notebook : notebooks) {
+    contents = new Contents(readme, pages);
+    Optional<Page> notes = Notes.of(pages.stream().filter(Page::isNotebook).toList());
+    for (Page notebook : contents.inOrder().filter(Page::isNotebook).toList()) {
+      lessons.put(notebook, Lesson.of(notebook, pages));
       Questions.ask(notebook, course);
       Predictions.fold(notebook);
     }
-    Page search = Search.of(pages, attached.keySet());
+    front = FrontPage.introduction(course, readme);
+    pages.add(0, front);
+    Page search = Search.of(
+        pages,
+        page -> lessons.containsKey(page) ? lessons.get(page).subjects() : "",
+        attached.keySet());
     notes.ifPresent(pages::add);
     if (!practice.isEmpty()) {
       Page page = Page.of(PRACTICE, practice);
@@ -72,8 +84,6 @@ public final class Site {
       pages.add(page);
     }
     pages.add(search);
-    links = new Links(course.root(), pages, attached.keySet());
-    Slides.add(course, notebooks, links, files);
   }
 
   /**
@@ -95,12 +105,7 @@ public final class Site {
    */
   public static Map<String, byte[]> of(
       Path project, Map<String, byte[]> attached, String practice) {
-    Site site = new Site(new Course(project), attached, practice);
-    for (int i = 0; i < site.pages.size(); i++) {
-      site.files.put(site.pages.get(i).target(), site.document(i).getBytes(StandardCharsets.UTF_8));
-    }
-    site.files.putAll(site.links.figures());
-    return site.files;
+    return new Site(new Course(project), attached, practice).write();
   }
 
   /** The HTML of a question for the practice page. All arguments are plain text. */
@@ -108,56 +113,68 @@ public final class Site {
     return Questions.choice(prompt, choices, answer, reason, "").outerHtml();
   }
 
-  /** The links at the top of every page, to those parts that this site has. */
-  private Element top(Page page) {
-    Element top = new Element("nav").addClass("top");
+  private Map<String, byte[]> write() {
+    Links links = new Links(course.root(), pages, files.keySet());
+    Slides.add(course, List.copyOf(lessons.keySet()), links, files);
+    if (!lessons.isEmpty()) {
+      files.put(Book.FILE, new byte[0]); // so that the pages of which it is made can link to it
+    }
+    FrontPage.complete(
+        front, contents, extras(front), page -> lessons.get(page).about(front, files.keySet()));
+    for (Page page : pages) {
+      links.complete(page);
+      page.body().select("pre, table").attr("tabindex", "0"); // so that keys can scroll them
+    }
+    lessons.values().forEach(lesson -> lesson.introduce(files.keySet()));
+    if (!lessons.isEmpty()) {
+      Book book = new Book(front, contents);
+      write(book.page(), book.leadInside(side(book.page())), style + book.footers());
+    }
+    lessons.keySet().forEach(notebook -> Recordings.show(notebook, files.keySet()));
+    pages.forEach(page -> write(page, side(page), style));
+    files.putAll(links.figures());
+    return files;
+  }
+
+  private void write(Page page, Element side, String style) {
+    String html = DOCUMENT.formatted(
+        hash(style),
+        hash(script),
+        Entities.escape(page.isFront() ? "Understudy" : page.title()),
+        style,
+        Links.link(page, front.target(), "Understudy") + " "
+            + Links.link(page, Search.FILE, "Search"),
+        side,
+        page.isFront() ? "front" : "page",
+        page.body().html(),
+        contents.neighbours(page),
+        script);
+    files.put(page.target(), html.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private Element side(Page page) {
+    return contents.side(page).prependChild(extras(page));
+  }
+
+  /** Links to the pages that cover the whole course, as far as this site has them. */
+  private Element extras(Page page) {
+    Element extras = new Element("div").addClass("extras");
     BiConsumer<String, String> offer = (text, target) -> {
       if (files.containsKey(target) || pages.stream().map(Page::target).anyMatch(target::equals)) {
-        top.appendElement("a").attr("href", Links.address(page, target)).text(text);
+        extras.appendChild(Links.link(page, target, text)).appendText(" ");
       }
     };
-    offer.accept("Understudy", "index.html");
+    offer.accept("The whole book", Book.FILE);
     offer.accept("Exercises", "exercises/index.html");
     offer.accept("Notes", Notes.FILE);
     offer.accept("Practice", PRACTICE);
     offer.accept("Glossary", "docs/GLOSSARY.html");
     offer.accept("Javadoc", SiteJavadoc.FOLDER + "index.html");
-    offer.accept("Search", Search.FILE);
-    if (page.isNotebook()) {
-      offer.accept("Slides", page.target().replaceFirst("notebooks/", "slides/"));
-    }
-    return top;
-  }
-
-  private String document(int index) {
-    Page page = pages.get(index);
-    Element neighbours = new Element("nav");
-    if (index > 0 && pages.get(index - 1).isBeside(page)) {
-      Page previous = pages.get(index - 1);
-      neighbours.appendChild(link(page, previous, "\u2190 " + previous.title()));
-    }
-    if (index < pages.size() - 1 && pages.get(index + 1).isBeside(page)) {
-      Page next = pages.get(index + 1);
-      neighbours.appendChild(link(page, next, next.title() + " \u2192").addClass("next"));
-    }
-    links.complete(page);
-    page.addContents();
-    if (page.isNotebook()) {
-      Recordings.show(page, files.keySet());
-    }
-    String title = Entities.escape(page.title());
-    String kind = page.file().equals(Course.FRONT) ? "front" : "page";
-    String body = page.body().html();
-    return DOCUMENT.formatted(
-        hash(style), hash(script), title, style, top(page), kind, body, neighbours, script);
+    return extras;
   }
 
   private static String hash(String text) {
     return Base64.getEncoder().encodeToString(sha256(text.getBytes(StandardCharsets.UTF_8)));
-  }
-
-  private static Element link(Page from, Page to, String text) {
-    return new Element("a").attr("href", Links.address(from, to.target())).text(text);
   }
 
   static byte[] sha256(byte[] bytes) {

@@ -1,4 +1,4 @@
-// Checks answers and searches. Every page can be read without it.
+// Checks answers, searches, and keeps the contents in step. Every page can be read without it.
 const NUMBER = /^-?\d*\.?\d+(e-?\d{1,3})?$/;
 const MAX_RESULTS = 50;
 
@@ -39,22 +39,86 @@ addEventListener('message', ({ source, data }) => {
   if (frame && data.playgroundHeight) frame.style.height = `${data.playgroundHeight}px`;
 });
 
-/** Each word must occur. A word counts most in the title, and a whole phrase more than its words. */
-function score({ title, text }, words) {
-  if (!words.every((word) => title.includes(word) || text.includes(word))) return 0;
-  const weight = (word) => (title.includes(word) ? 4 : 0) + Math.log(text.split(word).length);
-  return [...words, words.join(' ')].reduce((sum, word) => sum + weight(word), title === words.join(' ') ? 20 : 1);
+const side = document.querySelector('.side');
+const wide = matchMedia('(min-width: 60rem)');
+const showContents = () => (side.querySelector('details').open = wide.matches);
+showContents();
+wide.addEventListener('change', showContents);
+side.addEventListener('click', ({ target }) => target.closest('a') && showContents());
+side.querySelector('details').addEventListener('toggle', () => {
+  const top = side.querySelector('[aria-current=page]')?.offsetTop;
+  if (wide.matches && top) side.scrollTop = top - innerHeight / 3;
+});
+
+const places = [...side.querySelectorAll('[href^="#"]')].map((link) => [link, document.getElementById(link.getAttribute('href').slice(1))]);
+addEventListener('scroll', () => {
+  const here = places.findLast(([, heading]) => heading?.getBoundingClientRect().top < innerHeight / 3)?.[0];
+  for (const [link] of places) link.ariaCurrent = link === here ? 'location' : null;
+});
+
+// Only a block that scrolls needs to be a stop of the Tab key.
+const blocks = new ResizeObserver((changes) => {
+  const scrolls = changes.map(({ target }) => target.scrollWidth > target.clientWidth);
+  changes.forEach(({ target }, i) => (scrolls[i] ? target.setAttribute('tabindex', 0) : target.removeAttribute('tabindex')));
+});
+document.querySelectorAll('main :is(pre, table)').forEach((block) => blocks.observe(block));
+
+const answers = [...document.querySelectorAll('.answer, .cell .question > details')];
+if (answers.some((answer) => !answer.open)) {
+  const button = Object.assign(document.createElement('button'), { textContent: 'Open all answers' });
+  button.onclick = () => {
+    const opens = button.textContent.startsWith('Open');
+    answers.forEach((answer) => (answer.open = opens));
+    button.textContent = `${opens ? 'Close' : 'Open'} all answers`;
+  };
+  document.querySelector('.facts')?.append(button);
+}
+addEventListener('beforeprint', () => {
+  const closed = answers.filter((answer) => !answer.open);
+  closed.forEach((answer) => (answer.open = true));
+  addEventListener('afterprint', () => closed.forEach((answer) => (answer.open = false)), { once: true });
+});
+
+const FILLERS = /^(a|an|the|of|in|to|is|are|and|or|vs|do|does|what|how|why)$/;
+/** What British and American spelling write differently. */
+const SPELLINGS = [
+  [/([iy])[sz](?=e|a|ing)/g, '$1[sz]'], [/(?<=\w{3})ou?r/g, 'ou?r'], [/en[cs]e/g, 'en[cs]e'], [/(?<=\w\w)t(re|er)$/, 't(?:re|er)'],
+  [/ell?(?=ed|ing)/g, 'ell?'], [/gr[ae]y/g, 'gr[ae]y'], [/dge?ment/g, 'dge?ment'], [/(?<=\w{3})og(ue)?$/, 'og(?:ue)?'],
+];
+
+/** The pattern of a word: in either spelling, and also in the singular. */
+function pattern(word) {
+  const stem = word.replace(/(?<=\w{3})ies$/, '').replace(/(?<=\w\w[^sui])s$/, '').replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+  return SPELLINGS.reduce((text, [one, both]) => text.replace(one, both), stem);
 }
 
-function result({ entry, text }, words) {
+/** The patterns of the words, and last that of the phrase, whose words may be joined by a hyphen or by nothing. */
+function terms(query) {
+  const all = query.toLowerCase().match(/[^\s"?,-]+/g) ?? [];
+  const telling = all.filter((word) => !FILLERS.test(word));
+  const words = (telling.length ? telling : all).map(pattern);
+  return [...words, all.map(pattern).join('[\\s-]?')]
+    .map((source) => ({ part: new RegExp(source, 'i'), whole: new RegExp(`\\b${source}(?:e?s)?\\b`, 'gi') }));
+}
+
+/** Each word must occur. It counts most in a title or a lesson's subjects, and more if it is a whole word. */
+function score({ entry, title, text }, wanted) {
+  if (!wanted.slice(0, -1).every(({ part }) => part.test(title) || part.test(text))) return 0;
+  const isAnswer = entry.matches('.spoiler');
+  const weight = ({ part, whole }) => Math.log(1 + (text.match(whole)?.length ?? 0))
+    + (isAnswer ? 0 : Number(part.test(title)) + (title.match(whole) ? 3 + 3 * entry.matches('.whole') : 0));
+  const isTitle = !isAnswer && !entry.firstChild.textContent.replace(wanted.at(-1).whole, '');
+  return wanted.reduce((sum, term) => sum + weight(term), isTitle ? 20 : 1);
+}
+
+function result({ entry, text }, wanted) {
   const item = Object.assign(entry.cloneNode(true), { hidden: false });
   const excerpt = item.lastElementChild;
-  const word = [words.join(' '), ...words].find((one) => text.includes(one));
-  if (word && !item.matches('.spoiler')) {
-    const [whole, at] = [excerpt.textContent, text.indexOf(word)];
-    const end = at + word.length;
-    const mark = Object.assign(document.createElement('mark'), { textContent: whole.slice(at, end) });
-    excerpt.replaceChildren('…', whole.slice(Math.max(0, at - 70), at), mark, whole.slice(end, end + 110), '…');
+  const found = [wanted.at(-1), ...wanted].map(({ part }) => part.exec(text)).find(Boolean);
+  if (found && !item.matches('.spoiler')) {
+    const end = found.index + found[0].length;
+    const mark = Object.assign(document.createElement('mark'), { textContent: found[0] });
+    excerpt.replaceChildren('…', text.slice(Math.max(0, found.index - 70), found.index), mark, text.slice(end, end + 110), '…');
     excerpt.hidden = false;
   }
   return item;
@@ -63,16 +127,22 @@ function result({ entry, text }, words) {
 const field = document.querySelector('input#words');
 if (field) {
   const sections = document.getElementById('sections');
-  const lower = (element) => element.textContent.toLowerCase();
-  const index = [...sections.children].map((entry) => ({ entry, title: lower(entry.firstChild), text: lower(entry.lastChild) }));
+  let section;
+  const index = [...sections.children].map((entry) => {
+    const [name, where, text] = [...entry.children].map((child) => child.textContent);
+    if (!entry.matches('.spoiler')) section = entry;
+    return { entry, section, title: entry.matches('.whole') ? `${name} ${where}` : name, text };
+  });
   const search = () => {
-    const words = field.value.toLowerCase().match(/[^\s"]+/g) ?? [];
-    const hits = words.length ? index.map((one) => ({ ...one, score: score(one, words) })).filter((one) => one.score) : [];
-    hits.sort((a, b) => b.score - a.score);
-    document.getElementById('found').replaceChildren(...hits.slice(0, MAX_RESULTS).map((hit) => result(hit, words)));
+    const wanted = terms(field.value);
+    const isAsked = wanted.length > 1;
+    const all = isAsked ? index.map((one) => ({ ...one, score: score(one, wanted) })).filter((one) => one.score) : [];
+    const seen = new Set(); // a section and its answers are one hit
+    const hits = all.sort((a, b) => b.score - a.score).filter((hit) => !seen.has(hit.section) && seen.add(hit.section));
+    document.getElementById('found').replaceChildren(...hits.slice(0, MAX_RESULTS).map((hit) => result(hit, wanted)));
     const cut = hits.length > MAX_RESULTS ? `; these are the best ${MAX_RESULTS}` : '';
-    document.getElementById('count').textContent = words.length ? `${hits.length || 'Nothing'} found${cut}.` : '';
-    sections.hidden = words.length > 0;
+    document.getElementById('count').textContent = isAsked ? `${hits.length || 'Nothing'} found${cut}.` : '';
+    sections.hidden = isAsked;
   };
   Object.assign(field, { hidden: false, oninput: search }).focus();
   addEventListener('pageshow', () => setTimeout(search)); // Back restores the words after this event

@@ -67,6 +67,119 @@ class SiteTest {
         .anyMatch(text -> text.startsWith("N04b · "));
   }
 
+  @Test
+  @DisplayName("The README's table has the subjects and the exercises that the front page shows")
+  void table() {
+    List<Element> rows =
+        Page.read(new Course(ROOT), "README.md").body().select("#the-course + table td:eq(1)");
+    List<Element> lessons = pages.get("index.html").select(".lessons li");
+    assertThat(lessons).hasSameSizeAs(rows).hasSizeGreaterThan(10);
+    for (int i = 0; i < rows.size(); i++) {
+      Element row = rows.get(i).parent();
+      Element lesson = lessons.get(i);
+      assertThat(lesson.select(".subjects").text())
+          .isNotEmpty()
+          .isEqualTo(row.child(2).text());
+      assertThat(lesson.select(".facts").text()).matches("\\d+ min Slides.*");
+      assertThat(lesson.select("[href^=exercises]").eachAttr("href"))
+          .as(lesson.text())
+          .isEqualTo(row.child(3).select("a").eachAttr("href").stream()
+              .map(href -> href.replace("README.md", "index.html"))
+              .toList());
+    }
+  }
+
+  @Test
+  @DisplayName("No link of the front page's text is lost, and each document has a reader")
+  void front() {
+    Document front = pages.get("index.html");
+    assertThat(front.select("main > section:not(.lessons) a"))
+        .hasSameSizeAs(Page.read(new Course(ROOT), Course.INTRODUCTION)
+            .body()
+            .select("a:not([href^=/play/])"));
+    assertThat(front.select(".hero img")).hasSize(1);
+    assertThat(front.select(".side details details > summary").eachText())
+        .containsExactly(
+            "Exercises", "For learners", "For teachers", "For programmers", "For contributors");
+  }
+
+  @Test
+  @DisplayName("The book has every picture, table and answer of its chapters, and links to itself")
+  void book() throws IOException {
+    Document book = pages.get("book.html");
+    List<Element> chapters = Stream.of(
+            expected("notebooks", "(.*)\\.ipynb", "notebooks/$1.html"),
+            expected("exercises", "(p?\\d+-.*)", "exercises/$1/index.html"),
+            List.of("exercises/index.html", "docs/GLOSSARY.html"))
+        .flatMap(List::stream)
+        .map(name -> pages.get(name).selectFirst("main"))
+        .toList();
+    for (String part : List.of("h1", "img", "table", "pre", ".answer", ".because")) {
+      assertThat(book.select("article " + part).size())
+          .as(part)
+          .isEqualTo(chapters.stream().mapToInt(it -> it.select(part).size()).sum());
+    }
+    assertThat(book.select(".contents a[href^=#]")).hasSameSizeAs(chapters);
+    assertThat(book.select(".answer:not([open]), .question > details:not([open]), .in-words[open]"))
+        .isEmpty();
+    assertThat(book.select("a[href~=^(notebooks|exercises)/.*html], .side .sections a, iframe"))
+        .isEmpty();
+  }
+
+  @Test
+  @DisplayName("Each page has unique ids, the contents, and blocks that the keyboard can scroll")
+  void keyboard() {
+    pages.forEach((name, page) -> {
+      if (!name.startsWith("slides/")) {
+        assertThat(page.select("[id]").eachAttr("id")).as(name).doesNotHaveDuplicates();
+        assertThat(page.selectFirst("a").attr("href"))
+            .isEqualTo("#" + page.selectFirst("main").id());
+        assertThat(page.select(".side li").size()).as(name).isGreaterThan(50);
+        assertThat(page.select(":is(pre, table):not([tabindex])")).as(name).isEmpty();
+      }
+    });
+    Document lesson = pages.get("notebooks/13-four-fences.html");
+    assertThat(lesson.select("[aria-current] + .sections a").eachText())
+        .isNotEmpty()
+        .isEqualTo(lesson.select("main h2").eachText());
+  }
+
+  @Test
+  @DisplayName("A teacher's notebooks and documents are listed, with what they say of themselves")
+  void own() throws IOException {
+    write("README.md", """
+        # Toys
+
+        ## The course
+
+        | | Notebook |
+        |---|---|
+        | First | [b](<notebooks/b b.ipynb>) |
+        | Gone | [z](notebooks/z.ipynb) |
+        """);
+    writeNotebook("a", "No title. **Time** 1 hour 30 minutes");
+    writeNotebook("b b", "# Bear\\n\\n**Subjects:** <i>, `fur` · **Time** about 20 minutes");
+    writeNotebook("c", "# Cat");
+    write("exercises/01-hug/README.md", "# Hug\n\nAfter [c](../../notebooks/c.ipynb).");
+    write("docs/MINE.md", "# Mine");
+    Map<String, Document> toys = parsed(Site.of(project));
+    assertThat(toys.get("index.html").select(".lessons h3, .lessons li").eachText())
+        .containsExactly(
+            "First", "Bear <i>, fur 20 min", "More lessons", "notebooks/a.ipynb", "Cat Hug");
+    assertThat(toys.get("notebooks/a.html").select(".neighbours a").eachText())
+        .containsExactly("\u2190 Bear", "Cat \u2192");
+    assertThat(toys.get("index.html").select(".side details details").eachText())
+        .containsExactly("Exercises Hug", "More pages Mine");
+    assertThat(brokenLinks(toys, toys.keySet())).isEmpty();
+  }
+
+  private void writeNotebook(String name, String markdown) throws IOException {
+    write("notebooks/" + name + ".ipynb", """
+        {"nbformat": 4, "metadata": {"kernelspec": {"language": "java"}},
+         "cells": [{"metadata": {}, "cell_type": "markdown", "source": "%s"}]}
+        """.formatted(markdown));
+  }
+
   private static List<String> expected(String folder, String name, String page) throws IOException {
     try (Stream<Path> inside = Files.list(ROOT.resolve(folder))) {
       return inside
@@ -176,10 +289,7 @@ class SiteTest {
   @DisplayName("Recorded missions, practice questions and slides are shown where they belong")
   void attached() throws IOException {
     write("README.md", "# Toys\n\nA course.\n");
-    write("notebooks/a.ipynb", """
-        {"nbformat": 4, "metadata": {"kernelspec": {"language": "java"}}, "cells": [{"metadata": {},
-         "cell_type": "markdown", "source": "* `./lab play bear` or `./lab play unknown`"}]}
-        """);
+    writeNotebook("a", "* `./lab play bear` or `./lab play unknown`");
     Map<String, byte[]> attached = new TreeMap<>();
     List.of("play/bear.js", "slides/a.html").forEach(file -> attached.put(file, new byte[0]));
     String practice = Site.question("<b>?", List.of("1", "2"), "2", "Two.");
@@ -187,7 +297,7 @@ class SiteTest {
     Document page = toys.get("notebooks/a.html");
     assertThat(page.select("iframe").eachAttr("src"))
         .containsExactly("../play/index.html#mission=bear");
-    assertThat(page.select("nav a").eachText()).contains("Practice", "Slides");
+    assertThat(page.select("nav a, .about a").eachText()).contains("Practice", "Slides");
     assertThat(toys.get("practice.html")
             .select("legend, label:has([data-is-right])")
             .eachText())
@@ -257,8 +367,9 @@ class SiteTest {
     assertThat(page.select("main h1, main p, main code, main pre").eachText())
         .hasSize(5)
         .allMatch(text -> text.startsWith("<script>x()</script><img src=x onerror=x()>"));
-    assertThat(toys.get("index.html").select("main a").eachAttr("href"))
+    assertThat(toys.get("index.html").select(".lessons li a").eachAttr("href"))
         .containsExactly("notebooks/00-a%20&%20b.html");
+    assertThat(toys.get("book.html").select("style").html()).doesNotContain("x()");
     assertThat(page.select(".output b").eachText()).containsExactly("bold");
     assertThat(brokenLinks(toys, toys.keySet())).isEmpty();
   }

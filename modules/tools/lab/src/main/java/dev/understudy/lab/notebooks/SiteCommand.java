@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "site",
     description = {
-      "Writes the course as pages: notebooks, slides, exercises, documents, notes and the Javadoc.",
+      "Writes the course as pages: notebooks, slides, exercises, documents, a book and the Javadoc.",
       "",
       "Put the folder on any web server, or open its index.html from the disk. The pages load"
           + " nothing from elsewhere, and can be read without scripts. Solutions, hints and the"

@@ -59,7 +59,11 @@ class SiteCommandTest {
     assertThat(result.status()).isEqualTo(Exit.HOLDS);
     assertThat(filesIn(site))
         .containsExactly(
-            "index.html", "notebooks/00-toy.html", "search.html", "understudy-site.sha256");
+            "book.html",
+            "index.html",
+            "notebooks/00-toy.html",
+            "search.html",
+            "understudy-site.sha256");
     String hashes = Files.readString(site.resolve("understudy-site.sha256"));
     assertThat(write(site).status()).isEqualTo(Exit.HOLDS);
     assertThat(site.resolve("understudy-site.sha256")).hasContent(hashes);
