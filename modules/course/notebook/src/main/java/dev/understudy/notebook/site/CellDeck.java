@@ -25,8 +25,8 @@ final class CellDeck {
     }
     Page page = Page.read(course, file);
     Questions.ask(page, course);
-    links.complete(page);
     List<Element> html = page.body().children();
+    boolean isAsked = false; // an earlier cell of the slide asks for a prediction
     for (int i = 0; i < cells.size(); i++) {
       NotebookCell cell = cells.get(i);
       String type = cell.slideType();
@@ -37,14 +37,39 @@ final class CellDeck {
         slides.add(new Slide());
       }
       Slide slide = slides.get(slides.size() - 1);
-      Elements blocks =
-          cell.isCode() ? ofCode(file, cell, html.get(i)) : html.get(i).children();
+      Element own = html.get(i);
+      if (cell.isMarkdown()) {
+        own = ofText(file + ", cell " + (i + 1) + " from the top, line ", cell.source());
+      }
+      links.complete(new Page(file, own));
+      Elements blocks = cell.isCode() ? ofCode(file, cell, own) : own.children();
       if (type.equals("fragment")) {
         slide.beginFragment();
       }
-      blocks.forEach(type.equals("notes") ? slide::note : slide::show);
+      isAsked &= !type.matches(".*slide|fragment");
+      for (Element block : blocks) {
+        if (type.equals("notes") || block.is(".note")) {
+          slide.note(block);
+          continue;
+        }
+        if (isAsked && !block.is(".source, .answer")) {
+          slide.beginAnswer();
+          isAsked = false;
+        }
+        slide.show(block);
+      }
+      isAsked |= cell.answersPrediction()
+          || blocks.not("div, .answer, .notes *").stream().anyMatch(Predictions::isAskedIn);
     }
     return slides;
+  }
+
+  /** Notes reach to the end of their cell. */
+  private static Element ofText(String place, String source) {
+    String[] parts = (Unseen.marked(place, source) + Unseen.NOTE).split(Unseen.NOTE, 2);
+    String notes = SafeHtml.ofMarkdown(parts[1].replace(Unseen.NOTE, "").strip());
+    return Page.of("", SafeHtml.ofMarkdown(parts[0]) + "<div class=note>" + notes + "</div>")
+        .body();
   }
 
   /** The code that the tags choose, or all of it; then the outputs, or a question's answer. */

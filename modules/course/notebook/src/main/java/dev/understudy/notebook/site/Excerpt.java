@@ -53,8 +53,8 @@ final class Excerpt {
     Element outputs = Page.of("", SafeHtml.ofOutputs(cell)).body();
     List<Element> parts = switch (kind) {
       case "picture" -> outputs.select("img");
-      case "table" -> outputs.select("table:has(tr)");
-      case "text" -> outputs.select("pre");
+      case "table" -> outputs.select("table:has(tr):not(.in-words *)");
+      case "text" -> outputs.select("pre:not(.in-words *)");
       default -> List.of(outputs);
     };
     if (number > parts.size()) {

@@ -10,18 +10,21 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.Node;
+import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.TextNode;
+import org.jsoup.parser.Parser;
 import org.jsoup.select.Elements;
 
 /** A deck that is written in {@code notebooks/slides}. The guide for instructors has the format. */
 final class MarkdownDeck {
-  private static final Pattern NOTE =
-      Pattern.compile("Notes?:\\s*(?:(\\d{1,3}(?:[.,]\\d+)?) ?min\\w*\\.?\\s*)?");
+  private static final Pattern NOTE = Pattern.compile(
+      Unseen.NOTE + "\\s*(?:(\\d{1,3}(?:[.,]\\d+)?) ?min(?:s|ut\\w*)?(?![\\p{L}-])\\.?\\s*)?");
   private static final String SVG = "data:image/svg+xml;base64,";
   private static final String STORED = "a[href~=^[^:]*\\.ipynb#]";
 
@@ -31,6 +34,7 @@ final class MarkdownDeck {
   private final Map<Path, Notebook> notebooks = new HashMap<>();
   private final List<Slide> slides = new ArrayList<>();
   private Part part = Part.TITLE;
+  private Consumer<String> warn; // adds the place of the current block
 
   /** Where in its slide the next block stands. */
   private enum Part {
@@ -47,28 +51,35 @@ final class MarkdownDeck {
   }
 
   /** @throws NotebookException with the file and line of the first mistake */
-  static List<Slide> of(Course course, String file, String notebook, Links links) {
+  static List<Slide> of(
+      Course course, String file, String notebook, Links links, Consumer<String> warn) {
     MarkdownDeck deck = new MarkdownDeck(course, notebook, links);
-    Node document = SafeHtml.parse(course.text(file));
+    String text = Unseen.marked(file + ":", course.text(file));
+    Node document = SafeHtml.parse(text);
     for (Node block = document.getFirstChild(); block != null; block = block.getNext()) {
+      String before = text.substring(0, block.getSourceSpans().get(0).getInputIndex());
+      String place = file + ":" + Unseen.line(before) + ": ";
+      deck.warn = slip -> warn.accept(place + slip);
       try {
         if (block instanceof FencedCodeBlock code && code.getClosingFenceLength() == null) {
           throw new NotebookException("this code never ends: close it with a line ```");
         }
         Page.of(notebook, SafeHtml.render(block)).body().children().forEach(deck::add);
       } catch (NotebookException wrong) {
-        int line = block.getSourceSpans().get(0).getLineIndex() + 1;
-        throw new NotebookException(file + ":" + line + ": " + wrong.getMessage(), wrong);
+        throw new NotebookException(place + wrong.getMessage(), wrong);
       }
     }
     return deck.slides;
   }
 
   private void add(Element block) {
+    if (part == Part.NOTES && (block.is("h3, h4") || block.text().startsWith(Unseen.NOTE))) {
+      warn.accept("this is still in the notes above: if a slide begins, put --- before its title");
+    }
     if (block.is("hr")) {
       part = Part.TITLE;
     } else if (part == Part.TITLE) {
-      if (!block.is("h1, h2, h3")) {
+      if (!block.is("h1, h2, h3") || block.text().contains(Unseen.NOTE)) {
         throw new NotebookException("a slide begins with its title: write \"## \" before it");
       }
       slides.add(new Slide());
@@ -77,7 +88,7 @@ final class MarkdownDeck {
     } else if (block.is("h1, h2")) {
       throw new NotebookException(
           "this is a second title on its slide: separate slides by --- between empty lines");
-    } else if (part == Part.NOTES || beginsNotes(block)) {
+    } else if (beginsNotes(block) || part == Part.NOTES) {
       part = Part.NOTES;
       slide().note(linked(block));
     } else {
@@ -87,17 +98,15 @@ final class MarkdownDeck {
 
   /** Takes the minutes out of the paragraph that begins with "Note:". */
   private boolean beginsNotes(Element block) {
-    if (!block.is("p")
-        || block.childNodeSize() == 0
-        || !(block.childNode(0) instanceof TextNode text)) {
+    if (!block.text().contains(Unseen.NOTE)) {
       return false;
     }
+    TextNode text =
+        block.nodeStream(TextNode.class).filter(it -> !it.isBlank()).findFirst().orElseThrow();
     Matcher note = NOTE.matcher(text.getWholeText());
     if (!note.lookingAt()) {
-      if (block.wholeText().contains("\nNote:")) {
-        throw new NotebookException("the room would see this note: put an empty line before it");
-      }
-      return false;
+      throw new NotebookException(
+          "the room would see the note in this HTML: put its tag between backticks");
     }
     if (note.group(1) != null) {
       slide().takes(Double.parseDouble(note.group(1).replace(',', '.')));
@@ -109,7 +118,8 @@ final class MarkdownDeck {
   private void show(Element block) {
     Element image = block.selectFirst("img");
     if (image != null && !block.hasText()) {
-      Element figure = new Element("figure").appendChildren(block.select("img"));
+      Element figure = new Element("figure");
+      block.select("img").forEach(each -> addPicture(figure, each));
       if (!image.hasClass("steps")) {
         slide().showAtOnce(figure);
         return;
@@ -120,13 +130,35 @@ final class MarkdownDeck {
     }
     Elements steps = block.is("ol") ? block.children() : block.select("table.stored tbody > tr");
     boolean comesInSteps = !steps.addClass(Slide.LATER).isEmpty();
-    boolean asks = block.is("p:has(> strong:first-child):matches(^Predict\\b)");
+    boolean asks = Predictions.isAskedIn(block);
+    block.select(":is(li, p):matches(^Predict\\b) ~ *").addClass(Slide.LATER); // in a list or quote
     slide().show(part == Part.LATER && !comesInSteps ? block.addClass(Slide.LATER) : block);
     if (asks) {
       block.addClass("predict");
       slide().beginAnswer();
     }
     part = asks || comesInSteps ? Part.LATER : part;
+  }
+
+  /** Adds a picture with its words, folded: those of its notebook, or the description in an SVG. */
+  private static void addPicture(Element figure, Element image) {
+    Element next = image.nextElementSibling();
+    Element desc = Jsoup.parse(svgOf(image), Parser.xmlParser()).selectFirst("svg > desc");
+    figure.appendChild(image);
+    if (next != null && next.is(".in-words")) {
+      figure.appendChild(next);
+    } else if (desc != null && desc.hasText()) {
+      Element words = figure.appendElement("details").addClass("in-words");
+      words.appendElement("summary").text("In words");
+      desc.wholeText().strip().lines().forEach(line -> words.appendElement("p").text(line));
+    }
+  }
+
+  /** The source of an embedded picture; "" if it is no SVG. */
+  private static String svgOf(Element image) {
+    String src = image.attr("src");
+    String data = src.startsWith(SVG) ? src.substring(SVG.length()) : "";
+    return new String(Base64.getMimeDecoder().decode(data), StandardCharsets.UTF_8);
   }
 
   private Element stored(Element block) {
@@ -145,7 +177,8 @@ final class MarkdownDeck {
     }
     Notebook source = notebooks.computeIfAbsent(course.root().resolve(file), Notebook::read);
     Element excerpt = Excerpt.of(source, target[1]).addClass("stored");
-    return excerpt.is("img") ? excerpt.attr("alt", link.text()) : excerpt;
+    String key = excerpt.attr("alt").matches("(picture)?") ? "alt" : "data-caption";
+    return excerpt.is("img") ? excerpt.attr(key, link.text()) : excerpt;
   }
 
   /** Links count from the notebook's folder, which is above that of the deck. */
@@ -156,7 +189,8 @@ final class MarkdownDeck {
     Page page = Page.of(notebook, "");
     page.body().appendChild(block);
     List<String> pictures = block.select("img").eachAttr("src");
-    for (Element link : block.select("a[href], img[src]")) {
+    Elements written = block.select("a[href], img[src]");
+    for (Element link : written) {
       String key = link.is("a") ? "href" : "src";
       link.attr(key, link.attr(key).replaceFirst("^(?!\\w+:)", "slides/"));
     }
@@ -165,9 +199,14 @@ final class MarkdownDeck {
       throw new NotebookException("cannot show " + String.join(" or ", pictures)
           + ": expected a file of the course in SVG, PNG, JPEG or GIF, by its path from the deck");
     }
-    for (String svg : block.select("img[src^=" + SVG + "]").eachAttr("src")) {
-      byte[] bytes = Base64.getMimeDecoder().decode(svg.substring(SVG.length()));
-      if (!new String(bytes, StandardCharsets.UTF_8).contains("xmlns")) {
+    for (Element link : written) {
+      if (link.is("a") && link.parent() == null) {
+        warn.accept("the link to " + link.attr("href").replaceFirst("^slides/", "")
+            + " becomes text: expected a page or a picture of the site, by its path from the deck");
+      } else if (link.is("img") && link.attr("alt").isBlank()) {
+        warn.accept("this picture has no description: say between ![ and ] what it shows");
+      }
+      if (link.attr("src").startsWith(SVG) && !svgOf(link).contains("xmlns")) {
         throw new NotebookException("an SVG file needs xmlns=\"http://www.w3.org/2000/svg\"");
       }
     }

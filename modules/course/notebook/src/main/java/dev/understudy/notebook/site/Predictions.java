@@ -27,6 +27,13 @@ final class Predictions {
     }
   }
 
+  /** True if a line begins with "Predict." or the word is emphasized, outside of code and tables. */
+  static boolean isAskedIn(Element block) {
+    return !block.is("pre, table")
+        && (block.is(":matchesWholeText((?im)^\\h*predict(ion)?\\h?[.:])")
+            || block.selectFirst(":is(strong, em, h3, h4):matches(^(Predict|PREDICT)\\b)") != null);
+  }
+
   private static boolean isCode(Element cell) {
     return cell.selectFirst("> .source") != null;
   }

@@ -6,8 +6,6 @@ import dev.understudy.notebook.NotebookCell;
 import java.util.List;
 import org.commonmark.Extension;
 import org.commonmark.ext.gfm.tables.TablesExtension;
-import org.commonmark.node.AbstractVisitor;
-import org.commonmark.node.HtmlBlock;
 import org.commonmark.node.Node;
 import org.commonmark.parser.IncludeSourceSpans;
 import org.commonmark.parser.Parser;
@@ -20,8 +18,7 @@ final class SafeHtml {
   private static final List<Extension> EXTENSIONS = List.of(TablesExtension.create());
   private static final Parser PARSER = Parser.builder()
       .extensions(EXTENSIONS)
-      .includeSourceSpans(IncludeSourceSpans.BLOCKS)
-      .postProcessor(SafeHtml::withoutComments)
+      .includeSourceSpans(IncludeSourceSpans.BLOCKS_AND_INLINES)
       .build();
   private static final HtmlRenderer RENDERER = HtmlRenderer.builder()
       .extensions(EXTENSIONS)
@@ -30,11 +27,14 @@ final class SafeHtml {
       .build();
 
   /**
-   * The HTML that is allowed in the output of a cell: tables, embedded pictures and emphasis, but
-   * no styles, scripts or forms.
+   * The HTML that is allowed in the output of a cell: tables, embedded pictures, folds and
+   * emphasis, but no styles, scripts or forms.
    */
-  private static final Safelist SHOWN =
-      Safelist.relaxed().addProtocols("img", "src", "data").addAttributes(":all", "align");
+  private static final Safelist SHOWN = Safelist.relaxed()
+      .addProtocols("img", "src", "data")
+      .addAttributes(":all", "align")
+      .addTags("summary")
+      .addAttributes("details", "class");
 
   private static final CellHtml CELLS =
       new CellHtml(SafeHtml::ofMarkdown, html -> Jsoup.clean(html, SHOWN));
@@ -42,7 +42,7 @@ final class SafeHtml {
   private SafeHtml() {}
 
   static String ofMarkdown(String text) {
-    return render(parse(text));
+    return render(parse(Unseen.withoutComments(text, before -> {})));
   }
 
   static Node parse(String markdown) {
@@ -59,17 +59,5 @@ final class SafeHtml {
 
   static String ofOutputs(NotebookCell cell) {
     return CELLS.ofOutputs(cell);
-  }
-
-  private static Node withoutComments(Node document) {
-    document.accept(new AbstractVisitor() {
-      @Override
-      public void visit(HtmlBlock block) {
-        if (block.getLiteral().startsWith("<!--")) {
-          block.unlink();
-        }
-      }
-    });
-    return document;
   }
 }

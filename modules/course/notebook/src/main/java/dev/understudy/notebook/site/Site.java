@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.Entities;
 
@@ -105,7 +106,13 @@ public final class Site {
    */
   public static Map<String, byte[]> of(
       Path project, Map<String, byte[]> attached, String practice) {
-    return new Site(new Course(project), attached, practice).write();
+    return of(project, attached, practice, warning -> {});
+  }
+
+  /** The same, with a warning for each slip in a deck that does not stop the build. */
+  public static Map<String, byte[]> of(
+      Path project, Map<String, byte[]> attached, String practice, Consumer<String> warn) {
+    return new Site(new Course(project), attached, practice).write(warn);
   }
 
   /** The HTML of a question for the practice page. All arguments are plain text. */
@@ -113,9 +120,9 @@ public final class Site {
     return Questions.choice(prompt, choices, answer, reason, "").outerHtml();
   }
 
-  private Map<String, byte[]> write() {
+  private Map<String, byte[]> write(Consumer<String> warn) {
     Links links = new Links(course.root(), pages, files.keySet());
-    Slides.add(course, List.copyOf(lessons.keySet()), links, files);
+    Slides.add(course, List.copyOf(lessons.keySet()), links, files, warn);
     if (!lessons.isEmpty()) {
       files.put(Book.FILE, new byte[0]); // so that the pages of which it is made can link to it
     }

@@ -54,7 +54,7 @@ final class Slide {
 
   /** The finished slide, which begins this many minutes into a talk of that many. */
   Element html(double begin, double total) {
-    said.select("details.answer:not(:has(summary + *))").remove();
+    said.select("details.answer:not(:has(summary + *)), div.fragment:empty").remove();
     String time = String.format(
         Locale.ROOT, "%.1f min, until minute %.0f of %.0f", minutes, begin + minutes, total);
     notes.prependElement("p").addClass("minutes").text(time);

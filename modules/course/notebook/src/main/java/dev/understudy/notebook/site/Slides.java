@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.Entities;
@@ -28,7 +29,8 @@ final class Slides {
       <style>%s</style>
       </head>
       <body>
-      <div class="reveal"><div class="slides">%s</div></div>
+      <nav><a href="../index.html">Course</a> <a href="%s">Lesson</a> <a id="other" href="%s?plain" hidden>Plain page</a></nav>
+      <main class="reveal"><div class="slides">%s</div></main>
       %s
       <script>%s</script>
       </body>
@@ -41,16 +43,24 @@ final class Slides {
   private Slides() {}
 
   /** Adds a deck to the files of a site for each notebook that has slides. */
-  static void add(Course course, List<Page> notebooks, Links links, Map<String, byte[]> files) {
+  static void add(
+      Course course,
+      List<Page> notebooks,
+      Links links,
+      Map<String, byte[]> files,
+      Consumer<String> warn) {
+    course
+        .filesIn(SOURCES, SOURCES + "(?!README|\\.)[^/]+\\.(?!md$)(?i:md|markdown)")
+        .forEach(file -> warn.accept(file + " is left out: the name of a deck ends in .md"));
     Map<String, String> sources =
         sources(course, notebooks.stream().map(Page::file).toList());
     for (Page notebook : notebooks) {
       String file = notebook.file();
       List<Slide> slides = sources.containsKey(file)
-          ? MarkdownDeck.of(course, sources.get(file), file, links)
+          ? MarkdownDeck.of(course, sources.get(file), file, links, warn)
           : CellDeck.of(course, file, links);
       if (!slides.isEmpty()) {
-        String html = html(notebook.title(), slides, files.containsKey(REVEAL + "reveal.js"));
+        String html = html(notebook, slides, files.containsKey(REVEAL + "reveal.js"));
         files.put(
             notebook.target().replaceFirst("notebooks/", FOLDER),
             html.getBytes(StandardCharsets.UTF_8));
@@ -82,7 +92,7 @@ final class Slides {
     return sources;
   }
 
-  private static String html(String title, List<Slide> slides, boolean hasReveal) {
+  private static String html(Page notebook, List<Slide> slides, boolean hasReveal) {
     Element body = Page.of("", "").body();
     double total = slides.stream().mapToDouble(Slide::minutes).sum();
     double begin = 0;
@@ -93,9 +103,13 @@ final class Slides {
     body.select(".picture > input").remove();
     body.select(".picture").unwrap();
     body.select("[id]").removeAttr("id");
+    body.select("pre, table").attr("tabindex", "0"); // they may scroll
+    String lesson = Entities.escape(Links.address(notebook, notebook.target()));
     return DOCUMENT.formatted(
-        Entities.escape(title),
+        Entities.escape(notebook.title()),
         Site.resource("slides.css"),
+        lesson,
+        lesson.replaceFirst("notebooks/", FOLDER),
         body.html(),
         hasReveal ? SCRIPTS : "",
         Site.resource("slides.js"));

@@ -34,7 +34,11 @@ async function crop(image) {
     image.src = 'data:image/svg+xml,' + encodeURIComponent(new XMLSerializer().serializeToString(svg));
     return image.decode();
   };
-  if (texts[0]?.textContent === svg.querySelector('title')?.textContent) texts.shift()?.remove();
+  const heading = texts[0]?.textContent === svg.querySelector('title')?.textContent && texts.shift();
+  if (heading) heading.remove();
+  if (heading && image.matches('section:has(.predict) [data-caption]:not(.steps)')) { // the heading may answer the prediction
+    image.alt = image.alt.replace(heading.textContent, () => image.dataset.caption);
+  }
   if (svg.getAttribute('font-family') === 'sans-serif') svg.setAttribute('font-family', getComputedStyle(image).fontFamily);
   await show();
   const { box } = inkOf(image);
@@ -57,6 +61,16 @@ function cover(image) {
 function tieUnits(slide) {
   for (const texts = document.createTreeWalker(slide, NodeFilter.SHOW_TEXT); texts.nextNode();) {
     texts.currentNode.data = texts.currentNode.data.replace(/(\d) (?=%|(?:[mµ]?s|min|h|[kKMGT]i?B)\b)/g, '$1\u00a0');
+  }
+}
+
+/** Moves the words of each picture to the slide's lower edge, where they take no room from it. */
+function setWordsAside(slide) {
+  const edge = slide.appendChild(create('div', 'edge'));
+  let picture;
+  for (const part of slide.querySelectorAll('.stage :is(img, .in-words)')) {
+    if (part.matches('img')) picture = part;
+    else edge.append(Object.assign(part, { picture }));
   }
 }
 
@@ -84,6 +98,8 @@ function place(slide, image, label) {
 async function layOut(slide) {
   document.body.classList.add('presented');
   tieUnits(slide);
+  setWordsAside(slide);
+  slide.querySelectorAll('[tabindex]').forEach(block => block.removeAttribute('tabindex')); // nothing scrolls
   for (const answer of slide.querySelectorAll('details.answer')) {
     const parts = [...answer.children].slice(1);
     if (answer.querySelector('.fragment, figure')) answer.replaceWith(...parts);
@@ -103,6 +119,7 @@ async function layOut(slide) {
     slide.querySelectorAll('.fragment').forEach((step, index) => step.dataset.fragmentIndex = index); // as in the source
     slide.querySelector('.stage').prepend(image.closest('figure'));
   } else {
+    slide.querySelector('.steps')?.classList.add('fragment'); // among several pictures it is one step
     slide.querySelectorAll('figure').forEach(figure => figure.replaceWith(...figure.children));
   }
   for (let percent = !image && slide.querySelector('table.stored') ? 120 : 100; ; percent -= 5) {
@@ -114,17 +131,77 @@ async function layOut(slide) {
   }
 }
 
+const isSeen = element => element.checkVisibility({ visibilityProperty: true });
+
+/** A picture that is still covered, or that belongs to a later step, has neither a description nor words yet. */
+function withholdPictures(slide) {
+  const isCovered = slide.querySelector('.cover:not(.visible)') !== null;
+  slide.querySelector('.steps')?.setAttribute('aria-hidden', isCovered);
+  for (const words of slide.querySelectorAll('.edge > .in-words')) {
+    words.open = false;
+    words.hidden = isCovered || (words.picture && !isSeen(words.picture));
+  }
+}
+
+/** The text of a part of a slide, as far as the room sees it. */
+function spoken(node) {
+  if (node instanceof Text) return node.data;
+  if (!isSeen(node) || node.matches('[aria-hidden=true], .edge')) return '';
+  const text = node.alt ?? [...node.childNodes].map(spoken).join('');
+  return getComputedStyle(node).display === 'inline' ? text : `${text}\n`;
+}
+
+/** Replaces the live region of reveal.js, which reads a slide with all its later steps. */
+function speakSteps() {
+  const voice = document.body.appendChild(Object.assign(create('div', 'voice'), { role: 'status' }));
+  const say = part => {
+    withholdPictures(Reveal.getCurrentSlide());
+    voice.textContent = spoken(part.matches('.cover') ? part.parentNode : part);
+  };
+  document.querySelector('.aria-status').remove();
+  Reveal.on('slidechanged', () => say(Reveal.getCurrentSlide()));
+  Reveal.on('fragmentshown', ({ fragment }) => say(fragment));
+  Reveal.on('fragmenthidden', () => say(Reveal.getCurrentSlide()));
+  say(Reveal.getCurrentSlide());
+}
+
+/** A screen reader keeps its reading keys, so it needs buttons to go on. */
+function addButtons() {
+  document.querySelector('.reveal').removeAttribute('role');
+  for (const [textContent, onclick] of [['Back', () => Reveal.prev()], ['Next', () => Reveal.next()]]) {
+    document.querySelector('nav').append(' ', Object.assign(create('button'), { textContent, onclick }));
+  }
+  // What the mouse has pressed gives up the keyboard, so that the space bar still advances.
+  addEventListener('click', ({ detail, target }) => detail > 0 && target.closest('button, summary')?.blur());
+}
+
 async function present() {
   for (const slide of document.querySelectorAll('section')) await layOut(slide);
   const style = Object.assign(create('link'), { rel: 'stylesheet', href: 'reveal/reveal.css' });
-  style.onload = () => Reveal.initialize({
+  await new Promise(onload => document.head.prepend(Object.assign(style, { onload })));
+  await Reveal.initialize({
     width: 1280, height: 720, margin: 0, center: false, display: 'flex', transition: 'none', hash: true,
     slideNumber: 'c/t', controls: false, plugins: [RevealNotes], scrollActivationWidth: null, pdfSeparateFragments: false,
-  }).then(() => Reveal.addKeyBinding({ keyCode: 84, key: 'T', description: 'Notes next to the slide' },
-    () => { Reveal.configure({ showNotes: !Reveal.getConfig().showNotes }); Reveal.layout(); }));
-  document.head.prepend(style);
+    keyboardCondition: ({ key, target }) => key !== ' ' || !target.matches('button, summary'),
+  });
+  Reveal.addKeyBinding({ keyCode: 84, key: 'T', description: 'Notes next to the slide' },
+    () => { Reveal.configure({ showNotes: !Reveal.getConfig().showNotes }); Reveal.layout(); });
+  if (Reveal.isPrintView()) return;
+  addButtons();
+  speakSteps();
+}
+
+/** The slides and the plain page link to each other, at the slide that is being read. */
+function linkOther(isPlain) {
+  const other = document.getElementById('other'), slides = [...document.querySelectorAll('section')];
+  const number = () => isPlain ? slides.findIndex(slide => slide.getBoundingClientRect().bottom > innerHeight / 2) : Reveal.getIndices().h;
+  Object.assign(other, { hidden: false, onclick: () => { other.hash = `/${number()}`; } });
+  if (isPlain) Object.assign(other, { search: '', textContent: 'Slides' });
 }
 
 // On a phone a slide would be too small to read. The frames of the speaker view are as narrow.
 const isPhone = window.top === window && innerWidth < 700;
-if (window.Reveal && !isPhone) addEventListener('load', present);
+const isPlain = !window.Reveal || isPhone || new URLSearchParams(location.search).has('plain');
+if (window.Reveal && !isPhone) linkOther(isPlain);
+document.querySelector('nav').hidden = new URLSearchParams(location.search).has('receiver'); // in the speaker view
+addEventListener('load', isPlain ? () => document.querySelectorAll('section')[location.hash.split('/')[1]]?.scrollIntoView() : present);

@@ -2,6 +2,7 @@ package dev.understudy.notebook.site;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import java.nio.file.Path;
 import java.util.Locale;
@@ -25,7 +26,7 @@ class DecksTest {
 
   @BeforeAll
   static void makeSiteOfThisCourse() {
-    files = Site.of(ROOT);
+    files = Site.of(ROOT, Map.of(), "", warning -> fail(warning));
   }
 
   static Stream<String> notebooks() {
@@ -59,6 +60,7 @@ class DecksTest {
   void slide(String notebook) {
     for (Element slide : page("slides", notebook).select("section")) {
       String title = slide.select(".title").text();
+      slide.select(".in-words").remove();
       assertThat(slide.select(".notes > :not(.minutes)").text()).as(title).isNotBlank();
       assertThat(slide.select(".stage").select("img, table")).as(title).hasSizeLessThan(2);
       slide.select(".stored, summary").remove();
@@ -73,7 +75,9 @@ class DecksTest {
   @MethodSource("notebooks")
   @DisplayName("Every term that the revision screen defines is on a slide")
   void terms(String notebook) {
-    String shown = page("slides", notebook).select(".title, .stage").text();
+    Document deck = page("slides", notebook);
+    deck.select(".in-words").remove();
+    String shown = deck.select(".title, .stage").text();
     assertThat(page("notebooks", notebook).select(".cell").last().select("em").eachText())
         .isNotEmpty()
         .map(term -> term.replaceFirst(" \\(.*", "").toLowerCase(Locale.ROOT))

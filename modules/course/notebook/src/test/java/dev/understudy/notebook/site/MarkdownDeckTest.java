@@ -9,6 +9,9 @@ import dev.understudy.notebook.NotebookException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.jsoup.Jsoup;
 import org.jsoup.select.Elements;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MarkdownDeckTest {
   private static final String NOTEBOOK = """
@@ -27,6 +31,8 @@ class MarkdownDeckTest {
           {"output_type": "stream", "name": "stdout", "text": "one\\n<b>two</b>\\nthree"},
           {"output_type": "display_data", "data": {"image/svg+xml": "<svg/>"}},
           {"output_type": "display_data", "data": {"text/html":
+            "<img alt='Its own' src='data:image/png;base64,AA=='><details class='in-words'><summary>In words</summary><table><tr><td>Said</table></details>"}},
+          {"output_type": "display_data", "data": {"text/html":
             "<table><tr><th>A<th>B<th>C<tr><td>a1<td>b1<td>c1<tr><td>a2<td>b2<td>c2<tr><td>a3<td>b3<td>c3</table>"}}]}]}
       """;
 
@@ -34,6 +40,7 @@ class MarkdownDeckTest {
   private Path project;
 
   private Path folder;
+  private final List<String> warnings = new ArrayList<>();
 
   @BeforeEach
   void writeCourse() throws IOException {
@@ -50,8 +57,8 @@ class MarkdownDeckTest {
   }
 
   private Elements slides() {
-    return Jsoup.parse(new String(Site.of(project).get("slides/07-votes.html"), UTF_8))
-        .select("section");
+    byte[] deck = Site.of(project, Map.of(), "", warnings::add).get("slides/07-votes.html");
+    return Jsoup.parse(new String(deck, UTF_8)).select("section");
   }
 
   @Test
@@ -160,7 +167,11 @@ class MarkdownDeckTest {
         "![x](my idea.svg)         | write a space in it as %20",
         "![x](bare.svg)            | needs xmlns",
         "Text.~---~## Next         | between empty lines",
-        "Text.~Note: 2 min.        | the room would see this note",
+        "<script>~Note: 2 min.     | the room would see the note",
+        "<!-- a ->~~---~~## Next   | this comment never ends",
+        "Text <!-- a               | this comment never ends",
+        "<!-- a~~<!-- b -->        | this comment never ends",
+        "<!-- a~~---~~a --> b      | this comment never ends",
         "```~code~~---~~## Next    | never ends"
       })
   @DisplayName("A mistake gets its file, its line, and what to do")
@@ -170,6 +181,167 @@ class MarkdownDeckTest {
         .isInstanceOf(NotebookException.class)
         .hasMessageStartingWith("notebooks/slides/07.md:5: ")
         .hasMessageContaining(advice);
+  }
+
+  @Test
+  @DisplayName("The room sees no note, however it is spelt and whatever is in the line above it")
+  void notesAnywhere() throws IOException {
+    List<String> deck = new ArrayList<>();
+    for (String above : List.of(
+        "",
+        "a\n\n",
+        "a\n",
+        "a `\n",
+        "a\n     ",
+        "- a\n",
+        "- a\n  ",
+        "- a\n\n  ",
+        "- a\n- ",
+        "1. a\n",
+        "> a\n",
+        "> a\n> ",
+        "a | b\n-|-\n1 | 2\n",
+        "```\na\n```\n",
+        "<div>\n",
+        "<!-- a --> ",
+        "![a](idea.svg)\n",
+        "[a](@vote/table)\n",
+        "**Predict.** a\n",
+        "### a\n")) {
+      for (String note : List.of(
+          "Note: 3 min.",
+          "notes:3 min",
+          "NOTE : 3 minutes.",
+          "**Note:** 3 min.",
+          "**Notes**: 3 min.",
+          "_note:_ 3 min.",
+          "**_Note_**: 3 min.",
+          "**_Note:_** 3 min.",
+          "***Note: 3 min.***")) {
+        deck.add("## T\n" + above + note + " Secret | `too`.\n\n- More.");
+      }
+    }
+    Elements slides = slides(String.join("\n---\n", deck));
+    assertThat(slides).hasSameSizeAs(deck);
+    for (int i = 0; i < deck.size(); i++) {
+      assertThat(slides.get(i).select(".notes > :not(.minutes)").text())
+          .as(deck.get(i))
+          .isEqualTo("Secret | too. More.");
+      assertThat(slides.get(i).attr("data-timing")).as(deck.get(i)).isEqualTo("180");
+    }
+    assertThat(warnings).isEmpty();
+  }
+
+  @Test
+  @DisplayName("A note keeps the end of its slide, and the numbers of later lines")
+  void afterNotes() throws IOException {
+    String source = "# A\n- a\nNote: 2 minority nodes\n---\n## B\n<!--\n\n-->\n";
+    assertThat(slides(source).select(".notes > :not(.minutes)").text())
+        .isEqualTo("2 minority nodes");
+    assertThatThrownBy(() -> slides(source + "![x](none.svg)"))
+        .hasMessageStartingWith("notebooks/slides/07.md:9: ");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "```~Note: a <!-- b~```              | Note: a <!-- b",
+        "~    Note: a <!-- b                 | Note: a <!-- b",
+        "- a~  ```~  Note: b~  ```           | a Note: b",
+        "`Note:` a `<!--` b \\<!-- c       | Note: a <!-- b <!-- c",
+        "Note\\: a. Note: b~Notebook: c    | Note: a. Note: b Notebook: c",
+        "<!-- a --> b <!-- c~d --> e<!-->    | b e",
+        "- a <!-- b -->~<!-- c -->- d        | a d",
+        "a~<!--~Note: b~```~---~## C~-->~d   | a d"
+      })
+  @DisplayName("Code holds neither notes nor comments, and a comment takes nothing else with it")
+  void shown(String lines, String shown) throws IOException {
+    assertThat(slides("# T\n" + lines.replace('~', '\n')).select(".stage").text())
+        .isEqualTo(shown);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Data.\n**Predict.** Who?",
+        "Data. __Predict:__ Who?",
+        "> **Predict.** Who?",
+        "- Data.\n- *Predict* who.",
+        "**predict:** who?",
+        "Predict: who?",
+        "### Predict"
+      })
+  @DisplayName("An answer waits, wherever its prediction is asked")
+  void predictions(String question) throws IOException {
+    assertThat(slides("# T\n\n" + question + "\n\nAthens.")
+            .select(".answer .fragment")
+            .text())
+        .isEqualTo("Athens.");
+    assertThat(warnings).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "~~![](idea.svg)                 | this picture has no description",
+        "~~See [x](gone.md).             | the link to gone.md becomes text",
+        "Note: a~~### Next               | put --- before its title",
+        "Note: a~Text.~Note: b           | put --- before its title"
+      })
+  @DisplayName("A slip gets a warning with its line, and the deck is built")
+  void slips(String lines, String advice) throws IOException {
+    assertThat(slides("# T\n\n" + lines.replace('~', '\n'))).hasSize(1);
+    assertThat(warnings)
+        .singleElement()
+        .asString()
+        .startsWith("notebooks/slides/07.md:5: ")
+        .contains(advice);
+  }
+
+  @Test
+  @DisplayName("What follows a prediction inside its list or quote is a later step too")
+  void predictionInList() throws IOException {
+    assertThat(slides(
+                "# T\n\n- **Predict.** Who?\n- Athens.\n---\n## U\n> **Predict.** Why?\n>\n> Luck.")
+            .select(".fragment")
+            .eachText())
+        .containsExactly("Athens.", "Luck.");
+  }
+
+  @Test
+  @DisplayName("A picture's ending may be in capitals; a deck with such an ending is reported")
+  void capitals() throws IOException {
+    Files.writeString(folder.resolve("B.PNG"), "");
+    Files.writeString(folder.resolve("mine.MD"), "# Mine");
+    assertThat(slides("# T\n\n![b](B.PNG)").select("img").attr("src")).startsWith("data:image/png");
+    assertThat(warnings)
+        .singleElement()
+        .asString()
+        .startsWith("notebooks/slides/mine.MD is left out");
+  }
+
+  @Test
+  @DisplayName("A picture keeps its description, and its words follow it, folded")
+  void words() throws IOException {
+    Files.writeString(
+        folder.resolve("said.svg"),
+        "<svg xmlns='http://www.w3.org/2000/svg'><desc>a &lt;b></desc></svg>");
+    Elements slides = slides(
+        "# T\n\n**Predict.** Who?\n\n[x](@vote/picture2)\n\n![Drawn](said.svg)\n\n![Bare](idea.svg)");
+    assertThat(slides.select("img").eachAttr("alt")).containsExactly("Its own", "Drawn", "Bare");
+    assertThat(slides.select("img + .in-words:not([open])").eachText())
+        .containsExactly("In words Said", "In words a <b>");
+    assertThat(slides.select(".answer, .fragment")).isEmpty();
+  }
+
+  @Test
+  @DisplayName("A deck links to the course, its lesson and its plain page")
+  void links() throws IOException {
+    assertThat(slides("# T").first().root().select("nav a").eachAttr("href"))
+        .containsExactly(
+            "../index.html", "../notebooks/07-votes.html", "../slides/07-votes.html?plain");
   }
 
   @Test

@@ -110,6 +110,37 @@ class SlidesTest {
   }
 
   @Test
+  @DisplayName(
+      "The explanation of a prediction waits like its outputs, but the next slide does not")
+  void explanations() throws IOException {
+    text("slide", "**Predict.** Who wins?");
+    code("", "elect()", "athens");
+    text("", "It was first.");
+    text("slide", "Again. *Predict:* who wins?");
+    code("", "again()", "cyrene");
+    text("slide", "Summary.");
+    text("", "Shown.");
+    Elements slides = slides();
+    assertThat(slides.select(".answer").eachText())
+        .containsExactly(
+            "Show the answer athens", "Show the answer It was first.", "Show the answer cyrene");
+    assertThat(slides.select(".said > .source").eachText()).containsExactly("elect()", "again()");
+  }
+
+  @Test
+  @DisplayName("In a cell, notes end with the cell, and a comment must end too")
+  void notesAndComments() throws IOException {
+    text("slide", "<!-- a --> One.\r\n- Two.\r\n**Notes:** Secret.\r\n\r\nMore.");
+    code("", "three()", "Note: four");
+    assertThat(slides().select(".stage").text()).isEqualTo("One. Two. three() Note: four");
+    assertThat(slides().select(".notes").text()).endsWith("Secret. More.");
+    text("", "Five.\n<!-- a ->\nSix.");
+    assertThatThrownBy(this::slides)
+        .hasMessageStartingWith(
+            "notebooks/a.ipynb, cell 3 from the top, line 2: this comment never ends");
+  }
+
+  @Test
   @DisplayName("Markup in a notebook stays text in the title, code, output and notes")
   void markup() throws IOException {
     String tag = "<img src=x title='A. b'>";

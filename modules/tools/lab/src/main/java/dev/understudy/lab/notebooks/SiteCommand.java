@@ -96,7 +96,8 @@ public final class SiteCommand implements Callable<Integer> {
         RecordedMissions.files()
             .forEach((name, text) -> attached.put("play/" + name, text.getBytes(UTF_8)));
       }
-      return Site.of(project.root(), attached, practice(notebooks));
+      return Site.of(
+          project.root(), attached, practice(notebooks), slip -> console.tell("warning: " + slip));
     } catch (UncheckedIOException failure) {
       throw new WrongInput("cannot read the course: " + failure.getMessage());
     }
