@@ -78,7 +78,7 @@ export class CodeCell {
         { key: 'Shift-Tab', run: inspect },
         ...defaultKeymap, ...historyKeymap]),
       history(), lineNumbers(), colours,
-      EditorView.contentAttributes.of({ 'aria-label': 'Java code' }),
+      EditorView.contentAttributes.of({ 'aria-label': 'Java code', tabindex: 0 }),
       EditorView.updateListener.of((update) => {
         if (update.selectionSet) this.javadoc.textContent = '';
         if (update.docChanged) {

@@ -2,9 +2,12 @@
 import { CodeCell, button, element } from '/notebook-cell.js';
 import { Java } from '/notebook-java.js';
 
+const MAX_SPOKEN = 400; // characters of one cell's output
+
 const main = document.querySelector('main[data-notebook]');
 const status = element('span', { className: 'status', role: 'status' });
 const problem = element('div', { className: 'problem', role: 'alert' });
+const news = element('div', { className: 'news', role: 'log' }); // heard, not seen
 const java = new Java(() => `ws://${location.host}${address('cells')}`, onJavaEnded);
 const actions = { run, runUpTo, addBelow, focusAfter, inspect, changed };
 
@@ -36,7 +39,20 @@ function refresh() {
   codeCells().forEach((cell, index) => { cell.label.textContent = `[${index + 1}] ${cell.state || 'not run yet'}`; });
   const running = codeCells().findIndex((cell) => cell.state === 'running');
   const saved = changes === savedChanges ? 'Saved' : 'Not saved';
-  status.textContent = running < 0 ? saved : `Running [${running + 1}]`;
+  const text = running < 0 ? saved : `Running [${running + 1}]`;
+  if (status.textContent !== text) status.textContent = text; // or a screen reader repeats it at each key
+}
+
+/** Tells a screen reader. Of a long text it hears the beginning. */
+function announce(text) {
+  news.append(element('p', {}, text.length > MAX_SPOKEN ? `${text.slice(0, MAX_SPOKEN)}… The rest is below the cell.` : text));
+}
+
+/** The keyboard can scroll only what it can focus. */
+function focusScrollers() {
+  for (const block of main.querySelectorAll('pre, table, .output')) {
+    if (block.scrollWidth > block.clientWidth || block.scrollHeight > block.clientHeight) block.tabIndex = 0;
+  }
 }
 
 function changed() {
@@ -46,6 +62,7 @@ function changed() {
 
 function run(some) {
   problem.replaceChildren();
+  news.replaceChildren();
   for (const cell of some.filter(({ state }) => state !== 'running')) {
     cell.state = 'waiting';
     requests = requests.then(() => cell.state === 'waiting' && execute(cell));
@@ -73,6 +90,8 @@ async function execute(cell) {
       cell.outputs.prepend(element('p', { className: 'problem' }, 'Earlier cells have not run yet: use "Run to here".'));
     }
   }
+  const pictures = [...cell.outputs.querySelectorAll('img')].map(({ alt }) => `Picture: ${alt}. `);
+  announce(`Cell ${number} ${cell.state}. ${pictures.join('')}${cell.outputs.innerText}`);
   refresh();
 }
 
@@ -101,6 +120,7 @@ function inspect(cell, cursor) {
   requests = requests.then(async () => {
     const answer = await java.ask({ inspect: cell.source, cursor });
     cell.javadoc.textContent = answer?.javadoc || 'Nothing is known about this name. Has the cell that declares it run?';
+    announce(cell.javadoc.textContent);
   });
 }
 
@@ -149,7 +169,9 @@ async function open() {
   main.replaceChildren(...cells.map((cell) => cell.element));
   main.before(element('div', { className: 'toolbar' },
     button('Run all', () => run(codeCells())), button('Interrupt', interrupt),
-    button('Restart', restart, 'Forget all variables and classes'), button('Save', save, 'Ctrl+S'), status, problem));
+    button('Restart', () => { restart(); announce('Java has restarted.'); }, 'Forget all variables and classes'),
+    button('Save', save, 'Ctrl+S'), status, problem, news));
+  new ResizeObserver(focusScrollers).observe(main);
   if (codeCells().length === 0) addBelow(cells.at(-1));
   addEventListener('beforeunload', (event) => changes !== savedChanges && event.preventDefault());
   addEventListener('keydown', (event) => {

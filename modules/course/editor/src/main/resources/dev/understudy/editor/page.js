@@ -6,6 +6,19 @@ const MOST_CHARACTERS = 50_000; // a message with all of them fits into the serv
 const nonce = document.querySelector('script[nonce]').nonce;
 const byId = (id) => document.getElementById(id);
 const ofOthers = Annotation.define();
+const QUIET = 1000; // milliseconds without news, after which a screen reader is told
+const news = new Set();
+let quiet;
+
+/** Waits for a pause in the typing, and then says each sentence once. */
+function announce(sentence) {
+  news.add(sentence);
+  clearTimeout(quiet);
+  quiet = setTimeout(() => {
+    byId('news').replaceChildren([...news].join(' '));
+    news.clear();
+  }, QUIET);
+}
 
 function open(path) {
   const socket = new WebSocket(`ws://${location.host}/${path}`);
@@ -24,6 +37,7 @@ function limits(state) {
     if (edit.annotation(ofOthers)) return true;
     if (edit.newDoc.length > Math.max(MOST_CHARACTERS, edit.startState.doc.length)) {
       state.textContent = `Not inserted: the limit is ${MOST_CHARACTERS.toLocaleString('en')} characters`;
+      announce(`${state.textContent}.`);
       return false;
     }
     return edit.newDoc.toString().isWellFormed();
@@ -64,6 +78,7 @@ function addReplica(name) {
       const offer = JSON.parse(data);
       if (offer.edits !== edits) return;
       view.dispatch({ changes: offer.changes, annotations: [ofOthers.of(true), Transaction.addToHistory.of(false)] });
+      if (offer.changes.length > 0) announce(`Changes have arrived at ${name}.`);
       socket.send(JSON.stringify({ Applied: {} }));
     };
   };
@@ -73,9 +88,10 @@ const network = open('network');
 network.onmessage = ({ data }) => {
   const { cut, waiting } = JSON.parse(data);
   document.body.className = cut ? 'cut' : '';
-  byId('network').textContent = cut
+  const words = cut
     ? 'The network is cut. Keep typing: the texts merge when you heal it.'
     : 'The network works. What you type in one editor appears in the others.';
+  if (byId('network').textContent !== words) byId('network').textContent = words; // or it is announced at each key
   byId('switch').textContent = cut ? 'Heal the network' : 'Cut the network';
   byId('switch').disabled = false;
   byId('switch').onclick = () => network.send(JSON.stringify({ cut: !cut }));

@@ -239,6 +239,13 @@ public final class Chromium implements AutoCloseable {
                     new JsonObject().put("name", "prefers-color-scheme").put("value", colours))));
   }
 
+  /** Sets the system's preference for reduced motion, until the next call of {@link #show}. */
+  public void reduceMotion() throws Exception {
+    JsonObject feature =
+        new JsonObject().put("name", "prefers-reduced-motion").put("value", "reduce");
+    ask("Emulation.setEmulatedMedia", new JsonObject().put("features", List.of(feature)));
+  }
+
   /** Saves a picture of the page as a PNG file. */
   public void photograph(Path file) throws Exception {
     String png = ask("Page.captureScreenshot", new JsonObject()).getString("data");

@@ -68,6 +68,7 @@ class EditorBrowserTest {
     browser.click("#athens .cm-content");
     browser.type("The ferry leaves at nine.");
     browser.until(BYZANTIUM + ".innerText === 'The ferry leaves at nine.'");
+    browser.until("news.textContent === 'Changes have arrived at byzantium.'");
     photograph("connected");
 
     browser.click("#switch");

@@ -90,11 +90,13 @@ class NotebookBrowserTest {
     browser.type(" + 7");
     press("", "Run all");
     await(LAST + ".outputs", "307");
+    await("[role=log]", "Cell 2 done. 307");
     runInNewCell("System.out.print(\"<b>é\")");
     await(LAST + ".number", "done");
     await(LAST + ".outputs", "<b>é");
     browser.pressWithShift("Tab");
     await(LAST + ".javadoc", "PrintStream.print(");
+    await("[role=log]", "PrintStream.print(");
     press(LAST, "Add cell");
     save();
 
@@ -122,6 +124,7 @@ class NotebookBrowserTest {
     press(LAST, "Run");
     await(LAST + ".outputs", "cannot find symbol");
     await(LAST + ".problem", "have not run yet");
+    await("[role=log]", "Cell 4 failed.");
     save();
   }
 

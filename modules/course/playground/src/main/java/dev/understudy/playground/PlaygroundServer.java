@@ -27,7 +27,7 @@ public final class PlaygroundServer implements AutoCloseable {
   private static final String POLICY =
       "default-src 'self'; img-src data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
   static final List<String> SCRIPTS =
-      List.of("page", "run", "draw", "ring", "panels", "dialogs", "timeline", "recording");
+      List.of("page", "run", "draw", "ring", "panels", "dialogs", "timeline", "recording", "news");
 
   private final Vertx vertx = GuardedServer.smallVertx();
   private final ExecutorService worker =

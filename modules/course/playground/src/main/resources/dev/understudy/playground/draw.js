@@ -5,6 +5,7 @@ const drawn = new Map();
 let root = document;
 
 export const byId = id => root.getElementById(id);
+export const prefersStill = () => matchMedia('(prefers-reduced-motion: reduce)').matches;
 export const isNarrow = () => byId('ring').clientWidth < 560;
 export const colour = term => term > 0 ? TERM_COLOURS[(term - 1) % TERM_COLOURS.length] : '#46627a';
 export const seconds = (millis, digits = 2) => `${(millis / 1000).toFixed(digits)} s`;

@@ -1,6 +1,7 @@
 // Keeps the clock, fetches the scene for it, and turns clicks and keys into moves.
 import * as dialogs from './dialogs.js';
-import { button, byId, inTwin, seconds, show } from './draw.js';
+import { button, byId, inTwin, prefersStill, seconds, show } from './draw.js';
+import { tell } from './news.js';
 import { drawEmptyCard, drawPanels } from './panels.js';
 import { isRecorded, recordedMenu, recordedScene } from './recording.js';
 import { drawRing } from './ring.js';
@@ -106,14 +107,14 @@ function remember() {
   if (page.run) history.replaceState(null, '', `#${page.run.link()}`);
 }
 
-/** A link with a time opens paused at that time, and so does a recording. */
-function openLink(keepsPlaying, link = location.hash.slice(1)) {
+/** A link with a time opens paused at that time, and so does a recording. With reduced motion, only a click starts a run. */
+function openLink(keepsPlaying, link = location.hash.slice(1), isClicked = false) {
   dialogs.close();
   [page.run, page.scene, page.furthest, answered, trouble, seen, unrecorded] = [null, null, null, null, '', [], []];
   if (page.menu.problem && !page.menu.opening && !location.hash) return;
   try {
     page.run = new Run(page.menu, link);
-    page.isPlaying = keepsPlaying || (page.run.now === 0 && !isRecorded);
+    page.isPlaying = keepsPlaying || (page.run.now === 0 && !isRecorded && (isClicked || !prefersStill()));
     if (isRecorded) page.furthest = recordedScene(page.run, Infinity);
   } catch (wrong) {
     complain(wrong);
@@ -124,7 +125,7 @@ function visit(link, slowdown = page.slowdown) {
   remember();
   if (!isRecorded) history.pushState(null, '', `#${link}`);
   page.slowdown = slowdown;
-  openLink(false, link);
+  openLink(false, link, true);
 }
 
 /** Each move is a page in the browser's history, so Back undoes it and restores the old future. */
@@ -173,7 +174,7 @@ function onFrame(time, before) {
 function drawPage({ run, scene }) {
   document.body.classList.toggle('empty', !scene);
   if (scene && isRecorded) drawOtherDesign(run);
-  if (scene) [drawRing, drawPanels, drawTimeline, drawControls, dialogs.draw].forEach(draw => draw(page));
+  if (scene) [drawRing, drawPanels, drawTimeline, drawControls, dialogs.draw, tell].forEach(draw => draw(page));
   else if (page.menu) drawEmptyCard(run && !trouble ? 'Loading …' : 'Nothing to show');
   show('trouble', [page.menu?.problem, trouble].filter(Boolean).join('\n\n'));
   byId('share').disabled = !scene;
@@ -226,7 +227,7 @@ addEventListener('click', ({ detail, target }) => detail > 0 && target.closest('
 addEventListener('popstate', () => page.menu && openLink(false));
 addEventListener('keydown', event => {
   const isTaken = event.defaultPrevented || event.altKey || event.metaKey || event.ctrlKey || dialogs.isOpen()
-    || event.target.matches(event.key === ' ' ? 'button, select' : 'select, ol');
+    || event.target.matches(event.key === ' ' ? 'button, select, summary' : 'select, ol');
   if (isTaken || !KEYS[event.key] || !page.scene) return;
   event.preventDefault();
   KEYS[event.key]();

@@ -136,15 +136,16 @@ function caption(text) {
 }
 
 /** A new term is written in the corner of its first cell. */
-function cell({ index, term, text }, before, width, commitIndex, lost, termWord) {
+function cell({ index, term, text }, before, width, { commitIndex, term: nodeTerm }, lost, termWord) {
   const isLost = lost.includes(writeIn(text));
   const words = text || term < 1 ? caption(text) : termWord[0] + term;
-  return svg('g', { class: `cell ${index <= commitIndex ? 'committed' : ''} ${isLost ? 'lost' : ''}`, color: colour(term) }, [
+  const state = `${index <= commitIndex ? '' : 'not '}${nodeTerm > 0 ? 'committed' : 'durable'}${isLost ? ', lost' : ''}`;
+  return svg('g', { role: 'img', class: `cell ${index <= commitIndex ? 'committed' : ''} ${isLost ? 'lost' : ''}`, color: colour(term) }, [
     svg('rect', { y: -12, width: width - 6, height: 24, rx: 4 }),
     svg('text', { x: width / 2 - 3, 'font-size': Math.min(15, 1.4 * (width - 6) / words.length) }, words),
     text && term > 0 && term !== before?.term && svg('text', { class: 'term', x: 2, y: -12 }, termWord[0] + term),
     isLost && svg('path', { d: `M1 11L${width - 7} -11` }),
-    svg('title', {}, `index ${index}${term > 0 ? `, ${termWord} ${term}` : ''}: ${text || 'no command'}`),
+    svg('title', {}, `index ${index}${term > 0 ? `, ${termWord} ${term}` : ''}: ${text || 'no command'}, ${state}`),
   ]);
 }
 
@@ -161,7 +162,7 @@ function logs(actors, lost, mostCells, termWord) {
     return svg('g', { transform: `translate(0 ${(row + 0.5) * HEIGHT})` }, [
       svg('text', { class: view.status === 'DOWN' ? 'label gone' : 'label' }, name),
       shown.map((entry, column) => svg('g', { transform: `translate(${LEFT + (entry.index - first) * width})` },
-        cell(entry, shown[column - 1], width, view.commitIndex, lost, termWord))),
+        cell(entry, shown[column - 1], width, view, lost, termWord))),
       !shown.length && svg('text', { class: 'label', x: LEFT }, remark),
     ]);
   }));

@@ -1,6 +1,6 @@
 // Draws the nodes on a ring, the links between them, and the messages in flight.
 import * as dialogs from './dialogs.js';
-import { byId, colour, isNarrow, show, svg, update } from './draw.js';
+import { byId, colour, isNarrow, prefersStill, show, svg, update } from './draw.js';
 
 const RADIUS = 57;
 const MEMBER_SHARE = 1.7; // of the ring, where a helper gets 1
@@ -48,7 +48,7 @@ const body = ({ isMember }, attributes) => isMember
 const control = (name, state, click) => ({
   role: 'button', tabindex: 0, 'data-name': name, 'aria-label': `${name} ${state}`, click,
   keydown: event => {
-    if (event.key !== 'Enter') return;
+    if (event.key !== 'Enter' && event.key !== ' ') return;
     event.preventDefault();
     click();
   },
@@ -74,7 +74,7 @@ export function status({ view, faults }) {
   return faults.includes('pause') ? 'paused' : '';
 }
 
-function node(place, actor, termWord) {
+function node(place, actor, termWord, isStill) {
   const { name, view, leads, isMember, timers, clock, note } = actor;
   const term = view?.term > 0 ? `${termWord} ${view.term}` : '';
   const isDown = view?.status === 'DOWN';
@@ -82,7 +82,7 @@ function node(place, actor, termWord) {
   const details = isMember && !isDown ? [role || note.split(';')[0], status(actor) || term] : [status(actor) || view?.role];
   const lines = [name, ...details].filter(Boolean);
   const look = !view ? 'client' : isDown ? 'down' : leads ? 'leads' : view.role.endsWith('candidate') ? 'campaigns' : '';
-  const left = isMember && !leads ? timers.election : 0;
+  const left = isMember && !leads && !isStill ? timers.election : 0;
   return svg('g', { class: `${look} ${status(actor)}`, transform: at(place), color: colour(isMember && view.term) }, [
     body(actor, { class: 'body' }),
     left > 0 && svg('circle', { class: 'timer', r: RADIUS + 8, pathLength: FULL_TIMER, 'stroke-dasharray': `${left} 999` }),
@@ -114,19 +114,22 @@ function messages(page, places, isReadable) {
   });
 }
 
+/** With reduced motion, messages and timers show only while the run is paused. */
 export function drawRing(page) {
   const { actors, wires, flights, termWord } = page.scene;
   const { width, height } = sizeFor(actors);
   const places = layOut(actors, { width, height });
   const box = `${-width / 2} ${-height / 2} ${width} ${height}`;
   const isReadable = !page.isPlaying || page.slowdown >= 20;
-  const states = actors.map(actor => status(actor) || actor.view?.role || '');
+  const isStill = page.isPlaying && prefersStill();
+  const states = actors.map(actor => [status(actor) || actor.view?.role, actor.view?.term > 0 && `${termWord} ${actor.view.term}`]
+    .filter(Boolean).join(', '));
   if (byId('ring').getAttribute('viewBox') !== box) byId('ring').setAttribute('viewBox', box);
   show('wires', [wires, [...places]], () =>
     wires.toSorted((one, other) => one.isCut - other.isCut).map(each => wire(page, places, each)));
-  update('actors', [actors, width], () => actors.map(actor => node(places.get(actor.name), actor, termWord)));
+  update('actors', [actors, width, isStill], () => actors.map(actor => node(places.get(actor.name), actor, termWord, isStill)));
   show('targets', [states, [...places]], () => actors.map((actor, index) => body(actor, {
     transform: at(places.get(actor.name)), ...control(actor.name, states[index], () => dialogs.node(page, actor.name)),
   })));
-  show('flights', [flights, isReadable, width], () => messages(page, places, isReadable));
+  show('flights', [flights, isReadable, width, isStill], () => !isStill && messages(page, places, isReadable));
 }

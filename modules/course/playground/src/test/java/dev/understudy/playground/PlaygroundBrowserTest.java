@@ -95,6 +95,43 @@ class PlaygroundBrowserTest {
   }
 
   @Test
+  @DisplayName("A screen reader hears a crash and the election after it, and what is committed")
+  void announcements() throws Exception {
+    open("game=raft&at=1000");
+    browser.evaluate("document.querySelector('#targets [aria-label*=leader]').focus()");
+    String leader = (String) browser.evaluate("document.activeElement.dataset.name");
+    browser.type(" "); // opens the node, and does not play
+    click("crash");
+    see("news", "At 1.000 s. crash " + leader);
+    click("real time");
+    browser.click("#play");
+    see("news", "is now leader, term 2");
+    assertThat(browser.evaluate("news.textContent")).asString().doesNotContain("crash");
+    browser.until("/, committed/.test(state.textContent)");
+  }
+
+  @Test
+  @DisplayName(
+      "With reduced motion a run waits for Play, and messages show only while it is paused")
+  void reducedMotion() throws Exception {
+    browser.reduceMotion();
+    try {
+      open("game=raft");
+      assertThat(browser.evaluate("play.textContent")).isEqualTo("Play");
+      open("game=replication&at=410");
+      click("1/200");
+      String moving = "document.querySelectorAll('.flight, .timer').length";
+      assertThat(browser.evaluate(moving)).isNotEqualTo(0);
+      browser.click("#play");
+      see("play", "Pause");
+      assertThat(browser.evaluate(moving)).isEqualTo(0);
+      click("1/20");
+    } finally {
+      browser.show(1440, 810, "light");
+    }
+  }
+
+  @Test
   @DisplayName("Dialogs drop a message, partition the nodes, and give the run as Java")
   void dialogs() throws Exception {
     open("game=replication&at=410");
