@@ -146,7 +146,7 @@ public final class Feedback {
     }
     if (!failure.picture().isEmpty()) { // the student's JVM drew it, and an image runs no script
       html +=
-          "<figure><img alt=\"Space-time diagram of the failing run\" src=\"data:image/svg+xml;base64,"
+          "<figure tabindex=\"0\"><img alt=\"Space-time diagram of the failing run\" src=\"data:image/svg+xml;base64,"
               + Base64.getEncoder()
                   .encodeToString(failure.picture().getBytes(StandardCharsets.UTF_8))
               + "\"></figure>";
