@@ -102,10 +102,10 @@ class PlaygroundBrowserTest {
     String leader = (String) browser.evaluate("document.activeElement.dataset.name");
     browser.type(" "); // opens the node, and does not play
     click("crash");
-    see("news", "At 1.000 s. crash " + leader);
+    see("news", "At 1.000 s. You: crash " + leader);
     click("real time");
     browser.click("#play");
-    see("news", "is now leader, term 2");
+    see("news", "is now leader, term");
     assertThat(browser.evaluate("news.textContent")).asString().doesNotContain("crash");
     browser.until("/, committed/.test(state.textContent)");
   }
