@@ -263,6 +263,9 @@ class AccessibilityBrowserTest {
     String offered =
         "document.querySelectorAll('.present :is(img:not([aria-hidden=true]), .in-words:not([hidden]))').length";
     assertThat(browser.evaluate(offered)).isEqualTo(2);
+    browser.click(".present .in-words summary");
+    assertThat(browser.evaluate("document.querySelector('.present .in-words').open"))
+        .isEqualTo(true);
     assertThat(press("Next")).isEqualTo("In steps");
     for (int left = (int) browser.evaluate("document.querySelectorAll('.cover').length");
         left > 0;
