@@ -23,6 +23,8 @@ final class FrontPage {
         .forEach(link -> link.attr("href", "docs/" + link.attr("href")));
     text.select("img[src~=^[^/][^:]*$]")
         .forEach(image -> image.attr("src", "docs/" + image.attr("src")));
+    text.select("a[href^=site:]")
+        .forEach(link -> link.attr("href", link.attr("href").replaceFirst("site:", "")));
     return new Page(Course.FRONT, text);
   }
 

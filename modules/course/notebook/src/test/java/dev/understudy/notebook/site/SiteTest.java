@@ -94,9 +94,8 @@ class SiteTest {
   void front() {
     Document front = pages.get("index.html");
     assertThat(front.select("main > section:not(.lessons) a"))
-        .hasSameSizeAs(Page.read(new Course(ROOT), Course.INTRODUCTION)
-            .body()
-            .select("a:not([href^=/play/])"));
+        .hasSameSizeAs(
+            Page.read(new Course(ROOT), Course.INTRODUCTION).body().select("a:not([href^=site:])"));
     assertThat(front.select(".hero img")).hasSize(1);
     assertThat(front.select(".side details details > summary").eachText())
         .containsExactly(
@@ -290,6 +289,7 @@ class SiteTest {
   void attached() throws IOException {
     write("README.md", "# Toys\n\nA course.\n");
     writeNotebook("a", "* `./lab play bear` or `./lab play unknown`");
+    write("docs/FRONT.md", "[Run](site:play/bear.js#at=1), [read](../notebooks/a.ipynb)");
     Map<String, byte[]> attached = new TreeMap<>();
     List.of("play/bear.js", "slides/a.html").forEach(file -> attached.put(file, new byte[0]));
     String practice = Site.question("<b>?", List.of("1", "2"), "2", "Two.");
@@ -298,6 +298,8 @@ class SiteTest {
     assertThat(page.select("iframe").eachAttr("src"))
         .containsExactly("../play/index.html#mission=bear");
     assertThat(page.select("nav a, .about a").eachText()).contains("Practice", "Slides");
+    assertThat(toys.get("index.html").select(".hero a").eachAttr("href"))
+        .containsExactly("play/bear.js#at=1", "notebooks/a.html");
     assertThat(toys.get("practice.html")
             .select("legend, label:has([data-is-right])")
             .eachText())
