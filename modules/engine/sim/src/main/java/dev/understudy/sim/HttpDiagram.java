@@ -24,6 +24,14 @@ public interface HttpDiagram {
   /** The last events, one on each line. */
   String last(int events);
 
+  /**
+   * The whole run in words: its messages, connects, closes, resets and faults, with repetitions
+   * folded, and the requests that never got an answer.
+   */
+  default String report() {
+    return toString();
+  }
+
   /** The diagram as a complete SVG document. */
   String svg();
 

@@ -80,6 +80,9 @@ final class NetworkInterceptor {
     if (sender != null && sender.isDead()) {
       return; // it crashed in this task, before it sent the message
     }
+    if (sender != null) {
+      world.sockets.observer(it -> it.onSend(sender.name, delivery.message().address()));
+    }
     List<AddressBook.Listener> receivers = addresses.at(delivery.message().address());
     if (!delivery.send() || receivers.size() > 1) {
       spread(delivery, sender);

@@ -55,9 +55,9 @@ public final class SimulatedNode {
   /**
    * Starts a process on this node, and runs the world until the future of {@code main} completes.
    * The process has a {@code Vertx} of its own, whose event bus, codecs, shared data and handlers end
-   * with it. It ends in a kill, a crash or {@code vertx.close()}, or if that future fails. {@code
-   * main} is a task of the node, so the constructors that it calls see virtual time. This calls {@link
-   * World#withSockets}.
+   * with it. It ends in a kill, a crash, {@link #terminate}, {@code System.exit} or {@code
+   * vertx.close()}, or if that future fails. {@code main} is a task of the node, so the constructors
+   * that it calls see virtual time. This calls {@link World#withSockets}.
    *
    * <pre>{@code
    * world.node("shop").run(vertx -> vertx.deployVerticle(new Main(), options));
@@ -82,7 +82,15 @@ public final class SimulatedNode {
   private <T> Future<T> booting(Function<VertxBuilder, Future<T>> main) {
     world.withSockets();
     revive(loop.process != null || !residents.isEmpty());
-    loop.process = new SimulatedProcess(loop, this::kill);
+    TurnedLoop life = loop;
+    loop.process = new SimulatedProcess(loop, cause -> {
+      if (!life.shutdown.hasBegun()) { // else it lives until its hooks are done
+        end(
+            life,
+            cause == null ? "has closed its Vertx" : "fails to start: " + cause,
+            cause != null);
+      }
+    });
     restart = () -> booting(main);
     return loop.process.start(main);
   }
@@ -200,13 +208,52 @@ public final class SimulatedNode {
     stop();
   }
 
+  /**
+   * Stops this node as SIGTERM does: its shutdown hooks run while the world runs, and it ends after
+   * the last one. As in a JVM, it ends at once if it has none, and only a hook calls the {@code
+   * stop()} of a verticle.
+   *
+   * @param grace the time after which it is killed, if it still runs
+   * @return completes when it has ended
+   */
+  public Future<Void> terminate(Duration grace) {
+    world.faultTargets.hit(name);
+    TurnedLoop life = loop;
+    Runnable cancel = world.sockets.later(
+        grace.toNanos(), () -> end(life, "is killed at the end of its grace period", false));
+    life.execute(() -> {
+      int hooks = life.shutdown.hooks.size();
+      world.sockets.observer(it -> it.onRemark(name, "gets SIGTERM; shutdown hooks: " + hooks));
+      life.shutdown.begin(() -> end(life, "exits after SIGTERM", false));
+    });
+    return life.shutdown.ended.future().andThen(ended -> cancel.run());
+  }
+
+  /** What {@code System.exit} does in a task of this life. */
+  void exit(TurnedLoop life, int status) {
+    life.shutdown.begin(() -> {
+      String how = "exits with status " + status;
+      end(life, how, true);
+      if (life.process != null) {
+        life.process.onExit(how);
+      }
+    });
+  }
+
+  private void end(TurnedLoop life, String how, boolean needsRestart) {
+    if (!life.isDead()) {
+      world.sockets.observer(it -> it.onExit(name, how, needsRestart));
+      kill();
+    }
+  }
+
   private void stop() {
     world.crash(loop);
     residents.forEach(Resident::forget);
     residents.clear();
   }
 
-  /** True from a crash or a kill until the next start on this node. */
+  /** True from a crash, a kill or an exit until the next start on this node. */
   public boolean isCrashed() {
     return loop.isDead();
   }

@@ -11,6 +11,7 @@ import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.core.transport.Transport;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -22,15 +23,16 @@ final class SimulatedProcess implements VertxBuilder {
   private static final int THREADS_OF_A_CLOSE = 2;
 
   private final TurnedLoop loop;
-  private final Runnable exit;
+  private final Consumer<Throwable> exit; // takes the cause of a failed start, or null
   private final List<Vertx> built = new ArrayList<>();
   private VertxOptions options = new VertxOptions();
   private VertxMetricsFactory metrics; // null unless it is given
   private VertxTracerFactory tracer; // null unless it is given
   private int threadsUntilClosed;
+  private Promise<?> start;
   private boolean hasStarted;
 
-  SimulatedProcess(TurnedLoop loop, Runnable exit) {
+  SimulatedProcess(TurnedLoop loop, Consumer<Throwable> exit) {
     this.loop = loop;
     this.exit = exit;
   }
@@ -38,14 +40,22 @@ final class SimulatedProcess implements VertxBuilder {
   /** Runs {@code main} as the first task. If its future fails, the process exits. */
   <T> Future<T> start(Function<VertxBuilder, Future<T>> main) {
     Promise<T> started = Promise.promise();
+    start = started;
     loop.execute(() -> Future.<VertxBuilder>succeededFuture(this).compose(main).onComplete(end -> {
       hasStarted = true;
-      if (!loop.isDead() && (end.failed() || threadsUntilClosed == 0)) {
-        exit.run();
+      if (end.failed() || threadsUntilClosed == 0) {
+        exit.accept(end.cause());
       }
-      started.handle(end);
+      if (!Shutdown.Exit.causes(end.cause()) && !started.future().isComplete()) {
+        started.handle(end);
+      }
     }));
     return started.future();
+  }
+
+  /** Fails the start, unless it is over. */
+  void onExit(String how) {
+    start.tryFail("the process " + how + " before it has started");
   }
 
   @Override
@@ -99,7 +109,7 @@ final class SimulatedProcess implements VertxBuilder {
     loop.execute(() -> {
       closing.run();
       if (--threadsUntilClosed == 0 && hasStarted) {
-        exit.run();
+        exit.accept(null);
       }
     });
   }

@@ -1,15 +1,19 @@
 package dev.understudy.sim;
 
+import dev.understudy.sim.internal.Processes;
 import io.netty.channel.EventLoop;
 import io.vertx.core.file.FileSystem;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** A world's side of its {@link SocketLayer}: it creates the layer on first use, or refuses. */
-final class Sockets implements SocketLayer.Platform {
+final class Sockets implements SocketLayer.Platform, Processes {
   private static final Optional<SocketLayer.Provider> PROVIDER = ServiceLoader.load(
           SocketLayer.Provider.class, Sockets.class.getClassLoader())
       .findFirst();
@@ -75,6 +79,12 @@ final class Sockets implements SocketLayer.Platform {
   void on(SimulatedNode node, SocketLayer.NodeEvent event) {
     if (isEnabled) {
       layer.on(node, event);
+    }
+  }
+
+  void observer(Consumer<Observer> news) {
+    if (ifEnabled() instanceof Observer observer) {
+      news.accept(observer);
     }
   }
 
@@ -177,5 +187,37 @@ final class Sockets implements SocketLayer.Platform {
     if (world.turning().isTelling()) {
       world.turning().tell(from, "writes to '" + to + "': " + text.get());
     }
+  }
+
+  @Override
+  public Set<Thread> shutdownHooks() {
+    return RealTimers.running().shutdown.hooks;
+  }
+
+  @Override
+  public Error exit(int status) {
+    TurnedLoop loop = RealTimers.running();
+    if (!world.isNode(loop)) {
+      return new AssertionError("System.exit outside all nodes would end the JVM of the tests:"
+          + " start this code with world.node(name).run(...)");
+    } else if (!loop.isDead()) {
+      world.node(loop.name).exit(loop, status);
+    }
+    return new Shutdown.Exit();
+  }
+
+  @Override
+  public boolean isInHook() {
+    return Thread.currentThread() instanceof Shutdown.Hook;
+  }
+
+  @Override
+  public void waitInHook(BooleanSupplier isOver, long nanos) {
+    ((Shutdown.Hook) Thread.currentThread()).park(isOver, nanos);
+  }
+
+  @Override
+  public void afterTask(Runnable action) {
+    world.afterTask.add(action);
   }
 }

@@ -31,6 +31,8 @@ final class TurnedLoop extends AbstractScheduledEventExecutor
   /** The process that was started on this loop, or null. */
   SimulatedProcess process;
 
+  final Shutdown shutdown = new Shutdown(this);
+
   private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
   private boolean dead;
   private boolean paused;
@@ -114,6 +116,7 @@ final class TurnedLoop extends AbstractScheduledEventExecutor
   void die() {
     dead = true;
     tasks.clear();
+    shutdown.onEnd();
     if (process != null) {
       process.onEnd();
     }

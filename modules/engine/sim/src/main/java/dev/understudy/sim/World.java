@@ -2,6 +2,7 @@ package dev.understudy.sim;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
@@ -71,6 +72,8 @@ public final class World implements AutoCloseable {
   final Sockets sockets;
   private final Vertx vertx;
   private final NavigableMap<Long, Queue<Runnable>> visits = new TreeMap<>(); // by nanosecond
+  final Queue<Runnable> afterTask = new ArrayDeque<>();
+  private final boolean logsTime = Boolean.getBoolean("understudy.logTime");
 
   private volatile Thread owner = Thread.currentThread();
   private volatile Throwable failure;
@@ -370,11 +373,13 @@ public final class World implements AutoCloseable {
               + " run it");
     }
     running = true;
+    String threadName = owner.getName();
     try {
       action.run();
       throwFailure();
     } finally {
       running = false;
+      nameThread(threadName);
     }
   }
 
@@ -385,8 +390,29 @@ public final class World implements AutoCloseable {
     if (next == null) {
       return false;
     }
+    if (sockets.isEnabled() && (isNode(next) || next == outside)) {
+      nameThread(
+          logsTime ? next.name + " " + BigDecimal.valueOf(nowNanos() / 1000, 6) + " s" : next.name);
+    }
     turning.turn(next);
+    while (!afterTask.isEmpty()) {
+      afterTask.remove().run();
+    }
     return true;
+  }
+
+  /** Loggers print the name of the thread, so their lines show the node. */
+  private void nameThread(String name) {
+    if (!owner.getName().equals(name)) {
+      owner.setName(name);
+    }
+  }
+
+  /** Lets another thread continue the running task. Returns the thread that ran it until now. */
+  Thread handTo(Thread next) {
+    Thread last = owner;
+    owner = next;
+    return last;
   }
 
   Turning turning() {
@@ -501,7 +527,7 @@ public final class World implements AutoCloseable {
   }
 
   void fail(Throwable thrown) {
-    if (failure == null) {
+    if (failure == null && !Shutdown.Exit.causes(thrown)) {
       failure = thrown;
     }
   }
