@@ -22,6 +22,7 @@ public final class Findings implements Rendered {
   private final List<String> bounds;
   private final List<Violation> violations;
   private final Supplier<BrokenRun> shrinker;
+  private Supplier<String> events; // null unless the search tells them in words
   private BrokenRun shrunk; // null until it is needed
   private UnaryOperator<SpaceTimeDiagram> highlighting = UnaryOperator.identity();
   private UnaryOperator<SpaceTimeDiagram> drawing = UnaryOperator.identity();
@@ -60,6 +61,23 @@ public final class Findings implements Rendered {
     });
   }
 
+  /**
+   * Like the other {@code of}, for a search that tells the events of the shrunk run in words.
+   *
+   * @param events is called after the shrinker
+   */
+  public static Findings of(
+      int runs,
+      List<String> promises,
+      List<String> bounds,
+      List<Violation> violations,
+      Supplier<StorylineRun.Broken> shrinker,
+      Supplier<String> events) {
+    Findings findings = of(runs, promises, bounds, violations, shrinker);
+    findings.events = events;
+    return findings;
+  }
+
   /** The number of seeds that were played. */
   public int runs() {
     return runs;
@@ -87,6 +105,10 @@ public final class Findings implements Rendered {
 
   /** The {@link #summary} and the steps of the shrunk run, without pictures. */
   public String report() {
+    return violations.isEmpty() || events == null ? steps() : steps() + "\n\n" + events.get();
+  }
+
+  private String steps() {
     return violations.isEmpty() ? summary() : summary() + "\n" + shrunk().text();
   }
 
@@ -141,7 +163,7 @@ public final class Findings implements Rendered {
 
   private Rendered rendered() {
     if (isOfSockets()) {
-      return Display.all(report(), diagram());
+      return Display.all(steps(), diagram());
     }
     return violations.isEmpty()
         ? Display.all(summary())
@@ -158,9 +180,7 @@ public final class Findings implements Rendered {
 
   @Override
   public String text() {
-    return isOfSockets()
-        ? report() + "\n\n" + shrunk().eventsOf(diagram())
-        : rendered().text();
+    return events == null ? rendered().text() : report();
   }
 
   @Override
