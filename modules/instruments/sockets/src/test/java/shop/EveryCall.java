@@ -1,7 +1,9 @@
 package shop;
 
+import io.netty.util.HashedWheelTimer;
 import io.netty.util.concurrent.Ticker;
 import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.FileWriter;
 import java.lang.ref.Cleaner;
@@ -35,8 +37,11 @@ import java.util.Timer;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.SubmissionPublisher;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -57,7 +62,7 @@ public final class EveryCall implements Callable<List<Callable<?>>> {
 
   @Override
   public List<Callable<?>> call() {
-    return List.of(clocks(), chance(), network(), threadsAndFiles()).stream()
+    return List.of(clocks(), chance(), network(), threadsAndFiles(), handOffsAndWaits()).stream()
         .flatMap(List::stream)
         .toList();
   }
@@ -134,6 +139,21 @@ public final class EveryCall implements Callable<List<Callable<?>>> {
           mock(Timer.class).schedule(null, 1);
           new FileWriter(file.toFile(), StandardCharsets.UTF_8).close();
           return Files.size(Files.writeString(file, "bear"));
+        });
+  }
+
+  @SuppressWarnings("unchecked")
+  private List<Callable<?>> handOffsAndWaits() {
+    return List.of(
+        () -> mock(Runtime.class).removeShutdownHook(null),
+        () -> mock(ForkJoinTask.class).fork(),
+        () -> mock(HashedWheelTimer.class).newTimeout(null, 1, TimeUnit.DAYS),
+        () -> mock(SubmissionPublisher.class).submit(1),
+        () -> mock(CompletableFuture.class).join(),
+        () -> mock(CountDownLatch.class).await(1, TimeUnit.DAYS),
+        () -> {
+          LockSupport.unpark(null);
+          return mock(Future.class).await();
         });
   }
 

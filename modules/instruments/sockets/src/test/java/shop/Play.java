@@ -13,6 +13,9 @@ public final class Play {
   final Promise<Void> clientAtMeeting = Promise.promise();
   volatile int port;
 
+  /** Called by a part that has blocking code. */
+  public Runnable allowBlockingCode = () -> {};
+
   private final Scenario scenario;
   private Side server;
   private Side client;

@@ -18,7 +18,12 @@ public record Scenario(String name, Part server, Part client, String expected, b
 
   /** The whole table. */
   public static List<Scenario> all() {
-    return Stream.of(Timeouts.rows(), Processes.rows(), Closes.rows(), ReceivedBuffers.rows())
+    return Stream.of(
+            Timeouts.rows(),
+            Processes.rows(),
+            Closes.rows(),
+            ReceivedBuffers.rows(),
+            Workers.rows())
         .flatMap(List::stream)
         .toList();
   }

@@ -56,6 +56,10 @@ public final class Side {
     name = isServer ? "server" : "client";
   }
 
+  void allowBlockingCode() {
+    play.allowBlockingCode.run();
+  }
+
   String host() {
     return play.host;
   }

@@ -7,12 +7,15 @@ import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.security.CodeSource;
 import java.security.ProtectionDomain;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import net.bytebuddy.agent.ByteBuddyAgent;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Type;
@@ -24,7 +27,7 @@ import org.objectweb.asm.Type;
 final class Agent implements ClassFileTransformer {
   private static final List<String> TOOLS = List.of(
       "dev/understudy/",
-      "org/objectweb/asm/",
+      "org/objectweb/",
       "net/bytebuddy/",
       "org/junit/",
       "org/mockito/",
@@ -43,6 +46,11 @@ final class Agent implements ClassFileTransformer {
       "com/sun/");
 
   private static final Set<String> WARNINGS = Collections.synchronizedSet(new TreeSet<>());
+  private static final Set<String> UNCHANGED = new ConcurrentSkipListSet<>(); // their warnings
+
+  /** The first two names of each package that has classes outside a jar, such as "com/acme". */
+  private static final Set<String> USERS_PACKAGES = new ConcurrentSkipListSet<>();
+
   private static final AtomicLong LOADED = new AtomicLong();
 
   /** A JVM has one agent, which attaches when this class is first used. */
@@ -78,12 +86,13 @@ final class Agent implements ClassFileTransformer {
     } catch (IllegalStateException refused) {
       return String.valueOf(refused.getMessage());
     }
+    Stream.of(jvm.getAllLoadedClasses()).forEach(Agent::isOfUser); // learns the user's packages
     jvm.addTransformer(new Agent(), true);
-    for (Class<?> type : jvm.getAllLoadedClasses()) {
-      if (jvm.isModifiableClass(type) && mayChange(type)) {
-        retransform(jvm, type);
-      }
-    }
+    retransform(
+        jvm,
+        Stream.<Class<?>>of(jvm.getAllLoadedClasses())
+            .filter(type -> jvm.isModifiableClass(type) && (mayChange(type) || isOfUser(type)))
+            .toArray(Class<?>[]::new));
     return null;
   }
 
@@ -107,12 +116,48 @@ final class Agent implements ClassFileTransformer {
     }
   }
 
-  private static void retransform(Instrumentation jvm, Class<?> type) {
+  /** All at once is much faster, but one class that fails would leave all unchanged. */
+  private static void retransform(Instrumentation jvm, Class<?>... types) {
     try {
-      jvm.retransformClasses(type);
+      jvm.retransformClasses(types);
     } catch (UnmodifiableClassException | LinkageError | InternalError unlinkable) {
-      warn(type + " keeps the machine's clock: " + unlinkable);
+      if (types.length == 1) {
+        giveUp(types[0].getName(), unlinkable);
+      } else {
+        Stream.of(types).forEach(type -> retransform(jvm, type));
+      }
     }
+  }
+
+  /** It uses no logger, whose classes the JVM would load past the agent in the middle of its work. */
+  private static void giveUp(String type, Object cause) {
+    String warning = "the agent cannot rewrite " + type.replace('/', '.') + " (" + cause + "), so"
+        + " it keeps the real clock, random numbers and threads in a simulated world";
+    if (UNCHANGED.add(warning)) {
+      System.err.println("WARNING: " + warning);
+    }
+  }
+
+  /** A warning for each class that the agent had to leave as it is. */
+  static List<String> unchangedClasses() {
+    return List.copyOf(UNCHANGED);
+  }
+
+  static boolean isOfUser(Class<?> type) {
+    String name = Type.getInternalName(type);
+    return covers(type.getClassLoader(), name) && isOfUser(name, type.getProtectionDomain());
+  }
+
+  /** The user's classes are those outside jars, and those whose packages begin like theirs. */
+  private static boolean isOfUser(String name, ProtectionDomain domain) {
+    String start = name.replaceFirst("^([^/]*/(?:[^/]*/)?)?.*", "$1");
+    Object source = domain == null ? null : domain.getCodeSource();
+    if (source instanceof CodeSource code && String.valueOf(code.getLocation()).contains(".jar")) {
+      return USERS_PACKAGES.contains(start) && !start.equals("io/vertx/");
+    } else if (source instanceof CodeSource code && code.getLocation() != null) {
+      USERS_PACKAGES.add(start);
+    }
+    return true;
   }
 
   /** Logs a message once, however many seeds have a reason for it. */
@@ -126,11 +171,25 @@ final class Agent implements ClassFileTransformer {
   public byte[] transform(
       ClassLoader loader, String name, Class<?> redefined, ProtectionDomain domain, byte[] bytes) {
     LOADED.incrementAndGet();
-    if (name == null || !covers(loader, name)) {
-      return null;
+    try {
+      if (name != null && covers(loader, name)) {
+        ClassReader reader = new ClassReader(bytes);
+        boolean isOfUser = isOfUser(name, domain);
+        return isOfUser || Redirection.appliesTo(reader)
+            ? Redirection.apply(reader, isOfUser)
+            : null;
+      } else if (name != null
+          && loader != null
+          && loader != ClassLoader.getPlatformClassLoader()
+          && !isTool(name)
+          && Ambient.running() != null
+          && Redirection.appliesTo(new ClassReader(bytes))) {
+        giveUp(name, "its class loader does not descend from that of Understudy");
+      }
+    } catch (RuntimeException | LinkageError failed) { // the JVM would swallow it
+      giveUp(name, failed);
     }
-    ClassReader reader = new ClassReader(bytes);
-    return Redirection.appliesTo(reader) ? Redirection.apply(reader) : null;
+    return null;
   }
 
   /** A class can call {@link Ambient} only if its loader descends from ours. */
@@ -139,7 +198,11 @@ final class Agent implements ClassFileTransformer {
     while (ancestor != null && ancestor != Agent.class.getClassLoader()) {
       ancestor = ancestor.getParent();
     }
-    return ancestor != null && TOOLS.stream().noneMatch(name::startsWith);
+    return ancestor != null && !isTool(name);
+  }
+
+  private static boolean isTool(String name) {
+    return TOOLS.stream().anyMatch(name::startsWith);
   }
 
   private static String agentJar() {

@@ -1,6 +1,7 @@
 package dev.understudy.sockets;
 
 import dev.understudy.sim.SocketLayer;
+import dev.understudy.sim.World;
 import io.netty.util.concurrent.Ticker;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -255,6 +256,15 @@ public final class Ambient {
         : model;
   }
 
+  /** Precedes the deployment of a verticle with virtual threads. */
+  public static void refuseVirtualThreads(Vertx vertx) {
+    if (World.simulates(vertx)) {
+      throw noted(new UnsupportedOperationException("a virtual-thread verticle would have a real"
+          + " thread and clock in a simulated world: deploy it with ThreadingModel.EVENT_LOOP, or"
+          + " test it on an ordinary Vertx"));
+    }
+  }
+
   /** In place of the {@code executeBlocking} that fetches entropy for session ids. */
   public static Future<?> reseed(Vertx vertx, Callable<?> entropy, boolean ordered) {
     return running() == null
@@ -330,23 +340,45 @@ public final class Ambient {
   /** Precedes a call that hands work to another thread, or changes a real file. */
   public static void permit(String call) {
     Layer layer = running();
+    boolean isFile = call.matches("java\\.n?io\\..*");
     // A class whose initializer has failed is lost for the whole JVM.
-    if (layer == null || Initializers.isOnStack()) {
+    if (layer == null
+        || (isFile
+            ? Initializers.running().isPresent()
+            : layer.warnsOfInitializer(
+                "calls " + call + ", whose real thread ignores virtual time"))) {
       return;
     } else if (!layer.platform.allowsBlockingCode()) {
       throw noted(new UnsupportedOperationException(call + " would leave the simulated world"
           + " for a real thread or file: hand the verticle a stand-in, or call"
           + " world.allowBlockingCode(). No seed decides what another thread does"));
-    } else if (!call.matches("java\\.n?io\\..*")) {
+    } else if (!isFile) {
       layer.warn(call + " hands work to a real thread. Virtual time does not wait for it, and it"
           + " cannot reach the nodes: give the library an executor that runs on Vert.x");
     }
   }
 
-  /** Links a call that hands work to an executor, or starts what may be a thread. */
+  /** Like {@link #intercept}, for a call that hands work to an executor or starts a thread. */
   public static CallSite handOff(MethodHandles.Lookup caller, String name, MethodType type)
       throws ReflectiveOperationException {
-    return new ConstantCallSite(HandOff.link(caller, name, type));
+    MethodHandle method =
+        caller.findVirtual(type.parameterType(0), name, type.dropParameterTypes(0, 1));
+    return intercept(caller, name, type, Rule.HAND_OFF.name(), method);
+  }
+
+  /** Links a call of a method that hands work on, waits or exits, by the rule of this name. */
+  public static CallSite intercept(
+      MethodHandles.Lookup caller, String name, MethodType type, String rule, MethodHandle method)
+      throws ReflectiveOperationException {
+    return new ConstantCallSite(Call.link(Rule.valueOf(rule), name, type, method));
+  }
+
+  /** Precedes the use of a static field by the user's code. */
+  public static void onStaticField(String field, MethodHandle getter) {
+    Layer layer = running();
+    if (layer != null) {
+      layer.caller().staticFields.onUse(field, getter);
+    }
   }
 
   /** Precedes a call that waits for some time. */
@@ -356,7 +388,7 @@ public final class Ambient {
         + " use a timer of Vert.x, or the form of this call that does not block";
     if (layer != null && call.endsWith("sleep")) {
       layer.warn(words);
-    } else if (layer != null && !Initializers.isOnStack()) {
+    } else if (layer != null && Initializers.running().isEmpty()) {
       throw noted(new UnsupportedOperationException(words)); // its caller would loop for ever
     }
   }

@@ -18,17 +18,17 @@ import java.util.stream.Collectors;
 
 /** Draws what an {@link HttpLog} had at one moment. */
 final class Drawing implements HttpDiagram, Rendered {
-  final HttpLog log;
+  final Layer layer;
   private final Trace trace;
   private final UnaryOperator<SpaceTimeDiagram> choice;
 
-  Drawing(HttpLog log) {
-    this(log, log.trace(), null);
+  Drawing(Layer layer) {
+    this(layer, layer.log.trace(), null);
   }
 
   /** Without a choice, it shows what is near the last event. */
-  private Drawing(HttpLog log, Trace trace, UnaryOperator<SpaceTimeDiagram> choice) {
-    this.log = log;
+  private Drawing(Layer layer, Trace trace, UnaryOperator<SpaceTimeDiagram> choice) {
+    this.layer = layer;
     this.trace = trace;
     this.choice = choice;
   }
@@ -44,14 +44,14 @@ final class Drawing implements HttpDiagram, Rendered {
   }
 
   private Drawing then(UnaryOperator<SpaceTimeDiagram> next) {
-    return new Drawing(log, trace, choice == null ? next : all -> next.apply(choice.apply(all)));
+    return new Drawing(layer, trace, choice == null ? next : all -> next.apply(choice.apply(all)));
   }
 
   @Override
   public HttpDiagram without(String text) {
     List<TraceEvent> rest =
         trace.events().stream().filter(event -> !label(event).contains(text)).toList();
-    return new Drawing(log, new Trace(trace.seed(), rest, trace.hash()), choice);
+    return new Drawing(layer, new Trace(trace.seed(), rest, trace.hash()), choice);
   }
 
   private static String label(TraceEvent event) {
@@ -74,6 +74,11 @@ final class Drawing implements HttpDiagram, Rendered {
         .skip(Math.max(0, trace.events().size() - events))
         .map(Trace::line)
         .collect(Collectors.joining("\n"));
+  }
+
+  @Override
+  public String report() {
+    return layer.log.story();
   }
 
   private SpaceTimeDiagram diagram() {

@@ -1,70 +1,159 @@
 package dev.understudy.sockets;
 
+import io.netty.util.HashedWheelTimer;
 import io.netty.util.concurrent.MultithreadEventExecutorGroup;
 import io.netty.util.concurrent.SingleThreadEventExecutor;
-import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionService;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinTask;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A call that hands work on. Only its receiver tells whether the work leaves the world: the same
  * interface may stand for a pool of threads, for a node's loop, or for the test's stand-in. The
- * timers of a pool are set on the node's loop instead, because virtual time would pass them by.
- *
- * @param original takes the receiver and the arguments as one array
- * @param timer the same method for any {@code ScheduledExecutorService}; null if it sets no timer
- * @param isRunnable whether the work is passed as a {@code Runnable}
+ * timers of a pool are set on the node's loop, and its other work is blocking code of the node.
  */
-record HandOff(String name, MethodHandle original, MethodHandle timer, boolean isRunnable) {
-  /** The method of this name, whose receiver is the first parameter of the type. */
-  static MethodHandle link(MethodHandles.Lookup caller, String name, MethodType type)
-      throws ReflectiveOperationException {
-    MethodType method = type.dropParameterTypes(0, 1);
-    HandOff handOff = new HandOff(
-        name,
-        spread(caller.findVirtual(type.parameterType(0), name, method)),
-        name.startsWith("schedule")
-            ? spread(caller.findVirtual(ScheduledExecutorService.class, name, method))
-            : null,
-        type.parameterList().indexOf(Runnable.class) == 1);
-    return MethodHandles.lookup()
-        .bind(handOff, "call", MethodType.methodType(Object.class, Object[].class))
-        .asCollector(Object[].class, type.parameterCount())
-        .asType(type);
-  }
+final class HandOff {
+  private HandOff() {}
 
-  private static MethodHandle spread(MethodHandle method) {
-    return method.asSpreader(Object[].class, method.type().parameterCount());
-  }
-
-  Object call(Object[] arguments) throws Throwable {
-    if (Ambient.running() != null && hasThreads(arguments[0])) {
-      Layer layer = Ambient.confined();
-      if (timer != null && layer != null && !Initializers.isOnStack()) {
-        ScheduledExecutorService pool = (ScheduledExecutorService) arguments[0];
-        Object work = arguments[1];
-        arguments[0] = pool.isShutdown() ? pool : layer.platform.caller(); // the pool rejects it
-        arguments[1] = isRunnable
-            ? (Runnable) () -> ((Runnable) unlessShutdown(pool, work)).run()
-            : (Callable<?>) () -> ((Callable<?>) unlessShutdown(pool, work)).call();
-        return timer.invoke(arguments);
-      }
-      Ambient.permit(arguments[0].getClass().getName() + "." + name);
+  static Object on(Layer layer, Call call) throws Throwable {
+    String name = call.name();
+    boolean isOfFuture =
+        (name.endsWith("Async") && !name.startsWith("schedule")) || name.equals("delayedExecutor");
+    boolean namesExecutor = call.type().lastParameterType() == Executor.class;
+    Object receiver =
+        !isOfFuture ? call.arguments()[0] : namesExecutor ? call.last() : ForkJoinPool.commonPool();
+    if (name.equals("delayedExecutor") && Initializers.running().isEmpty()) {
+      Executor then = hasThreads(receiver) ? Runnable::run : (Executor) receiver;
+      return delayed(layer, (long) call.arguments()[0], (TimeUnit) call.arguments()[1], then);
+    } else if (!hasThreads(receiver) || receiver == Thread.currentThread()) {
+      return call.proceed();
     }
-    return original.invoke(arguments);
+    String what = receiver.getClass().getName() + (isOfFuture ? ", through " : ".") + name;
+    if (name.equals("unpark")) { // a refusal would leave that thread waiting in all later tests
+      layer.warn(receiver.getClass().getName() + " is a real thread, and a node wakes it."
+          + " Virtual time does not wait for it: give the library an executor that runs on Vert.x");
+      return call.proceed();
+    } else if (Initializers.running().isEmpty()) {
+      boolean isSimulated = isPool(receiver) && layer.platform.allowsBlockingCode();
+      if (receiver instanceof ScheduledExecutorService pool
+          && call.type().returnType() == ScheduledFuture.class
+          && call.last() instanceof TimeUnit) {
+        return setTimer(layer, pool, call);
+      } else if (isSimulated && isOfFuture) {
+        return withExecutor(call, namesExecutor, layer.inPlaceOf(receiver));
+      } else if (isSimulated && name.matches("execute|submit|invokeAll") && isPlainWork(call)) {
+        return submit(layer, layer.inPlaceOf(receiver), call);
+      }
+    }
+    Ambient.permit(what);
+    return call.proceed();
   }
 
   private static boolean hasThreads(Object receiver) {
     return receiver instanceof Thread
-        || receiver instanceof ThreadPoolExecutor
+        || receiver instanceof ForkJoinTask
+        || receiver instanceof CompletionService
+        || receiver instanceof HashedWheelTimer
         || receiver instanceof SingleThreadEventExecutor
         || receiver instanceof MultithreadEventExecutorGroup
-        || (receiver instanceof Executor && receiver.getClass().getClassLoader() == null);
+        || isPool(receiver)
+        || (receiver instanceof Executor
+            && receiver
+                .getClass()
+                .getName()
+                .matches("java\\..*|kotlinx\\.coroutines\\.scheduling\\..*"));
+  }
+
+  /** A delayed executor is none, because its delay cannot be read. */
+  private static boolean isPool(Object receiver) {
+    return receiver instanceof ThreadPoolExecutor
+        || receiver instanceof ForkJoinPool
+        || (receiver instanceof Executor
+            && receiver.getClass().getClassLoader() == null
+            && !receiver.getClass().getSimpleName().equals("DelayedExecutor"));
+  }
+
+  private static boolean isPlainWork(Call call) {
+    return List.of(Runnable.class, Callable.class, Collection.class)
+        .contains(call.type().parameterType(1));
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // an executor returns nothing
+  private static Executor delayed(Layer layer, long delay, TimeUnit unit, Executor then) {
+    return work -> (Ambient.running() == null ? layer : Ambient.running())
+        .platform
+        .caller()
+        .schedule(() -> then.execute(work), delay, unit);
+  }
+
+  /** Calls the form of a method of {@code CompletableFuture} that takes an executor. */
+  private static Object withExecutor(Call call, boolean namesExecutor, Executor executor)
+      throws Throwable {
+    MethodType type =
+        namesExecutor ? call.type() : call.type().appendParameterTypes(Executor.class);
+    Object[] arguments = Arrays.copyOf(call.arguments(), type.parameterCount());
+    arguments[arguments.length - 1] = executor;
+    return call.name().matches("(supply|run)Async")
+        ? MethodHandles.lookup()
+            .findStatic(CompletableFuture.class, call.name(), type)
+            .invokeWithArguments(arguments)
+        : callOn(type.parameterType(0), call.name(), type, arguments);
+  }
+
+  private static Object submit(Layer layer, Executor node, Call call) {
+    Object work = call.arguments()[1];
+    if (call.name().equals("execute")) {
+      node.execute((Runnable) work);
+      return null;
+    } else if (call.name().equals("invokeAll")) {
+      List<FutureTask<?>> tasks = new ArrayList<>();
+      ((Collection<?>) work).forEach(each -> tasks.add(new FutureTask<>((Callable<?>) each)));
+      tasks.forEach(node::execute);
+      layer.runPooledWork();
+      return tasks;
+    }
+    Callable<?> callable = call.type().parameterType(1) == Callable.class
+        ? (Callable<?>) work
+        : Executors.callable((Runnable) work, call.arguments().length > 2 ? call.last() : null);
+    Object task = call.type().returnType() == ForkJoinTask.class
+        ? ForkJoinTask.adapt(callable)
+        : new FutureTask<>(callable);
+    node.execute((Runnable) task);
+    return task;
+  }
+
+  private static Object setTimer(Layer layer, ScheduledExecutorService pool, Call call)
+      throws Throwable {
+    Object[] arguments = call.arguments();
+    Object work = arguments[1];
+    arguments[0] = pool.isShutdown() ? pool : layer.platform.caller(); // the pool rejects it
+    arguments[1] = call.type().parameterType(1) == Runnable.class
+        ? (Runnable) () -> ((Runnable) unlessShutdown(pool, work)).run()
+        : (Callable<?>) () -> ((Callable<?>) unlessShutdown(pool, work)).call();
+    return callOn(ScheduledExecutorService.class, call.name(), call.type(), arguments);
+  }
+
+  private static Object callOn(Class<?> owner, String name, MethodType type, Object[] arguments)
+      throws Throwable {
+    return MethodHandles.lookup()
+        .findVirtual(owner, name, type.dropParameterTypes(0, 1))
+        .invokeWithArguments(arguments);
   }
 
   /** The exception ends a periodic timer, and stays in its future. */

@@ -28,6 +28,8 @@ final class Host {
   final InetAddress address;
   final Set<Socket> sockets = new LinkedHashSet<>();
 
+  final StaticFields staticFields = new StaticFields();
+
   /** The senders that hold segments for a retransmission, even of sockets that are closed. */
   final Set<Sender> stalled = new LinkedHashSet<>();
 
@@ -71,7 +73,8 @@ final class Host {
   Socket connect(InetSocketAddress remote) throws IOException {
     Host other = hosts
         .at(remote.getAddress(), this)
-        .orElseThrow(() -> new NoRouteToHostException("no simulated node has this address"));
+        .orElseThrow(() -> new NoRouteToHostException(
+            "no simulated node has this address: " + remote + ". " + Names.ADVICE));
     hosts.platform.onConnect(other.name);
     InetAddress wanted = remote.getAddress().isAnyLocalAddress() ? LOOPBACK : remote.getAddress();
     InetSocketAddress local =

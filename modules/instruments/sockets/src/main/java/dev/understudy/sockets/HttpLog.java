@@ -20,14 +20,30 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 
-/** The last requests, answers and faults of a world, as the events of a trace. */
+/** The last messages, connections and faults of a world, as the events of a trace. */
 final class HttpLog {
   private static final int MAX_EVENTS = 20_000; // a message has two
+  private static final int MAX_EVENTS_OF_A_FINDING = 1_000_000;
+
+  /** {@code connection} may be null. Diagrams leave a detail out if it belongs to HTTP. */
+  record Entry(TraceEvent event, Connection connection, boolean isDetail) {}
+
+  /** The requests that have no answer, or whose answer was lost, by id. */
+  final Map<Long, Sent> unanswered = new TreeMap<>();
+
+  Consumer<Step> onStep; // null unless a search listens
+  long requests;
+  long answers;
+  long otherMessages;
 
   private final World world;
-  private final Queue<TraceEvent> events = new ArrayDeque<>();
+  private final Queue<Entry> events = new ArrayDeque<>();
   private final Map<Object, FaultBegan> faults = new LinkedHashMap<>(); // those in force
+  private int maxEvents = MAX_EVENTS;
+  private int connections;
   private long ids;
   private long fingerprint;
 
@@ -35,8 +51,24 @@ final class HttpLog {
     this.world = world;
   }
 
-  Sent sent(String from, String to, String label) {
-    return add(new Sent(world.nowNanos(), ++ids, from, to, label));
+  /** For a run that a report shows: busy traffic must not push its faults out. */
+  void keepMore() {
+    maxEvents = MAX_EVENTS_OF_A_FINDING;
+  }
+
+  Connection newConnection() {
+    return new Connection(++connections);
+  }
+
+  void step(String node, String words) {
+    if (onStep != null) {
+      onStep.accept(new Step(node, words));
+    }
+  }
+
+  Sent sent(Connection connection, String from, String to, String label) {
+    step(from, "sent to " + to + ": " + label);
+    return add(new Sent(world.nowNanos(), ++ids, from, to, label), connection, false);
   }
 
   void delivered(Sent sent) {
@@ -54,6 +86,15 @@ final class HttpLog {
 
   void note(String node, String remark) {
     add(new Noted(world.nowNanos(), node, remark));
+  }
+
+  void note(Connection connection, String node, String remark, boolean isDetail) {
+    add(new Noted(world.nowNanos(), node, remark), connection, isDetail);
+  }
+
+  /** Precedes the event of a kill, and replaces its words. */
+  void onExit(String node, String how) {
+    begin(List.of(node, FaultKind.CRASH), FaultKind.CRASH, List.of(node), node + " " + how);
   }
 
   void on(String node, NodeEvent event) {
@@ -117,17 +158,32 @@ final class HttpLog {
 
   /** The events up to now, by time. */
   Trace trace() {
-    return new Trace(
-        world.seed(),
-        events.stream().sorted(Comparator.comparingLong(TraceEvent::atNanos)).toList(),
-        fingerprint);
+    List<TraceEvent> drawn = byTime().stream()
+        .filter(it -> !it.isDetail() || it.connection().protocol != Connection.Protocol.HTTP)
+        .map(Entry::event)
+        .toList();
+    return new Trace(world.seed(), drawn, fingerprint);
+  }
+
+  String story() {
+    return Story.of(byTime(), unanswered, world.nowNanos());
+  }
+
+  private List<Entry> byTime() {
+    return events.stream()
+        .sorted(Comparator.comparingLong(it -> it.event().atNanos()))
+        .toList();
   }
 
   private <E extends TraceEvent> E add(E event) {
-    if (events.size() == MAX_EVENTS) {
+    return add(event, null, false);
+  }
+
+  private <E extends TraceEvent> E add(E event, Connection connection, boolean isDetail) {
+    if (events.size() == maxEvents) {
       events.remove();
     }
-    events.add(event);
+    events.add(new Entry(event, connection, isDetail));
     return event;
   }
 }

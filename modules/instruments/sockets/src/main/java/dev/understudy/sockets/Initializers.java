@@ -1,5 +1,7 @@
 package dev.understudy.sockets;
 
+import java.util.Optional;
+
 /** Tells whether the running task, or else the test, is in a static initializer. */
 final class Initializers {
   /** A look at the stack costs as much as a hundred random numbers, so a loop is soon trusted. */
@@ -14,15 +16,18 @@ final class Initializers {
       moment = now;
       looks = 0;
     }
-    boolean isRunning = looks < MAX_LOOKS && isOnStack();
+    boolean isRunning = looks < MAX_LOOKS && running().isPresent();
     looks = isRunning ? 0 : Math.min(looks + 1, MAX_LOOKS);
     return isRunning;
   }
 
-  static boolean isOnStack() {
+  /** The class whose initializer is on the stack. */
+  static Optional<String> running() {
     return StackWalker.getInstance()
         .walk(frames -> frames
             .takeWhile(frame -> !frame.getClassName().equals("dev.understudy.sim.Turning"))
-            .anyMatch(frame -> frame.getMethodName().equals("<clinit>")));
+            .filter(frame -> frame.getMethodName().equals("<clinit>"))
+            .map(StackWalker.StackFrame::getClassName)
+            .findFirst());
   }
 }

@@ -5,6 +5,7 @@ import dev.understudy.sim.HttpDiagram;
 import dev.understudy.sim.RandomStream;
 import dev.understudy.sim.SimulatedNode;
 import dev.understudy.sim.SocketLayer;
+import dev.understudy.sim.internal.Processes;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.channel.ServerChannel;
@@ -12,23 +13,43 @@ import java.io.File;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiConsumer;
 
 /** The sockets, names, files and worker pools of one world. */
-final class Layer implements SocketLayer {
+final class Layer implements SocketLayer, Processes.Observer {
+  private static final int MAX_WARNINGS = 50;
   private static final long MAX_WORKER_DELAY_NANOS = Duration.ofMillis(2).toNanos();
 
   final Platform platform;
+  final Processes processes;
+  final HttpLog log;
+  final Set<String> warnings = new LinkedHashSet<>();
   private final Hosts hosts;
   private final Names names;
   private final RandomStream workerDelays;
   private final Initializers initializers = new Initializers();
+  private final Map<EventLoop, Queue<Runnable>> pooledWork = new LinkedHashMap<>();
+  private final Map<String, String> earlyExits = new LinkedHashMap<>(); // how, by node
+  private BiConsumer<String, String> supervisor = earlyExits::put;
   private boolean isInBlockingCode;
+  private boolean isInPooledWork;
 
   Layer(Platform platform) {
     this.platform = platform;
-    hosts = new Hosts(platform);
+    processes = (Processes) platform;
+    log = new HttpLog(platform.world());
+    hosts = new Hosts(this);
     names = new Names(hosts);
     workerDelays = platform.world().random("workers");
   }
@@ -40,14 +61,43 @@ final class Layer implements SocketLayer {
 
   /** Adds a remark of the running task to the HTTP events. */
   void note(String remark) {
-    hosts.log.note(caller().name, remark);
+    log.note(caller().name, remark);
   }
 
   /** Reports a difference from reality, or a refusal that a library may swallow. */
   void warn(String warning) {
     note(warning);
+    warnOnce(warning);
     platform.onWarning(warning);
-    Agent.warn(warning);
+  }
+
+  private void warnOnce(String warning) {
+    if (warnings.size() < MAX_WARNINGS && warnings.add(warning)) {
+      Agent.warn(warning);
+    }
+  }
+
+  /** True in a static initializer, which runs only in the first world and must not fail. */
+  boolean warnsOfInitializer(String deed) {
+    Optional<String> type = Initializers.running();
+    type.ifPresent(name -> warn("the static initializer of " + name + " " + deed
+        + ". It runs once for all simulated processes: move this into the start of the process"));
+    return type.isPresent();
+  }
+
+  /** Names the static fields that have changed in this life of a node. */
+  void warnOfStaticFields(String node) {
+    for (String field : hosts.named(node).orElseThrow().staticFields.takeChanged()) {
+      warnOnce("the static field " + field + " changed while '" + node + "' ran. A real kill would"
+          + " have reset it, but here it survives, which can hide a bug: keep it in an object that"
+          + " the process creates");
+    }
+  }
+
+  /** From now on, tells the supervisor of each process that needs a restart, and of earlier ones. */
+  void supervise(BiConsumer<String, String> onExit) {
+    supervisor = onExit;
+    earlyExits.forEach(onExit);
   }
 
   boolean isNode(String name) {
@@ -105,28 +155,91 @@ final class Layer implements SocketLayer {
                   + " verticles only on request, because they can reach the real machine: call"
                   + " world.allowBlockingCode(), or hand the verticle a stand-in for the blocking part"));
     }
+    soon(platform.caller(), () -> run(work, isBlockingCode));
+  }
+
+  /** What takes the work of a pool: the caller's node runs it as blocking code, in order. */
+  Executor inPlaceOf(Object pool) {
     EventLoop home = platform.caller();
-    platform.later(
-        1 + workerDelays.nextLong(MAX_WORKER_DELAY_NANOS),
-        () -> home.execute(() -> run(work, isBlockingCode)));
+    Queue<Runnable> waiting = pooledWork.computeIfAbsent(home, first -> new ArrayDeque<>());
+    return work -> {
+      if (pool instanceof ExecutorService service && service.isShutdown()) {
+        throw new RejectedExecutionException(pool + " is shut down");
+      }
+      waiting.add(work);
+      soon(home, () -> runNext(waiting));
+    };
+  }
+
+  /** Runs all that the caller's node has handed to pools, now. */
+  void runPooledWork() {
+    Queue<Runnable> waiting = pooledWork.get(platform.caller());
+    while (waiting != null && !waiting.isEmpty()) {
+      runNext(waiting);
+    }
+  }
+
+  private void runNext(Queue<Runnable> waiting) {
+    boolean before = isInPooledWork;
+    isInPooledWork = true;
+    try {
+      if (!waiting.isEmpty()) {
+        run(waiting.remove(), true);
+      }
+    } finally {
+      isInPooledWork = before;
+    }
+  }
+
+  boolean isInPooledWork() {
+    return isInPooledWork;
+  }
+
+  private void soon(EventLoop home, Runnable task) {
+    platform.later(1 + workerDelays.nextLong(MAX_WORKER_DELAY_NANOS), () -> home.execute(task));
   }
 
   private void run(Runnable work, boolean isBlockingCode) {
+    boolean before = isInBlockingCode;
     isInBlockingCode = isBlockingCode;
     try {
+      if (isBlockingCode) {
+        log.step(caller().name, Step.BLOCKING);
+      }
       work.run();
     } finally {
-      isInBlockingCode = false;
+      isInBlockingCode = before;
     }
+  }
+
+  @Override
+  public void onExit(String node, String how, boolean needsRestart) {
+    log.onExit(node, how);
+    if (needsRestart) {
+      supervisor.accept(node, how);
+    }
+  }
+
+  @Override
+  public void onSend(String node, String address) {
+    log.otherMessages++;
+    log.step(node, "sent to " + address);
+  }
+
+  @Override
+  public void onRemark(String node, String remark) {
+    log.note(node, remark);
   }
 
   @Override
   public void on(SimulatedNode node, NodeEvent event) {
     Host host = hosts.named(node.name()).orElseThrow();
-    hosts.log.on(node.name(), event);
+    log.on(node.name(), event);
     if (event == NodeEvent.KILLED) {
+      warnOfStaticFields(node.name());
       host.closeAll();
     } else if (event == NodeEvent.CRASHED) {
+      warnOfStaticFields(node.name());
       host.powerOff();
     } else if (event == NodeEvent.RESTARTED) {
       host.powerOn();
@@ -136,16 +249,16 @@ final class Layer implements SocketLayer {
 
   @Override
   public void on(Disturbance disturbance, List<List<String>> groups, boolean isInForce) {
-    hosts.log.on(disturbance, groups, isInForce);
+    log.on(disturbance, groups, isInForce);
   }
 
   @Override
   public long fingerprint() {
-    return hosts.log.fingerprint();
+    return log.fingerprint();
   }
 
   @Override
   public HttpDiagram diagram() {
-    return new Drawing(hosts.log);
+    return new Drawing(this);
   }
 }

@@ -5,17 +5,24 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.DefaultChannelConfig;
 
-/** Ignores socket options. */
+/** Ignores socket options, and warns of the one on which a service may rely. */
 class LenientConfig extends DefaultChannelConfig {
   private static final ByteBufAllocator UNPOOLED = new Buffers();
 
-  LenientConfig(Channel channel) {
+  private final Layer layer;
+
+  LenientConfig(Channel channel, Layer layer) {
     super(channel);
+    this.layer = layer;
   }
 
   @Override
   public <T> boolean setOption(ChannelOption<T> option, T value) {
     super.setOption(option, value);
+    if (option.equals(ChannelOption.SO_KEEPALIVE) && Boolean.TRUE.equals(value)) {
+      layer.warn("TCP keep-alive (TCPSSLOptions.setTcpKeepAlive) is not simulated, so a half-open"
+          + " connection stays open: use an idle timeout or a heartbeat");
+    }
     return true;
   }
 

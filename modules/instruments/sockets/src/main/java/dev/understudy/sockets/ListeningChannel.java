@@ -19,13 +19,14 @@ final class ListeningChannel extends AbstractChannel implements ServerChannel {
   private static final ChannelMetadata METADATA = new ChannelMetadata(false);
 
   private final Hosts hosts;
-  private final ChannelConfig config = new LenientConfig(this);
+  private final ChannelConfig config;
   private Host.Listener listener; // null until it is bound
   private boolean open = true;
 
   ListeningChannel(Hosts hosts) {
     super(null, hosts.nextChannelId());
     this.hosts = hosts;
+    config = new LenientConfig(this, hosts.layer);
   }
 
   @Override

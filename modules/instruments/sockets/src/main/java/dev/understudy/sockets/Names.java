@@ -12,6 +12,8 @@ import java.util.TreeMap;
 
 /** The DNS of a world, and the cache of each process. A lookup takes no time and never gets lost. */
 final class Names {
+  static final String ADVICE = "See \"A service with a database\" in docs/TESTING.md";
+
   private record Entry(List<Host> hosts, Duration timeToLive) {}
 
   private record Answer(Entry entry, long atNanos) {
@@ -59,7 +61,9 @@ final class Names {
     if (answer == null || !answer.isValid(hosts.nowNanos())) {
       Entry entry = records.get(key(name));
       if (entry == null) {
-        throw new UnknownHostException(noNode(name) + ", or point the name at one with world.dns");
+        String words = noNode(name) + ", or point the name at one with world.dns. " + ADVICE;
+        hosts.layer.warn(words);
+        throw new UnknownHostException(words);
       }
       answer = new Answer(entry, hosts.nowNanos());
       cache.put(key(name), answer);

@@ -2,6 +2,7 @@ package dev.understudy.sockets;
 
 import static java.util.regex.Matcher.quoteReplacement;
 
+import java.util.List;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
@@ -21,6 +22,7 @@ final class Redirection extends MethodVisitor {
   private static final String LINKER =
       "(Ljava/lang/invoke/MethodHandles$Lookup;Ljava/lang/String;Ljava/lang/invoke/MethodType;)"
           + "Ljava/lang/invoke/CallSite;";
+  private static final String TEXT_AND_METHOD = "Ljava/lang/String;Ljava/lang/invoke/MethodHandle;";
 
   private final String caller;
   private final boolean allowsDynamicCalls;
@@ -84,8 +86,8 @@ final class Redirection extends MethodVisitor {
     return isFound[0];
   }
 
-  /** The rewritten class file. */
-  static byte[] apply(ClassReader file) {
+  /** The rewritten class file. One of the user also announces each use of a static field. */
+  static byte[] apply(ClassReader file, boolean isOfUser) {
     ClassWriter writer = new ClassWriter(file, 0);
     boolean allowsDynamicCalls = file.readUnsignedShort(6) >= Opcodes.V1_7;
     file.accept(
@@ -95,7 +97,9 @@ final class Redirection extends MethodVisitor {
               int access, String name, String type, String signature, String[] thrown) {
             MethodVisitor next = super.visitMethod(access, name, type, signature, thrown);
             String caller = file.getClassName();
-            next = new Redirection(next, caller, allowsDynamicCalls, name.equals("<clinit>"));
+            boolean isInitializer = name.equals("<clinit>");
+            next = isOfUser && allowsDynamicCalls && !isInitializer ? new FieldWatch(next) : next;
+            next = new Redirection(next, caller, allowsDynamicCalls, isInitializer);
             return VertxPatch.appliesTo(caller) ? new VertxPatch(next, caller, name + type) : next;
           }
         },
@@ -108,19 +112,28 @@ final class Redirection extends MethodVisitor {
       int code, String owner, String name, String type, boolean onInterface) {
     Rule rule = Rule.of(caller, owner, name, type);
     boolean isSuperCall = code == Opcodes.INVOKESPECIAL && !name.equals("<init>");
+    boolean isNamesake = // such as a static start() of the user
+        rule == Rule.HAND_OFF && code == Opcodes.INVOKESTATIC && !owner.startsWith("java/");
     // What a static initializer gets, the JVM keeps: a refusal would lose its class for all tests.
-    if (rule == null || isSuperCall || (isInitializer && rule.confines())) {
+    if (rule == null || isSuperCall || isNamesake || (isInitializer && rule.confines())) {
       super.visitMethodInsn(code, owner, name, type, onInterface);
     } else if (rule == Rule.REPLACE || rule == Rule.RESOLVE) {
       ambient(name, code == Opcodes.INVOKESTATIC ? type : withReceiver(owner, type));
-    } else if ((rule == Rule.DRAW || rule == Rule.HAND_OFF)
-        && allowsDynamicCalls
-        && code != Opcodes.INVOKESTATIC) {
-      String linker = rule == Rule.DRAW ? "draw" : "handOff";
+    } else if (rule == Rule.DRAW && allowsDynamicCalls && code != Opcodes.INVOKESTATIC) {
       super.visitInvokeDynamicInsn(
           name,
           withReceiver(owner, type),
-          new Handle(Opcodes.H_INVOKESTATIC, AMBIENT, linker, LINKER, false));
+          new Handle(Opcodes.H_INVOKESTATIC, AMBIENT, "draw", LINKER, false));
+    } else if (List.of(Rule.EXIT, Rule.HAND_OFF, Rule.WAIT).contains(rule) && allowsDynamicCalls) {
+      boolean isStatic = code == Opcodes.INVOKESTATIC;
+      int tag = onInterface ? Opcodes.H_INVOKEINTERFACE : Opcodes.H_INVOKEVIRTUAL;
+      String linker = LINKER.replace(")", TEXT_AND_METHOD + ")");
+      super.visitInvokeDynamicInsn(
+          name,
+          isStatic ? type : withReceiver(owner, type),
+          new Handle(Opcodes.H_INVOKESTATIC, AMBIENT, "intercept", linker, false),
+          rule.name(),
+          new Handle(isStatic ? Opcodes.H_INVOKESTATIC : tag, owner, name, type, onInterface));
     } else {
       before(rule, owner, name, type);
       super.visitMethodInsn(code, owner, name, type, onInterface);
@@ -146,8 +159,8 @@ final class Redirection extends MethodVisitor {
         super.visitInsn(Opcodes.SWAP);
       }
       case CHECK_URL -> ambient("check", "(Ljava/net/URL;)Ljava/net/URL;");
-      case HAND_OFF, WAIT, PERMIT -> { // a hand-off only of a class that is older than Java 7
-        if (owner.startsWith("java/")) {
+      case HAND_OFF, WAIT, PERMIT -> { // the first two only in a class that is older than Java 7
+        if (owner.startsWith("java/") && (rule != Rule.WAIT || name.matches("sleep|park.*"))) {
           super.visitLdcInsn(owner.replace('/', '.') + (name.equals("<init>") ? "" : "." + name));
           ambient(rule == Rule.WAIT ? "await" : "permit", "(Ljava/lang/String;)V");
         }
@@ -216,5 +229,25 @@ final class Redirection extends MethodVisitor {
 
   static String withReceiver(String owner, String type) {
     return "(L" + owner + ";" + type.substring(1);
+  }
+
+  /** Tells {@link StaticFields} of each use. Names with a $ are those of compilers and tools. */
+  private static final class FieldWatch extends MethodVisitor {
+    FieldWatch(MethodVisitor next) {
+      super(Opcodes.ASM9, next);
+    }
+
+    @Override
+    public void visitFieldInsn(int code, String owner, String name, String type) {
+      if ((code == Opcodes.GETSTATIC || code == Opcodes.PUTSTATIC)
+          && !name.startsWith("$")
+          && !owner.matches("(javax?|io/vertx/core|io/netty|dev/understudy)/.*")) {
+        super.visitLdcInsn(owner.replace('/', '.') + "." + name);
+        super.visitLdcInsn(new Handle(Opcodes.H_GETSTATIC, owner, name, type, false));
+        super.visitMethodInsn(
+            Opcodes.INVOKESTATIC, AMBIENT, "onStaticField", "(" + TEXT_AND_METHOD + ")V", false);
+      }
+      super.visitFieldInsn(code, owner, name, type);
+    }
   }
 }

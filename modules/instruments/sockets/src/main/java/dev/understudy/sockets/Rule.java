@@ -36,6 +36,8 @@ enum Rule {
   CORRECT_OBJECT(
       "java/util/(Random|Date).<init>\\(\\)V",
       "java/util/GregorianCalendar.<init>\\((L[^;]*;)?\\)V"),
+  /** A {@link Call} that belongs to the simulated process, and not to the JVM. */
+  EXIT("java/lang/(System|Runtime).(exit|halt|(add|remove)ShutdownHook)\\(.*"),
   /** Like {@link #REPLACE}, for calls that would ask the machine's resolver. */
   RESOLVE(
       "java/net/InetAddress.get(ByName|AllByName|LocalHost|HostName|CanonicalHostName)\\(.*",
@@ -49,21 +51,34 @@ enum Rule {
       "javax/net/(ssl/)?\\w*SocketFactory.create\\w*Socket\\(.*",
       "java/net/http/HttpClient.send.*",
       "io/vertx/core/Vertx.(vertx|builder)\\(.*"),
-  /** A {@link HandOff}. Any class may be a thread. */
+  /** A {@link HandOff}. Any class may be a thread or a pool. */
   HAND_OFF(
       ".*\\.start\\(\\)V",
-      "java/util/concurrent/\\w*(Executor|ExecutorService|Pool).(execute|submit|invoke|schedule).*"),
+      "java/util/concurrent/\\w*(Executor|ExecutorService|Pool).(execute|submit|invoke|schedule).*",
+      ".*\\.(execute|submit|schedule\\w*)\\(Ljava/(lang/Runnable|util/concurrent/Callable);.*",
+      ".*\\.fork\\(\\)Ljava/util/concurrent/ForkJoinTask;",
+      "java/util/concurrent/Complet(ableFuture|ionStage).(\\w+Async|delayedExecutor)\\(.*",
+      "java/util/concurrent/locks/LockSupport.unpark\\(.*",
+      "io/netty/util/(HashedWheel)?Timer.newTimeout\\(.*",
+      "kotlinx/coroutines/\\w*Dispatcher.dispatch\\(.*"),
+  /** A call that is {@link Waiting}. */
   WAIT(
+      "java/util/concurrent/\\w*(Future|Task).(get|join)\\(.*",
+      "java/util/concurrent/\\w*(Latch|Semaphore|Queue|Deque|Service|Executor|Pool)"
+          + ".((await\\w*|acquire\\w*|take|close)\\(|(poll|tryAcquire)\\(I?J).*",
+      "io/vertx/core/\\w+.await\\(.*",
       "java/(lang/Thread|util/concurrent/TimeUnit).sleep\\(.*",
       "java/util/concurrent/locks/LockSupport.park(Nanos|Until)\\(.*"),
   /** Another way to a thread, or a change of a file. */
   PERMIT(
       "java/lang/Thread(\\$Builder.*.start|.startVirtualThread)\\(.*",
-      "java/util/concurrent/Complet(ableFuture|ionStage).\\w+Async\\((?!.*/Executor;).*",
-      "java/util/concurrent/CompletableFuture.delayedExecutor\\(.*",
+      "java/util/concurrent/SubmissionPublisher.(submit|offer)\\(.*",
       "java/util/Timer.schedule.*",
       "java/nio/file/Files.(write|create|delete|move|newOutputStream|newBufferedWriter).*",
       "java/io/File(OutputStream|Writer).<init>\\(Ljava/(lang/String|io/File);.*");
+
+  private static final Pattern OF_ANY_CLASS =
+      Pattern.compile("start|execute|submit|schedule\\w*|fork|newTimeout|dispatch|await");
 
   final List<String> patterns;
   private final Pattern calls;
@@ -76,7 +91,7 @@ enum Rule {
   /** The rule for a call from a class, or null. */
   static Rule of(String caller, String owner, String name, String type) {
     if (!owner.startsWith("java")
-        && !name.equals("start")
+        && !OF_ANY_CLASS.matcher(name).matches()
         && !owner.endsWith("Ticker")
         && !owner.endsWith("Options")
         && !owner.endsWith("/Vertx")) {
@@ -94,8 +109,8 @@ enum Rule {
     return null;
   }
 
-  /** True for the rules about the network, threads and files. */
+  /** True for the rules about the network. */
   boolean confines() {
-    return compareTo(RESOLVE) >= 0;
+    return compareTo(RESOLVE) >= 0 && compareTo(REFUSE) <= 0;
   }
 }

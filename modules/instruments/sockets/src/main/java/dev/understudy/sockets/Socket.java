@@ -9,8 +9,6 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.util.Arrays;
-import java.util.Map;
-import java.util.TreeMap;
 
 /** One end of a connection, as its host's kernel sees it. It runs no code of a node. */
 final class Socket {
@@ -41,18 +39,18 @@ final class Socket {
 
   /** Opens the client's end. The server's end opens if somebody listens when the SYN arrives. */
   static Socket connect(Socket client, Socket server) {
-    Map<Integer, String> openRequests = new TreeMap<>();
-    client.pair(server, openRequests);
-    server.pair(client, openRequests);
+    Connection connection = client.host.hosts.log.newConnection();
+    client.pair(server, connection);
+    server.pair(client, connection);
     client.open();
     client.sender.send(Control.SYN);
     return client;
   }
 
-  private void pair(Socket other, Map<Integer, String> openRequests) {
+  private void pair(Socket other, Connection connection) {
     peer = other;
     sender = new Sender(this, other);
-    outgoing = new Tap(host, other.host, openRequests);
+    outgoing = new Tap(host, other.host, connection);
   }
 
   /** Watches what this end writes. */

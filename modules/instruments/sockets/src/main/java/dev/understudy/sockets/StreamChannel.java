@@ -23,12 +23,7 @@ final class StreamChannel extends AbstractChannel {
   private static final ChannelMetadata METADATA = new ChannelMetadata(false);
 
   private final Hosts hosts;
-  private final ChannelConfig config = new LenientConfig(this) {
-    @Override
-    protected void autoReadCleared() {
-      wantsToRead = false;
-    }
-  };
+  private final ChannelConfig config;
   private Socket socket; // null until a client connects
   private ChannelPromise connecting; // null unless a client waits for its connection
   private boolean open = true;
@@ -46,6 +41,12 @@ final class StreamChannel extends AbstractChannel {
     super(parent, hosts.nextChannelId());
     this.hosts = hosts;
     this.socket = socket;
+    config = new LenientConfig(this, hosts.layer) {
+      @Override
+      protected void autoReadCleared() {
+        wantsToRead = false;
+      }
+    };
   }
 
   @Override
@@ -80,10 +81,18 @@ final class StreamChannel extends AbstractChannel {
     if (socket.isConnected()) {
       ChannelPromise promise = connecting;
       connecting = null;
+      socket
+          .outgoing()
+          .detail("connects to " + socket.peerHost().name + ":" + socket.remote.getPort());
       promise.trySuccess();
       pipeline().fireChannelActive();
     } else if (socket.failure() != null) {
-      failConnect(new ConnectException(socket.failure().getMessage() + ": " + socket.remote));
+      String hint = socket.remote.getAddress().isLoopbackAddress()
+          ? ". In a simulated world, localhost is the node '" + socket.host.name
+              + "', and no real server. " + Names.ADVICE
+          : "";
+      failConnect(
+          new ConnectException(socket.failure().getMessage() + ": " + socket.remote + hint));
     }
   }
 
@@ -92,6 +101,9 @@ final class StreamChannel extends AbstractChannel {
       String reason = cause.getMessage().contains("refused") ? "refused" : "timed out";
       hosts.log.failedToConnect(
           connectBeganNanos, socket.host.name, socket.peerHost().name, reason);
+    }
+    if (cause.getMessage().endsWith(Names.ADVICE)) {
+      hosts.layer.warn(cause.getMessage());
     }
     connecting.tryFailure(cause);
     unsafe().close(voidPromise());
@@ -156,8 +168,8 @@ final class StreamChannel extends AbstractChannel {
   protected void doClose() {
     open = false;
     if (socket != null) {
-      if (socket.isOpen() && !socket.hasEnded()) {
-        socket.outgoing().noteIfWaiting("closes its connection");
+      if (connecting == null && !eventLoop().isShuttingDown()) {
+        socket.outgoing().onClose(socket);
       }
       socket.shutDownAndClose("connection closed");
     }

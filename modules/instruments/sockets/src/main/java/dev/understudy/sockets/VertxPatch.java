@@ -47,6 +47,10 @@ final class VertxPatch extends MethodVisitor {
   @Override
   public void visitMethodInsn(
       int code, String owner, String name, String type, boolean onInterface) {
+    if (name.equals("isVirtualThreadAvailable") && caller.equals(INSTANCES)) {
+      super.visitInsn(Opcodes.DUP);
+      ambient("refuseVirtualThreads", "(Lio/vertx/core/Vertx;)V");
+    }
     if (name.equals("newKeySet") && HASH_ORDERED.contains(caller)) {
       ambient("newOrderedSet", "()Ljava/util/Set;");
     } else if (name.equals("newSetFromMap") && caller.equals(INSTANCES)) {

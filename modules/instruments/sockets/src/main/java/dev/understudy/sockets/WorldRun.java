@@ -1,18 +1,18 @@
 package dev.understudy.sockets;
 
 import dev.understudy.chaos.StorylineRun;
-import dev.understudy.chaos.StorylineRun.Broken;
 import dev.understudy.chaos.Violation;
-import dev.understudy.cluster.ClusterView;
 import dev.understudy.cluster.InvariantBroken;
+import dev.understudy.sim.SimulatedNode;
 import dev.understudy.sim.World;
+import dev.understudy.sockets.WorldChaos.Mishap;
 import dev.understudy.sockets.WorldChaos.Promise;
-import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -20,64 +20,103 @@ import java.util.function.Consumer;
 final class WorldRun<S> {
   private static final Duration LIVENESS_TIMEOUT = Duration.ofSeconds(10);
 
+  final Layer layer;
+  final List<String> faults = new ArrayList<>(); // those that came about, in words
+  int aimedFaults;
+
+  /** For each target, how many steps of each kind it took in the time of the faults. */
+  final Map<String, Map<List<String>, Integer>> steps = new TreeMap<>();
+
+  Violation violation; // null if it kept all promises
+  Throwable thrown;
+
   private final WorldChaos<S> search;
   private final World world;
-  private final HttpLog log;
+  private final List<Outage> outages;
   private final S state;
-  private final List<String> story = new ArrayList<>();
-  private final List<Future<?>> recoveries = new ArrayList<>();
+  private final Duration faultsEnd;
+  private final Supervisor supervisor;
+  private final Map<String, Mishap> inForce = new TreeMap<>(); // by node
 
-  private WorldRun(WorldChaos<S> search, World world) {
+  private WorldRun(WorldChaos<S> search, World world, List<Outage> outages) {
     this.search = search;
     this.world = world;
-    log = ((Drawing) world.http()).log;
+    this.outages = outages;
+    layer = ((Drawing) world.http()).layer;
     state = search.setUp.apply(world);
+    faultsEnd = world.now().plus(search.length);
+    supervisor = new Supervisor(world, search.targets, this::later);
+    search.targets.forEach(target -> watch(target.node()));
+    layer.supervise(supervisor::onExit);
+    layer.log.onStep = this::onStep;
+    world.vertx().eventBus().addInboundInterceptor(delivery -> {
+      layer.log.step(layer.caller().name, "received on " + delivery.message().address());
+      delivery.next();
+    });
   }
 
-  /** Plays the outages in a new world; empty if it keeps all promises. */
-  static <S> Optional<Broken> play(
+  /** Plays the outages in a new world. */
+  static <S> WorldRun<S> play(
       WorldChaos<S> search, long seed, List<Outage> outages, Consumer<World> observer) {
+    return run(search, seed, outages, observer, WorldRun::play);
+  }
+
+  /** Plays only the time of the faults, and without any, to learn the steps of the targets. */
+  static <S> WorldRun<S> rehearse(WorldChaos<S> search, long seed) {
+    return run(
+        search, seed, List.of(), world -> {}, run -> run.runUntil(run.faultsEnd, () -> false));
+  }
+
+  private static <S> WorldRun<S> run(
+      WorldChaos<S> search,
+      long seed,
+      List<Outage> outages,
+      Consumer<World> observer,
+      Consumer<WorldRun<S>> plot) {
     try (World world = World.fromSeed(seed).withSockets()) {
       observer.accept(world);
-      WorldRun<S> run = new WorldRun<>(search, world);
-      search.targets.forEach(target -> run.checkExists(target.node()));
+      WorldRun<S> run = new WorldRun<>(search, world, outages);
       try {
-        run.play(outages);
-        return Optional.empty();
+        plot.accept(run);
       } catch (WorldChaos.UnfitTarget unfit) {
         throw unfit;
       } catch (RuntimeException | AssertionError thrown) {
-        Violation broken = Violation.of(thrown, world.now());
-        ClusterView noNodes = new ClusterView(world.now(), List.of(), List.of());
-        return Optional.of(new Broken(broken, run.story, run.log.trace(), noNodes, thrown));
+        run.violation = Violation.of(thrown, world.now());
+        run.thrown = thrown;
       }
+      if (search.restarts()) { // a field that this run has filled may not change in any later one
+        run.steps.keySet().forEach(run.layer::warnOfStaticFields);
+      }
+      return run;
     }
   }
 
-  private void checkExists(String node) {
+  /** The value of {@code -Dunderstudy.seed} that plays this run. */
+  String code() {
+    return world.seed() + "_"
+        + String.join("_", outages.stream().map(Outage::code).toList());
+  }
+
+  private void watch(String node) {
     if (world.nodes().stream().noneMatch(each -> each.name().equals(node))) {
       throw new IllegalArgumentException(
           "the set-up has no node '" + node + "': give faults(...) some of " + world.nodes());
     }
+    steps.put(node, new LinkedHashMap<>());
   }
 
-  private void play(List<Outage> outages) {
-    Duration start = world.now();
-    TreeSet<Long> moments = new TreeSet<>();
-    outages.forEach(outage -> moments.addAll(List.of(outage.atMillis(), outage.endMillis())));
-    for (long millis : moments) {
-      runUntil(start.plusMillis(millis), () -> false);
-      for (Outage outage : outages) {
-        if (outage.atMillis() == millis) {
-          story.add("  " + StorylineRun.time(world.now()) + "  " + outage.words());
-          outage.begin(world);
-        } else if (outage.endMillis() == millis) {
-          recoveries.add(outage.end(world));
-        }
-      }
-    }
-    runUntil(start.plus(search.length.multipliedBy(2)), () -> false);
+  private void play() {
+    outages.stream()
+        .filter(outage -> outage.kind() == Outage.CLOCK)
+        .forEach(outage -> later(outage.count(), () -> begin(outage, "")));
+    runUntil(faultsEnd, () -> false);
+    runUntil(faultsEnd.plusMinutes(2), () -> !inForce.containsValue(Mishap.TERMINATE));
+    runUntil(world.now().plus(search.length), () -> false);
     Duration deadline = world.now().plus(LIVENESS_TIMEOUT);
+    runUntil(deadline, supervisor.down::isEmpty);
+    supervisor.down.forEach((node, how) -> {
+      throw new InvariantBroken("every process starts again", node + " did not restart: it " + how);
+    });
     for (Promise<S> promise : search.promises) {
       runUntil(deadline, () -> promise.holds().test(state));
       InvariantBroken.unless(
@@ -85,6 +124,52 @@ final class WorldRun<S> {
           promise.words(),
           () -> "it still does not hold at " + world.now().toMillis() + " ms");
     }
+  }
+
+  private void onStep(Step step) {
+    if (steps.containsKey(step.node()) && world.now().compareTo(faultsEnd) < 0) {
+      List<String> kind = step.kind();
+      int count = steps.get(step.node()).merge(kind, 1, Integer::sum);
+      outages.stream()
+          .filter(outage -> outage.kind() == kind.hashCode() && outage.count() == count)
+          .filter(outage -> nodeOf(outage).name().equals(step.node()))
+          .forEach(outage -> layer.processes.afterTask(
+              () -> begin(outage, " (just after it " + step.words() + ")")));
+    }
+  }
+
+  /** A node has one fault at a time. As in a rolling restart, SIGTERM hits one node at a time. */
+  private void begin(Outage outage, String occasion) {
+    SimulatedNode node = nodeOf(outage);
+    boolean isRolling = inForce.containsValue(Mishap.TERMINATE) || !supervisor.down.isEmpty();
+    if (inForce.containsKey(node.name())
+        || node.isCrashed()
+        || (outage.mishap() == Mishap.TERMINATE && isRolling)) {
+      return;
+    }
+    long left = faultsEnd.minus(world.now()).toMillis();
+    long millis = Math.max(1, Math.min(outage.lastingMillis(), left));
+    faults.add("  " + StorylineRun.time(world.now()) + "  " + node + " " + outage.words(millis)
+        + occasion);
+    aimedFaults += occasion.isEmpty() ? 0 : 1;
+    inForce.put(node.name(), outage.mishap());
+    outage
+        .begin(world, node)
+        .onComplete(begun -> later(millis, () -> {
+          inForce.remove(node.name());
+          if (outage.end(world, node)) {
+            supervisor.restart(node.name());
+          }
+        }));
+  }
+
+  /** The task makes {@link #runUntil} stop at that moment. */
+  private void later(long millis, Runnable action) {
+    layer.platform.later(millis * 1_000_000, () -> layer.processes.afterTask(action));
+  }
+
+  private SimulatedNode nodeOf(Outage outage) {
+    return world.node(search.targets.get(outage.target()).node());
   }
 
   /** Runs from one moment with work to the next, and checks the safety promises after each. */
@@ -99,11 +184,6 @@ final class WorldRun<S> {
   }
 
   private void checkSafety() {
-    for (Future<?> recovery : recoveries) {
-      if (recovery.failed()) {
-        throw new IllegalStateException("a node did not restart", recovery.cause());
-      }
-    }
     for (Promise<S> promise : search.promises) {
       InvariantBroken.unless(
           !promise.isAlways() || promise.holds().test(state),

@@ -3,7 +3,8 @@
  * world, on which unchanged Vert.x servers and clients run in virtual time.
  *
  * <p>With this module on the class path a {@link dev.understudy.sim.World} has sockets; a test
- * needs no class of this package. {@link WorldChaos} searches for faults that break a promise.
+ * needs no class of this package. {@link WorldChaos} searches for faults that break a promise,
+ * and {@link Story} tells the run that it found.
  *
  * <p><b>Idea.</b> Each node is a host whose kernel keeps working while its process is paused or
  * killed. The network decides the fate of each segment. A lost segment stalls its stream until a

@@ -29,6 +29,7 @@ import net.bytebuddy.agent.ByteBuddyAgent;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.objectweb.asm.ClassWriter;
 import shop.Chancy;
 import shop.Statics;
 
@@ -159,7 +160,11 @@ class AgentTest {
   void attachesLate() throws IOException {
     assertThat(inNewJvm())
         .containsSubsequence(
-            "no agent", "Statics$Clocks was loaded before the first world", "rome true");
+            "no agent",
+            "Statics$Clocks was loaded before the first world",
+            "rome true",
+            "cannot rewrite shop.Future (",
+            "Warning: the agent cannot rewrite shop.Future");
   }
 
   @Test
@@ -203,5 +208,19 @@ class AgentTest {
         System.out.println(answer + " " + (run > 0 && fingerprints.get(0) == world.fingerprint()));
       }
     }
+    loadClassOfAFutureJdk();
+    System.out.println(WorldChaos.of(world -> world).search(1).report());
+  }
+
+  /** The JVM refuses it too, but only after the agent has seen it. */
+  private static void loadClassOfAFutureJdk() {
+    ClassWriter file = new ClassWriter(0);
+    file.visit(999, 0, "shop/Future", null, "java/lang/Object", null);
+    byte[] bytes = file.toByteArray();
+    assertThatThrownBy(() -> new ClassLoader() {
+      {
+        defineClass("shop.Future", bytes, 0, bytes.length);
+      }
+    });
   }
 }

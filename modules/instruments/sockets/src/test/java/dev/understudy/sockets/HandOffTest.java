@@ -6,11 +6,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.sim.World;
 import dev.understudy.sim.junit.WorldTest;
+import io.netty.util.HashedWheelTimer;
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
+import io.vertx.core.ThreadingModel;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.NetClientOptions;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 import shop.Pools;
+import shop.Workers;
 
 class HandOffTest {
   @WorldTest(seeds = 1)
@@ -53,5 +65,64 @@ class HandOffTest {
     assertThatThrownBy(
             () -> world.node("rome").run(vertx -> vertx.executeBlocking(Pools::waitASecond)))
         .hasMessageContaining("parkNanos waits in real time");
+  }
+
+  @WorldTest(seeds = 1)
+  @DisplayName("The work of a pool is refused, and on request it runs as blocking code of its node")
+  void pools(World world) {
+    ExecutorService pool = Executors.newSingleThreadExecutor();
+    Supplier<String> work = () -> Thread.currentThread().getName();
+    Function<Workers.Way, String> run = way -> Stage.on(
+        world,
+        "rome",
+        vertx -> Future.future(done -> {
+          try {
+            Future.fromCompletionStage(way.run(pool, work)).onComplete(done);
+          } catch (Exception refused) {
+            done.complete(refused.getMessage());
+          }
+        }));
+    assertThat(Workers.ways().values()).map(run).allMatch(it -> it.contains("would leave"));
+    world.allowBlockingCode();
+    assertThat(Workers.ways().values()).map(run).containsOnly("rome");
+    pool.shutdown();
+    assertThat(run.apply(Workers.ways().get("submit and get"))).contains("is shut down");
+    assertThatThrownBy(() -> in(world, "rome", vertx -> Pools.consume()))
+        .hasMessageContaining("the work of an executor waits");
+  }
+
+  @WorldTest(seeds = 1)
+  @DisplayName("Netty's timer and virtual-thread verticles are refused")
+  void refused(World world) {
+    HashedWheelTimer timer = new HashedWheelTimer();
+    assertThatThrownBy(() -> in(world, "rome", vertx -> Pools.wheel(timer)))
+        .hasMessageContaining("HashedWheelTimer.newTimeout would leave");
+    timer.stop();
+    DeploymentOptions virtual =
+        new DeploymentOptions().setThreadingModel(ThreadingModel.VIRTUAL_THREAD);
+    Function<Vertx, Future<String>> deploy =
+        vertx -> vertx.deployVerticle(context -> Future.succeededFuture(), virtual);
+    assertThatThrownBy(() -> world.node("oslo").run(deploy))
+        .hasMessageContaining("virtual-thread verticle");
+    assertThatThrownBy(() -> world.await(deploy.apply(world.vertx())))
+        .hasMessageContaining("virtual-thread verticle");
+  }
+
+  @Test
+  @DisplayName("A woken thread, the timer of an initializer and TCP keep-alive get a warning")
+  void warnings() {
+    try (World world = World.fromSeed(1)) {
+      assertThatThrownBy(() -> world.node("oslo").run(vertx -> Pools.wake()))
+          .hasMessageContainingAll("never completes", "Pools$Worker is a real thread");
+      in(world, "rome", vertx -> Pools.Sweeper.POOL.shutdownNow());
+      Stage.serveName(world, "rome");
+      world
+          .node("paris")
+          .run(vertx -> vertx
+              .createNetClient(new NetClientOptions().setTcpKeepAlive(true))
+              .connect(80, "rome"));
+      assertThat(world.http().report())
+          .contains("static initializer of shop.Pools$Sweeper", "setTcpKeepAlive");
+    }
   }
 }

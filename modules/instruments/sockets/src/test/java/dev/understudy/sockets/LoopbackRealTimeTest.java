@@ -106,6 +106,7 @@ class LoopbackRealTimeTest {
   private static String inWorld(Scenario row, int seed) {
     Play play = new Play(row, "server", keyStore());
     try (World world = World.fromSeed(seed)) {
+      play.allowBlockingCode = world::allowBlockingCode;
       SimulatedNode server = world.node("server");
       server.run(play::startServer);
       if (row.restarts()) {

@@ -104,6 +104,7 @@ class OutsideAWorldRealTimeTest {
     for (Rule rule : Rule.values()) {
       assertThat(rule.patterns)
           .filteredOn(pattern -> !pattern.contains("startVirtualThread")) // not in Java 17
+          .filteredOn(pattern -> !pattern.startsWith("kotlinx")) // not on the class path
           .allSatisfy(pattern -> assertThat(calls).as(pattern).anyMatch(it -> it.matches(pattern)));
     }
   }

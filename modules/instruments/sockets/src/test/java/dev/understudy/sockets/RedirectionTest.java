@@ -30,6 +30,6 @@ class RedirectionTest {
 
   /** The bytes of the class file as text, in which the names that it uses can be found. */
   private static String rewritten(String name) throws IOException {
-    return new String(Redirection.apply(new ClassReader(name)), ISO_8859_1);
+    return new String(Redirection.apply(new ClassReader(name), false), ISO_8859_1);
   }
 }

@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.understudy.sim.World;
 import dev.understudy.sim.junit.WorldTest;
 import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.NetSocket;
 import io.vertx.ext.web.Router;
 import java.time.Duration;
 import java.util.List;
@@ -54,7 +56,7 @@ class ReportTest {
   }
 
   @Test
-  @DisplayName("A search prints the events from shortly before the first fault")
+  @DisplayName("A search folds the events before the first fault")
   void fromTheFault() {
     AtomicInteger failed = new AtomicInteger();
     String text = WorldChaos.of(world -> {
@@ -89,5 +91,63 @@ class ReportTest {
     assertThatThrownBy(() -> search.search(1).assertKept())
         .hasMessageContainingAll(
             "it is not the first run", "'rome' writes to 'paris'", "a field of a verticle");
+  }
+
+  @WorldTest(seeds = 2)
+  @DisplayName("A report tells the connects, messages, closes and resets of plain TCP")
+  void tcp(World world) {
+    NetSocket socket =
+        Stage.connected(world, server -> server.handler(bytes -> server.end(Buffer.buffer("OK"))));
+    socket.write("SET toy\0\r\n");
+    world.runFor(Duration.ofSeconds(1));
+    NetSocket second = on(world, "paris", vertx -> vertx.createNetClient().connect(80, "rome"));
+    world.node("rome").crash();
+    Stage.in(world, "rome", vertx -> second.exceptionHandler(reset -> {}).write("GET toy"));
+    world.runFor(Duration.ofSeconds(1));
+    assertThat(world.http().report())
+        .containsSubsequence(
+            "[1] connects to rome:80",
+            "[1] -> rome  'SET toy\\x00'",
+            "[1] -> paris  'OK'",
+            "[1] closes its connection to paris",
+            "[2] -> rome  'GET toy'  (lost",
+            "[2] loses its connection to rome: Connection reset");
+  }
+
+  @WorldTest(seeds = 2)
+  @DisplayName("It tells the frames of a WebSocket, and its close")
+  void webSocket(World world) {
+    on(
+        world,
+        "rome",
+        vertx -> vertx
+            .createHttpServer()
+            .webSocketHandler(socket -> socket.textMessageHandler(text -> socket
+                .writeTextMessage(text.repeat(500))
+                .onComplete(sent -> socket.close((short) 4001))))
+            .listen(80));
+    on(
+        world,
+        "paris",
+        vertx -> vertx
+            .createWebSocketClient()
+            .connect(80, "rome", "/")
+            .compose(socket -> socket.writeTextMessage("bear")));
+    world.runFor(Duration.ofSeconds(1));
+    assertThat(world.http().report())
+        .containsSubsequence(
+            "-> rome  'bear'",
+            "-> paris  'bearbear",
+            "WebSocket close 4001",
+            "closes its connection")
+        .doesNotContain("never got an answer");
+  }
+
+  @WorldTest(seeds = 1)
+  @DisplayName("An address that no node has points to the page on databases")
+  void noSuchNode(World world) {
+    for (String host : List.of("localhost", "10.0.9.9", "db.example")) {
+      assertThat(ask(world, host)).contains("simulated", "A service with a database", "TESTING.md");
+    }
   }
 }

@@ -1,0 +1,23 @@
+package dev.understudy.sockets;
+
+import dev.understudy.cluster.trace.TraceEvent.Sent;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** What the two {@link Tap taps} of a connection know of it. */
+final class Connection {
+  enum Protocol {
+    UNKNOWN,
+    HTTP,
+    WEB_SOCKET
+  }
+
+  final int number;
+  final Map<Integer, Sent> openRequests = new TreeMap<>(); // by stream
+  Protocol protocol = Protocol.UNKNOWN;
+  boolean isClosed; // by the code of either end
+
+  Connection(int number) {
+    this.number = number;
+  }
+}

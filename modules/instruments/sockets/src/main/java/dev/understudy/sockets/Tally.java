@@ -1,0 +1,60 @@
+package dev.understudy.sockets;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** What the runs of a search have tried, and why their verdict may mislead. */
+final class Tally {
+  private final Set<String> idleTargets = new TreeSet<>();
+  private final Set<String> warnings = new LinkedHashSet<>();
+  private long faults;
+  private long aimedFaults;
+  private long requests;
+  private long answers;
+  private long otherMessages;
+
+  Tally(List<WorldChaos.Target> targets) {
+    targets.forEach(target -> idleTargets.add(target.node()));
+  }
+
+  void add(WorldRun<?> run) {
+    faults += run.faults.size();
+    aimedFaults += run.aimedFaults;
+    requests += run.layer.log.requests;
+    answers += run.layer.log.answers;
+    otherMessages += run.layer.log.otherMessages;
+    addWarnings(run);
+    run.steps.forEach((node, kinds) -> {
+      if (kinds.keySet().stream()
+          .anyMatch(kind -> !kind.equals(new Step(node, Step.BLOCKING).kind()))) {
+        idleTargets.remove(node);
+      }
+    });
+  }
+
+  void addWarnings(WorldRun<?> run) {
+    warnings.addAll(run.layer.warnings);
+  }
+
+  String counts() {
+    return "In all there were " + faults + " faults (" + aimedFaults
+        + " just after a step of their target), "
+        + requests + " requests and " + answers + " answers"
+        + (otherMessages == 0 ? "." : " over HTTP, and " + otherMessages + " other messages.");
+  }
+
+  /** Also logs them, because a test that passes prints no report. */
+  List<String> warnings() {
+    List<String> all = new ArrayList<>(warnings);
+    all.addAll(Agent.unchangedClasses());
+    for (String node : idleTargets) {
+      all.add("'" + node + "' never served or sent anything in the time of the faults, so they"
+          + " tested nothing: start a client that calls it, in the set-up");
+      Agent.warn(all.get(all.size() - 1));
+    }
+    return all.stream().map(warning -> "Warning: " + warning + ".").toList();
+  }
+}

@@ -1,0 +1,76 @@
+package dev.understudy.sockets;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.understudy.sim.World;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+
+@Isolated("sets system properties that every search and world reads")
+class DebuggingTest {
+  private final List<Long> played = new ArrayList<>();
+
+  @AfterEach
+  void clearProperties() {
+    System.clearProperty("understudy.seed");
+    System.clearProperty("understudy.logTime");
+  }
+
+  private String report() {
+    played.clear();
+    return WorldChaos.of(world -> {
+          played.add(world.seed());
+          List<Throwable> failures = new ArrayList<>();
+          world.node("rome").run(vertx -> Stage.answering(vertx, "rome").listen(80));
+          world
+              .node("paris")
+              .run(vertx -> Future.succeededFuture(vertx.setPeriodic(
+                  500, tick -> Stage.get(vertx, "rome").onFailure(failures::add))));
+          return failures;
+        })
+        .faults("rome")
+        .always("no request fails", List::isEmpty)
+        .search(6)
+        .report();
+  }
+
+  @Test
+  @DisplayName("The option that a report prints plays the shrunk run and no other")
+  void replay() {
+    String report = report();
+    String run = report.substring(report.indexOf("Seed "));
+    String code = report.replaceFirst("(?s).*replay: -Dunderstudy.seed=", "");
+    long seed = Long.parseLong(code.split("_", 2)[0]);
+
+    System.setProperty("understudy.seed", code);
+    assertThat(report()).endsWith(run);
+    assertThat(played).containsExactly(seed);
+
+    System.setProperty("understudy.seed", Long.toString(seed));
+    assertThat(report()).endsWith(run);
+    assertThat(played).containsOnly(seed);
+
+    System.setProperty("understudy.seed", "1_KILL.7.0.1.1");
+    assertThatThrownBy(this::report).hasMessageContaining("give a whole number");
+  }
+
+  @Test
+  @DisplayName("One setting adds the virtual time to the name of the thread")
+  void logTime() {
+    System.setProperty("understudy.logTime", "true");
+    try (World world = World.fromSeed(1)) {
+      world.runFor(Duration.ofMillis(1203));
+      String name = world
+          .node("shop")
+          .run(vertx -> Future.succeededFuture(Thread.currentThread().getName()));
+      assertThat(name).isEqualTo("shop 1.203000 s");
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package shop;
+
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.logging.Logger;
+
+/** Static state of several kinds. Only one test uses it. */
+@SuppressWarnings("ImmutableEnumChecker")
+public final class Holders {
+  private enum Registry {
+    INSTANCE;
+
+    final Map<String, List<String>> carts = new HashMap<>(Map.of("alice", new ArrayList<>()));
+  }
+
+  private static final Set<String> KEYS = new HashSet<>();
+  private static final AtomicLong IDS = new AtomicLong();
+  private static final JsonObject SESSIONS = new JsonObject();
+  private static final int[] SLOTS = new int[1];
+  private static int count;
+
+  private static final Logger LOG = Logger.getLogger("holders");
+  private static final List<String> TOYS = new ArrayList<>();
+  private static final List<String> OF_THE_BANK = new ArrayList<>();
+
+  static {
+    offer("bear");
+  }
+
+  private Holders() {}
+
+  private static void offer(String toy) {
+    TOYS.add(toy);
+  }
+
+  /** Changes six fields, and only reads two. The set changes only in the first run. */
+  public static void sell() {
+    LOG.fine(TOYS.get(0));
+    KEYS.add("the same key");
+    SESSIONS.put("last", IDS.incrementAndGet());
+    SLOTS[0] = ++count;
+    Registry.INSTANCE.carts.get("alice").add("bear");
+  }
+
+  /** Changes a field that {@link #sell} does not use. */
+  public static void charge() {
+    OF_THE_BANK.add("charge");
+  }
+}
