@@ -29,12 +29,11 @@
       <artifactId>understudy-chaos</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <!-- The jar has a copy under another name, so a user's build needs none. -->
+    <!-- The jar uses its own copy, under another name. This one serves builds that stop before the jar. -->
     <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm</artifactId>
       <version>${asm.version}</version>
-      <optional>true</optional>
     </dependency>
     <!-- Attaches to the running JVM, as it does for Mockito. -->
     <dependency>
@@ -60,11 +59,6 @@
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-circuit-breaker</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-junit5</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -48,6 +48,20 @@ public final class Pools {
     return CompletableFuture.runAsync(new CompletableFuture<>()::join).join();
   }
 
+  /** Polls in a pool, without an end. */
+  public static Object poll() {
+    return CompletableFuture.runAsync(() -> {
+          try {
+            while (true) {
+              Thread.sleep(60_000);
+            }
+          } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+          }
+        })
+        .join();
+  }
+
   /** The times of a timer that ticks every minute, on a pool that is shut down after 150 s. */
   public static List<Instant> ticks() {
     List<Instant> ticks = new ArrayList<>();

@@ -29,6 +29,7 @@ import java.util.function.BiConsumer;
 /** The sockets, names, files and worker pools of one world. */
 final class Layer implements SocketLayer, Processes.Observer {
   private static final int MAX_WARNINGS = 50;
+  private static final int MAX_SLEEPS = 1000;
   private static final long MAX_WORKER_DELAY_NANOS = Duration.ofMillis(2).toNanos();
 
   final Platform platform;
@@ -44,6 +45,7 @@ final class Layer implements SocketLayer, Processes.Observer {
   private BiConsumer<String, String> supervisor = earlyExits::put;
   private boolean isInBlockingCode;
   private boolean isInPooledWork;
+  private int sleeps; // of that work
 
   Layer(Platform platform) {
     this.platform = platform;
@@ -182,6 +184,7 @@ final class Layer implements SocketLayer, Processes.Observer {
   private void runNext(Queue<Runnable> waiting) {
     boolean before = isInPooledWork;
     isInPooledWork = true;
+    sleeps = before ? sleeps : 0;
     try {
       if (!waiting.isEmpty()) {
         run(waiting.remove(), true);
@@ -193,6 +196,17 @@ final class Layer implements SocketLayer, Processes.Observer {
 
   boolean isInPooledWork() {
     return isInPooledWork;
+  }
+
+  /** Ends a loop that would never return to the world, with an error, which such loops seldom catch. */
+  void onSleepOfPooledWork() {
+    if (++sleeps >= MAX_SLEEPS) {
+      String words =
+          "the work of an executor has slept " + MAX_SLEEPS + " times, but it is a task of"
+              + " its node, and nothing else runs until it ends: repeat it with a timer";
+      warn(words);
+      throw new AssertionError(words);
+    }
   }
 
   private void soon(EventLoop home, Runnable task) {

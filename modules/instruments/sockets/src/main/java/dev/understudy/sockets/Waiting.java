@@ -23,6 +23,9 @@ final class Waiting {
     }
     if (layer.processes.isInHook() && !call.name().startsWith("park")) {
       layer.processes.waitInHook(() -> !isForTime && isReady(awaited), takeTimeout(call));
+    } else if (layer.isInPooledWork() && call.name().equals("sleep")) {
+      layer.onSleepOfPooledWork();
+      takeTimeout(call);
     } else if (isForTime) {
       Ambient.await((call.name().equals("sleep") ? "Thread." : "LockSupport.") + call.name());
     } else if (layer.isInPooledWork() && !isReady(awaited)) {

@@ -89,6 +89,8 @@ class HandOffTest {
     assertThat(run.apply(Workers.ways().get("submit and get"))).contains("is shut down");
     assertThatThrownBy(() -> in(world, "rome", vertx -> Pools.consume()))
         .hasMessageContaining("the work of an executor waits");
+    assertThatThrownBy(() -> in(world, "rome", vertx -> Pools.poll()))
+        .hasMessageContaining("has slept 1000 times");
   }
 
   @WorldTest(seeds = 1)

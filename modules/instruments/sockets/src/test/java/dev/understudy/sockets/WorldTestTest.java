@@ -8,15 +8,11 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import dev.understudy.sim.World;
 import dev.understudy.sim.junit.WorldTest;
-import io.vertx.junit5.Checkpoint;
-import io.vertx.junit5.VertxExtension;
-import io.vertx.junit5.VertxTestContext;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
@@ -51,22 +47,6 @@ class WorldTestTest {
     }
   }
 
-  /** The first test does not run its world. */
-  @ExtendWith(VertxExtension.class)
-  static final class HasContext {
-    @WorldTest(seeds = 1)
-    void forgets(World world, VertxTestContext context) {
-      world.vertx().setTimer(1, timer -> context.completeNow());
-    }
-
-    @WorldTest(seeds = 1)
-    void runs(World world, VertxTestContext context) {
-      Checkpoint fired = context.checkpoint();
-      world.vertx().setTimer(1, timer -> fired.flag());
-      world.runUntilIdle();
-    }
-  }
-
   @TempDir
   Path folder;
 
@@ -92,15 +72,6 @@ class WorldTestTest {
     assertThat(failuresOf(HasField.class).get(0))
         .containsPattern("first run: +at [\\d.]+ ms 'rome' writes to 'paris': HTTP/1.1 200.*dice")
         .contains("second run:", "a field of a verticle");
-  }
-
-  @Test
-  @DisplayName("A test context that nothing can complete fails at once")
-  void testContext() {
-    assertThat(failuresOf(HasContext.class))
-        .singleElement()
-        .asString()
-        .contains("nothing runs the world");
   }
 
   private List<String> failuresOf(Class<?> tests) {

@@ -5,7 +5,6 @@ import dev.understudy.sim.World;
 import dev.understudy.sim.internal.StepLog;
 import io.vertx.core.eventbus.DeliveryContext;
 import java.io.IOException;
-import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -13,22 +12,17 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
-import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
-import org.junit.platform.commons.support.ReflectionSupport;
 import org.opentest4j.TestAbortedException;
 
 /** Gives each run of a {@link WorldTest} its world, and adds the seed to its failure. */
@@ -113,7 +107,6 @@ final class WorldExtension implements TestTemplateInvocationContextProvider {
 
   private static final class OneWorld
       implements ParameterResolver,
-          InvocationInterceptor,
           AfterTestExecutionCallback,
           AfterEachCallback,
           TestExecutionExceptionHandler {
@@ -143,31 +136,6 @@ final class WorldExtension implements TestTemplateInvocationContextProvider {
         world.vertx().eventBus().addInboundInterceptor(this::remember);
       }
       return world;
-    }
-
-    /** After the test, vertx-junit5 would wait in real time for a world that nothing runs. */
-    @Override
-    public void interceptTestTemplateMethod(
-        Invocation<Void> test, ReflectiveInvocationContext<Method> call, ExtensionContext context)
-        throws Throwable {
-      test.proceed();
-      if (world != null && call.getArguments().stream().anyMatch(OneWorld::isOpenTestContext)) {
-        throw new AssertionError("the VertxTestContext is not complete, and nothing runs the world"
-            + " after the test: end the test with world.await(future) or world.runFor(duration)");
-      }
-    }
-
-    /** One checkpoint is vertx-junit5's own, which it flags later if there are others. */
-    private static boolean isOpenTestContext(Object argument) {
-      Function<String, Object> ask = name -> ReflectionSupport.findMethod(argument.getClass(), name)
-          .map(method -> ReflectionSupport.invokeMethod(method, argument))
-          .orElse(0);
-      return argument != null
-          && argument.getClass().getName().equals("io.vertx.junit5.VertxTestContext")
-          && !(boolean) ask.apply("completed")
-          && !(boolean) ask.apply("failed")
-          && ((int) ask.apply("numberOfCheckpoints") < 2
-              || ((Set<?>) ask.apply("unsatisfiedCheckpointCallSites")).size() > 1);
     }
 
     /** From the start, so that the first line of a verticle already sees virtual time. */
