@@ -101,6 +101,30 @@ final class EncodedMachine<C, R, S> {
     }
   }
 
+  /** Applies a read. It changes nothing, so even an error of this JVM is only an answer. */
+  Answer query(Request request) {
+    try {
+      return apply(request);
+    } catch (LocalError error) {
+      return refusal(error.getCause());
+    }
+  }
+
+  /** The request for {@link #query}. Throws unless this is a read-only command of the machine. */
+  @SuppressWarnings("unchecked") // encoding it fails if it is not
+  Request asQuery(Object command) {
+    Request request = new Request("", 0, encoding.writeCommand().apply((C) command));
+    if (!isReadOnly(request)) {
+      throw new IllegalArgumentException(command + " cannot be watched, because " + name
+          + ".isReadOnly is false for it: watch a command that changes nothing, and say so there");
+    }
+    return request;
+  }
+
+  R resultOf(String text) {
+    return encoding.readResult().apply(text);
+  }
+
   static Answer refusal(Throwable thrown) {
     return Answer.refused(MachineRefusedException.PREFIX + describe(thrown));
   }
@@ -144,7 +168,7 @@ final class EncodedMachine<C, R, S> {
         QUOTED);
   }
 
-  private static String shortened(String text, int length) {
+  static String shortened(String text, int length) {
     return text.length() <= length
         ? text
         : text.substring(0, text.offsetByCodePoints(length, -1)) + "…";

@@ -130,7 +130,7 @@ final class Monitor {
   }
 
   /** An exception of the application must not stop its member. */
-  private static <T> Consumer<T> onCallersContext(Consumer<T> listener) {
+  static <T> Consumer<T> onCallersContext(Consumer<T> listener) {
     Context caller = Vertx.currentContext();
     if (caller != null) {
       return news -> caller.runOnContext(there -> listener.accept(news));

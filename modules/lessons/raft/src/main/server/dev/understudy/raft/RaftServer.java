@@ -26,7 +26,9 @@ import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -81,8 +83,16 @@ public final class RaftServer extends RaftNode {
    *
    * @param lag on the leader, the number of entries that each other member has not acknowledged
    * @param warnings present troubles, such as a snapshot that fails or states that differ
+   * @param versions the library's version on each member when it was last heard. Only an {@code
+   *     EmbeddedMember} knows these
    */
-  public record Health(SortedMap<String, Long> lag, List<String> warnings) {}
+  public record Health(
+      SortedMap<String, Long> lag, List<String> warnings, SortedMap<String, String> versions) {
+    /** The same without versions. */
+    public Health(SortedMap<String, Long> lag, List<String> warnings) {
+      this(lag, warnings, Collections.emptySortedMap());
+    }
+  }
 
   final Host host = new Host();
   final Monitor monitor = new Monitor(this);
@@ -102,6 +112,8 @@ public final class RaftServer extends RaftNode {
   final Retention retention = new Retention(this);
   final Withdrawals withdrawals = new Withdrawals(this);
   final Exports exports = new Exports(this);
+  final CommitNotices commitNotices = new CommitNotices(this);
+  private final Watches watches = new Watches(this);
   private final Requests requests = new Requests(this);
   private final Digests digests = new Digests(this);
   private final Vacancy vacancy = new Vacancy(this);
@@ -129,6 +141,7 @@ public final class RaftServer extends RaftNode {
     this.machine = new EncodedMachine<>(machine);
     isKeyValueStore = machine instanceof KeyValueMachine;
     endOfLife().onComplete(end -> monitor.onEnd(end.cause()));
+    endOfLife().onComplete(end -> watches.onEnd());
   }
 
   /**
@@ -151,6 +164,24 @@ public final class RaftServer extends RaftNode {
   public RaftServer onChange(Consumer<Status> listener) {
     monitor.listen(listener);
     return this;
+  }
+
+  /**
+   * Tells a listener the result of a read-only command on this member's own copy: as soon as the member
+   * has been ready, and after each change. It sees only committed states, in order, and may skip some.
+   * If the command throws, the listener is not called and {@link #health} warns. Any thread may call
+   * this, and the listener runs as for {@link #onChange}.
+   *
+   * @param <R> the results of the state machine
+   * @return an action that ends the watch; or a failure if the command is not read-only
+   */
+  @SuppressWarnings("unchecked") // a server has no type arguments
+  public <R> Future<Runnable> watch(Object readOnlyCommand, Consumer<R> listener) {
+    Objects.requireNonNull(readOnlyCommand, "the command is null");
+    Future<Runnable> added =
+        watches.add(readOnlyCommand, text -> listener.accept((R) machine.resultOf(text)));
+    begin(Promise::complete); // causes a turn
+    return added;
   }
 
   /** Completes when this member ends, and fails with the cause if it has stopped by itself. */
@@ -213,6 +244,7 @@ public final class RaftServer extends RaftNode {
     if (!isKeyValueStore) {
       retention.checkStart();
     }
+    suspendIfUnreadable(() -> RequestKind.checkKnown(log.entries()));
     if (admission.isWaiting()) {
       trace("has an empty disk, and waits until an operator adds or replaces it");
     }
@@ -305,6 +337,8 @@ public final class RaftServer extends RaftNode {
     catchUp.endOfTurn();
     digests.endOfTurn();
     snapshots.endOfTurn();
+    watches.endOfTurn(isReady(), !isLeader() || commitIndex <= syncedIndex);
+    commitNotices.endOfTurn(!watches.isEmpty());
     if (!sessionName().equals(self())) { // only among processes does a folder outlive its cluster
       exports.noteCommitLater();
     }
@@ -365,6 +399,10 @@ public final class RaftServer extends RaftNode {
   void onAppendEntries(String sender, AppendEntries request) {
     AppendEntries rest = snapshots.withoutCovered(request);
     fromLeader(sender, request.term(), () -> {
+      observeTerm(request.term());
+      if (request.term() == currentTerm) { // or it would help to commit what it cannot apply
+        RequestKind.checkKnown(rest.entries());
+      }
       super.onAppendEntries(sender, rest);
       membership.readLogAfter(rest.prevLogIndex());
       if (request.term() == currentTerm && commitIndex >= request.leaderCommit()) {
@@ -384,6 +422,10 @@ public final class RaftServer extends RaftNode {
       return;
     }
     releases.tell(sender, term);
+    suspendIfUnreadable(handler);
+  }
+
+  private void suspendIfUnreadable(Runnable handler) {
     try {
       if (!isSuspended) {
         handler.run();

@@ -75,7 +75,9 @@ final class ReadIndex {
   }
 
   void onReply(String node, ConfirmReply reply) {
-    if (reply.term() == raft.currentTerm) {
+    if (reply.round() == CommitNotices.ROUND) {
+      raft.commitNotices.onAsked(node);
+    } else if (reply.term() == raft.currentTerm) {
       confirmed.merge(node, reply.round(), Math::max);
     }
   }

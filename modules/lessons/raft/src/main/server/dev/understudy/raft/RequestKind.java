@@ -2,6 +2,9 @@ package dev.understudy.raft;
 
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.SessionMessage.Stamped;
+import dev.understudy.raft.EncodedMachine.Unreadable;
+import dev.understudy.raft.RaftMessage.Entry;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -18,6 +21,7 @@ enum RequestKind {
   WITHDRAWAL("raft withdrawal"), // its sequence is the index of an entry, its command the answer
   CHANGE("raft change "), // only sent: after a stamp, and before the operator's credential
   EXPORT("raft export "), // the same
+  UNKNOWN("raft "), // any other wish that begins like this is a kind of a later version
   NO_OP(""); // an entry without a request
 
   private static final RequestKind[] WITHOUT_STAMP = {
@@ -44,7 +48,25 @@ enum RequestKind {
     if (rest.equals(REFUSAL.wish)) {
       return REFUSAL;
     }
-    return rest.startsWith(CHANGE.wish) ? CHANGE : rest.startsWith(EXPORT.wish) ? EXPORT : COMMAND;
+    if (rest.startsWith(CHANGE.wish) || rest.startsWith(EXPORT.wish)) {
+      return rest.startsWith(CHANGE.wish) ? CHANGE : EXPORT;
+    }
+    boolean isOurs = request.wish().startsWith(UNKNOWN.wish) || rest.startsWith(UNKNOWN.wish);
+    return isOurs ? UNKNOWN : COMMAND;
+  }
+
+  /** Throws if one of these entries has a kind that this version of the library does not know. */
+  static void checkKnown(List<Entry> entries) {
+    for (Entry entry : entries) {
+      if (of(entry.request()) == UNKNOWN) {
+        throw unknown(entry.request());
+      }
+    }
+  }
+
+  static Unreadable unknown(Request request) {
+    return new Unreadable(
+        "this version of the library does not know a kind of entry", request.wish());
   }
 
   /** True for what a client wants applied. */

@@ -4,7 +4,6 @@ import dev.understudy.cluster.ClientMessage.Busy;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.SessionMessage.Roster;
 import dev.understudy.cluster.SessionMessage.Stamp;
-import dev.understudy.raft.EncodedMachine.LocalError;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -117,16 +116,11 @@ final class Requests {
     }
   }
 
-  /** A read changes nothing, so even an error of this JVM is only an answer. */
   private Answer read(Request request) {
     unanswered.remove(request.client(), request.sequence());
-    try {
-      return isForLease(request)
-          ? raft.sessions.leases.apply(request.command())
-          : raft.machine.apply(request);
-    } catch (LocalError error) {
-      return EncodedMachine.refusal(error.getCause());
-    }
+    return isForLease(request)
+        ? raft.sessions.leases.apply(request.command())
+        : raft.machine.query(request);
   }
 
   void becomeLeader() {
@@ -174,6 +168,7 @@ final class Requests {
         yield null;
       }
       case WITHDRAWAL, NO_OP -> null;
+      case UNKNOWN -> throw RequestKind.unknown(request);
       case ONCE -> execute(request, index);
       case MEMBERS -> once(request, index, () -> Answer.done(Encoding.unpack(request.command())));
       case REFUSAL ->

@@ -18,7 +18,7 @@ public sealed interface ServerMessage {
   /** Asks whether the receiver is still in the sender's term. */
   record Confirm(long term, long round) implements ServerMessage {}
 
-  /** Says that it is. */
+  /** Says that it is. With the round 0 it answers nothing, and asks to hear of commits at once. */
   record ConfirmReply(long term, long round) implements ServerMessage {}
 
   /** Says that the sender has an empty disk and waits to be admitted. */

@@ -273,6 +273,13 @@ final class Snapshots {
     Header header = header(pieces);
     List<String> rest = texts.subList(1, texts.size());
     int sessions = 1 + raft.releases.restore(rest, header.last().index());
+    if (!texts
+        .get(sessions)
+        .startsWith("{")) { // any piece before the sessions begins with its name
+      throw new EncodedMachine.Unreadable(
+          "this version of the library does not know a piece of a snapshot",
+          EncodedMachine.shortened(texts.get(sessions), 40));
+    }
     raft.retention.checkSnapshot(Releases.formIn(rest));
     raft.machine.restore(
         Releases.formIn(rest), texts.subList(sessions + header.sessionParts(), texts.size()));

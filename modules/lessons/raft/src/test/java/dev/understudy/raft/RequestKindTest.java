@@ -54,18 +54,23 @@ class RequestKindTest extends Stage {
 
   @ParameterizedTest(name = "[{0}]")
   @DisplayName("A wish that only resembles a kind is a command, as a RaftNode that stored it knew")
+  @CsvSource({"quorum", "a draft of mine", "draft refusal", "since x raft refusal"})
+  void resembling(String wish) {
+    assertThat(RequestKind.of(wishing(wish))).isEqualTo(RequestKind.COMMAND);
+  }
+
+  @ParameterizedTest(name = "[{0}]")
+  @DisplayName("Any other wish that begins like a kind is left to later versions")
   @CsvSource({
-    "quorum",
-    "a draft of mine",
-    "draft refusal",
+    "raft level",
+    "since 7 raft level",
     "raft members too",
     "raft change x",
     "since 7 raft members",
-    "since 7 raft change",
-    "since x raft refusal"
+    "since 7 raft change"
   })
-  void resembling(String wish) {
-    assertThat(RequestKind.of(wishing(wish))).isEqualTo(RequestKind.COMMAND);
+  void later(String wish) {
+    assertThat(RequestKind.of(wishing(wish))).isEqualTo(RequestKind.UNKNOWN);
   }
 
   @Test
@@ -79,6 +84,7 @@ class RequestKindTest extends Stage {
         "raft releases",
         "raft withdrawal",
         "raft change",
+        "raft level",
         "since 0 raft export x");
     play(3, () -> {
       var bob = cluster.client("bob");
