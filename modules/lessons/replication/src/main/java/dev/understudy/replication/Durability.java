@@ -61,6 +61,14 @@ public record Durability(Mode mode, Point point) {
     return BY_WISH.get(wish);
   }
 
+  /** A leader stores no other wish, so an entry that has one is of a later version, and no write. */
+  static void checkKnown(String wish) {
+    if (!wish.isEmpty() && wished(wish) == null) {
+      throw new IllegalStateException("this member waits for its upgrade, because this version of"
+          + " the library does not know a kind of entry: " + wish);
+    }
+  }
+
   /** The valid requests, in a sentence. */
   static String allowed() {
     return "wish for async, semi-sync, quorum or sync, and if need be for written, flushed or applied"

@@ -198,6 +198,7 @@ public final class ReplicaData {
       if (request != null && SessionExpiry.isExpiry(request)) {
         SessionExpiry.apply(request, store);
       } else if (request != null) {
+        Durability.checkKnown(request.wish());
         Answer answer = store.apply(request.client(), request.sequence(), request.command());
         listener.applied(applied, request, answer);
       }

@@ -1,6 +1,7 @@
 package dev.understudy.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.ClientMessage.Done;
@@ -12,6 +13,7 @@ import dev.understudy.cluster.SessionMessage.Stamped;
 import dev.understudy.storage.Command;
 import io.vertx.core.Future;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -58,6 +60,19 @@ class SessionExpiryScenarioTest extends WithReplicas {
     cluster.join("bob", new Repeater(new Stamped(1000, "").text()));
     cluster.runFor(TIMEOUT.multipliedBy(7));
     assertThat(state("athens").content().getOrDefault("word", "")).hasSizeLessThan(2);
+  }
+
+  @Test
+  @DisplayName("An entry that is neither a write nor an expiry is never applied")
+  void unknownKind() {
+    cluster.runFor(TIMEOUT.dividedBy(4));
+    long last = state("cyrene").lastIndex();
+    Entry later =
+        new Entry(1, new Request("", 1, new Command.Put("level", "2"), "raise the level"));
+    cluster.tell(
+        "athens", "cyrene", new ReplicationMessage.Append(1, last, 1, List.of(later), last + 1));
+    assertThatThrownBy(() -> cluster.runFor(TIMEOUT))
+        .hasMessageContainingAll("waits for its upgrade", "raise the level");
   }
 
   @Test
