@@ -3,8 +3,10 @@ package dev.understudy.cluster;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.Consumer;
 
 /**
@@ -75,6 +77,11 @@ public interface Placement {
   /** What is known about why members do not answer, one sentence for each. */
   default List<String> troubles() {
     return List.of();
+  }
+
+  /** The version of this library on each member, when it was last heard. */
+  default SortedMap<String, String> versions() {
+    return Collections.emptySortedMap();
   }
 
   /** The number of messages that this process has dropped, outgoing and incoming. */

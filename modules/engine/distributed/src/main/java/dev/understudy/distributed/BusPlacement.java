@@ -22,6 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -50,6 +53,7 @@ final class BusPlacement implements Placement {
   private static final String CARD = "card"; // a header, see Directory
   private static final String STAMP = "stamp"; // a header, see Gate
   private static final String BINARY = "binary"; // a header of JSON, whose sender reads both forms
+  private static final String VERSION = "version"; // a header, see LibraryVersion
   private static final long KNOCK_MILLIS = 200;
 
   /** Asks a member's process whether it is there. It answers with the same. */
@@ -61,6 +65,7 @@ final class BusPlacement implements Placement {
   private final EnvelopeJson codec;
   private final Set<Class<?>> ofMembers = new CopyOnWriteArraySet<>(); // types that only they send
   private final Directory directory;
+  private final Map<String, String> versions = new ConcurrentHashMap<>(); // by member
   private final Troubles troubles;
   private final Bus bus;
   private final Bundles bundles;
@@ -222,6 +227,7 @@ final class BusPlacement implements Placement {
   private void write(Envelope envelope, Buffer bytes) {
     String process = processOf(envelope.to());
     Map<String, String> headers = new HashMap<>();
+    headers.put(VERSION, LibraryVersion.OWN_HEADER);
     if (!isMember || !members().contains(process)) {
       headers.put(CARD, isMember ? directory.card() : bus.address().toString());
       headers.put(CLUSTER, clusterId());
@@ -270,7 +276,9 @@ final class BusPlacement implements Placement {
 
   private void receive(Message<Object> message) {
     try {
-      Bundles.split((Buffer) message.body()).forEach(bytes -> receive(bytes, message.headers()));
+      List<Buffer> envelopes = Bundles.split((Buffer) message.body());
+      checkVersion(processOf(EnvelopeJson.senderOf(envelopes.get(0))), message.headers());
+      envelopes.forEach(bytes -> receive(bytes, message.headers()));
     } catch (IllegalArgumentException | ClassCastException wrong) {
       drop("a message was refused: " + wrong.getMessage());
     }
@@ -295,6 +303,23 @@ final class BusPlacement implements Placement {
     } catch (IllegalArgumentException wrong) {
       drop("a message was refused: " + wrong.getMessage());
     }
+  }
+
+  /** Throws if the sender has no format level in common with this process. */
+  private void checkVersion(String sender, MultiMap headers) {
+    LibraryVersion version = LibraryVersion.of(headers.get(VERSION));
+    boolean isOfMember = members().contains(sender);
+    if (isOfMember) {
+      versions.put(sender, version.name());
+    }
+    version.objection().ifPresent(why -> {
+      if (isMember && !isOfMember) { // members greet each other, but a client would hear nothing
+        onHeard(sender, headers.get(CARD));
+        send(new Envelope(1, options.name(), sender, 1, new Knock()));
+      }
+      troubles.onFailure(sender, new IllegalStateException(why));
+      throw new IllegalArgumentException(troubles.named(sender) + ": " + why);
+    });
   }
 
   /** Empty if the cluster is not founded yet, or a client's list does not say which one it is. */
@@ -377,6 +402,14 @@ final class BusPlacement implements Placement {
   public List<String> troubles() {
     Stream<String> ofPeers = members().stream().flatMap(member -> troubles.with(member).stream());
     return Stream.concat(gate.flatMap(Gate::trouble).stream(), ofPeers).toList();
+  }
+
+  @Override
+  public SortedMap<String, String> versions() {
+    SortedMap<String, String> names = new TreeMap<>(versions);
+    names.put(options.name(), LibraryVersion.OWN.name());
+    names.keySet().retainAll(members());
+    return names;
   }
 
   /** Why this process can never take part: a majority refuses its TLS, and none ever accepted it. */

@@ -149,6 +149,17 @@ final class EnvelopeJson {
     return most > limit && encode(envelope).length() > limit;
   }
 
+  /** Reads only the sender. Every format level must keep it there, so that a refusal can name it. */
+  static String senderOf(Buffer envelope) {
+    try {
+      Reader reader = new Reader(envelope);
+      reader.text(); // the family
+      return reader.text();
+    } catch (IndexOutOfBoundsException tooShort) {
+      throw new IllegalArgumentException("an envelope that is cut off", tooShort);
+    }
+  }
+
   static boolean isBinary(Buffer envelope) {
     return envelope.getByte(0) == BINARY;
   }

@@ -122,13 +122,23 @@ public final class EmbeddedMember<C, R> implements MeterBinder {
     return server.status();
   }
 
-  /** The lag of its followers, and its present troubles; until it is ready, also with its peers. */
+  /** Its followers' lag, all versions, and its troubles; until it is ready, also with its peers. */
   public RaftServer.Health health() {
     RaftServer.Health own = server.health();
-    List<String> more =
-        status().isReady() ? List.of() : cluster.placement().get().troubles();
+    Placement process = cluster.placement().orElseThrow();
+    List<String> more = status().isReady() ? List.of() : process.troubles();
     return new RaftServer.Health(
-        own.lag(), Stream.concat(own.warnings().stream(), more.stream()).toList());
+        own.lag(),
+        Stream.concat(own.warnings().stream(), more.stream()).toList(),
+        process.versions());
+  }
+
+  /**
+   * Tells a listener the result of a read-only command on this member's own copy, and each later one,
+   * like {@link RaftServer#watch}. The future has an action that ends the watch.
+   */
+  public Future<Runnable> watch(C readOnlyCommand, Consumer<? super R> listener) {
+    return server.<R>watch(readOnlyCommand, listener::accept);
   }
 
   /** Tells a listener of each further change, like {@link RaftServer#onChange}. */

@@ -18,8 +18,10 @@ import dev.understudy.raft.StateMachine;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Context;
+import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +30,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,6 +52,11 @@ class EmbeddedMemberRealTimeTest {
     public Integer apply(Integer added) {
       sum = Math.addExact(sum, added);
       return sum;
+    }
+
+    @Override
+    public boolean isReadOnly(Integer added) {
+      return added == 0;
     }
 
     @Override
@@ -113,6 +123,29 @@ class EmbeddedMemberRealTimeTest {
     assertThat(athens.status().isReady()).isFalse();
     until(() -> gauge("up") == 0 && registry.find(LAG).gauges().isEmpty());
     assertThat(empty.submit(1).await()).isEqualTo(7);
+  }
+
+  @Test
+  @DisplayName("A listener runs on its verticle's context, and skips results while that is busy")
+  void watch() throws InterruptedException {
+    EmbeddedMember<Integer, Integer> athens = start(member("athens"));
+    BlockingQueue<Integer> heard = new LinkedBlockingQueue<>();
+    Semaphore mayContinue = new Semaphore(0);
+    vertx
+        .deployVerticle(
+            (Context context) -> athens.watch(0, sum -> {
+              heard.add(context.equals(Vertx.currentContext()) ? sum : -1);
+              mayContinue.acquireUninterruptibly();
+            }),
+            new DeploymentOptions().setThreadingModel(ThreadingModel.WORKER))
+        .await();
+    assertThat(heard.take()).isZero();
+    for (int added : List.of(1, 2, 4, 0)) { // the read waits for a turn after the last write
+      athens.submit(added).await();
+    }
+    mayContinue.release(10);
+    assertThat(heard.take()).isEqualTo(7);
+    assertThat(athens.health().versions()).containsOnlyKeys("athens");
   }
 
   @Test

@@ -5,6 +5,7 @@ import dev.understudy.distributed.RunningMember;
 import dev.understudy.distributed.Tls;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -53,16 +54,31 @@ public final class OperatorClient {
   /** What the member warns of in its status; nothing if it does not answer. */
   public static List<String> warnings(Path data, String member) {
     try {
-      return exchange(data, member, "GET", "/status", "", Readiness.PATIENCE)
-          .filter(answer -> answer.status() == 200)
-          .stream()
-          .flatMap(answer ->
-              answer.body().toJsonObject().getJsonArray("warnings", JsonArray.of()).stream())
+      return status(data, member).stream()
+          .flatMap(status -> status.getJsonArray("warnings", JsonArray.of()).stream())
           .map(String::valueOf)
           .toList();
     } catch (IllegalArgumentException certificate) {
       return List.of(certificate.getMessage());
     }
+  }
+
+  /** The version of this library that the member runs; empty if it does not answer. */
+  public static Optional<String> version(Path data, String member) {
+    try {
+      return status(data, member)
+          .map(
+              status -> status.getJsonObject("versions", JsonObject.of(member, "1.1.0 or earlier")))
+          .map(versions -> versions.getString(member));
+    } catch (IllegalArgumentException certificate) {
+      return Optional.empty(); // its warnings name the cause
+    }
+  }
+
+  private static Optional<JsonObject> status(Path data, String member) {
+    return exchange(data, member, "GET", "/status", "", Readiness.PATIENCE)
+        .filter(answer -> answer.status() == 200)
+        .map(answer -> answer.body().toJsonObject());
   }
 
   private static Optional<Answer> exchange(

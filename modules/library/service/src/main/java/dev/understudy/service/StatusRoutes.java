@@ -71,6 +71,7 @@ final class StatusRoutes {
               .put("sessions", raft.sessions()));
       certificate.ifPresent(
           own -> json.put("certificateExpires", own.getNotAfter().toInstant().toString()));
+      json.put("versions", member.cluster().placement().orElseThrow().versions());
       exchange.send(200, json.put("warnings", warnings()));
     });
   }

@@ -215,7 +215,7 @@ public final class ClusterCommand {
     return new ClusterOperator(data, local()::start, console::tell);
   }
 
-  @Command(description = "Shows the role of each member.")
+  @Command(description = "Shows the role and the version of each member.")
   int status(@Option(names = "--json", description = "print one JSON object a line") boolean json) {
     return done(() -> {
       ClusterFile list = ClusterFile.read(data);
@@ -239,6 +239,7 @@ public final class ClusterCommand {
           OperatorClient.warnings(data, name)
               .forEach(text -> console.tell(name + " warns: " + text));
         }
+        Optional<String> version = condition.flatMap(answers -> OperatorClient.version(data, name));
         long pid = process.map(RunningMember::pid).orElse(0L);
         long term = condition.map(Condition::term).orElse(0L);
         if (json) {
@@ -246,6 +247,7 @@ public final class ClusterCommand {
               JsonNodeFactory.instance.objectNode().put("name", name).put("role", role);
           line.put("term", term).put("pid", pid).put("address", address);
           mode.ifPresent(word -> line.put("mode", word));
+          version.ifPresent(word -> line.put("version", word));
           console.answer(line.toString());
         } else {
           console.answer(String.format(
@@ -255,7 +257,9 @@ public final class ClusterCommand {
               role,
               condition.isPresent() ? term : "-",
               process.isPresent() ? pid : "-",
-              address + mode.map(word -> "  mode " + word).orElse("")));
+              address
+                  + mode.map(word -> "  mode " + word).orElse("")
+                  + version.map(word -> "  version " + word).orElse("")));
         }
       });
       ProcessProtocol.modeOf(list.protocol())
