@@ -19,7 +19,9 @@ import java.util.random.RandomGenerator;
 /**
  * A chaos test of a {@link StateMachine}. Three members replicate it in virtual time while they crash,
  * pause, lose messages and exchange snapshots. They must behave like one instance to which none of this
- * happens. A failure is shrunk to the few commands and faults that it needs.
+ * happens. The first read-only commands of a run are also {@linkplain
+ * dev.understudy.raft.RaftServer#watch watched} on every member. A failure is shrunk to the few commands
+ * and faults that it needs.
  *
  * <p>The class must also not read a clock, random numbers or its environment, nor depend on the order
  * of a hash collection. That is checked on copies of the application's classes, as far as the commands

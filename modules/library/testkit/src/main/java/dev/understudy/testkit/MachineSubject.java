@@ -18,6 +18,7 @@ import dev.understudy.sim.SimulationFailure;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -33,6 +34,7 @@ import java.util.random.RandomGenerator;
 final class MachineSubject<C, R, S> implements Subject {
   static final String APPLIED = "a command is applied";
 
+  private static final int MAX_WATCHES = 3; // on each member
   private static final String CLIENT = "alice";
   private static final String WORKS = "SM4 the cluster works when the faults have ended";
   private static final RaftOptions OPTIONS =
@@ -140,6 +142,9 @@ final class MachineSubject<C, R, S> implements Subject {
     private final ArrayDeque<Call<R>> calls = new ArrayDeque<>();
     private final ArrayDeque<String> old = new ArrayDeque<>(); // members that are not upgraded yet
     private final ArrayDeque<String> upgraded = new ArrayDeque<>(); // the last one first
+    private final List<C> writes = new ArrayList<>(); // that the cluster has applied
+    private final List<C> watched = new ArrayList<>(); // the first read-only commands
+    private final List<Listener<C, R>> listeners = new ArrayList<>();
     private final Cluster cluster;
     private final Sometimes sometimes;
     private final RaftClient<C, R> client;
@@ -164,6 +169,7 @@ final class MachineSubject<C, R, S> implements Subject {
       servers.put(
           name,
           new RaftServer(old.contains(name) ? upgrade.machines.get() : copies.get(name), OPTIONS));
+      watched.forEach(query -> listeners.add(Listener.on(name, servers.get(name), query)));
       return servers.get(name);
     }
 
@@ -216,11 +222,27 @@ final class MachineSubject<C, R, S> implements Subject {
         C command = commandOf(call.submit());
         if (upgrade == null) {
           reference.checkAnswer(command, call.answer());
+          watchOrNote(command);
         } else if (!(call.answer().cause() instanceof RefusedException)) {
           reference.follow(command); // either class may have answered, and Upgrade compares them
         }
         sometimes.saw(APPLIED, call.answer().succeeded() ? 1 : 0);
       }
+    }
+
+    private void watchOrNote(C command) {
+      if (!reference.isReadOnly(command)) {
+        writes.add(command);
+      } else if (watched.size() < MAX_WATCHES && !watched.contains(command)) {
+        watched.add(command);
+        servers.forEach((name, server) -> listeners.add(Listener.on(name, server, command)));
+      }
+    }
+
+    private void checkListeners(List<RaftServer> core, Within within) {
+      within.until(() -> core.stream().allMatch(server -> server.status().isReady()), WORKS);
+      cluster.runFor(Duration.ofMillis(100)); // the last watch may have just begun
+      listeners.forEach(it -> it.check(machines.get(), writes, core.contains(it.server())));
     }
 
     @Override
@@ -238,6 +260,9 @@ final class MachineSubject<C, R, S> implements Subject {
       }
       if (!isInDoubt) {
         core.forEach(member -> reference.checkState(member, copies.get(member).snapshot()));
+        if (!listeners.isEmpty()) {
+          checkListeners(core.stream().map(servers::get).toList(), within);
+        }
       }
     }
 

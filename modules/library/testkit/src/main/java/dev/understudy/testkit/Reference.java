@@ -88,6 +88,10 @@ final class Reference<C, R, S> {
     checkInvariants(machine.snapshot());
   }
 
+  boolean isReadOnly(C command) {
+    return machine.isReadOnly(command);
+  }
+
   private void checkInvariants(S state) {
     invariants.forEach(
         (invariant, holds) -> unless(holds.test(state), invariant, () -> "the state is " + state));
