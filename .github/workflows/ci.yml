@@ -10,6 +10,10 @@ on:
 permissions:
   contents: read
 
+env:
+  LAST_RELEASE: ff7b2ef22e5e1abcbd5c943de6686d487f9bd9ef # 1.1.0, as in LastRelease.java
+  UNDERSTUDY_UPGRADE_TESTS: required # the rolling upgrade from that commit fails instead of being skipped
+
 jobs:
   # The steps of .ci/run, next to each other.
   build:
@@ -28,6 +32,8 @@ jobs:
           distribution: temurin
           java-version: "17"
           cache: maven
+      - run: git fetch --depth=1 origin "$LAST_RELEASE"
+        if: matrix.step == 'tests'
       - run: .ci/run ${{ matrix.step }}
 
   # What a learner does first: one scenario, one notebook, one exercise.
@@ -82,4 +88,5 @@ jobs:
           distribution: temurin
           java-version: "17"
           cache: maven
+      - run: git fetch --depth=1 origin "$LAST_RELEASE"
       - run: ${{ matrix.run }}

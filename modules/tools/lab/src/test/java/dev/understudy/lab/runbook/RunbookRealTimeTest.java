@@ -52,6 +52,7 @@ class RunbookRealTimeTest extends InEmptyProject {
   private static final String DOWN = "A member is down";
   private static final String NO_MAJORITY = "No leader, or no majority";
   private static final String NO_LEADER = "The leader of replication is gone";
+  private static final String UPGRADE = "Upgrading the library";
   private static final String FULL = "A full disk";
   private static final String LOST = "A lost disk";
   private static final String UNFIT = "An old or foreign folder";
@@ -78,7 +79,7 @@ class RunbookRealTimeTest extends InEmptyProject {
   }
 
   @Test
-  @Follows({DOWN, NO_MAJORITY, FULL})
+  @Follows({DOWN, NO_MAJORITY, FULL, UPGRADE})
   @DisplayName("Members that are down, paused or out of space come back on their folders")
   void outages() throws Exception {
     start("--nodes 3");
@@ -99,6 +100,10 @@ class RunbookRealTimeTest extends InEmptyProject {
     assertThat(cramped.waitFor()).isEqualTo(Exit.DOES_NOT_HOLD);
     page.assertShows(FULL, complaints());
     repair(FULL);
+
+    page.let("OTHER", "athens");
+    repair(UPGRADE); // RollingUpgradeRealTimeTest has members of the last release
+    assertThat(said("cluster status")).containsPattern("cyrene .* version \\d");
   }
 
   @Test

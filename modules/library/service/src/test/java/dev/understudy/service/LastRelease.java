@@ -1,0 +1,121 @@
+package dev.understudy.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import dev.understudy.launch.Program;
+import java.io.File;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
+
+/**
+ * The library as it was released last, built from its commit and kept in {@code target}. The compiler
+ * is called directly, because that release's Maven build takes several times as long.
+ */
+final class LastRelease {
+  static final String VERSION = "1.1.0";
+  static final String COMMIT = "ff7b2ef22e5e1abcbd5c943de6686d487f9bd9ef"; // also in ci.yml
+
+  private static final Path ROOT = Path.of("../../..");
+  private static final Path JAR = Path.of("target", "last-release", COMMIT + ".jar");
+  private static final Duration LIMIT = Duration.ofMinutes(5);
+
+  /** These are compiled, and with them the classes that they use. */
+  private static final String ROOTS = ".*/library/(service|embedded)/.*\\.java";
+
+  private LastRelease() {}
+
+  /** Loads that release, its libraries and our tests, and none of today's main classes. */
+  static ClassLoader load(Path scratch) throws IOException, InterruptedException {
+    if (!Files.exists(JAR)) {
+      requireHistory();
+      build(scratch);
+    }
+    List<URL> path = new ArrayList<>();
+    path.add(JAR.toUri().toURL());
+    path.add(LastRelease.class.getProtectionDomain().getCodeSource().getLocation());
+    for (String library : libraries()) {
+      path.add(Path.of(library).toUri().toURL());
+    }
+    return new URLClassLoader(path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+  }
+
+  private static void requireHistory() throws InterruptedException {
+    if (git("cat-file", "-e", COMMIT).answer(LIMIT).isEmpty()) {
+      String reason = "release " + VERSION + " cannot be built, because Git or its commit is"
+          + " missing: run git fetch origin " + COMMIT + " in a clone";
+      assertThat(System.getenv("UNDERSTUDY_UPGRADE_TESTS")).as(reason).isNullOrEmpty();
+      System.out.println("SKIPPED the rolling upgrade: " + reason);
+      abort(reason);
+    }
+  }
+
+  private static void build(Path scratch) throws IOException, InterruptedException {
+    assertThat(wireLibrariesIn(git("show", COMMIT + ":pom.xml").output(LIMIT)))
+        .as("these decide what is sent, so give release %s its own jars of them here", VERSION)
+        .isEqualTo(wireLibrariesIn(Files.readString(ROOT.resolve("pom.xml"))));
+    Path zip = scratch.resolve("sources.zip").toAbsolutePath();
+    git("archive", "-0", "--output=" + zip, COMMIT)
+        .with(Stream.of("engine", "instruments", "lessons", "library")
+            .map(folder -> "modules/" + folder + "/*/src/main/*")
+            .toList())
+        .output(LIMIT);
+    Path sources = scratch.resolve("sources");
+    Path classes = Files.createDirectories(scratch.resolve("classes"));
+    List<String> javac = new ArrayList<>(List.of("-g", "-parameters", "-proc:none", "-nowarn"));
+    javac.addAll(List.of("-encoding", "UTF-8", "-sourcepath", sources.toString()));
+    javac.addAll(List.of("-cp", String.join(File.pathSeparator, libraries())));
+    javac.addAll(List.of("-d", classes.toString()));
+    try (FileSystem archive = FileSystems.newFileSystem(zip);
+        Stream<Path> files = Files.walk(archive.getPath(""))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        Path folder = file.toString().contains("/src/main/resources/") ? classes : sources;
+        Path copy = folder.resolve(file.toString().replaceFirst(".*?/src/main/\\w+/", ""));
+        Files.createDirectories(copy.getParent());
+        Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
+        if (file.toString().matches(ROOTS)) {
+          javac.add(copy.toString());
+        }
+      }
+    }
+    run("javac", javac);
+    Path part = Files.createDirectories(JAR.getParent()).resolve("unfinished.jar");
+    run("jar", List.of("-c0f", part.toString(), "-C", classes.toString(), "."));
+    Files.move(part, JAR, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  private static List<String> wireLibrariesIn(String pom) {
+    return pom.lines()
+        .filter(line -> line.matches(" *<(vertx|jackson)\\.version>.*"))
+        .toList();
+  }
+
+  /** The jars of others on our class path. */
+  private static List<String> libraries() {
+    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+        .filter(entry -> new File(entry).getName().matches("(?!understudy-).*\\.jar"))
+        .toList();
+  }
+
+  private static Program git(String... arguments) {
+    return Program.of("git").with(arguments).in(ROOT);
+  }
+
+  private static void run(String tool, List<String> arguments) {
+    ToolProvider provider = ToolProvider.findFirst(tool).orElseThrow();
+    assertThat(provider.run(System.out, System.err, arguments.toArray(String[]::new)))
+        .as("the exit code of " + tool)
+        .isZero();
+  }
+}
