@@ -48,8 +48,7 @@ final class Watches {
     for (Watch watch : all) {
       watch.tell();
       if (watch.isCancelled || !watch.isAccepted()) {
-        all.remove(watch);
-        raft.monitor.clear(watch.topic);
+        remove(watch);
       } else if (hasCaughtUp && !raft.isSuspended && watch.index < raft.commitIndex) {
         watch.run();
         if (isSynced) {
@@ -59,6 +58,11 @@ final class Watches {
         }
       }
     }
+  }
+
+  private void remove(Watch watch) {
+    all.remove(watch);
+    raft.monitor.clear(watch.topic);
   }
 
   boolean isEmpty() {

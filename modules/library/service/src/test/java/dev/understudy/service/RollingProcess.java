@@ -88,7 +88,8 @@ public final class RollingProcess implements BiFunction<String, String, String> 
       case "connect" -> {
         var here = DistributedCluster.joinAsClient(data);
         end = here::close;
-        yield store = here.cluster().join(here.newName(), Client.concurrent(DEADLINE, 1000));
+        store = here.cluster().join(here.newName(), Client.concurrent(DEADLINE, 1000));
+        yield store;
       }
       case "add" -> valueOf(store.append("notes", argument + " "));
       case "fill" -> valueOf(store.put("ballast", argument));
@@ -99,14 +100,19 @@ public final class RollingProcess implements BiFunction<String, String, String> 
 
   private Object asApplication(String order, String argument) {
     return switch (order) {
-      case "start" ->
+      case "start" -> {
         member = builder()
             .name(argument)
             .folder(data.resolve(argument))
             .start(vertx, new Notes())
-            .onSuccess(it -> end = () -> it.close().await())
             .await();
-      case "connect" -> notes = builder().connect(vertx, Notes.class).await();
+        end = () -> member.close().await();
+        yield member;
+      }
+      case "connect" -> {
+        notes = builder().connect(vertx, Notes.class).await();
+        yield notes;
+      }
       case "add" -> notes.submit(new Notes.Add(argument)).await();
       case "all" -> String.join(" ", notes.submit(new Notes.All()).await());
       case "ready" -> member.status().isReady();

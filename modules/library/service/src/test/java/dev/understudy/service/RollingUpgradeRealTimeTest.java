@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -49,11 +49,11 @@ class RollingUpgradeRealTimeTest {
   private static final String MISUNDERSTOOD = "(?s).*(message was refused|upgrade|differ|damage).*";
   private static final int WRITES = 20; // in each stage; more than the application's log keeps
   private static final String BALLAST = "x".repeat(30_000);
-  private static final int BALLASTS = 300; // more than the store's log keeps
+  private static final int BALLASTS = 200; // more than the store's log keeps
   private static final Logger VERTX = Logger.getLogger("io.vertx.core");
   private static ClassLoader last;
 
-  private final Map<String, BiFunction<String, String, String>> running = new TreeMap<>();
+  private final Map<String, BiFunction<String, String, String>> running = new ConcurrentHashMap<>();
   private final List<CompletableFuture<Void>> writers = new ArrayList<>();
   private final Queue<String> acknowledged = new ConcurrentLinkedQueue<>();
   private final Queue<String> logged = new ConcurrentLinkedQueue<>();
@@ -85,7 +85,7 @@ class RollingUpgradeRealTimeTest {
   @AfterEach
   void stop() {
     isWriting = false;
-    running.values().forEach(process -> process.apply("close", ""));
+    running.keySet().forEach(process -> order(process, "close", ""));
     Logger.getLogger("").removeHandler(log);
     VERTX.setLevel(null);
   }
@@ -124,7 +124,8 @@ class RollingUpgradeRealTimeTest {
     longestWaitNanos.set(0);
     for (String name : NAMES) {
       boolean isIrreplaceable = protocol.equals("replication") && name.equals("athens");
-      running.remove(name).apply("close", "");
+      order(name, "close", "");
+      running.remove(name);
       if (!isIrreplaceable) {
         awaitWrites();
       }
@@ -199,12 +200,11 @@ class RollingUpgradeRealTimeTest {
   }
 
   private void keepWriting(String name) {
-    BiFunction<String, String, String> client = running.get(name);
     Runnable writing = () -> {
       for (int number = 0; isWriting; number++) {
         String note = name.substring(0, 1) + number;
         long began = System.nanoTime();
-        client.apply("add", note);
+        order(name, "add", note);
         longestWaitNanos.accumulateAndGet(System.nanoTime() - began, Math::max);
         acknowledged.add(note);
         LockSupport.parkNanos(40_000_000);

@@ -239,7 +239,9 @@ public final class ClusterCommand {
           OperatorClient.warnings(data, name)
               .forEach(text -> console.tell(name + " warns: " + text));
         }
-        Optional<String> version = condition.flatMap(answers -> OperatorClient.version(data, name));
+        Optional<String> version = condition.isPresent() || !Files.exists(data.resolve(name))
+            ? OperatorClient.version(data, name) // also from another machine
+            : Optional.empty();
         long pid = process.map(RunningMember::pid).orElse(0L);
         long term = condition.map(Condition::term).orElse(0L);
         if (json) {
