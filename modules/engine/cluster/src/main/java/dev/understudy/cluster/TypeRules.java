@@ -1,23 +1,9 @@
 package dev.understudy.cluster;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.understudy.cluster.internal.forms.Rules;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
-import java.time.MonthDay;
-import java.time.OffsetDateTime;
-import java.time.OffsetTime;
-import java.time.Period;
-import java.time.Year;
-import java.time.YearMonth;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
-import java.util.Currency;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -34,50 +20,12 @@ import java.util.stream.Stream;
  * <p>A rule holds wherever its type occurs. Its functions must be deterministic.
  */
 public final class TypeRules {
-  record Codec<T, S>(Class<T> type, Class<S> stored, Function<T, S> write, Function<S, T> read) {
-    S store(Object value) {
-      return write.apply(type.cast(value));
-    }
-  }
+  private static final TypeRules DEFAULTS = new TypeRules(Rules.DEFAULTS);
 
-  record Upgrade<O>(Class<O> old, Class<?> type, Function<O, ?> convert) {}
+  final Rules rules;
 
-  record Dropped(Class<?> type, String field) {}
-
-  private static final DateTimeFormatter MONTHS =
-      DateTimeFormatter.ofPattern("uuuu-MM", Locale.ROOT);
-  private static final TypeRules DEFAULTS = new TypeRules(
-          List.of(), List.of(), List.of(), List.of())
-      .text(LocalTime.class, LocalTime::parse)
-      .text(LocalDateTime.class, LocalDateTime::parse)
-      .text(OffsetTime.class, OffsetTime::parse)
-      .text(OffsetDateTime.class, OffsetDateTime::parse)
-      .text(ZonedDateTime.class, ZonedDateTime::parse)
-      .text(ZoneId.class, ZoneId::of)
-      .text(ZoneOffset.class, ZoneOffset::of)
-      .text(Period.class, Period::parse)
-      .text(MonthDay.class, MonthDay::parse)
-      .text(Currency.class, Currency::getInstance)
-      .codec(YearMonth.class, String.class, MONTHS::format, YearMonth::parse)
-      .codec(Year.class, Integer.class, Year::getValue, Year::of);
-
-  /** The last one for a type counts. */
-  final List<Codec<?, ?>> codecs;
-
-  final List<Upgrade<?>> upgrades;
-  final List<Dropped> dropped;
-  final List<Class<?>> assumed;
-  private JsonMapper mapper; // built on first use
-
-  private TypeRules(
-      List<Codec<?, ?>> codecs,
-      List<Upgrade<?>> upgrades,
-      List<Dropped> dropped,
-      List<Class<?>> assumed) {
-    this.codecs = codecs;
-    this.upgrades = upgrades;
-    this.dropped = dropped;
-    this.assumed = assumed;
+  private TypeRules(Rules rules) {
+    this.rules = rules;
   }
 
   /** The rules of a class that declares none. */
@@ -96,7 +44,7 @@ public final class TypeRules {
           + ": use a string, a number, an array or a record");
     }
     return new TypeRules(
-        plus(codecs, new Codec<>(type, stored, write, read)), upgrades, dropped, assumed);
+        rules.plus(new Rules.Codec<>(type, stored, write, read)));
   }
 
   /**
@@ -113,7 +61,7 @@ public final class TypeRules {
           type.getName() + " cannot be upgraded to itself: name the old type or JsonObject first");
     }
     return new TypeRules(
-        codecs, plus(upgrades, new Upgrade<>(old, type, convert)), dropped, assumed);
+        rules.plus(new Rules.Upgrade<>(old, type, convert)));
   }
 
   /**
@@ -121,7 +69,7 @@ public final class TypeRules {
    * release needs it only if it could be taken for a rollback, or the change for a new name.
    */
   public TypeRules dropping(Class<? extends Record> type, String field) {
-    return new TypeRules(codecs, upgrades, plus(dropped, new Dropped(type, field)), assumed);
+    return new TypeRules(rules.plus(new Rules.Dropped(type, field)));
   }
 
   /**
@@ -129,7 +77,7 @@ public final class TypeRules {
    * what wrote it. Where it could be of an old type or of today's, it is of this one.
    */
   public TypeRules assuming(Class<?> type) {
-    return new TypeRules(codecs, upgrades, dropped, plus(assumed, type));
+    return new TypeRules(rules.plus(new Rules.Assumed(type)));
   }
 
   /** The rules in a static field of this class, or else of its nearest superclass that has some. */
@@ -153,27 +101,6 @@ public final class TypeRules {
         + " must be static, not null, and the only TypeRules of its class");
   }
 
-  /** The codec for this class or for a supertype, or null. */
-  Codec<?, ?> codecOf(Class<?> type) {
-    for (int i = codecs.size() - 1; i >= 0; i--) {
-      if (codecs.get(i).type().isAssignableFrom(type)) {
-        return codecs.get(i);
-      }
-    }
-    return null;
-  }
-
-  synchronized JsonMapper mapper() {
-    if (mapper == null) {
-      mapper = codecs.equals(DEFAULTS.codecs) ? ValueJson.PLAIN : ValueJson.mapper(this);
-    }
-    return mapper;
-  }
-
-  private <T> TypeRules text(Class<T> type, Function<String, T> parse) {
-    return codec(type, String.class, Object::toString, parse);
-  }
-
   private static Object valueOf(Field field) {
     try {
       field.setAccessible(true);
@@ -181,9 +108,5 @@ public final class TypeRules {
     } catch (IllegalAccessException closed) {
       throw new IllegalArgumentException("cannot read " + field, closed);
     }
-  }
-
-  private static <E> List<E> plus(List<E> list, E last) {
-    return Stream.concat(list.stream(), Stream.of(last)).toList();
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
+import dev.understudy.cluster.internal.forms.Evolution;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
@@ -263,8 +264,8 @@ class ValueCodecTest {
     assertThat(codec.digest(back)).isEqualTo(codec.digest(sample.value));
     assertThat(ValueCodec.whyUnreadable(codec.form(), json, List.of(codec.form())))
         .isEmpty();
-    Object fitted = TypeForm.parse(codec.form()).fit(ValueJson.tree(json)).json();
-    assertThat(codec.decode(ValueJson.text(fitted))).isEqualTo(sample.value);
+    Evolution<T> withoutForms = new Evolution<>(codec, List.of(), List.of(), true);
+    assertThat(withoutForms.read(null, List.of(json), loss -> {})).isEqualTo(sample.value);
   }
 
   @ParameterizedTest

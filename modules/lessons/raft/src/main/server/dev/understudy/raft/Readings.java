@@ -1,8 +1,7 @@
 package dev.understudy.raft;
 
 import dev.understudy.cluster.ValueCodec;
-import dev.understudy.cluster.internal.Evolution;
-import dev.understudy.cluster.internal.Evolutions;
+import dev.understudy.cluster.internal.forms.Evolution;
 import dev.understudy.raft.Releases.Forms;
 import dev.understudy.storage.Command;
 import java.util.LinkedHashMap;
@@ -46,7 +45,7 @@ final class Readings<C, S> {
 
   private static <T> Evolution<T> evolution(
       ValueCodec<T> codec, ReleaseTable table, Function<Forms, String> kind, boolean isState) {
-    return Evolutions.of(
+    return new Evolution<>(
         codec,
         table.known().stream().map(kind).toList(),
         table.line().stream().map(kind).toList(),

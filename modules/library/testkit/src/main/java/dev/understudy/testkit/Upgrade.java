@@ -1,9 +1,9 @@
 package dev.understudy.testkit;
 
 import dev.understudy.cluster.Client;
+import dev.understudy.cluster.TypeRules;
 import dev.understudy.cluster.ValueCodec;
-import dev.understudy.cluster.internal.Evolution;
-import dev.understudy.cluster.internal.Evolutions;
+import dev.understudy.cluster.internal.forms.Evolution;
 import dev.understudy.raft.RaftClient;
 import dev.understudy.raft.StateMachine;
 import dev.understudy.sim.RandomStream;
@@ -109,7 +109,7 @@ final class Upgrade<C, R, S> {
 
   private static <B> Evolution<B> evolution(
       ValueCodec<?> old, ValueCodec<B> next, boolean isState) {
-    return Evolutions.of(next, List.of(old.form()), List.of(old.form()), isState);
+    return new Evolution<>(next, List.of(old.form()), List.of(old.form()), isState);
   }
 
   private static <A, B> B read(String what, ValueCodec<A> writer, A value, Evolution<B> reader) {

@@ -1,7 +1,8 @@
-package dev.understudy.cluster;
+package dev.understudy.cluster.internal.forms;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.DeserializationContext;
@@ -17,6 +18,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.StdScalarSerializer;
 import com.fasterxml.jackson.databind.type.LogicalType;
+import dev.understudy.cluster.RecordCodec;
+import dev.understudy.cluster.internal.JsonFormat;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -34,11 +37,11 @@ import java.util.function.Function;
 /** Sets up Jackson for the types of an application. */
 final class ValueJson {
   /** For what is the same under any rules. */
-  static final JsonMapper PLAIN = mapper(TypeRules.defaults());
+  static final JsonMapper PLAIN = mapper(Rules.DEFAULTS);
 
   private ValueJson() {}
 
-  static JsonMapper mapper(TypeRules rules) {
+  static JsonMapper mapper(Rules rules) {
     SimpleModule module = Containers.module();
     add(module, JsonObject.class, json -> tree(json.encode()), (from, context) -> {
       if (!(tree(from) instanceof Map<?, ?> fields)) {
@@ -55,16 +58,16 @@ final class ValueJson {
       return new JsonArray(elements);
     });
     rules.codecs.forEach(codec -> add(module, codec));
-    return RecordCodec.mapper(StreamReadConstraints.builder()
-            .maxNestingDepth(RecordCodec.DEEPEST + 1) // Jackson writes one level beyond its limit
+    return JsonFormat.mapper(StreamReadConstraints.builder()
+            .maxNestingDepth(JsonFormat.DEEPEST + 1) // Jackson writes one level beyond its limit
             .maxStringLength(Integer.MAX_VALUE)
             .maxNameLength(Integer.MAX_VALUE)
             .maxNumberLength(RecordCodec.MOST_BYTES))
-        .annotationIntrospector(new RecordCodec.SealedTypes() {
+        .annotationIntrospector(new JsonFormat.SealedTypes() {
           private static final long serialVersionUID = 1;
 
           @Override
-          boolean isFamily(Class<?> type) {
+          protected boolean isFamily(Class<?> type) {
             // In Java 21, classes such as EnumSet and ZoneId are sealed too.
             return type.isSealed() && type.isInterface() && rules.codecOf(type) == null;
           }
@@ -87,7 +90,7 @@ final class ValueJson {
     try {
       return tree(new StringReader(json));
     } catch (IOException cause) {
-      throw ValueCodec.refusal("not JSON", cause);
+      throw refusal("not JSON", cause);
     }
   }
 
@@ -95,7 +98,7 @@ final class ValueJson {
     try {
       return PLAIN.writeValueAsString(tree);
     } catch (IOException cause) {
-      throw ValueCodec.refusal("cannot write JSON", cause);
+      throw refusal("cannot write JSON", cause);
     }
   }
 
@@ -109,6 +112,12 @@ final class ValueJson {
       }
       throw JsonMappingException.from(from, "expected exactly one value");
     }
+  }
+
+  static IllegalArgumentException refusal(String what, IOException cause) {
+    String why =
+        cause instanceof JsonProcessingException json ? JsonFormat.reason(json) : cause.toString();
+    return new IllegalArgumentException(what + ": " + why, cause);
   }
 
   private static Object tree(JsonParser from) throws IOException {
@@ -139,7 +148,7 @@ final class ValueJson {
     T read(JsonParser from, DeserializationContext context) throws IOException;
   }
 
-  private static <T, S> void add(SimpleModule module, TypeRules.Codec<T, S> codec) {
+  private static <T, S> void add(SimpleModule module, Rules.Codec<T, S> codec) {
     add(
         module,
         codec.type(),

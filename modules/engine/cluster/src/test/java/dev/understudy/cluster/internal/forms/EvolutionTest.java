@@ -1,10 +1,10 @@
-package dev.understudy.cluster;
+package dev.understudy.cluster.internal.forms;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.understudy.cluster.internal.Evolution;
-import dev.understudy.cluster.internal.Evolutions;
+import dev.understudy.cluster.TypeRules;
+import dev.understudy.cluster.ValueCodec;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -59,7 +59,7 @@ class EvolutionTest {
     /** This release, in a cluster whose voters have all run these. */
     Evolution<T> after(Release<?>... earlier) {
       List<String> forms = Stream.of(earlier).map(it -> it.codec.form()).toList();
-      return Evolutions.of(codec, forms, forms, true);
+      return new Evolution<>(codec, forms, forms, true);
     }
 
     <O> T read(O value, Release<O> writer, Release<?>... earlier) {
@@ -75,7 +75,7 @@ class EvolutionTest {
     T readUnmarked(String json, Release<?>... seen) {
       List<String> forms =
           Stream.of(seen).map(it -> TypeForm.parse(it.codec.form()).coarse()).toList();
-      return Evolutions.of(codec, forms, forms, true)
+      return new Evolution<>(codec, forms, forms, true)
           .read(null, List.of(json.replace('\'', '"')), loss -> {});
     }
   }
@@ -212,7 +212,7 @@ class EvolutionTest {
               old -> new Zoned(old.content().atZoneSameInstant(ZoneOffset.UTC)));
     };
     assertThat(after.read(new Box<>(noon), before).content().getHour()).isEqualTo(10);
-    assertThat(TypeRules.defaults().codecs)
+    assertThat(Rules.DEFAULTS.codecs)
         .filteredOn(codec -> codec.stored() == String.class)
         .allMatch(codec -> Scalars.isText(codec.type().getSimpleName()));
   }

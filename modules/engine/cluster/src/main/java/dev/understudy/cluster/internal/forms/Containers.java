@@ -1,4 +1,4 @@
-package dev.understudy.cluster;
+package dev.understudy.cluster.internal.forms;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;

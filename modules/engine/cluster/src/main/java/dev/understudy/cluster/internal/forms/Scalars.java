@@ -1,4 +1,4 @@
-package dev.understudy.cluster;
+package dev.understudy.cluster.internal.forms;
 
 import java.math.BigDecimal;
 import java.util.List;

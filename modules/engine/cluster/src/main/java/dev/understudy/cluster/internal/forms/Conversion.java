@@ -1,8 +1,8 @@
-package dev.understudy.cluster;
+package dev.understudy.cluster.internal.forms;
 
-import dev.understudy.cluster.Fitting.Fit;
-import dev.understudy.cluster.Fitting.Grade;
-import dev.understudy.cluster.TypeForm.Kind;
+import dev.understudy.cluster.internal.forms.Fitting.Fit;
+import dev.understudy.cluster.internal.forms.Fitting.Grade;
+import dev.understudy.cluster.internal.forms.TypeForm.Kind;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;

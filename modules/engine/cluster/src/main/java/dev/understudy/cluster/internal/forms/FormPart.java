@@ -1,6 +1,6 @@
-package dev.understudy.cluster;
+package dev.understudy.cluster.internal.forms;
 
-import dev.understudy.cluster.TypeForm.Kind;
+import dev.understudy.cluster.internal.forms.TypeForm.Kind;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

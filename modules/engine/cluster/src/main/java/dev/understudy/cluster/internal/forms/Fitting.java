@@ -1,7 +1,7 @@
-package dev.understudy.cluster;
+package dev.understudy.cluster.internal.forms;
 
-import dev.understudy.cluster.TypeForm.Kind;
-import dev.understudy.cluster.TypeForm.Part;
+import dev.understudy.cluster.internal.forms.TypeForm.Kind;
+import dev.understudy.cluster.internal.forms.TypeForm.Part;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,4 +1,4 @@
-package dev.understudy.cluster;
+package dev.understudy.cluster.internal.forms;
 
 import com.fasterxml.jackson.annotation.JacksonAnnotation;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -106,13 +106,13 @@ final class TypeForm {
   final List<Part> parts = new ArrayList<>();
 
   /** Null in the form of another process. */
-  final TypeRules rules;
+  final Rules rules;
 
   private final List<JavaType> types = new ArrayList<>();
   private final String text;
 
   /** Throws an {@link IllegalArgumentException} that names the field which cannot be read back. */
-  TypeForm(JavaType type, String place, TypeRules rules) {
+  TypeForm(JavaType type, String place, Rules rules) {
     this.rules = rules;
     add(type, place);
     text = ValueJson.text(parts);
@@ -129,7 +129,7 @@ final class TypeForm {
     try {
       return new TypeForm(form);
     } catch (JsonProcessingException cause) {
-      throw ValueCodec.refusal("not the form of a type", cause);
+      throw ValueJson.refusal("not the form of a type", cause);
     }
   }
 
@@ -164,10 +164,10 @@ final class TypeForm {
     return found;
   }
 
-  /** The parts that {@link TypeRules#assuming} names. */
+  /** The parts that {@code TypeRules.assuming} names. */
   List<Integer> assumed() {
     return IntStream.range(0, types.size())
-        .filter(at -> rules.assumed.contains(types.get(at).getRawClass()))
+        .filter(at -> rules.every(Rules.Assumed.class).anyMatch(it -> types.get(at).hasRawClass(it.type())))
         .boxed()
         .toList();
   }
@@ -178,7 +178,7 @@ final class TypeForm {
 
   /** Runs the application's conversion from an old part to a part of today. It may return JSON. */
   Object upgrade(int old, int part, Object json, UnaryOperator<Object> ifJson) {
-    TypeRules.Upgrade<?> upgrade =
+    Rules.Upgrade<?> upgrade =
         upgradesOf(types.get(part)).get(parts.get(part).old().indexOf(old));
     JavaType type;
     Object result;
@@ -203,12 +203,12 @@ final class TypeForm {
     }
   }
 
-  private <O> Object convert(TypeRules.Upgrade<O> upgrade, String json) throws IOException {
+  private <O> Object convert(Rules.Upgrade<O> upgrade, String json) throws IOException {
     return upgrade.convert().apply(rules.mapper().readValue(json, upgrade.old()));
   }
 
-  private List<TypeRules.Upgrade<?>> upgradesOf(JavaType type) {
-    return rules.upgrades.stream()
+  private List<Rules.Upgrade<?>> upgradesOf(JavaType type) {
+    return rules.every(Rules.Upgrade.class).<Rules.Upgrade<?>>map(upgrade -> upgrade)
         .filter(upgrade ->
             boxed(type.getRawClass()) == boxed(upgrade.type()) && !type.hasRawClass(upgrade.old()))
         .toList();
@@ -228,16 +228,16 @@ final class TypeForm {
   private int add(JavaType type, String place) {
     if (!types.contains(type)) {
       Kind kind = kindOf(type, place);
-      List<String> dropped = rules.dropped.stream()
+      List<String> dropped = rules.every(Rules.Dropped.class)
           .filter(rule -> type.hasRawClass(rule.type()))
-          .map(TypeRules.Dropped::field)
+          .map(Rules.Dropped::field)
           .sorted()
           .toList();
       Part part = new Part(kind, nameOf(type, kind), new TreeMap<>(), new ArrayList<>(), dropped);
       types.add(type);
       parts.add(part);
       part.members().putAll(membersOf(type, kind, place));
-      for (TypeRules.Upgrade<?> upgrade : upgradesOf(type)) {
+      for (Rules.Upgrade<?> upgrade : upgradesOf(type)) {
         part.old().add(add(typeOf(upgrade.old()), "the old form of " + place));
       }
     }
@@ -246,7 +246,7 @@ final class TypeForm {
 
   private Kind kindOf(JavaType type, String place) {
     Class<?> raw = type.getRawClass();
-    TypeRules.Codec<?, ?> codec = rules.codecOf(raw);
+    Rules.Codec<?, ?> codec = rules.codecOf(raw);
     if (codec != null && codec.type() == raw) {
       return Kind.STORED_AS;
     } else if (SCALARS.contains(raw)) {

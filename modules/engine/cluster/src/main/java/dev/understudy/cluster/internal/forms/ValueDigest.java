@@ -1,4 +1,4 @@
-package dev.understudy.cluster;
+package dev.understudy.cluster.internal.forms;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 
 /** Hashes a value to 64 bits. It adds up the hashes of what has no order, and chains the others. */
 final class ValueDigest {
-  private final TypeRules rules;
+  private final Rules rules;
   private final Map<Class<?>, List<Method>> accessors = new LinkedHashMap<>();
 
-  ValueDigest(TypeRules rules) {
+  ValueDigest(Rules rules) {
     this.rules = rules;
   }
 

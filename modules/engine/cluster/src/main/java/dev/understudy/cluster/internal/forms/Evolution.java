@@ -1,9 +1,9 @@
-package dev.understudy.cluster;
+package dev.understudy.cluster.internal.forms;
 
-import dev.understudy.cluster.Conversion.Order;
-import dev.understudy.cluster.Fitting.Fit;
-import dev.understudy.cluster.Fitting.Grade;
-import dev.understudy.cluster.internal.Evolution;
+import dev.understudy.cluster.ValueCodec;
+import dev.understudy.cluster.internal.forms.Conversion.Order;
+import dev.understudy.cluster.internal.forms.Fitting.Fit;
+import dev.understudy.cluster.internal.forms.Fitting.Grade;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** The forms that one type has had in a cluster, and the conversions between them. Thread-safe. */
-final class Lineage<T> implements Evolution<T> {
-  private final ValueCodec<T> codec;
+public final class Evolution<T> {
+  private final FormCodec<T> codec;
   private final TypeForm own;
   private final String ownCoarse;
   private final boolean isState;
@@ -24,9 +24,15 @@ final class Lineage<T> implements Evolution<T> {
   private final Map<String, TypeForm> forms = new LinkedHashMap<>();
   private final Map<List<String>, Conversion> conversions = new LinkedHashMap<>();
 
-  Lineage(ValueCodec<T> codec, List<String> known, List<String> settled, boolean isState) {
-    this.codec = codec;
-    own = codec.form;
+  /**
+   * The evolution of a codec's type in one cluster.
+   *
+   * @param known the forms that the cluster has had, in the order in which they first came
+   * @param settled those that all voters ran, in the order in which they did
+   */
+  public Evolution(ValueCodec<T> codec, List<String> known, List<String> settled, boolean isState) {
+    this.codec = FormCodec.of(codec);
+    own = this.codec.form;
     ownCoarse = own.coarse();
     this.isState = isState;
     this.known = known.stream().distinct().toList();
@@ -36,19 +42,25 @@ final class Lineage<T> implements Evolution<T> {
     }
   }
 
-  @Override
+  /**
+   * Reads what a release wrote.
+   *
+   * @param form the form that wrote it; null if the text is older than that record
+   * @param onLoss told of a value that is ignored although no rule says so
+   * @throws IllegalArgumentException with the cause, and the rule that would help
+   */
   public T read(String form, List<String> parts, Consumer<String> onLoss) {
     List<String> writers =
         form == null ? known.stream().filter(TypeForm::isCoarse).toList() : List.of(form);
     if (writers.equals(List.of(own.toString())) || writers.equals(List.of(ownCoarse))) {
       return codec.decodeParts(parts);
     }
-    Object json = ValueCodec.tree(parts);
+    Object json = FormCodec.tree(parts);
     return form == null ? guess(writers, json, onLoss) : convert(form, json);
   }
 
   private T convert(String form, Object json) {
-    return codec.decode(ValueJson.text(apply(form, own.toString(), json)));
+    return codec.decodeParts(List.of(ValueJson.text(apply(form, own.toString(), json))));
   }
 
   private Object apply(String form, String reader, Object json) {
@@ -97,7 +109,7 @@ final class Lineage<T> implements Evolution<T> {
             .anyMatch(part -> new FormPart(parse(form), part).matches(new FormPart(own, type))));
   }
 
-  @Override
+  /** Why a release with the second form could not read this text of the first, or would lose a value. */
   public Optional<String> whyUnreadable(String form, String reader, String json) {
     try {
       apply(form, reader, ValueJson.tree(json));
@@ -107,19 +119,19 @@ final class Lineage<T> implements Evolution<T> {
     }
   }
 
-  @Override
+  /** The change since that form which needs a rule and has none. Empty if that form is the later one. */
   public Optional<String> missingRule(String form) {
     return form.equals(own.toString()) || isEarlier(own.toString(), form)
         ? Optional.empty()
         : conversion(form, own.toString()).missingRule();
   }
 
-  @Override
+  /** The fields that the second form has and the first lacks. */
   public SortedSet<String> lacking(String form, String other) {
     return conversion(form, other).added();
   }
 
-  @Override
+  /** True if the cluster has had the first form before the second. */
   public boolean isEarlier(String form, String other) {
     return rank(form) < rank(other);
   }

@@ -1,0 +1,93 @@
+package dev.understudy.cluster.internal.forms;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.MonthDay;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.Period;
+import java.time.Year;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Currency;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The contents of a {@link dev.understudy.cluster.TypeRules}, in the order in which they were added. */
+public final class Rules {
+  public record Codec<T, S>(Class<T> type, Class<S> stored, Function<T, S> write, Function<S, T> read) {
+    S store(Object value) {
+      return write.apply(type.cast(value));
+    }
+  }
+
+  public record Upgrade<O>(Class<O> old, Class<?> type, Function<O, ?> convert) {}
+
+  public record Dropped(Class<?> type, String field) {}
+
+  public record Assumed(Class<?> type) {}
+
+  private static final DateTimeFormatter MONTHS =
+      DateTimeFormatter.ofPattern("uuuu-MM", Locale.ROOT);
+  public static final Rules DEFAULTS = new Rules(List.of(
+      text(LocalTime.class, LocalTime::parse),
+      text(LocalDateTime.class, LocalDateTime::parse),
+      text(OffsetTime.class, OffsetTime::parse),
+      text(OffsetDateTime.class, OffsetDateTime::parse),
+      text(ZonedDateTime.class, ZonedDateTime::parse),
+      text(ZoneId.class, ZoneId::of),
+      text(ZoneOffset.class, ZoneOffset::of),
+      text(Period.class, Period::parse),
+      text(MonthDay.class, MonthDay::parse),
+      text(Currency.class, Currency::getInstance),
+      new Codec<>(YearMonth.class, String.class, MONTHS::format, YearMonth::parse),
+      new Codec<>(Year.class, Integer.class, Year::getValue, Year::of)));
+
+  /** The last one for a type counts. */
+  final List<Codec<?, ?>> codecs = new ArrayList<>();
+
+  private final List<Record> all;
+  private JsonMapper mapper; // built on first use
+
+  private Rules(List<Record> all) {
+    this.all = all;
+    every(Codec.class).forEach(codecs::add);
+  }
+
+  /** These rules and one of the records above. */
+  public Rules plus(Record rule) {
+    return new Rules(Stream.concat(all.stream(), Stream.of(rule)).toList());
+  }
+
+  <R> Stream<R> every(Class<R> kind) {
+    return all.stream().filter(kind::isInstance).map(kind::cast);
+  }
+
+  /** The codec for this class or for a supertype, or null. */
+  Codec<?, ?> codecOf(Class<?> type) {
+    for (int i = codecs.size() - 1; i >= 0; i--) {
+      if (codecs.get(i).type().isAssignableFrom(type)) {
+        return codecs.get(i);
+      }
+    }
+    return null;
+  }
+
+  synchronized JsonMapper mapper() {
+    if (mapper == null) {
+      mapper = codecs.equals(DEFAULTS.codecs) ? ValueJson.PLAIN : ValueJson.mapper(this);
+    }
+    return mapper;
+  }
+
+  private static <T> Codec<T, String> text(Class<T> type, Function<String, T> parse) {
+    return new Codec<>(type, String.class, Object::toString, parse);
+  }
+}
