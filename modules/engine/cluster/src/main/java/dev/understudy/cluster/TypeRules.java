@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  *
  * <pre>{@code
  * static final TypeRules TYPES = TypeRules.defaults()
+ *     .release(2)
  *     .codec(URI.class, String.class, URI::toString, URI::create)
  *     .upgrade(OldChange.class, Change.class, old -> new Change(old.toy(), old.by(), "EUR"));
  * }</pre>
@@ -43,8 +44,7 @@ public final class TypeRules {
       throw new IllegalArgumentException(type.getName() + " cannot be stored as " + stored.getName()
           + ": use a string, a number, an array or a record");
     }
-    return new TypeRules(
-        rules.plus(new Rules.Codec<>(type, stored, write, read)));
+    return new TypeRules(rules.plus(new Rules.Codec<>(type, stored, write, read)));
   }
 
   /**
@@ -60,16 +60,35 @@ public final class TypeRules {
       throw new IllegalArgumentException(
           type.getName() + " cannot be upgraded to itself: name the old type or JsonObject first");
     }
-    return new TypeRules(
-        rules.plus(new Rules.Upgrade<>(old, type, convert)));
+    return new TypeRules(rules.plus(new Rules.Upgrade<>(old, type, convert)));
+  }
+
+  /** These rules, and a field, constant or case that this type no longer has, and whose values are meant to go. */
+  public TypeRules dropping(Class<?> type, String field) {
+    return new TypeRules(rules.plus(new Rules.Dropped(type, field)));
   }
 
   /**
-   * These rules, and a field that this record no longer has and whose values are meant to go. A
-   * release needs it only if it could be taken for a rollback, or the change for a new name.
+   * These rules, and a type whose values mean what they meant under its old simple name. A case of a
+   * sealed interface is stored with its name, so it needs an {@link #upgrade} instead.
    */
-  public TypeRules dropping(Class<? extends Record> type, String field) {
-    return new TypeRules(rules.plus(new Rules.Dropped(type, field)));
+  public TypeRules renamed(String old, Class<?> type) {
+    return new TypeRules(rules.plus(new Rules.Renamed(old, type.getSimpleName())));
+  }
+
+  /**
+   * These rules, and the number of this release of the application. A member with a number starts only
+   * if each change since the cluster's last release is an addition, a widening, or named by a rule.
+   *
+   * @param number from 1, and one more than in the last release if a type or a rule has changed. A
+   *     release without a number counts as 1
+   */
+  public TypeRules release(int number) {
+    if (number < 1) {
+      throw new IllegalArgumentException(
+          "releases are numbered from 1, so there is no release " + number);
+    }
+    return new TypeRules(rules.plus(new Rules.Numbered(number)));
   }
 
   /**

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.understudy.cluster.internal.forms.Evolution;
+import dev.understudy.cluster.internal.forms.FormCatalog;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
@@ -264,7 +265,8 @@ class ValueCodecTest {
     assertThat(codec.digest(back)).isEqualTo(codec.digest(sample.value));
     assertThat(ValueCodec.whyUnreadable(codec.form(), json, List.of(codec.form())))
         .isEmpty();
-    Evolution<T> withoutForms = new Evolution<>(codec, List.of(), List.of(), true);
+    Evolution<T> withoutForms = new Evolution<>(
+        codec, List.of(), List.of(), true, new FormCatalog(List.of(codec), List.of()));
     assertThat(withoutForms.read(null, List.of(json), loss -> {})).isEqualTo(sample.value);
   }
 

@@ -153,7 +153,7 @@ final class Digests {
   }
 
   private int form() {
-    return raft.machine.stateForm().hashCode();
+    return raft.machine.readings.states.digestKey();
   }
 
   private static <T> Optional<T> attempt(Supplier<T> step) {

@@ -5,6 +5,7 @@ import dev.understudy.cluster.ClientMessage.NotLeader;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.ValueCodec;
 import dev.understudy.raft.Snapshots.Piece;
+import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * A member's part in a {@link RaftBackup}. A leader takes a snapshot after a linearizable read, and an
@@ -83,7 +85,7 @@ final class Exports {
       if (!wanted.id().isEmpty() || held.containsKey(id)) {
         sendPage(request, id, wanted.number());
       } else {
-        raft.captures.take("export " + id, List.of(), taken -> {
+        take(id, taken -> {
           if (taken.succeeded()) {
             held.put(id, taken.result());
             sendPage(request, id, 0);
@@ -94,6 +96,22 @@ final class Exports {
       }
     } catch (RuntimeException failed) {
       refuse(request, failed);
+    }
+  }
+
+  /** A new snapshot would lack what {@link Retention} holds back. The old one and the log have it. */
+  private void take(String id, Consumer<AsyncResult<List<Piece>>> then) {
+    List<Piece> old = raft.retention
+        .objection(false)
+        .flatMap(why -> raft.snapshots.beforeLog())
+        .orElse(null);
+    if (old == null) {
+      raft.captures.take("export " + id, List.of(), then);
+    } else {
+      RaftBackup.Tail tail = new RaftBackup.Tail(
+          raft.membership.committed().voters(),
+          raft.log.slice(Snapshots.header(old).last().index() + 1, raft.commitIndex));
+      raft.host.offload(() -> tail.after(old, raft.options.batchBytes()), then);
     }
   }
 

@@ -49,6 +49,21 @@ public final class RaftBackup {
       List<String> flaws,
       int pieces) {}
 
+  /** The committed entries after an old snapshot, and the voters at the last of them. */
+  record Tail(List<String> voters, List<Entry> entries) {
+    /** Begins with no header, so that a client of 1.1.0 fails and does not take it for a snapshot. */
+    List<Piece> after(List<Piece> snapshot, int partLength) {
+      List<Piece> pieces = new ArrayList<>(List.of(new Piece(TAIL + snapshot.size())));
+      pieces.addAll(snapshot);
+      ValueCodec.of(Tail.class)
+          .encodeInParts(this, partLength)
+          .forEach(part -> pieces.add(new Piece(part)));
+      return pieces;
+    }
+  }
+
+  private static final String TAIL =
+      "upgradeThisClient "; // and the number of the snapshot's pieces
   private static final String SEAL = "understudy-raft-backup-1 crc32c "; // begins the last line
   private static final RecordCodec LINES = new RecordCodec();
   private static final ValueCodec<Header> HEADERS = ValueCodec.of(Header.class);
@@ -70,7 +85,7 @@ public final class RaftBackup {
    * @return the backup, or a failure like that of {@link RaftClient#submit}
    */
   public static Future<RaftBackup> take(Client client, String credential) {
-    return Exports.fetch(client, credential).map(RaftBackup::ofSnapshot);
+    return Exports.fetch(client, credential).map(RaftBackup::ofExport);
   }
 
   /** A backup of the state that this instance has now, as if that many entries had led to it. */
@@ -82,7 +97,12 @@ public final class RaftBackup {
     List<String> releases = encoded.readings == null
         ? List.of()
         : Releases.pieces(
-            new ReleaseTable(new TreeMap<>(), List.of(encoded.readings.own), List.of(0)),
+            new ReleaseTable(
+                new TreeMap<>(),
+                List.of(encoded.readings.own),
+                List.of(0),
+                new TreeMap<>(),
+                encoded.readings.number),
             encoded.readings.own);
     return ofSnapshot(Stream.of(List.of(HEADERS.encode(header)), releases, List.of(sessions), state)
         .flatMap(List::stream)
@@ -125,6 +145,19 @@ public final class RaftBackup {
         journal.flaws(),
         pieces.size());
     return new RaftBackup(head, pieces, tail);
+  }
+
+  private static RaftBackup ofExport(List<Piece> pieces) {
+    if (!pieces.get(0).text().startsWith(TAIL)) {
+      return ofSnapshot(pieces);
+    }
+    int end = 1 + Integer.parseInt(pieces.get(0).text().substring(TAIL.length()));
+    List<Piece> old = pieces.subList(1, end);
+    Tail tail = ValueCodec.of(Tail.class)
+        .decodeParts(pieces.stream().skip(end).map(Piece::text).toList());
+    long index = Snapshots.header(old).last().index() + tail.entries().size();
+    return new RaftBackup(
+        new Head(index, false, tail.voters(), List.of(), old.size()), old, tail.entries());
   }
 
   private static RaftBackup ofSnapshot(List<Piece> pieces) {

@@ -109,6 +109,7 @@ public final class RaftServer extends RaftNode {
   final Transfer transfer = new Transfer(this);
   final ReadIndex reads = new ReadIndex(this);
   final Releases releases = new Releases(this);
+  final ReleaseCheck releaseCheck = new ReleaseCheck(this);
   final Retention retention = new Retention(this);
   final Withdrawals withdrawals = new Withdrawals(this);
   final Exports exports = new Exports(this);

@@ -2,6 +2,7 @@ package dev.understudy.raft;
 
 import dev.understudy.cluster.ValueCodec;
 import dev.understudy.cluster.internal.forms.Evolution;
+import dev.understudy.cluster.internal.forms.FormCatalog;
 import dev.understudy.raft.Releases.Forms;
 import dev.understudy.storage.Command;
 import java.util.LinkedHashMap;
@@ -19,10 +20,13 @@ import java.util.function.Function;
 final class Readings<C, S> {
   final Forms own;
   final String key; // of its own commands
+  final int number; // of this release, or 0
+  private final ValueCodec<?> resultCodec;
   private final ValueCodec<C> commandCodec;
   private final ValueCodec<S> stateCodec;
 
   // Volatile, and set from the newest ReleaseTable.
+  FormCatalog catalog;
   Evolution<C> commands;
   Evolution<S> states;
   private final Map<String, String> formByKey = new LinkedHashMap<>();
@@ -30,26 +34,34 @@ final class Readings<C, S> {
   Readings(Class<?> machine, ValueCodec<S> stateCodec) {
     this.stateCodec = stateCodec;
     commandCodec = ValueCodec.ofArgument(machine, StateMachine.class, 0);
+    resultCodec = ValueCodec.ofArgument(machine, StateMachine.class, 1);
     own = new Forms(commandCodec.form(), stateCodec.form());
     key = Encoding.keyOf(own.commands());
     follow(ReleaseTable.of(new TreeMap<>(), List.of()));
+    number = catalog.release();
   }
 
   void follow(ReleaseTable table) {
+    catalog = new FormCatalog(
+        List.of(commandCodec, stateCodec, resultCodec),
+        table.known().stream().flatMap(forms -> forms.both().stream()).toList());
     commands = evolution(commandCodec, table, Forms::commands, false);
     states = evolution(stateCodec, table, Forms::state, true);
     formByKey.clear();
     formByKey.put(key, own.commands());
-    table.known().forEach(it -> formByKey.put(Encoding.keyOf(it.commands()), it.commands()));
+    table
+        .known()
+        .forEach(it -> formByKey.putIfAbsent(Encoding.keyOf(it.commands()), it.commands()));
   }
 
-  private static <T> Evolution<T> evolution(
+  private <T> Evolution<T> evolution(
       ValueCodec<T> codec, ReleaseTable table, Function<Forms, String> kind, boolean isState) {
     return new Evolution<>(
         codec,
         table.known().stream().map(kind).toList(),
         table.line().stream().map(kind).toList(),
-        isState);
+        isState,
+        catalog);
   }
 
   /** The form that wrote a command; null if it names none that a voter has had. */
@@ -60,15 +72,16 @@ final class Readings<C, S> {
   C read(Command command, Consumer<String> onLoss) {
     String json = Encoding.unpack(command);
     return Objects.requireNonNull(
-        command.key().equals(key)
-            ? commandCodec.decode(json)
-            : commands.read(formOf(command), List.of(json), onLoss),
-        "the command is null");
+        commands.read(formOf(command), List.of(json), onLoss), "the command is null");
   }
 
   /** A command that names a known form, so that no later release has to guess. */
   Command named(Command command) {
-    if (formOf(command) != null) {
+    String form = formOf(command);
+    if (number > 0 && (form == null || commands.isAbandoned(form))) {
+      throw new IllegalArgumentException(
+          "the client has the types of a release that the voters do not run");
+    } else if (form != null) {
       return command;
     }
     C value = read(command, loss -> {

@@ -20,17 +20,28 @@ import java.util.stream.Stream;
  * @param members what each has said that it runs
  * @param known the releases that any voter has run, in the order in which they first came
  * @param settled the positions of those that all voters have run, in the order in which they did
+ * @param numbers the number of each member's release, if it has one
+ * @param number the last number that all voters have had, or 0
  */
-record ReleaseTable(SortedMap<String, History> members, List<Forms> known, List<Integer> settled) {
+record ReleaseTable(
+    SortedMap<String, History> members,
+    List<Forms> known,
+    List<Integer> settled,
+    SortedMap<String, Integer> numbers,
+    int number) {
+  /** Left out, so that an application without numbers stores what it did with 1.1.0 of this library. */
+  private static final String NO_NUMBERS = ",\"numbers\":{},\"number\":0}";
+
   private static final ValueCodec<ReleaseTable> CODEC = ValueCodec.of(ReleaseTable.class);
 
   static ReleaseTable decode(String text) {
-    ReleaseTable table = CODEC.decode(text);
+    ReleaseTable table = CODEC.decode(
+        text.contains("\"numbers\":") ? text : text.substring(0, text.length() - 1) + NO_NUMBERS);
     return table.known.isEmpty() ? of(table.members, table.members.values()) : table;
   }
 
   String encode() {
-    return CODEC.encode(this);
+    return CODEC.encode(this).replace(NO_NUMBERS, "}");
   }
 
   /** Release 1.0.0 of this library kept a history for each member. The longest knows the most. */
@@ -42,7 +53,9 @@ record ReleaseTable(SortedMap<String, History> members, List<Forms> known, List<
     return new ReleaseTable(
         members,
         all.stream().flatMap(List::stream).distinct().toList(),
-        IntStream.range(0, all.isEmpty() ? 0 : all.get(0).size()).boxed().toList());
+        IntStream.range(0, all.isEmpty() ? 0 : all.get(0).size()).boxed().toList(),
+        new TreeMap<>(),
+        0);
   }
 
   List<Forms> line() {
@@ -56,8 +69,18 @@ record ReleaseTable(SortedMap<String, History> members, List<Forms> known, List<
         : Optional.of(known.get(settled.get(settled.size() - 1)));
   }
 
+  /** True if this member has said that it runs this release. */
+  boolean runs(String member, Forms forms, int release) {
+    return members.containsKey(member)
+        && members.get(member).last().equals(forms)
+        && numbers.getOrDefault(member, 0) == release;
+  }
+
   /** The table when these members say this. */
-  ReleaseTable with(SortedMap<String, History> said, List<String> voters) {
+  ReleaseTable with(
+      SortedMap<String, History> said,
+      SortedMap<String, Integer> saidNumbers,
+      List<String> voters) {
     List<Forms> running =
         voters.stream().map(voter -> said.get(voter).last()).distinct().toList();
     List<Forms> all = Stream.concat(known.stream(), running.stream()).distinct().toList();
@@ -65,11 +88,16 @@ record ReleaseTable(SortedMap<String, History> members, List<Forms> known, List<
     if (running.size() == 1 && !last().equals(Optional.of(running.get(0)))) {
       line.add(all.indexOf(running.get(0)));
     }
-    return new ReleaseTable(said, all, line);
+    List<Integer> numbered = voters.stream()
+        .map(voter -> saidNumbers.getOrDefault(voter, 0))
+        .distinct()
+        .toList();
+    boolean isSettled = running.size() == 1 && numbered.size() == 1;
+    return new ReleaseTable(said, all, line, saidNumbers, isSettled ? numbered.get(0) : number);
   }
 
   /** For a new cluster, which has the data of this one. */
   ReleaseTable withoutMembers() {
-    return new ReleaseTable(new TreeMap<>(), known, settled);
+    return new ReleaseTable(new TreeMap<>(), known, settled, new TreeMap<>(), number);
   }
 }

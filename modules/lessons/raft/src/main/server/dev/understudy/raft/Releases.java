@@ -5,6 +5,7 @@ import dev.understudy.cluster.ValueCodec;
 import dev.understudy.raft.ServerMessage.Release;
 import dev.understudy.raft.ServerMessage.ReleaseReply;
 import dev.understudy.storage.Command;
+import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,7 +27,11 @@ final class Releases {
   private static final String FORM = "form ";
 
   /** The {@link ValueCodec#form forms} of the commands and the state of one release. */
-  record Forms(String commands, String state) {}
+  record Forms(String commands, String state) {
+    List<String> both() {
+      return List.of(commands, state);
+    }
+  }
 
   /** What a member runs. Release 1.0.0 of this library put what it had run before in front. */
   record History(List<Forms> releases) {
@@ -37,8 +42,15 @@ final class Releases {
 
   private static final ValueCodec<History> HISTORIES = ValueCodec.of(History.class);
 
+  // Fields next to a History or a ReleaseTable, which 1.1.0 of this library ignores.
+  private static final String NUMBER = "number";
+  private static final String LATER = "later";
+  private static final String LATER_INDEX = "laterIndex";
+
   private final RaftServer raft;
   private History own; // null in a key-value store, which has no releases
+  private int number; // of its own release, or 0
+  private String announcement; // of both
   private Forms presumed; // what all run before any table says so
 
   // Volatile, and read again from snapshot and log.
@@ -60,6 +72,10 @@ final class Releases {
   /** Old entries are read with all that the log says, also about the releases after them. */
   void begin(Optional<History> saved) {
     own = new History(List.of(raft.machine.readings.own));
+    number = raft.machine.readings.number;
+    String forms = HISTORIES.encode(own);
+    announcement =
+        number == 0 ? forms : new JsonObject(forms).put(NUMBER, number).encode();
     presumed = saved.orElse(own).releases().get(0);
     committed = ReleaseTable.of(new TreeMap<>(), saved.stream().toList());
     readLog(raft.log.start());
@@ -87,10 +103,12 @@ final class Releases {
     if (index >= latestIndex || !latest.known().containsAll(committed.known())) {
       follow(committed, index);
     }
-    if (!own.equals(committed.members().getOrDefault(raft.self(), own))) {
+    if (committed.members().containsKey(raft.self())
+        && !committed.runs(raft.self(), own.last(), number)) {
       toldTerm = 0;
     }
     raft.snapshots.retryNow();
+    raft.releaseCheck.checkTable();
   }
 
   ReleaseTable committed() {
@@ -108,6 +126,13 @@ final class Releases {
         : table.last().filter(last -> !table.members().isEmpty()).orElse(presumed);
   }
 
+  private int numberOf(String member) {
+    if (latest.members().containsKey(member)) {
+      return latest.numbers().getOrDefault(member, 0);
+    }
+    return latest.members().isEmpty() && presumed.equals(own.last()) ? number : latest.number();
+  }
+
   /** The pieces for a snapshot of this release. */
   List<String> pieces() {
     return own == null ? List.of() : pieces(committed, own.last());
@@ -117,12 +142,28 @@ final class Releases {
     return List.of(PIECE + table.encode(), FORM + writer.state());
   }
 
+  /** Adds today's table to that of an old snapshot: a new member must read the log as the others do. */
+  String withLaterTable(String piece) {
+    return piece.startsWith(PIECE)
+        ? PIECE
+            + new JsonObject(piece.substring(PIECE.length()))
+                .put(LATER, committed.encode())
+                .put(LATER_INDEX, raft.commitIndex)
+                .encode()
+        : piece;
+  }
+
   /** Reads the pieces of a snapshot that follow the header, and returns how many are its own. */
   int restore(List<String> pieces, long index) {
     if (!pieces.get(0).startsWith(PIECE)) {
       return 0;
     }
-    apply(pieces.get(0).substring(PIECE.length()), index);
+    String table = pieces.get(0).substring(PIECE.length());
+    JsonObject fields = new JsonObject(table);
+    if (fields.getLong(LATER_INDEX, 0L) > latestIndex) {
+      follow(ReleaseTable.decode(fields.getString(LATER)), fields.getLong(LATER_INDEX));
+    }
+    apply(table, index);
     return formIn(pieces) == null ? 1 : 2;
   }
 
@@ -163,8 +204,7 @@ final class Releases {
     return reasons.values().stream()
         .findFirst()
         .map(why -> String.join(", ", reasons.keySet()) + " cannot read it ("
-            + why.replaceFirst(
-                "\\. (Write|If the field is).*", "") // for the author of that release
+            + why.replaceFirst("\\. (Write|If the \\w+ is).*", "") // for the author of that release
             + "): if it is new, upgrade every voter first");
   }
 
@@ -172,12 +212,12 @@ final class Releases {
 
   void tell(String leader, long term) {
     if (own != null && term > toldTerm && term >= raft.currentTerm) {
-      raft.host.send(leader, new Release(term, HISTORIES.encode(own)));
+      raft.host.send(leader, new Release(term, announcement));
     }
   }
 
   void onReply(String leader, ReleaseReply reply) {
-    if (own != null && reply.hash() == HISTORIES.encode(own).hashCode()) {
+    if (own != null && reply.hash() == announcement.hashCode()) {
       toldTerm = Math.max(toldTerm, reply.term());
     }
   }
@@ -188,14 +228,17 @@ final class Releases {
     heard.clear();
     if (own != null) {
       readLog(raft.commitIndex);
-      learn(raft.self(), own.last());
+      learn(raft.self(), own.last(), number);
     }
   }
 
   void onRelease(String follower, Release release) {
     if (own != null && raft.isReplyToLeader(follower, release.term())) {
       heard.add(follower);
-      learn(follower, HISTORIES.decode(release.forms()).last());
+      learn(
+          follower,
+          HISTORIES.decode(release.forms()).last(),
+          new JsonObject(release.forms()).getInteger(NUMBER, 0));
       raft.host.send(follower, new ReleaseReply(release.term(), release.forms().hashCode()));
     }
   }
@@ -210,7 +253,7 @@ final class Releases {
   void endOfLeadersTurn() {
     if (own != null && haveVotersChanged) {
       haveVotersChanged = false;
-      learn(raft.self(), own.last());
+      learn(raft.self(), own.last(), number);
     }
   }
 
@@ -226,13 +269,24 @@ final class Releases {
             .anyMatch(voter -> formsOf(voter, latest).equals(formsOf(follower, latest)));
   }
 
-  private void learn(String member, Forms forms) {
+  /** True if a voter runs the same release, or has run it. */
+  boolean isKnown(String follower) {
+    return isLikeVoter(follower) || latest.known().contains(formsOf(follower, latest));
+  }
+
+  private void learn(String member, Forms forms, int release) {
     SortedMap<String, History> members = new TreeMap<>(latest.members());
     members.keySet().retainAll(raft.membership.latest().members());
     raft.voters.forEach(voter -> members.put(voter, new History(List.of(formsOf(voter, latest)))));
     members.put(member, new History(List.of(forms)));
-    ReleaseTable next = latest.with(members, raft.voters);
+    SortedMap<String, Integer> numbers = new TreeMap<>();
+    members
+        .keySet()
+        .forEach(name -> numbers.put(name, name.equals(member) ? release : numberOf(name)));
+    numbers.values().removeIf(none -> none == 0);
+    ReleaseTable next = latest.with(members, numbers, raft.voters);
     if (latest.members().isEmpty()
+        || release != numberOf(member)
         || !forms.equals(formsOf(member, latest))
         || !next.withoutMembers().equals(latest.withoutMembers())) {
       Request entry = new Request("", 0, Encoding.pack(next.encode()), RequestKind.RELEASES.wish);

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeSet;
 
 /**
  * Keeps the values of fields that this release does not have. They stay in the old snapshot and in the
@@ -31,39 +30,27 @@ final class Retention {
   /** Throws if this release would misread the folder, and warns if it ignores a part of it. */
   void checkStart() {
     Readings<?, ?> readings = raft.machine.readings;
-    Set<Forms> writers = new LinkedHashSet<>();
-    SortedSet<String> ignored = new TreeSet<>();
-    for (long index = raft.commitIndex + 1; index <= raft.log.lastIndex(); index++) {
-      Request request = raft.log.get(index).request();
-      if (RequestKind.isCommand(request) && !Leases.accepts(request.command())) {
-        if (!request.command().key().equals(readings.key)) {
-          raft.machine.read(request);
-        }
-        writers.add(new Forms(
-            Optional.ofNullable(readings.formOf(request.command())).orElse(readings.own.commands()),
-            readings.own.state()));
-      }
-    }
-    if (snapshotForm != null) {
-      writers.add(new Forms(readings.own.commands(), snapshotForm));
-    }
-    if (!writers.isEmpty() || raft.commitIndex > 0) {
-      raft.releases.latest().last().ifPresent(previous -> {
-        readings.missingRule(previous).ifPresent(why -> {
-          throw new Unreadable(raft.self() + " cannot take over from the release before", why);
-        });
-        writers.add(previous);
+    List<Request> stored = raft.log.slice(raft.commitIndex + 1, raft.log.lastIndex()).stream()
+        .map(RaftMessage.Entry::request)
+        .filter(request -> RequestKind.isCommand(request) && !Leases.accepts(request.command()))
+        .toList();
+    Set<String> writers = new LinkedHashSet<>();
+    stored.forEach(request -> writers.add(readings.formOf(request.command())));
+    raft.releaseCheck.checkTable();
+    raft.releaseCheck.checkFolder(writers, snapshotForm);
+    stored.stream()
+        .filter(request -> !request.command().key().equals(readings.key))
+        .forEach(raft.machine::read);
+    if (!stored.isEmpty() || raft.commitIndex > 0) {
+      raft.releases.latest().last().flatMap(readings::missingRule).ifPresent(why -> {
+        throw new Unreadable(raft.self() + " cannot take over from the release before", why);
       });
     }
-    ignored.addAll(raft.machine.losses);
-    writers.forEach(writer -> ignored.addAll(readings.removedSince(writer)));
-    if (!ignored.isEmpty()) {
+    if (!raft.machine.losses.isEmpty()) {
       raft.monitor.warn(
           TOPIC,
-          "this release ignores what is stored for " + ignored
-              + ", unless an upgrade reads it, and drops it with its first"
-              + " snapshot once every voter runs it. Go back now if that is not meant, or if a"
-              + " field of a command had an effect: stored commands are applied without it");
+          "this release ignores what is stored for " + raft.machine.losses
+              + ", and drops it with its first snapshot. Go back now if that is not meant");
     }
   }
 

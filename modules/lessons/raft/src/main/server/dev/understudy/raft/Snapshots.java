@@ -191,8 +191,8 @@ final class Snapshots {
   }
 
   /**
-   * A voter gets the snapshot that is kept. A new member should get one that names it. If no voter runs
-   * its release, it must: only by the {@link Releases} in that one can it tell what it cannot read.
+   * A voter gets the snapshot that is kept. A new member should get one that names it. If no voter has
+   * run its release, it must: only today's state shows whether it lacks a field.
    */
   void forFollower(String follower, Consumer<List<Piece>> send) {
     boolean isLearner = raft.admission.isLearner(follower);
@@ -203,8 +203,36 @@ final class Snapshots {
       attempt(
           "for " + follower,
           isLikeVoter ? List.of(follower) : List.of(),
-          taken -> (isLikeVoter ? taken.or(this::newest) : taken).ifPresent(send));
+          taken -> (raft.releases.isKnown(follower) ? taken.or(this::beforeLog) : taken)
+              .ifPresent(send));
     }
+  }
+
+  /**
+   * The snapshot to which the log adds the rest, also what {@link Retention} holds back. The initial
+   * state counts as that after the first entry, which has no request.
+   */
+  Optional<List<Piece>> beforeLog() {
+    if (raft.isKeyValueStore
+        || kept == null
+        || (last.index() == 0 && raft.log.get(1).request() != null)) {
+      return newest();
+    }
+    List<Piece> pieces;
+    try {
+      pieces = new ArrayList<>(kept);
+    } catch (RuntimeException unreadable) {
+      onUnreadable(kept, unreadable);
+      return Optional.empty();
+    }
+    Header header = header(pieces);
+    Position end = last.index() > 0 ? last : new Position(raft.termAt(1), 1);
+    pieces.set(
+        0,
+        new Piece(
+            Captures.HEADERS.encode(new Header(end, header.members(), header.sessionParts()))));
+    pieces.set(1, new Piece(raft.releases.withLaterTable(pieces.get(1).text())));
+    return Optional.of(pieces);
   }
 
   private Optional<List<Piece>> newest() {

@@ -7,8 +7,9 @@ package dev.understudy.raft;
  * <p>The three types are stored as JSON, so the class must name them: records, sealed interfaces of
  * records, enums, strings, numbers, times, and lists, sets and maps of these. Any other type is
  * refused when the server is created, unless the class has a codec for it in a static field of the
- * type {@link dev.understudy.cluster.TypeRules}. A later release may add and remove fields, add
- * cases and widen types; for other changes that field holds upgrades. All methods run on the member's event loop and must not block.
+ * type {@link dev.understudy.cluster.TypeRules}. That field also numbers the release. A later release
+ * may add fields and cases and widen types, and names any other change there with a rule.
+ * All methods run on the member's event loop and must not block.
  *
  * @param <C> the commands
  * @param <R> their results

@@ -34,7 +34,7 @@ class BackupScenarioTest extends Stage {
   private static final List<String> NEW = List.of("athens", "ithaca");
 
   /** Writes a journal to its simulated disk. */
-  private static final class Writer extends Node {
+  static final class Writer extends Node {
     private final StoredJournal journal;
 
     Writer(StoredJournal journal) {

@@ -10,6 +10,10 @@ import java.util.TreeMap;
 
 /** The machine of every release of a {@link Series}. A release only declares the types. */
 public abstract class ItemStore<C, I> implements StateMachine<C, Boolean, Map<String, I>> {
+  public record Euros(long amount) {}
+
+  public record Cents(long amount) {}
+
   private Map<String, I> items = new TreeMap<>();
 
   protected ItemStore() {}
@@ -17,7 +21,8 @@ public abstract class ItemStore<C, I> implements StateMachine<C, Boolean, Map<St
   @Override
   @SuppressWarnings("unchecked") // the second field of the command is an item
   public Boolean apply(C put) {
-    items.put((String) field(put, 0), (I) field(put, 1));
+    items.put((put.getClass().getSimpleName().endsWith("Twin") ? "twin " : "") + field(put, 0), (I)
+        field(put, 1));
     return true;
   }
 
@@ -41,7 +46,7 @@ public abstract class ItemStore<C, I> implements StateMachine<C, Boolean, Map<St
     Map<Integer, String> values = new TreeMap<>();
     List<Series.Field> fields = series.releases.get(release).fields();
     for (int i = 0; i < fields.size(); i++) {
-      Object value = field(item, i);
+      Object value = field(item, i) instanceof Record money ? field(money, 0) : field(item, i);
       values.put(
           fields.get(i).id(),
           value instanceof Double number
@@ -72,6 +77,8 @@ public abstract class ItemStore<C, I> implements StateMachine<C, Boolean, Map<St
       case "long" -> Long.valueOf(text);
       case "double" -> Double.valueOf(text);
       case "boolean" -> Boolean.valueOf(text);
+      case "Euros" -> text.equals("null") ? null : new Euros(Long.parseLong(text));
+      case "Cents" -> text.equals("null") ? null : new Cents(Long.parseLong(text));
       default -> text.equals("null") ? null : text;
     };
   }

@@ -30,10 +30,16 @@ class ReleaseLawsTest {
 
   private record Written(int release, Map<Integer, String> values) {}
 
+  /** Ends a run without numbers that has a wrong value, after a warning or a skipped release. */
+  private static final class Excused extends RuntimeException {
+    private static final long serialVersionUID = 1;
+  }
+
   private final Map<String, Integer> seen = new TreeMap<>();
 
   @Test
-  @DisplayName("Releases that are rolled forward and back give the model's values, or a refusal")
+  @DisplayName(
+      "With numbers a release gives the model's values or a refusal; without, a wrong value has a warning")
   void modelOrRefusal(@TempDir Path folder) throws IOException {
     List<Series> all = IntStream.rangeClosed(1, SEEDS).mapToObj(Series::new).toList();
     try (URLClassLoader classes = compile(all, folder)) {
@@ -41,14 +47,24 @@ class ReleaseLawsTest {
         Run run = new Run(series, classes);
         try (run) {
           run.play();
+        } catch (Excused wrong) {
+          run.note("wrong, but warned or skipped");
         } catch (RuntimeException | AssertionError failure) {
           throw new AssertionError(series + run.story.toString() + failure.getMessage(), failure);
         }
       }
     }
     assertThat(seen.keySet())
-        .containsExactly("back", "back refused", "forward", "forward refused", "snapshot", "write");
-    assertThat(seen.values()).as(seen.toString()).allMatch(count -> count >= SEEDS / 8);
+        .containsExactly(
+            "back",
+            "back refused",
+            "forward",
+            "forward refused",
+            "skip",
+            "snapshot",
+            "write",
+            "wrong, but warned or skipped");
+    assertThat(seen.values()).as(seen.toString()).allMatch(count -> count >= SEEDS / 40);
   }
 
   private URLClassLoader compile(List<Series> all, Path folder) throws IOException {
@@ -78,6 +94,7 @@ class ReleaseLawsTest {
     private final Map<String, ItemStore<?, ?>> machines = new TreeMap<>();
     private final Map<String, Written> model = new TreeMap<>();
     private final StringBuilder story = new StringBuilder();
+    private boolean isExcused;
     private int newest; // of the releases that a member has run
 
     Run(Series series, ClassLoader classes) {
@@ -94,6 +111,16 @@ class ReleaseLawsTest {
       work();
       boolean isSound = true;
       for (int next = 1; next < series.releases.size(); next++) {
+        if (next + 1 < series.releases.size() && random.nextInt(8) == 0) {
+          note("skip");
+          isExcused = !series.isNumbered();
+          assertThat(roll(next + 1, members.size()) && series.isNumbered())
+              .as("a number is skipped")
+              .isFalse();
+          if (!series.isNumbered()) {
+            return;
+          }
+        }
         isSound &= series.releases.get(next).isSound();
         boolean isThrough = roll(next, random.nextInt(1, members.size() + 2));
         if (isThrough && random.nextBoolean()) {
@@ -131,7 +158,8 @@ class ReleaseLawsTest {
           note((release > before ? "forward" : "back") + (refusal.isEmpty() ? "" : " refused"));
           if (!refusal.isEmpty()) {
             assertThat(refusal)
-                .containsAnyOf("TypeRules.", "the newer release", "the upgrade to Item failed");
+                .containsAnyOf(
+                    "TypeRules.", "the newer release", "the upgrade to", "take a snapshot");
             assertThat(restart(member, before)).as("a refusal changes nothing").isEmpty();
             work();
             return false;
@@ -159,6 +187,11 @@ class ReleaseLawsTest {
       assertThat(cluster.waitFor(
               () -> server.isSuspended || server.status().isReady(), Duration.ofSeconds(9)))
           .isTrue();
+      boolean hasDoubt = server.health().warnings().toString().contains("has a doubt");
+      assertThat(hasDoubt && series.isNumbered())
+          .as("a number starts with a doubt")
+          .isFalse();
+      isExcused |= hasDoubt;
       return server.isSuspended ? server.health().warnings().toString() : "";
     }
 
@@ -188,15 +221,17 @@ class ReleaseLawsTest {
       var machine = (Class<? extends StateMachine<C, Boolean, ?>>) type(release, "");
       String key = "k" + random.nextInt(6);
       Map<Integer, String> values = series.draw(release, random);
-      Object item = ItemStore.item(values, series, release, type(release, "$Item"));
+      Object item = ItemStore.item(values, series, release, type(release, "$" + series.item));
+      Series.Orders orders = series.releases.get(release).orders();
+      boolean isTwin = !orders.twin().isEmpty() && random.nextBoolean();
       @SuppressWarnings("unchecked")
-      C put =
-          (C) ItemStore.create(type(release, "$" + series.releases.get(release).put()), key, item);
+      C put = (C)
+          ItemStore.create(type(release, "$" + (isTwin ? orders.twin() : orders.put())), key, item);
       Future<Boolean> call =
           ended(RaftClient.of(machine, cluster.client("alice")).submit(put));
       if (call.succeeded()) {
         story.append("release " + release + " writes " + put + "\n");
-        model.put(key, new Written(release, values));
+        model.put((isTwin ? "twin " : "") + key, new Written(release, values));
         note("write");
       } else {
         assertThat(call.cause())
@@ -216,6 +251,9 @@ class ReleaseLawsTest {
           .get(member)
           .snapshot()
           .forEach((key, item) -> found.put(key, ItemStore.values(item, series, release)));
+      if (isExcused && !found.equals(expected)) {
+        throw new Excused();
+      }
       assertThat(found).as(member).isEqualTo(expected);
     }
 

@@ -4,12 +4,17 @@ import static dev.understudy.raft.Shelves.VOTERS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.Node;
 import dev.understudy.cluster.TypeRules;
 import dev.understudy.raft.Shelves.First;
 import dev.understudy.raft.Shelves.Second;
 import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
@@ -127,13 +132,12 @@ class RollbackScenarioTest {
 
   @Test
   @DisplayName(
-      "A removed field is dropped after a warning, and only once every voter runs that release")
+      "A field that a rule lets go raises no alarm, and is dropped only once every voter runs that release")
   void dropped() {
     donate();
     for (String member : List.of("athens", "byzantium")) {
       shop.roll(Third::new, List.of(member));
-      assertThat(shop.warnings(member))
-          .contains("ignores what is stored", "Shelf.donor", "Add.donor");
+      assertThat(shop.warnings(member)).doesNotContain("donor");
       assertThat(snapshot(member).cause())
           .hasMessageContainingAll("would drop", "upgrade every voter");
     }
@@ -142,7 +146,7 @@ class RollbackScenarioTest {
     shop.roll(Third::new, VOTERS);
     assertThat(snapshot("athens").succeeded()).isTrue();
     shop.pass(100);
-    assertThat(shop.warnings("athens")).isEmpty();
+    assertThat(shop.warnings("athens")).doesNotContain("snapshot");
     assertThatThrownBy(() -> shop.restart("athens", Second::new))
         .hasMessageContainingAll("dropped the values", "Shelf.donor");
   }
@@ -182,6 +186,36 @@ class RollbackScenarioTest {
         .hasMessageContainingAll("Shelf.last", "TypeRules.dropping");
     shop.roll(Noting::new, VOTERS);
     assertThat(shop.states()).containsExactly("{\"books\":2,\"last\":1}");
+  }
+
+  @Test
+  @DisplayName("What a rollback holds back reaches a new member and a backup")
+  void heldBack() {
+    for (boolean hasSnapshot : List.of(false, true)) {
+      startAgain(new Shelves(1, 1000, First::new));
+      shop.add(1);
+      VOTERS.stream().filter(any -> hasSnapshot).forEach(this::snapshot);
+      shop.roll(Noting::new, VOTERS);
+      shop.add(1);
+      shop.roll(First::new, VOTERS);
+      assertThat(shop.ended(shop.admin().add("delphi")).succeeded()).isTrue();
+      RaftBackup backup = shop.cluster.await(RaftBackup.take(shop.client(), Group.CREDENTIAL));
+      shop.roll(Noting::new, List.of("delphi"));
+      assertThat(shop.state("delphi")).isEqualTo("{\"books\":2,\"last\":1}");
+      assertThat(backup.unconfirmed()).isEmpty();
+      try (Cluster restored = Cluster.simulated(2)) {
+        Noting machine = new Noting();
+        Queue<Node> starts = new ArrayDeque<>(List.of(
+            new BackupScenarioTest.Writer(backup.journalFor(List.of("oslo"))),
+            new RaftServer(machine)));
+        restored.start(starts::remove, "oslo");
+        restored.runFor(Duration.ofSeconds(1));
+        restored.crash("oslo");
+        restored.restart("oslo");
+        restored.runFor(Duration.ofSeconds(5));
+        assertThat(machine.snapshot()).isEqualTo(new Noting.Shelf(2, 1));
+      }
+    }
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.understudy.testkit;
 
 import dev.understudy.cluster.ValueCodec;
 import dev.understudy.raft.StateMachine;
+import java.util.List;
 
 /** The codecs of a machine's three types. */
 record Codecs<C, R, S>(ValueCodec<C> commands, ValueCodec<R> results, ValueCodec<S> states) {
@@ -10,6 +11,10 @@ record Codecs<C, R, S>(ValueCodec<C> commands, ValueCodec<R> results, ValueCodec
         ValueCodec.ofArgument(machine, StateMachine.class, 0),
         ValueCodec.ofArgument(machine, StateMachine.class, 1),
         ValueCodec.ofArgument(machine, StateMachine.class, 2));
+  }
+
+  List<String> storedForms() {
+    return List.of(commands.form(), states.form());
   }
 
   static <T> T copy(ValueCodec<T> codec, T value) {

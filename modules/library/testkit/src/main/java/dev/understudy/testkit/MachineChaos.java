@@ -88,7 +88,8 @@ public final class MachineChaos<C, R, S> {
    * Returns a test of both classes, and of a rolling release from this one to the next. Members are
    * restarted with the new class one at a time, during faults, and some get the old class again.
    * The new one must read the old commands and state, and give the same answers and state whenever it
-   * takes over.
+   * takes over. {@link #run} prints each change of the types that no rule names, and fails for it if the
+   * new class has {@linkplain dev.understudy.cluster.TypeRules#release a number}.
    *
    * @param machines makes a machine of the new class
    * @param commands draws a command of the new class
@@ -108,6 +109,9 @@ public final class MachineChaos<C, R, S> {
   public void run(int seeds) {
     if (seeds < 1) {
       throw new IllegalArgumentException("a test needs at least 1 seed, not " + seeds);
+    }
+    if (previous != null) {
+      previous.asUpgrade().showDoubts(machines.get().getClass());
     }
     new Determinism<>(machines, commands, ignored)
         .check(

@@ -1,13 +1,15 @@
 package dev.understudy.testkit;
 
 import dev.understudy.cluster.Client;
-import dev.understudy.cluster.TypeRules;
 import dev.understudy.cluster.ValueCodec;
+import dev.understudy.cluster.internal.forms.Doubts;
 import dev.understudy.cluster.internal.forms.Evolution;
+import dev.understudy.cluster.internal.forms.FormCatalog;
 import dev.understudy.raft.RaftClient;
 import dev.understudy.raft.StateMachine;
 import dev.understudy.sim.RandomStream;
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -107,9 +109,23 @@ final class Upgrade<C, R, S> {
         evolution(from.commands(), reader, false));
   }
 
-  private static <B> Evolution<B> evolution(
-      ValueCodec<?> old, ValueCodec<B> next, boolean isState) {
-    return new Evolution<>(next, List.of(old.form()), List.of(old.form()), isState);
+  /** Prints the doubts of the next release. Throws them if it has a number, because it would not start. */
+  void showDoubts(Class<?> next) {
+    Codecs<?, ?, ?> to = Codecs.of(next);
+    FormCatalog catalog =
+        new FormCatalog(List.of(to.commands(), to.results(), to.states()), from.storedForms());
+    List<String> doubts = new ArrayList<>(catalog.unusedRules());
+    doubts.addAll(new Doubts(catalog, from.storedForms(), to.storedForms()).find());
+    doubts.forEach(doubt -> System.out.println(next.getName() + " has a doubt: " + doubt));
+    if (catalog.release() > 0 && !doubts.isEmpty()) {
+      throw new AssertionError(
+          SAME + "the new class would not start: " + String.join("\n", doubts));
+    }
+  }
+
+  private <B> Evolution<B> evolution(ValueCodec<?> old, ValueCodec<B> next, boolean isState) {
+    FormCatalog catalog = new FormCatalog(List.of(next), from.storedForms());
+    return new Evolution<>(next, List.of(old.form()), List.of(old.form()), isState, catalog);
   }
 
   private static <A, B> B read(String what, ValueCodec<A> writer, A value, Evolution<B> reader) {

@@ -3,6 +3,7 @@ package dev.understudy.testkit;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.understudy.cluster.TypeRules;
 import dev.understudy.raft.StateMachine;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
@@ -142,6 +143,18 @@ class UpgradeTest {
             machines,
             random ->
                 random.nextBoolean() ? new Second.Tip(1) : new Second.Pay(random.nextInt(-3, 9)));
+  }
+
+  @Test
+  @DisplayName("A numbered release with a doubt fails with the rule to write")
+  void doubt() {
+    class Numbered extends Second {
+      @SuppressWarnings("UnusedVariable") // rules are found by type
+      static final TypeRules TYPES =
+          TypeRules.defaults().release(2).dropping(Second.Till.class, "tax");
+    }
+    assertThatThrownBy(() -> to(Numbered::new).run(1))
+        .hasMessageContainingAll("would not start", "\"tax\") names nothing");
   }
 
   @Test

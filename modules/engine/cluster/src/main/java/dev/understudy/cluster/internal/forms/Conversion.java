@@ -1,5 +1,11 @@
 package dev.understudy.cluster.internal.forms;
 
+import static dev.understudy.cluster.internal.forms.Advice.describe;
+import static dev.understudy.cluster.internal.forms.Advice.dropping;
+import static dev.understudy.cluster.internal.forms.Advice.retyped;
+import static dev.understudy.cluster.internal.forms.Advice.rule;
+import static dev.understudy.cluster.internal.forms.Advice.ruleAt;
+
 import dev.understudy.cluster.internal.forms.Fitting.Fit;
 import dev.understudy.cluster.internal.forms.Fitting.Grade;
 import dev.understudy.cluster.internal.forms.TypeForm.Kind;
@@ -31,6 +37,13 @@ final class Conversion {
     LATER
   }
 
+  /** What a step does to the JSON, from least to most. */
+  private enum Effect {
+    NONE,
+    SHAPE,
+    VALUE
+  }
+
   /** What happens at one place. It throws an IllegalArgumentException for a value that would change. */
   private static final class Step {
     UnaryOperator<Object> run = json -> json;
@@ -38,6 +51,19 @@ final class Conversion {
     boolean isLeftToJson; // an upgrade from JSON may mend what the steps inside cannot
     final List<Step> inside = new ArrayList<>();
     final List<String> added = new ArrayList<>(); // fields that only the reader has
+
+    Effect effect = Effect.NONE;
+    private Effect worst; // found on first use, because a type may contain itself
+
+    /** The effect of this step and of those inside. */
+    Effect worst() {
+      if (worst == null) {
+        worst = Collections.max(all(new LinkedHashSet<>(), true).stream()
+            .map(step -> step.missingRule == null ? step.effect : Effect.VALUE)
+            .toList());
+      }
+      return worst;
+    }
 
     void refuse(String why) {
       missingRule = why;
@@ -59,16 +85,15 @@ final class Conversion {
     }
   }
 
-  /** Each holds whatever those before it hold. */
-  private static final List<String> CONTAINERS = List.of("Optional", "Set", "List");
-
   private final Order order;
   private final boolean isState;
+  private final boolean isStrict; // otherwise it tolerates what 1.1.0 of this library did
   private final TypeForm ruleless; // the reader's form
   private final Map<List<Object>, Step> steps = new LinkedHashMap<>();
   private final Step root;
 
-  Conversion(Trail from, TypeForm reader, Order order, boolean isState) {
+  Conversion(Trail from, TypeForm reader, Order order, boolean isState, boolean isStrict) {
+    this.isStrict = isStrict;
     this.order = order;
     this.isState = isState;
     ruleless = TypeForm.parse(reader.toString());
@@ -102,7 +127,7 @@ final class Conversion {
     step.isLeftToJson = chosen == direct
         && to.olds().stream().anyMatch(FormPart::isShapeless)
         && (to.form().rules != null || order != Order.LATER);
-    UnaryOperator<Object> run = step.isLeftToJson ? fromJson(to, direct) : chosen.run;
+    UnaryOperator<Object> run = step.isLeftToJson ? fromJson(from.at(), to, direct) : chosen.run;
     step.run = json -> json == null && to.kind() != Kind.SCALAR ? null : run.apply(json);
     return step;
   }
@@ -203,18 +228,26 @@ final class Conversion {
     Step step = new Step();
     Step asOld = plan(from.until(old), old, place);
     step.inside.add(asOld);
+    step.effect = Effect.VALUE;
     step.run =
         json -> json == null ? null : run(old, to, asOld.run.apply(json), raw -> fit(to, raw));
     if (order == Order.LATER) {
       step.refuse("a later release wrote " + describe(from.at()) + ", and the upgrade from "
           + old.name() + " is only for earlier ones");
+    } else if (to.form().isNumbered()
+        && from.at().isCaseFor(to)
+        && old.withOlds().noneMatch(copy -> copy.isNamedAfter(from.at().name()))) {
+      step.refuse(old.name() + " has the fields of the stored case " + from.at().name()
+          + ". If it is its copy, name it like the case, with Old in front. If not, first take a"
+          + " snapshot on each member with the last release");
     }
     return step;
   }
 
   /** An upgrade from JSON gets each value that is not exactly of today's type. */
-  private UnaryOperator<Object> fromJson(FormPart to, Step direct) {
-    boolean isRetyped = direct.missingRule().isPresent();
+  private UnaryOperator<Object> fromJson(FormPart writer, FormPart to, Step direct) {
+    boolean isRetyped = direct.missingRule().isPresent()
+        || (to.form().isNumbered() && order == Order.EARLIER && !writer.isOwn() && to.isOwn());
     return json -> {
       if (json != null && (isRetyped || !isExact(to, json))) {
         for (FormPart old : to.olds()) {
@@ -277,17 +310,17 @@ final class Conversion {
       UnaryOperator<FormPart> stored = it -> it.kind() == Kind.STORED_AS ? it.member("") : it;
       Step inner = inside(step, from.to(stored), stored.apply(to), place);
       step.run = json -> inner.run.apply(json);
-    } else if (kinds.contains(Kind.ANNOTATED)) { // only Jackson knows its JSON
-      writer.names().stream()
-          .filter(name -> writer.member(name) != null && to.member(name) != null)
-          .forEach(name -> inside(step, from.field(name), to.member(name), to.name() + "." + name));
+    } else if (kinds.contains(Kind.ANNOTATED) && !kinds.contains(Kind.SEALED)) {
+      if (writer.isRecord() && to.isRecord()) { // otherwise only Jackson knows whether it fits
+        annotated(step, from, to, place);
+      }
     } else if (EnumSet.of(Kind.SCALAR, Kind.ENUM).containsAll(kinds)) {
       scalar(step, writer, to, place);
     } else if (kinds.equals(EnumSet.of(Kind.LIST)) || kinds.equals(EnumSet.of(Kind.MAP))) {
       elements(step, from, to, place);
     } else if (kinds.equals(EnumSet.of(Kind.RECORD))) {
-      fields(step, from, to);
-    } else if (EnumSet.of(Kind.RECORD, Kind.SEALED).containsAll(kinds)) {
+      fields(step, from, to, place);
+    } else if (EnumSet.of(Kind.RECORD, Kind.ANNOTATED, Kind.SEALED).containsAll(kinds)) {
       cases(step, from, to, place);
       return step;
     } else {
@@ -311,6 +344,7 @@ final class Conversion {
     if (!Scalars.overlaps(was, is)) {
       step.run = json -> json == null && Scalars.holds(is, null, false) ? null : fail(why);
     } else if (to.kind() == Kind.ENUM) {
+      step.effect = to.names().containsAll(from.names()) ? Effect.NONE : Effect.SHAPE;
       step.run = json -> to.names().contains(json.toString())
           ? json
           : fail("unknown constant " + json + " of " + to.name() + rule(from, to));
@@ -321,14 +355,9 @@ final class Conversion {
 
   private void elements(Step step, Trail from, FormPart to, String place) {
     FormPart entry = from.at().member("");
-    if (to.kind() == Kind.MAP) { // so that messages name the map, and not its entries
-      List.of("key", "value")
-          .forEach(name -> plan(from.field("").field(name), to.member("").member(name), place));
-    }
     Step element = inside(step, from.field(""), to.member(""), place);
     String why = retyped(from.at(), to, place);
-    if (CONTAINERS.indexOf(from.at().name()) > CONTAINERS.indexOf(to.name())
-        && !to.name().isEmpty()) {
+    if (to.widensTo(from.at())) {
       step.missingRule = why;
     }
     step.run = json -> {
@@ -361,13 +390,45 @@ final class Conversion {
     return entries;
   }
 
-  private void fields(Step step, Trail from, FormPart to) {
+  /** Annotations may give a record any JSON, but most leave it that of a plain record. */
+  private void annotated(Step step, Trail from, FormPart to, String place) {
+    Step plain = new Step();
+    fields(plain, from, to, place);
+    step.inside.addAll(plain.inside);
+    step.added.addAll(plain.added);
+    step.effect = plain.missingRule == null ? plain.effect : Effect.SHAPE;
+    boolean mayPass = !to.form().isNumbered() && (order == Order.EARLIER || !isStrict);
+    step.run = json -> {
+      if (step.worst() == Effect.NONE
+          || (mayPass && step.worst() == Effect.SHAPE && to.reads(json))) {
+        return json;
+      }
+      try {
+        if (from.at().names().containsAll(((Map<?, ?>) json).keySet())) {
+          Object converted = plain.run.apply(json);
+          if (to.reads(converted)) {
+            return converted;
+          }
+        }
+      } catch (ClassCastException ofAnotherShape) {
+        // refused below
+      }
+      return fail("something has changed in " + to.name()
+          + ", whose JSON depends on Jackson's annotations " + to.form().annotationsOf(to.index())
+          + rule(from.at(), to) + ", with its annotations");
+    };
+  }
+
+  private void fields(Step step, Trail from, FormPart to, String place) {
     FormPart writer = from.at();
+    step.effect = writer.names().equals(to.names()) && to.names().stream().allMatch(from::keeps)
+        ? Effect.NONE
+        : Effect.SHAPE;
     Map<String, Step> kept = new LinkedHashMap<>();
     List<String> returned = new ArrayList<>();
     for (String name : to.names()) {
       if (from.keeps(name)) {
-        kept.put(name, inside(step, from.field(name), to.member(name), to.name() + "." + name));
+        kept.put(name, inside(step, from.field(name), to.member(name), to.placeOf(name, place)));
       } else {
         step.added.add(writer.name() + "." + name);
         if (isState && (writer.names().contains(name) || from.had(name))) {
@@ -381,8 +442,9 @@ final class Conversion {
     step.run = json -> {
       Map<?, ?> stored = (Map<?, ?>) json;
       for (String name : unknown) {
-        if (!Fitting.isDefault(
-            stored.get(name), writer.form().parts.get(writer.member(name).index()))) {
+        if ((stored.get(name) != null || (isStrict && stored.containsKey(name)))
+            && !Fitting.isDefault(
+                stored.get(name), writer.form().parts.get(writer.member(name).index()))) {
           fail(
               "unknown field " + writer.name() + "." + name + " with a value" + dropping(to, name));
         }
@@ -392,7 +454,7 @@ final class Conversion {
           .forEach(name -> result.put(
               name,
               kept.containsKey(name) && stored.containsKey(name)
-                  ? kept.get(name).run.apply(stored.get(name))
+                  ? field(writer, kept.get(name), stored.get(name))
                   : Fitting.defaultOf(to.form().parts.get(to.member(name).index()))));
       return result;
     };
@@ -405,10 +467,20 @@ final class Conversion {
     }
   }
 
+  /** An annotation may have given any JSON to a field, which matters only if that has changed. */
+  private static Object field(FormPart record, Step step, Object json) {
+    return record.kind() == Kind.ANNOTATED && step.worst() == Effect.NONE
+        ? json
+        : step.run.apply(json);
+  }
+
   /** A case that is gone needs no rule until a value has it. */
   private void cases(Step step, Trail from, FormPart to, String place) {
     FormPart writer = from.at();
-    boolean isBare = writer.kind() == Kind.RECORD;
+    boolean isBare = writer.isRecord();
+    step.effect = writer.kind() == to.kind() && to.names().containsAll(writer.names())
+        ? Effect.NONE
+        : Effect.SHAPE;
     Set<String> names = isBare ? Collections.singleton(writer.name()) : writer.names();
     Map<String, UnaryOperator<Object>> runs = new LinkedHashMap<>();
     for (String name : names) {
@@ -462,49 +534,19 @@ final class Conversion {
             it -> to.kind() == Kind.SEALED ? to.names().contains(it) : to.name().equals(it));
   }
 
-  /** A bare record becomes the case of its name, or else the only one that can take its fields. */
+  /** A bare record becomes the case of its name. Without a number, else the only one with its fields. */
   private static Optional<String> caseFor(FormPart record, FormPart sealed) {
     List<String> fitting = sealed.names().stream()
         .filter(name -> sealed.member(name).names().containsAll(record.names()))
         .toList();
     return namesake(record.name(), sealed)
-        .or(() -> fitting.stream().filter(name -> fitting.size() == 1).findFirst());
+        .or(() -> fitting.stream()
+            .filter(name -> fitting.size() == 1 && !sealed.form().isNumbered())
+            .findFirst());
   }
 
   private static Object tagged(FormPart record, FormPart family, Object json) {
     return record.equals(family) ? json : Collections.singletonMap(record.name(), json);
-  }
-
-  // Messages
-
-  private static String describe(FormPart part) {
-    return part.kind() == Kind.RECORD ? part.name() + part.names() : part.words();
-  }
-
-  private static String retyped(FormPart from, FormPart to, String place) {
-    return place + " was " + from.words() + " and is " + to.words() + ", which could alter a value"
-        + ruleAt(place, from, to);
-  }
-
-  /** For a field, the rule is one for its record. */
-  private static String ruleAt(String place, FormPart from, FormPart to) {
-    String owner = place.replaceFirst("\\..*", "");
-    return place.contains(".") && !owner.equals("Entry") ? rule(owner, owner) : rule(from, to);
-  }
-
-  private static String rule(FormPart from, FormPart to) {
-    return rule(from.kind() == Kind.LIST ? "JsonArray" : from.words(), to.words());
-  }
-
-  private static String rule(String from, String to) {
-    String old = from.equals(to) ? "Old" + from : from;
-    return ". Write TypeRules.upgrade(" + old + ".class, " + to + ".class, old -> …)"
-        + (from.equals(to) ? ", where " + old + " is a copy of the earlier type" : "");
-  }
-
-  private static String dropping(FormPart to, String field) {
-    return ". If the field is meant to go, write TypeRules.dropping(" + to.name() + ".class, \""
-        + field + "\")";
   }
 
   private static Object fail(String why) {

@@ -214,6 +214,9 @@ final class Fitting {
     });
     if (tagOf(json) != null) {
       return refuse("unknown case " + first + " of " + part.name());
+    } else if (form.isNumbered()) {
+      return refuse(
+          "the text names no case of " + part.name() + ", and a numbered release does not guess");
     } else if (fitting.size() != 1) {
       return refuse("the text names no case of " + part.name() + ", and its fields " + json.keySet()
           + " fit " + (fitting.isEmpty() ? "none" : "each of " + fitting));
@@ -249,7 +252,7 @@ final class Fitting {
 
   /** True if a field of this type has the same value when it is left out. */
   static boolean isDefault(Object json, Part type) {
-    return json == null || (isDefault(json) && defaultOf(type) != null);
+    return isDefault(json) && (json == null) == (defaultOf(type) == null);
   }
 
   private static boolean isDefault(Object json) {

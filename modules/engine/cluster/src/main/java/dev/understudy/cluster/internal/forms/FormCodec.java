@@ -70,7 +70,12 @@ public final class FormCodec<T> {
   }
 
   public T decodeParts(List<String> parts) {
-    return read(() -> parts.size() == 1 ? new StringReader(parts.get(0)) : new PartReader(parts.iterator()));
+    return read(parts, () -> form);
+  }
+
+  /** Reads a text of this form. Release 1.1.0 of this library may have left out its nulls. */
+  T decodeOwn(List<String> parts) {
+    return read(parts, form::withoutUpgrades);
   }
 
   public long digest(T value) {
@@ -115,12 +120,13 @@ public final class FormCodec<T> {
   }
 
   /** Only the text of another release is held in memory as a tree. */
-  private T read(Supplier<Reader> json) {
+  private T read(List<String> parts, Supplier<TypeForm> fitting) {
     try {
       try {
-        return reader.readValue(json.get());
+        return reader.readValue(
+            parts.size() == 1 ? new StringReader(parts.get(0)) : new PartReader(parts.iterator()));
       } catch (JsonProcessingException ofAnotherRelease) {
-        return decode(form.fit(ValueJson.tree(json.get())));
+        return decode(fitting.get().fit(ValueJson.tree(new PartReader(parts.iterator()))));
       }
     } catch (IOException cause) {
       throw ValueJson.refusal("not a " + name(), cause);

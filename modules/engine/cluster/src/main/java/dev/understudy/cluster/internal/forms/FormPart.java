@@ -1,6 +1,7 @@
 package dev.understudy.cluster.internal.forms;
 
 import dev.understudy.cluster.internal.forms.TypeForm.Kind;
+import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -9,6 +10,9 @@ import java.util.stream.Stream;
 
 /** A type within a form, which can be compared with a type within the form of another release. */
 record FormPart(TypeForm form, int index) {
+  /** Each holds whatever those before it hold. */
+  private static final List<String> CONTAINERS = List.of("Optional", "Set", "List");
+
   /** The JDK's types that are stored as a text count as scalars: each has other values. */
   Kind kind() {
     TypeForm.Part part = form.parts.get(index);
@@ -29,7 +33,29 @@ record FormPart(TypeForm form, int index) {
 
   /** True unless it has this field, or a rule says that the field is meant to go. */
   boolean overlooks(String field) {
-    return !names().contains(field) && !form.parts.get(index).dropped().contains(field);
+    return !names().contains(field) && !dropped().contains(field);
+  }
+
+  /** The members that are types. */
+  List<String> fields() {
+    return kind() == Kind.ENUM || kind() == Kind.SCALAR ? List.of() : List.copyOf(names());
+  }
+
+  List<String> dropped() {
+    return form.parts.get(index).dropped();
+  }
+
+  /** True if the other type differs, and holds all values of this one. */
+  boolean widensTo(FormPart other) {
+    if (kind() == Kind.LIST && other.kind() == Kind.LIST) {
+      return !name().isEmpty() && CONTAINERS.indexOf(name()) < CONTAINERS.indexOf(other.name());
+    }
+    return other.kind() == Kind.SCALAR
+        && (kind() == Kind.ENUM
+            ? other.name().equals("String")
+            : kind() == Kind.SCALAR
+                && !name().equals(other.name())
+                && Scalars.widens(name(), other.name()));
   }
 
   /** Null if it has no such member. */
@@ -107,23 +133,71 @@ record FormPart(TypeForm form, int index) {
         : matches(copy, new LinkedHashSet<>());
   }
 
-  private boolean matches(FormPart copy, Set<List<FormPart>> assumed) {
-    if (kind() != copy.kind() || !names().equals(copy.names())) {
+  /** The same, and collects the pairs of types that it has compared. */
+  boolean matches(FormPart copy, Set<List<FormPart>> assumed) {
+    boolean isAlike = kind() == copy.kind() || (isRecord() && copy.isRecord() && !copy.isCurrent());
+    if (!isAlike
+        || !names().equals(copy.names())
+        || typesAmong(form.twins, copy).size() > 1) {
       return false;
-    } else if (kind() == Kind.SCALAR || kind() == Kind.ENUM) {
-      return kind() == Kind.ENUM || name().equals(copy.name());
+    } else if (kind() == Kind.SCALAR) {
+      return name().equals(copy.name());
     } else if (kind() == Kind.LIST && !(name().isEmpty() || name().equals(copy.name()))) {
       return copy.name().isEmpty(); // forms of 1.0.0 do not tell a list from a set
     }
     return !assumed.add(List.of(this, copy))
+        || kind() == Kind.ENUM
         || names().stream()
             .allMatch(name -> (kind() != Kind.SEALED && member(name).isStill(copy.member(name)))
                 || member(name).matches(copy.member(name), assumed));
   }
 
+  /** Those of these names that it and the other one have, or are named after as copies. */
+  List<String> typesAmong(List<String> names, FormPart other) {
+    return Stream.of(this, other)
+        .flatMap(part -> names.contains(part.name())
+            ? Stream.of(part.name())
+            : names.stream().filter(part::isNamedAfter).limit(1))
+        .distinct()
+        .toList();
+  }
+
+  boolean isRecord() {
+    return kind() == Kind.RECORD || kind() == Kind.ANNOTATED;
+  }
+
+  boolean isContainer() {
+    return kind() == Kind.LIST || kind() == Kind.MAP;
+  }
+
+  boolean isCase() {
+    return family().findAny().isPresent();
+  }
+
+  /** True if an upgrade from this type to that one is for a case, whose copy must be named after it. */
+  boolean isCaseFor(FormPart target) {
+    return isRecord() && (isCase() || target.isCase() || target.kind() == Kind.SEALED);
+  }
+
+  /** True for the pair of a key and a value in a map. */
+  boolean isEntry() {
+    return form.parts.stream()
+        .anyMatch(part -> part.kind() == Kind.MAP && part.members().containsValue(index));
+  }
+
   /** True for a type that the application declares. */
   boolean isDeclared() {
-    return List.of(Kind.RECORD, Kind.SEALED, Kind.ENUM).contains(kind());
+    return (isRecord() && !isEntry()) || kind() == Kind.SEALED || kind() == Kind.ENUM;
+  }
+
+  /** The same, or a type with a codec. */
+  boolean isOwn() {
+    return isDeclared() || kind() == Kind.STORED_AS;
+  }
+
+  /** The place of its member, for a message. Containers and codecs leave it to their field. */
+  String placeOf(String member, String place) {
+    return isDeclared() ? name() + "." + member : place;
   }
 
   /** False for a copy that only an upgrade uses. */
@@ -170,9 +244,13 @@ record FormPart(TypeForm form, int index) {
   private boolean isStill(FormPart today) {
     return isDeclared()
         && name().equals(today.name())
-        && !name().equals("Entry")
         && today.isCurrent()
         && (form != today.form || index == today.index);
+  }
+
+  /** False if today's type cannot read this JSON. A type of another process cannot tell. */
+  boolean reads(Object json) {
+    return form.rules == null || !(form.canonical(index, json) instanceof IOException);
   }
 
   /** Its name for a message. */

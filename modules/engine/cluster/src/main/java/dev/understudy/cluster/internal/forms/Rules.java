@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 
 /** The contents of a {@link dev.understudy.cluster.TypeRules}, in the order in which they were added. */
 public final class Rules {
-  public record Codec<T, S>(Class<T> type, Class<S> stored, Function<T, S> write, Function<S, T> read) {
+  public record Codec<T, S>(
+      Class<T> type, Class<S> stored, Function<T, S> write, Function<S, T> read) {
     S store(Object value) {
       return write.apply(type.cast(value));
     }
@@ -33,6 +34,10 @@ public final class Rules {
   public record Dropped(Class<?> type, String field) {}
 
   public record Assumed(Class<?> type) {}
+
+  public record Renamed(String old, String name) {}
+
+  public record Numbered(int release) {}
 
   private static final DateTimeFormatter MONTHS =
       DateTimeFormatter.ofPattern("uuuu-MM", Locale.ROOT);
@@ -66,6 +71,15 @@ public final class Rules {
     return new Rules(Stream.concat(all.stream(), Stream.of(rule)).toList());
   }
 
+  /** The number of the release, or 0. */
+  int release() {
+    return every(Numbered.class).map(Numbered::release).reduce(0, (first, last) -> last);
+  }
+
+  Stream<Upgrade<?>> upgrades() {
+    return every(Upgrade.class).map(upgrade -> (Upgrade<?>) upgrade);
+  }
+
   <R> Stream<R> every(Class<R> kind) {
     return all.stream().filter(kind::isInstance).map(kind::cast);
   }
@@ -78,6 +92,11 @@ public final class Rules {
       }
     }
     return null;
+  }
+
+  /** The name under which a constant is stored. */
+  String nameOf(Object constant) {
+    return mapper().valueToTree(constant).asText();
   }
 
   synchronized JsonMapper mapper() {

@@ -96,7 +96,7 @@ record Trail(List<FormPart> before, FormPart at, List<FormPart> after) {
   private Stream<FormPart> records(List<FormPart> releases) {
     return releases.stream()
         .map(release -> release.asCase(at.name()))
-        .filter(record -> record != null && record.kind() == Kind.RECORD);
+        .filter(record -> record != null && record.isRecord());
   }
 
   /** A field that went in the same release in which one of the reader's came. */

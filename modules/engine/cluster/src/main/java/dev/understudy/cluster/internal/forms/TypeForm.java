@@ -108,12 +108,19 @@ final class TypeForm {
   /** Null in the form of another process. */
   final Rules rules;
 
+  /** The names of types that have the same fields, and that an upgrade tells apart. */
+  final List<String> twins;
+
+  /** True if a field or constant is stored under another name than it has in Java. */
+  boolean hasOtherNames;
+
   private final List<JavaType> types = new ArrayList<>();
   private final String text;
 
   /** Throws an {@link IllegalArgumentException} that names the field which cannot be read back. */
   TypeForm(JavaType type, String place, Rules rules) {
     this.rules = rules;
+    twins = List.of();
     add(type, place);
     text = ValueJson.text(parts);
   }
@@ -122,7 +129,16 @@ final class TypeForm {
     String whole = form.replaceAll("(\"old\":\\[[\\d,]*])}", "$1" + NONE_DROPPED + "}");
     parts.addAll(List.of(ValueJson.PLAIN.readValue(whole, Part[].class)));
     rules = null;
+    twins = List.of();
     text = form;
+  }
+
+  TypeForm(TypeForm same, List<String> twins) {
+    parts.addAll(same.parts);
+    types.addAll(same.types);
+    rules = same.rules;
+    text = same.text;
+    this.twins = twins;
   }
 
   static TypeForm parse(String form) {
@@ -147,6 +163,28 @@ final class TypeForm {
     return !form.contains("\"dropped\":[");
   }
 
+  /** This form for a text that it wrote itself, which no upgrade is meant for. */
+  TypeForm withoutUpgrades() {
+    return parse(text.replaceAll("\"old\":\\[[\\d,]*]", "\"old\":[]"));
+  }
+
+  boolean isNumbered() {
+    return rules != null && rules.release() > 0;
+  }
+
+  boolean has(Class<?> type) {
+    return types.stream().anyMatch(own -> boxed(own.getRawClass()) == boxed(type));
+  }
+
+  Stream<FormPart> all() {
+    return IntStream.range(0, parts.size()).mapToObj(at -> new FormPart(this, at));
+  }
+
+  /** The annotations that may change the JSON of this part; none in the form of another process. */
+  List<String> annotationsOf(int part) {
+    return rules == null ? List.of() : annotationsOf(types.get(part).getRawClass());
+  }
+
   /** The parts that are no mere old types. */
   List<Integer> current() {
     return reachable(0, part -> part.members().values());
@@ -167,7 +205,8 @@ final class TypeForm {
   /** The parts that {@code TypeRules.assuming} names. */
   List<Integer> assumed() {
     return IntStream.range(0, types.size())
-        .filter(at -> rules.every(Rules.Assumed.class).anyMatch(it -> types.get(at).hasRawClass(it.type())))
+        .filter(at ->
+            rules.every(Rules.Assumed.class).anyMatch(it -> types.get(at).hasRawClass(it.type())))
         .boxed()
         .toList();
   }
@@ -208,7 +247,8 @@ final class TypeForm {
   }
 
   private List<Rules.Upgrade<?>> upgradesOf(JavaType type) {
-    return rules.every(Rules.Upgrade.class).<Rules.Upgrade<?>>map(upgrade -> upgrade)
+    return rules
+        .upgrades()
         .filter(upgrade ->
             boxed(type.getRawClass()) == boxed(upgrade.type()) && !type.hasRawClass(upgrade.old()))
         .toList();
@@ -228,7 +268,8 @@ final class TypeForm {
   private int add(JavaType type, String place) {
     if (!types.contains(type)) {
       Kind kind = kindOf(type, place);
-      List<String> dropped = rules.every(Rules.Dropped.class)
+      List<String> dropped = rules
+          .every(Rules.Dropped.class)
           .filter(rule -> type.hasRawClass(rule.type()))
           .map(Rules.Dropped::field)
           .sorted()
@@ -254,7 +295,7 @@ final class TypeForm {
     } else if (raw.isEnum() && codec == null) {
       return Kind.ENUM;
     } else if (raw.isRecord() && codec == null) {
-      return isAnnotated(raw) ? Kind.ANNOTATED : Kind.RECORD;
+      return annotationsOf(raw).isEmpty() ? Kind.RECORD : Kind.ANNOTATED;
     } else if (type.isContainerType() || raw == Optional.class) {
       return type.isMapLikeType() ? Kind.MAP : Kind.LIST;
     } else if (raw.isSealed() && raw.isInterface()) {
@@ -273,10 +314,12 @@ final class TypeForm {
       case SCALAR -> {}
       case STORED_AS ->
         members.put("", add(typeOf(rules.codecOf(raw).stored()), "the stored form of " + place));
-      case ENUM ->
-        Stream.of(raw.getEnumConstants())
-            .forEach(
-                constant -> members.put(rules.mapper().valueToTree(constant).asText(), 0));
+      case ENUM -> {
+        for (Object constant : raw.getEnumConstants()) {
+          members.put(rules.nameOf(constant), 0);
+          hasOtherNames |= !rules.nameOf(constant).equals(((Enum<?>) constant).name());
+        }
+      }
       case LIST, MAP -> {
         if (kind == Kind.MAP) {
           add(type.getKeyType(), "a key of " + place);
@@ -291,6 +334,7 @@ final class TypeForm {
               .getTypeFactory()
               .resolveMemberType(field.getGenericType(), type.getBindings());
           members.put(nameOf(field), add(fieldType, raw.getSimpleName() + "." + field.getName()));
+          hasOtherNames |= !nameOf(field).equals(field.getName());
         }
       }
       case SEALED -> addCases(type, raw, members);
@@ -361,16 +405,19 @@ final class TypeForm {
   }
 
   /** Only Jackson knows the JSON of a record whose annotations change it. */
-  private static boolean isAnnotated(Class<?> type) {
+  private static List<String> annotationsOf(Class<?> type) {
     return Stream.<AnnotatedElement[]>of(
             new Class<?>[] {type}, type.getDeclaredMethods(), type.getDeclaredConstructors())
         .flatMap(Stream::of)
         .flatMap(element -> Stream.of(element.getAnnotations()))
-        .anyMatch(note -> !HARMLESS.contains(note.annotationType().getSimpleName())
-            && note.annotationType().isAnnotationPresent(JacksonAnnotation.class));
+        .filter(note -> note.annotationType().isAnnotationPresent(JacksonAnnotation.class))
+        .map(note -> note.annotationType().getSimpleName())
+        .filter(name -> !HARMLESS.contains(name))
+        .distinct()
+        .toList();
   }
 
-  private static String nameOf(RecordComponent field) {
+  static String nameOf(RecordComponent field) {
     JsonProperty note = field.getAccessor().getAnnotation(JsonProperty.class);
     return note == null || note.value().isEmpty() ? field.getName() : note.value();
   }

@@ -11,12 +11,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Hashes a value to 64 bits. It adds up the hashes of what has no order, and chains the others. */
 final class ValueDigest {
   private final Rules rules;
-  private final Map<Class<?>, List<Method>> accessors = new LinkedHashMap<>();
+  private final Map<Class<?>, Map<String, Method>> accessors = new LinkedHashMap<>();
+  private final Map<Object, String> constants = new LinkedHashMap<>();
 
   ValueDigest(Rules rules) {
     this.rules = rules;
@@ -56,27 +56,34 @@ final class ValueDigest {
     } else if (value instanceof Double || value instanceof Float) {
       hash = Double.doubleToLongBits(((Number) value).doubleValue());
     } else {
-      hash = of(value instanceof Enum<?> constant ? constant.name() : value.toString());
+      hash = of(
+          value instanceof Enum<?>
+              ? constants.computeIfAbsent(value, rules::nameOf)
+              : value.toString());
     }
     return chain(1, hash);
   }
 
   private long ofRecord(Object value) {
     long hash = 0;
-    for (Method accessor : accessors.computeIfAbsent(value.getClass(), ValueDigest::accessorsOf)) {
+    for (Map.Entry<String, Method> field :
+        accessors.computeIfAbsent(value.getClass(), ValueDigest::accessorsOf).entrySet()) {
       try {
-        hash += chain(accessor.getName().hashCode(), of(accessor.invoke(value)));
+        hash += chain(field.getKey().hashCode(), of(field.getValue().invoke(value)));
       } catch (ReflectiveOperationException thrown) {
-        throw new IllegalArgumentException("cannot call " + accessor, thrown);
+        throw new IllegalArgumentException("cannot call " + field.getValue(), thrown);
       }
     }
     return chain(value.getClass().getSimpleName().hashCode(), hash);
   }
 
-  private static List<Method> accessorsOf(Class<?> type) {
-    List<Method> methods =
-        Stream.of(type.getRecordComponents()).map(RecordComponent::getAccessor).toList();
-    methods.forEach(method -> method.setAccessible(true));
+  /** By the stored names, which are all that two releases with the same form have in common. */
+  private static Map<String, Method> accessorsOf(Class<?> type) {
+    Map<String, Method> methods = new LinkedHashMap<>();
+    for (RecordComponent field : type.getRecordComponents()) {
+      methods.put(TypeForm.nameOf(field), field.getAccessor());
+    }
+    methods.values().forEach(method -> method.setAccessible(true));
     return methods;
   }
 

@@ -1,5 +1,6 @@
 package dev.understudy.cluster.internal.forms;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -14,6 +15,7 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.cfg.CoercionAction;
 import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
 import com.fasterxml.jackson.databind.deser.std.StdScalarDeserializer;
+import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.StdScalarSerializer;
@@ -70,6 +72,12 @@ final class ValueJson {
           protected boolean isFamily(Class<?> type) {
             // In Java 21, classes such as EnumSet and ZoneId are sealed too.
             return type.isSealed() && type.isInterface() && rules.codecOf(type) == null;
+          }
+
+          /** A field that is left out could not be told from one that an earlier release lacked. */
+          @Override
+          public JsonInclude.Value findPropertyInclusion(Annotated any) {
+            return JsonInclude.Value.empty();
           }
         })
         .disable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)

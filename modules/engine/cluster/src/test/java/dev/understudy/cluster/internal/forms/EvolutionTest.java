@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** A name that begins with "To" is a row of the table of changes in docs/LIBRARY.md. */
+/** What the conversion does for releases without numbers. {@link DoubtsTest} has those with one. */
 @SuppressWarnings({"UnusedVariable", "SameNameButDifferent"
 }) // rules are found by type; releases share names
 class EvolutionTest {
@@ -59,7 +59,7 @@ class EvolutionTest {
     /** This release, in a cluster whose voters have all run these. */
     Evolution<T> after(Release<?>... earlier) {
       List<String> forms = Stream.of(earlier).map(it -> it.codec.form()).toList();
-      return new Evolution<>(codec, forms, forms, true);
+      return new Evolution<>(codec, forms, forms, true, new FormCatalog(List.of(codec), forms));
     }
 
     <O> T read(O value, Release<O> writer, Release<?>... earlier) {
@@ -75,7 +75,7 @@ class EvolutionTest {
     T readUnmarked(String json, Release<?>... seen) {
       List<String> forms =
           Stream.of(seen).map(it -> TypeForm.parse(it.codec.form()).coarse()).toList();
-      return new Evolution<>(codec, forms, forms, true)
+      return new Evolution<>(codec, forms, forms, true, new FormCatalog(List.of(codec), forms))
           .read(null, List.of(json.replace('\'', '"')), loss -> {});
     }
   }
@@ -544,10 +544,10 @@ class EvolutionTest {
   @Test
   @DisplayName("To change the meaning of a field: an upgrade between equal types is refused")
   void sameFields() {
-    record Euros(int amount) {}
-    Release<Euros> next = new Release<>() {
+    record OldCents(int amount) {}
+    Release<Cents> next = new Release<>() {
       static final TypeRules TYPES = TypeRules.defaults()
-          .upgrade(Cents.class, Euros.class, old -> new Euros(old.amount() / 100));
+          .upgrade(OldCents.class, Cents.class, old -> new Cents(old.amount() / 100));
     };
     assertThat(next.missingRule(CENTS).orElseThrow()).contains("Rename the field");
   }

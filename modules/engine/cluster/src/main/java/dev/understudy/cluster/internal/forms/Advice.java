@@ -1,0 +1,45 @@
+package dev.understudy.cluster.internal.forms;
+
+/** The sentences in which refusals and doubts name a change, and the rule to write for it. */
+final class Advice {
+  private Advice() {}
+
+  static String describe(FormPart part) {
+    return part.isRecord() ? part.name() + part.names() : part.words();
+  }
+
+  static String retyped(FormPart from, FormPart to, String place) {
+    return place + " was " + from.words() + " and is " + to.words() + ", which could alter a value"
+        + (from.isOwn() && to.isOwn() ? rule(from, to) : ruleAt(place, from, to));
+  }
+
+  /** For a field, the rule is one for its record. */
+  static String ruleAt(String place, FormPart from, FormPart to) {
+    String owner = place.replaceFirst("\\..*", "");
+    return place.contains(".") ? rule(owner, owner) : rule(from, to);
+  }
+
+  /** A container has no copy, so its upgrade takes its JSON. */
+  static String rule(FormPart from, FormPart to) {
+    FormPart key = from.kind() == TypeForm.Kind.MAP ? from.member("").member("key") : null;
+    boolean isObject = key != null
+        && (key.kind() == TypeForm.Kind.ENUM || key.name().matches("String|Integer|Long|UUID"));
+    String old = isObject ? "JsonObject" : from.isContainer() ? "JsonArray" : from.words();
+    return rule(old, to.words())
+        + (from.isOwn() && !old.equals(to.words())
+            ? ", where " + old + " is the earlier type or a copy"
+            : "");
+  }
+
+  private static String rule(String from, String to) {
+    String old = from.equals(to) ? "Old" + from : from;
+    return ". Write TypeRules.upgrade(" + old + ".class, " + to + ".class, old -> …)"
+        + (from.equals(to) ? ", where " + old + " is a copy of the earlier type" : "");
+  }
+
+  static String dropping(FormPart to, String name) {
+    return ". If the "
+        + (to.isRecord() ? "field" : to.kind() == TypeForm.Kind.ENUM ? "constant" : "case")
+        + " is meant to go, write TypeRules.dropping(" + to.name() + ".class, \"" + name + "\")";
+  }
+}

@@ -1,0 +1,184 @@
+package dev.understudy.raft;
+
+import dev.understudy.cluster.ClientMessage.Request;
+import dev.understudy.cluster.internal.forms.Doubts;
+import dev.understudy.cluster.internal.forms.Narrowing;
+import dev.understudy.raft.EncodedMachine.Unreadable;
+import dev.understudy.raft.Releases.Forms;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether this release of an application may follow the cluster's last one. A release with a
+ * number is refused if it is out of order or has a {@linkplain Doubts doubt}. One without gets warnings.
+ * All of this follows from the {@link ReleaseTable}, so a warning is there again after a restart.
+ */
+final class ReleaseCheck {
+  private static final String TOPIC = "doubt ";
+  private static final String ABANDONED = "data of a release that was taken back is still stored."
+      + " Take a snapshot on each member with the last release, or return to the other, because ";
+  private static final String NUMBER_IN_USE = " was last seen with other types or rules under this"
+      + " number. First start it with the release before";
+
+  private final RaftServer raft;
+
+  // Volatile.
+  private ReleaseTable checked;
+  private List<String> warned = List.of();
+
+  ReleaseCheck(RaftServer raft) {
+    this.raft = raft;
+  }
+
+  /** Throws an {@link Unreadable} if this release must not run. A new member learns the table late. */
+  void checkTable() {
+    ReleaseTable table = raft.releases.latest().withoutMembers();
+    if (table.equals(checked)) {
+      return;
+    }
+    Readings<?, ?> own = raft.machine.readings;
+    int last = Math.max(1, table.number());
+    List<String> doubts = new ArrayList<>(own.catalog.unusedRules());
+    if (table.last().isPresent() && (own.number > 0 || last > 1)) {
+      Forms previous = table.last().get();
+      checkOrder(previous, last);
+      doubts.addAll(own.number > last ? between(previous, own.own).find() : List.of());
+    }
+    refuseIf(own.number > 0 && !doubts.isEmpty(), String.join(". And: ", doubts));
+    if (own.number <= 1 && last == 1) {
+      doubts.addAll(open(table.line(), own.own));
+    }
+    warned.stream()
+        .filter(old -> !doubts.contains(old))
+        .forEach(old -> raft.monitor.clear(TOPIC + old));
+    doubts.forEach(this::warn);
+    warned = doubts;
+    checked = table;
+  }
+
+  private void checkOrder(Forms previous, int last) {
+    Readings<?, ?> own = raft.machine.readings;
+    int number = Math.max(1, own.number);
+    String next = "If this is a new release, write TypeRules.release(" + (last + 1) + ")";
+    refuseIf(
+        Math.abs(number - last) > 1,
+        "the cluster's last release is " + last + ", and none may be skipped. First run release "
+            + (number > last ? last + 1 : last - 1) + " on every voter. " + next);
+    boolean hasRun =
+        own.commands.isInLine(own.own.commands()) && own.states.isInLine(own.own.state());
+    refuseIf(
+        number <= last && !previous.equals(own.own) && !(number < last && hasRun),
+        "its types or rules are not those that the cluster has run as release " + number + ". "
+            + next);
+  }
+
+  /** The same at the start, with the forms of the stored commands and of the snapshot, which may be null. */
+  void checkFolder(Set<String> commands, String state) {
+    Readings<?, ?> own = raft.machine.readings;
+    ReleaseTable table = raft.releases.latest();
+    for (Forms other : table.known()) {
+      if ((commands.contains(other.commands()) && own.commands.isAbandoned(other.commands()))
+          || (other.state().equals(state) && own.states.isAbandoned(state))) {
+        for (String doubt : between(other, own.own).find()) {
+          refuseIf(own.number > 0, ABANDONED + doubt);
+          warn(ABANDONED + doubt);
+        }
+      }
+    }
+    for (String member : table.numbers().keySet()) {
+      boolean hasNumber = own.number > table.number() && table.numbers().get(member) == own.number;
+      refuseIf(hasNumber && !table.runs(member, own.own, own.number), member + NUMBER_IN_USE);
+    }
+    if (table.last().isEmpty() || table.runs(raft.self(), own.own, own.number)) {
+      return;
+    }
+    Forms previous = table.last().get();
+    if (own.number > Math.max(1, table.number())) {
+      refuseIf(
+          (commands.contains(own.own.commands())
+                  && own.commands.isEarlier(own.own.commands(), previous.commands()))
+              || (own.own.state().equals(state) && own.states.isEarlier(state, previous.state())),
+          "it has the form of an earlier release, whose data is still stored and would pass for its"
+              + " own. First take a snapshot on each member with the last release");
+    } else if (Math.max(1, own.number) < table.number() && hasCommandSince(previous)) {
+      List<String> narrower = Narrowing.of(own.catalog, own.own.state(), previous.state());
+      refuseIf(
+          !narrower.isEmpty(),
+          "this rollback is refused, because " + String.join(". And: ", narrower));
+    }
+  }
+
+  /** True if the log has a command that a member may have applied with that release. */
+  private boolean hasCommandSince(Forms release) {
+    boolean hasCome = raft.releases.committed().known().contains(release);
+    for (long index = raft.commitIndex + 1; index <= raft.log.lastIndex(); index++) {
+      Request request = raft.log.get(index).request();
+      if (RequestKind.of(request) == RequestKind.RELEASES) {
+        hasCome =
+            ReleaseTable.decode(Encoding.unpack(request.command())).known().contains(release);
+      } else if (hasCome && RequestKind.isCommand(request) && !Leases.accepts(request.command())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The doubts that stand while this release is the last of the line, or follows it. */
+  private List<String> open(List<Forms> line, Forms release) {
+    boolean isLast = !line.isEmpty() && line.get(line.size() - 1).equals(release);
+    List<Forms> before = line.subList(0, line.size() - (isLast ? 1 : 0));
+    List<Forms> known = raft.releases.latest().known();
+    int rank = known.indexOf(release);
+    if (before.isEmpty()
+        || !line.contains(release)
+        || rank > known.indexOf(before.get(before.size() - 1))) {
+      return after(before, release);
+    }
+    Forms newer = before.get(before.size() - 1);
+    Readings<?, ?> own = raft.machine.readings;
+    return Stream.concat(
+            Narrowing.of(own.catalog, release.state(), newer.state()).stream(),
+            between(release, newer).find().stream()
+                .map(doubt -> "the newer release had this doubt: " + doubt))
+        .filter(doubt -> own.number == 0)
+        .toList();
+  }
+
+  /**
+   * The doubts of the step to this release. If it only changes rules, they may answer the doubts of the
+   * last change of the types.
+   */
+  private List<String> after(List<Forms> line, Forms release) {
+    if (line.isEmpty()) {
+      return List.of();
+    }
+    Forms previous = line.get(line.size() - 1);
+    List<String> doubts = new ArrayList<>(between(previous, release).find());
+    Forms base = line.stream()
+        .filter(earlier -> !between(earlier, release).hasSameTypes())
+        .reduce((earlier, later) -> later)
+        .orElse(previous);
+    if (!base.equals(previous) && doubts.addAll(open(line, previous))) {
+      doubts.retainAll(between(base, release).find());
+    }
+    return doubts;
+  }
+
+  private Doubts between(Forms earlier, Forms later) {
+    return new Doubts(raft.machine.readings.catalog, earlier.both(), later.both());
+  }
+
+  private void warn(String doubt) {
+    raft.monitor.warn(TOPIC + doubt, "has a doubt about this release: " + doubt);
+  }
+
+  private void refuseIf(boolean condition, String why) {
+    if (condition) {
+      int number = raft.machine.readings.number;
+      String release = number > 0 ? "release " + number : "release 1 (without a number)";
+      throw new Unreadable(raft.self() + " cannot run " + release, why);
+    }
+  }
+}
