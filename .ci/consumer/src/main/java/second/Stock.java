@@ -11,8 +11,9 @@ public class Stock implements StateMachine<Stock.Command, Integer, Map<String, S
   public record Worth(String toy) implements Command {}
   public record Shelf(int count, int price) {}
 
-  static final TypeRules TYPES =
-      TypeRules.defaults().upgrade(Integer.class, Shelf.class, count -> new Shelf(count, 0));
+  static final TypeRules TYPES = TypeRules.defaults()
+      .release(2)
+      .upgrade(Integer.class, Shelf.class, count -> new Shelf(count, 0));
 
   private Map<String, Shelf> shelves = new TreeMap<>();
 

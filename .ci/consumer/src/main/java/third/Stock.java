@@ -13,6 +13,7 @@ public class Stock implements StateMachine<Stock.Command, Integer, Map<String, S
   record OldShelf(int count, int price) {} // a copy of the second release's Shelf
 
   static final TypeRules TYPES = TypeRules.defaults()
+      .release(3)
       .upgrade(Integer.class, OldShelf.class, count -> new OldShelf(count, 0))
       .upgrade(OldShelf.class, Shelf.class, old -> new Shelf(old.count(), 100L * old.price()));
 
