@@ -1,6 +1,6 @@
 package dev.understudy.cluster;
 
-import dev.understudy.cluster.internal.forms.Rules;
+import dev.understudy.cluster.internal.forms.RuleList;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.List;
@@ -21,11 +21,11 @@ import java.util.stream.Stream;
  * <p>A rule holds wherever its type occurs. Its functions must be deterministic.
  */
 public final class TypeRules {
-  private static final TypeRules DEFAULTS = new TypeRules(Rules.DEFAULTS);
+  private static final TypeRules DEFAULTS = new TypeRules(RuleList.DEFAULTS);
 
-  final Rules rules;
+  final RuleList rules;
 
-  private TypeRules(Rules rules) {
+  private TypeRules(RuleList rules) {
     this.rules = rules;
   }
 
@@ -44,7 +44,7 @@ public final class TypeRules {
       throw new IllegalArgumentException(type.getName() + " cannot be stored as " + stored.getName()
           + ": use a string, a number, an array or a record");
     }
-    return new TypeRules(rules.plus(new Rules.Codec<>(type, stored, write, read)));
+    return new TypeRules(rules.plus(new RuleList.Codec<>(type, stored, write, read)));
   }
 
   /**
@@ -60,12 +60,12 @@ public final class TypeRules {
       throw new IllegalArgumentException(
           type.getName() + " cannot be upgraded to itself: name the old type or JsonObject first");
     }
-    return new TypeRules(rules.plus(new Rules.Upgrade<>(old, type, convert)));
+    return new TypeRules(rules.plus(new RuleList.Upgrade<>(old, type, convert)));
   }
 
   /** These rules, and a field, constant or case that this type no longer has, and whose values are meant to go. */
   public TypeRules dropping(Class<?> type, String field) {
-    return new TypeRules(rules.plus(new Rules.Dropped(type, field)));
+    return new TypeRules(rules.plus(new RuleList.Dropped(type, field)));
   }
 
   /**
@@ -73,7 +73,7 @@ public final class TypeRules {
    * sealed interface is stored with its name, so it needs an {@link #upgrade} instead.
    */
   public TypeRules renamed(String old, Class<?> type) {
-    return new TypeRules(rules.plus(new Rules.Renamed(old, type.getSimpleName())));
+    return new TypeRules(rules.plus(new RuleList.Renamed(old, type.getSimpleName())));
   }
 
   /**
@@ -88,7 +88,7 @@ public final class TypeRules {
       throw new IllegalArgumentException(
           "releases are numbered from 1, so there is no release " + number);
     }
-    return new TypeRules(rules.plus(new Rules.Numbered(number)));
+    return new TypeRules(rules.plus(new RuleList.Numbered(number)));
   }
 
   /**
@@ -96,7 +96,7 @@ public final class TypeRules {
    * what wrote it. Where it could be of an old type or of today's, it is of this one.
    */
   public TypeRules assuming(Class<?> type) {
-    return new TypeRules(rules.plus(new Rules.Assumed(type)));
+    return new TypeRules(rules.plus(new RuleList.Assumed(type)));
   }
 
   /** The rules in a static field of this class, or else of its nearest superclass that has some. */

@@ -141,6 +141,10 @@ class RollbackScenarioTest {
       assertThat(snapshot(member).cause())
           .hasMessageContainingAll("would drop", "upgrade every voter");
     }
+    shop.lead("athens");
+    assertThat(
+            shop.cluster.await(RaftBackup.take(shop.client(), Group.CREDENTIAL)).voters())
+        .isEqualTo(VOTERS);
     shop.roll(Second::new, List.of("athens"));
     assertThat(shop.state("athens")).contains("dora");
     shop.roll(Third::new, VOTERS);

@@ -235,14 +235,15 @@ class TidyTest {
       "Each row of the library's table of changes has a test, and its third release is real")
   void changes() {
     String page = FILES.get("docs/LIBRARY.md");
-    String table = page.substring(page.indexOf("| To | Do this |")).split("\n\n", -1)[0];
-    String tests = String.join("", only(".*/(Evolution|Upgrade)Test\\.java").values());
+    String table = page.substring(page.indexOf("| To | Write |")).split("\n\n", -1)[0];
+    String tests = String.join("", only(".*/DoubtsTest\\.java").values());
     assertThat(table.lines().skip(2))
-        .hasSizeGreaterThan(10)
+        .hasSizeGreaterThan(4)
         .allSatisfy(row ->
             assertThat(tests).contains("\"To" + row.split("\\|", -1)[1].stripTrailing() + ":"));
     assertThat(unindented(FILES.get(".ci/consumer/src/main/java/third/Stock.java")))
-        .contains(unindented(page.substring(page.indexOf("### A third")).split("```\n", -1)[1]));
+        .contains(unindented(
+            page.substring(page.indexOf("### Writing an upgrade")).split("```\n", -1)[1]));
   }
 
   private static Stream<String> javaIn(String document) {
@@ -336,7 +337,8 @@ class TidyTest {
   }
 
   /** Names of classes of others that documents may use. */
-  private static final Set<String> FOREIGN = Set.of("Vertx", "Future", "Origin");
+  private static final Set<String> FOREIGN =
+      Set.of("JsonAlias", "JsonInclude", "JsonProperty", "JsonValue", "Vertx", "Future", "Origin");
 
   @Test
   @DisplayName("A document names only classes and members that exist")

@@ -242,8 +242,8 @@ public final class Doubts {
         || (was.isOwn()
             && catalog
                 .rules
-                .every(Rules.Renamed.class)
-                .anyMatch(new Rules.Renamed(was.name(), is.name())::equals)
+                .every(RuleList.Renamed.class)
+                .anyMatch(new RuleList.Renamed(was.name(), is.name())::equals)
             && isGone(was, is));
   }
 

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** The forms of the running release, and all that its cluster has had. Thread-safe. */
 public final class FormCatalog {
-  final Rules rules;
+  final RuleList rules;
   private final List<TypeForm> own;
   private final List<String> texts;
   private final Map<String, TypeForm> parsed = new LinkedHashMap<>();
@@ -33,8 +33,8 @@ public final class FormCatalog {
   /** A doubt for each rule whose type is in no form. The forms do not show such a rule. */
   public List<String> unusedRules() {
     return Stream.<Class<?>>concat(
-            rules.upgrades().map(Rules.Upgrade::type),
-            rules.every(Rules.Dropped.class).map(Rules.Dropped::type))
+            rules.upgrades().map(RuleList.Upgrade::type),
+            rules.every(RuleList.Dropped.class).map(RuleList.Dropped::type))
         .filter(type -> own.stream().noneMatch(form -> form.has(type)))
         .distinct()
         .map(type -> "no command, result or state contains " + type.getName() + ", so an upgrade to"

@@ -33,7 +33,7 @@ public final class FormCodec<T> {
   private final ObjectWriter writer;
   private final ObjectReader reader;
 
-  public FormCodec(Function<TypeFactory, JavaType> typeIn, String place, Rules rules) {
+  public FormCodec(Function<TypeFactory, JavaType> typeIn, String place, RuleList rules) {
     type = typeIn.apply(ValueJson.PLAIN.getTypeFactory());
     mapper = rules.mapper();
     form = new TypeForm(type, place, rules);

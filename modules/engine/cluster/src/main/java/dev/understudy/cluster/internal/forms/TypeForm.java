@@ -106,7 +106,7 @@ final class TypeForm {
   final List<Part> parts = new ArrayList<>();
 
   /** Null in the form of another process. */
-  final Rules rules;
+  final RuleList rules;
 
   /** The names of types that have the same fields, and that an upgrade tells apart. */
   final List<String> twins;
@@ -118,7 +118,7 @@ final class TypeForm {
   private final String text;
 
   /** Throws an {@link IllegalArgumentException} that names the field which cannot be read back. */
-  TypeForm(JavaType type, String place, Rules rules) {
+  TypeForm(JavaType type, String place, RuleList rules) {
     this.rules = rules;
     twins = List.of();
     add(type, place);
@@ -205,8 +205,9 @@ final class TypeForm {
   /** The parts that {@code TypeRules.assuming} names. */
   List<Integer> assumed() {
     return IntStream.range(0, types.size())
-        .filter(at ->
-            rules.every(Rules.Assumed.class).anyMatch(it -> types.get(at).hasRawClass(it.type())))
+        .filter(at -> rules
+            .every(RuleList.Assumed.class)
+            .anyMatch(it -> types.get(at).hasRawClass(it.type())))
         .boxed()
         .toList();
   }
@@ -217,7 +218,7 @@ final class TypeForm {
 
   /** Runs the application's conversion from an old part to a part of today. It may return JSON. */
   Object upgrade(int old, int part, Object json, UnaryOperator<Object> ifJson) {
-    Rules.Upgrade<?> upgrade =
+    RuleList.Upgrade<?> upgrade =
         upgradesOf(types.get(part)).get(parts.get(part).old().indexOf(old));
     JavaType type;
     Object result;
@@ -242,11 +243,11 @@ final class TypeForm {
     }
   }
 
-  private <O> Object convert(Rules.Upgrade<O> upgrade, String json) throws IOException {
+  private <O> Object convert(RuleList.Upgrade<O> upgrade, String json) throws IOException {
     return upgrade.convert().apply(rules.mapper().readValue(json, upgrade.old()));
   }
 
-  private List<Rules.Upgrade<?>> upgradesOf(JavaType type) {
+  private List<RuleList.Upgrade<?>> upgradesOf(JavaType type) {
     return rules
         .upgrades()
         .filter(upgrade ->
@@ -269,16 +270,16 @@ final class TypeForm {
     if (!types.contains(type)) {
       Kind kind = kindOf(type, place);
       List<String> dropped = rules
-          .every(Rules.Dropped.class)
+          .every(RuleList.Dropped.class)
           .filter(rule -> type.hasRawClass(rule.type()))
-          .map(Rules.Dropped::field)
+          .map(RuleList.Dropped::field)
           .sorted()
           .toList();
       Part part = new Part(kind, nameOf(type, kind), new TreeMap<>(), new ArrayList<>(), dropped);
       types.add(type);
       parts.add(part);
       part.members().putAll(membersOf(type, kind, place));
-      for (Rules.Upgrade<?> upgrade : upgradesOf(type)) {
+      for (RuleList.Upgrade<?> upgrade : upgradesOf(type)) {
         part.old().add(add(typeOf(upgrade.old()), "the old form of " + place));
       }
     }
@@ -287,7 +288,7 @@ final class TypeForm {
 
   private Kind kindOf(JavaType type, String place) {
     Class<?> raw = type.getRawClass();
-    Rules.Codec<?, ?> codec = rules.codecOf(raw);
+    RuleList.Codec<?, ?> codec = rules.codecOf(raw);
     if (codec != null && codec.type() == raw) {
       return Kind.STORED_AS;
     } else if (SCALARS.contains(raw)) {

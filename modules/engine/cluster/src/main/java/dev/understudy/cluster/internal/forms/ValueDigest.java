@@ -14,11 +14,11 @@ import java.util.Optional;
 
 /** Hashes a value to 64 bits. It adds up the hashes of what has no order, and chains the others. */
 final class ValueDigest {
-  private final Rules rules;
+  private final RuleList rules;
   private final Map<Class<?>, Map<String, Method>> accessors = new LinkedHashMap<>();
   private final Map<Object, String> constants = new LinkedHashMap<>();
 
-  ValueDigest(Rules rules) {
+  ValueDigest(RuleList rules) {
     this.rules = rules;
   }
 

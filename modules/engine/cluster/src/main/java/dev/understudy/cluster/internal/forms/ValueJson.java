@@ -39,11 +39,11 @@ import java.util.function.Function;
 /** Sets up Jackson for the types of an application. */
 final class ValueJson {
   /** For what is the same under any rules. */
-  static final JsonMapper PLAIN = mapper(Rules.DEFAULTS);
+  static final JsonMapper PLAIN = mapper(RuleList.DEFAULTS);
 
   private ValueJson() {}
 
-  static JsonMapper mapper(Rules rules) {
+  static JsonMapper mapper(RuleList rules) {
     SimpleModule module = Containers.module();
     add(module, JsonObject.class, json -> tree(json.encode()), (from, context) -> {
       if (!(tree(from) instanceof Map<?, ?> fields)) {
@@ -156,7 +156,7 @@ final class ValueJson {
     T read(JsonParser from, DeserializationContext context) throws IOException;
   }
 
-  private static <T, S> void add(SimpleModule module, Rules.Codec<T, S> codec) {
+  private static <T, S> void add(SimpleModule module, RuleList.Codec<T, S> codec) {
     add(
         module,
         codec.type(),

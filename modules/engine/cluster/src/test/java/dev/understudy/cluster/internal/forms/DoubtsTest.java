@@ -20,7 +20,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Each doubt is raised, and then its advice is followed to the right value. */
+/**
+ * Each doubt is raised, and then its advice is followed to the right value. A name that begins with
+ * "To" is a row of the table of changes in docs/LIBRARY.md.
+ */
 @SuppressWarnings({"UnusedVariable", "SameNameButDifferent"
 }) // rules are found by type; releases share names
 class DoubtsTest {
@@ -139,17 +142,22 @@ class DoubtsTest {
   private static final One.Account ADA = new One.Account("ada", "a@b");
 
   @Test
-  @DisplayName("Additions and widenings need no rule")
-  void harmless() {
-    new Release<Two.Account>() {}.gives(new Two.Account("ada", "a@b", false), ADA, ACCOUNT);
+  @DisplayName("To widen a type: no rule is needed")
+  void widened() {
     new Release<Two.Price>() {}.gives(new Two.Price(3), new One.Price(3), new Release<>() {});
+  }
+
+  @Test
+  @DisplayName("To add a field, a constant or a case: no rule is needed")
+  void added() {
+    new Release<Two.Account>() {}.gives(new Two.Account("ada", "a@b", false), ADA, ACCOUNT);
     new Release<Level>() {}.gives(Level.LOW, Two.Level.LOW, new Release<>() {});
     ORDER.gives(new One.In(3), new Three.In(3), new Release<Three.Order>() {});
     ORDER.gives(new One.In(3), new One.In(3), new Release<One.In>() {});
   }
 
   @Test
-  @DisplayName("A field, constant or case that goes needs a rule")
+  @DisplayName("To remove a field, a constant or a case: a rule drops or converts its values")
   void removed() {
     new Release<Three.Account>() {}.hasDoubt(ACCOUNT, "dropping(Account.class, \"email\")");
     new Release<Three.Account>() {
@@ -218,7 +226,7 @@ class DoubtsTest {
   }
 
   @Test
-  @DisplayName("A type with another name is either renamed or upgraded")
+  @DisplayName("To rename a type that is no case: a rule names the old name")
   void renamed() {
     record Customer(String name, String email) {}
     new Release<Customer>() {}.hasDoubt(ACCOUNT, "renamed(\"Account\", Customer.class)");
@@ -322,6 +330,8 @@ class DoubtsTest {
     Release<One.Deposit> bare = new Release<>() {};
     Release<Two.Order> forgetful = new Release<>() {};
     forgetful.hasDoubt(bare, "upgrade(Deposit.class, Order.class");
+    assertThat(forgetful.codec.encode(new Two.Withdraw(1)))
+        .contains(bare.codec.encode(new One.Deposit(1)));
     assertThatThrownBy(() -> forgetful.read(new One.Deposit(1), bare))
         .hasMessageContaining("unknown case Deposit");
     assertThatThrownBy(() -> forgetful.codec.decode("{\"amount\":1}"))
@@ -379,7 +389,7 @@ class DoubtsTest {
   }
 
   @Test
-  @DisplayName("A field of another type is upgraded with its record, also one that is called Entry")
+  @DisplayName("To change anything else: the record is upgraded, also if it is called Entry")
   void retyped() {
     record Entry(Optional<String> text) {}
     Release<Map<String, One.Entry>> last = new Release<>() {};

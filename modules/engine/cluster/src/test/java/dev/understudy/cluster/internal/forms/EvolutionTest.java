@@ -212,7 +212,7 @@ class EvolutionTest {
               old -> new Zoned(old.content().atZoneSameInstant(ZoneOffset.UTC)));
     };
     assertThat(after.read(new Box<>(noon), before).content().getHour()).isEqualTo(10);
-    assertThat(Rules.DEFAULTS.codecs)
+    assertThat(RuleList.DEFAULTS.codecs)
         .filteredOn(codec -> codec.stored() == String.class)
         .allMatch(codec -> Scalars.isText(codec.type().getSimpleName()));
   }

@@ -21,7 +21,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The contents of a {@link dev.understudy.cluster.TypeRules}, in the order in which they were added. */
-public final class Rules {
+public final class RuleList {
   public record Codec<T, S>(
       Class<T> type, Class<S> stored, Function<T, S> write, Function<S, T> read) {
     S store(Object value) {
@@ -41,7 +41,7 @@ public final class Rules {
 
   private static final DateTimeFormatter MONTHS =
       DateTimeFormatter.ofPattern("uuuu-MM", Locale.ROOT);
-  public static final Rules DEFAULTS = new Rules(List.of(
+  public static final RuleList DEFAULTS = new RuleList(List.of(
       text(LocalTime.class, LocalTime::parse),
       text(LocalDateTime.class, LocalDateTime::parse),
       text(OffsetTime.class, OffsetTime::parse),
@@ -61,14 +61,14 @@ public final class Rules {
   private final List<Record> all;
   private JsonMapper mapper; // built on first use
 
-  private Rules(List<Record> all) {
+  private RuleList(List<Record> all) {
     this.all = all;
     every(Codec.class).forEach(codecs::add);
   }
 
   /** These rules and one of the records above. */
-  public Rules plus(Record rule) {
-    return new Rules(Stream.concat(all.stream(), Stream.of(rule)).toList());
+  public RuleList plus(Record rule) {
+    return new RuleList(Stream.concat(all.stream(), Stream.of(rule)).toList());
   }
 
   /** The number of the release, or 0. */
