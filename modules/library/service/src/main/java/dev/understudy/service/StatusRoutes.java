@@ -71,7 +71,7 @@ final class StatusRoutes {
               .put("sessions", raft.sessions()));
       certificate.ifPresent(
           own -> json.put("certificateExpires", own.getNotAfter().toInstant().toString()));
-      json.put("versions", member.cluster().placement().orElseThrow().versions());
+      member.cluster().placement().ifPresent(it -> json.put("versions", it.versions()));
       exchange.send(200, json.put("warnings", warnings()));
     });
   }
