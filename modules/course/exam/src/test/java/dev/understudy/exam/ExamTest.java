@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -27,9 +28,10 @@ class ExamTest {
   }
 
   @Test
-  @DisplayName("Every file of an exam with the usual kinds is what 1.1.0 wrote")
+  @DisplayName("Every file of an exam with the usual kinds is what 1.1.0 wrote, but for the ink")
   void asReleased() {
-    assertThat(FILES.hashCode()).isEqualTo(1011568587);
+    String withoutInk = new TreeMap<>(FILES).toString().replaceAll("base64(,|\">)[\\w+/=]+", "");
+    assertThat(withoutInk.hashCode()).isEqualTo(657395138);
   }
 
   @Test

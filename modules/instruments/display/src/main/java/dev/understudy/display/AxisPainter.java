@@ -1,10 +1,9 @@
 package dev.understudy.display;
 
 import dev.understudy.display.TimeScale.Break;
-import java.util.Locale;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedSet;
 
 /** Draws the time axis: labels at the left edge, and a torn strip where time was skipped. */
 final class AxisPainter {
@@ -15,31 +14,24 @@ final class AxisPainter {
     this.stage = stage;
   }
 
-  /** The maximum width of the labels for these moments; the last one has the most digits. */
-  static double width(SortedSet<Long> moments) {
-    return Labels.width(label(moments.last(), isInSeconds(moments)));
-  }
-
-  private static boolean isInSeconds(Set<Long> moments) {
-    return moments.stream().anyMatch(at -> at >= 1_000_000_000L);
-  }
-
-  private static String label(long at, boolean seconds) {
-    return String.format(Locale.ROOT, seconds ? "%.4f" : "%.2f", at / (seconds ? 1e9 : 1e6));
+  /** The maximum width of the labels; the last one has the most digits. */
+  static double width(Composition what) {
+    return Labels.width(Ticks.of(what).label(what.moments().last()));
   }
 
   /** Labels as many moments as fit, with the unit above them at {@code top}. */
-  void paintTimes(double top) {
-    boolean seconds = isInSeconds(stage.time().moments().keySet());
+  void paintTimes(Ticks ticks, double top) {
     double x = stage.layout().axis();
     Svg svg = stage.svg();
     svg.group("fill", Palette.MUTED, "text-anchor", "end");
-    svg.text(x - 6, top + 14, seconds ? "s" : "ms", "font-style", "italic");
+    svg.text(x - 6, top + 14, ticks.unit(), "font-style", "italic");
     double last = Double.NEGATIVE_INFINITY;
+    Set<String> written = new HashSet<>();
     for (Map.Entry<Long, Double> moment : stage.time().moments().entrySet()) {
       double y = moment.getValue();
-      if (y - last >= LEAST_DISTANCE) {
-        svg.text(x - 6, y + 5, label(moment.getKey(), seconds));
+      String label = ticks.label(moment.getKey());
+      if (y - last >= LEAST_DISTANCE && written.add(label)) {
+        svg.text(x - 6, y + 5, label);
         last = y;
       }
     }
@@ -57,7 +49,9 @@ final class AxisPainter {
     double left = stage.layout().axis() - 3;
     double right = stage.layout().lastX() + 40;
     for (Break gap : stage.time().breaks()) {
-      paintBreak(stage.svg(), left, right, gap.y());
+      if (gap.isCut()) {
+        paintBreak(stage.svg(), left, right, gap.y());
+      }
       if (!gap.isLabelled()) {
         continue;
       }
@@ -65,7 +59,7 @@ final class AxisPainter {
           && stage.scene().outside().notDrawn().isEmpty()
           && stage.scene().messages().stream()
               .noneMatch(m -> stage.y(m.sent()) < gap.y() && gap.y() < stage.y(m.end()));
-      String idle = Text.duration(gap.nanos()) + (isIdle ? " idle" : "");
+      String idle = Text.duration(gap.nanos()) + (!gap.isCut() ? " later" : isIdle ? " idle" : "");
       String all = gap.folded().isEmpty() ? idle : idle + "  ·  " + gap.folded();
       String text = Labels.cut(all, stage.layout().width() - 60);
       double width = Labels.width(text) + 16;

@@ -78,8 +78,8 @@ public record BarChart(String title, String valueLabel, List<String> partNames, 
     for (int i = 0; i < bars.size(); i++) {
       paint(plot, bars.get(i), scale, plot.top() + i * ROW + ROW / 2);
     }
-    plot.svg().line(plot.left(), plot.top(), plot.left(), plot.bottom(), "stroke", "#78909c");
-    return plot.svg().finish();
+    plot.svg().line(plot.left(), plot.top(), plot.left(), plot.bottom(), "stroke", Palette.PALE);
+    return plot.svg().finish(inWords());
   }
 
   private static void paint(Plot plot, Bar bar, Scale scale, double y) {
@@ -90,20 +90,10 @@ public record BarChart(String title, String valueLabel, List<String> partNames, 
     for (int i = 0; i < bar.parts().size(); i++) {
       double from = scale.pixel(sum);
       sum += bar.parts().get(i);
-      double width = scale.pixel(sum) - from;
-      svg.rect(from, y - 10, width, 20, "fill", Palette.series(i));
-      String number = Text.number(bar.parts().get(i));
-      if (bar.parts().size() > 1 && width > Text.width(number, Plot.FONT) + 4) {
-        svg.text(
-            from + width / 2,
-            y + 5,
-            number,
-            "font-size",
-            Plot.FONT,
-            "fill",
-            Palette.on(i),
-            "text-anchor",
-            "middle");
+      Patch patch = new Patch(i, from, y - 10, scale.pixel(sum) - from, 20);
+      patch.paint(svg);
+      if (bar.parts().size() > 1) {
+        patch.label(svg, Text.number(bar.parts().get(i)));
       }
     }
     svg.text(
@@ -122,18 +112,39 @@ public record BarChart(String title, String valueLabel, List<String> partNames, 
         "stroke");
   }
 
+  @Override
+  public String inWords() {
+    return kind() + "\n" + table(partNames.size() > 1).text();
+  }
+
+  @Override
+  public String html() {
+    return Figure.html(title, svg(), kind(), table(partNames.size() > 1).html());
+  }
+
   /** The numbers as a table, with a row for each bar. */
   @Override
   public String text() {
+    return (title.isEmpty() ? "" : title + "\n") + table(false).capped(200);
+  }
+
+  private String kind() {
+    return (partNames.size() > 1 ? "A chart of stacked bars: " : "A bar chart: ") + valueLabel
+        + ".";
+  }
+
+  private Table table(boolean hasTotals) {
     List<String> header = new ArrayList<>(List.of(""));
     header.addAll(partNames.isEmpty() ? List.of(valueLabel) : partNames);
+    header.addAll(hasTotals ? List.of("total") : List.of());
     List<List<String>> rows = new ArrayList<>();
     for (Bar bar : bars) {
       List<String> row = new ArrayList<>(List.of(bar.name()));
       bar.parts().forEach(value -> row.add(Text.number(value)));
+      row.addAll(hasTotals ? List.of(Text.number(bar.total())) : List.of());
       rows.add(row);
     }
-    return (title.isEmpty() ? "" : title + "\n") + new Table(header, rows).capped(200);
+    return new Table(header, rows);
   }
 
   @Override

@@ -9,6 +9,8 @@ import java.util.List;
  * Draws the calls of clients: a bar from the call to its outcome, and what the client knows then.
  */
 final class CallPainter {
+  static final int OPERATION = 30; // letters of the longest label
+  static final int OUTCOME = 26;
   private static final double SLOT = 16;
   private static final double ALL_SLOTS = 80;
   private final Stage stage;
@@ -55,7 +57,9 @@ final class CallPainter {
 
   private void paintOperation(String operation, double x, double y) {
     List<String> words = List.of(
-        ShortText.of(operation, 30), ShortText.of(operation, 18), ShortText.of(operation, 10));
+        ShortText.of(operation, OPERATION),
+        ShortText.of(operation, 18),
+        ShortText.of(operation, 10));
     stage.headline(
         2,
         words,
@@ -88,7 +92,7 @@ final class CallPainter {
 
   private void askForOutcome(Call call, double x, double y) {
     List<String> words = List.of(
-        ShortText.of(call.outcome(), 26),
+        ShortText.of(call.outcome(), OUTCOME),
         ShortText.of(call.outcome(), 16),
         ShortText.type(call.outcome()));
     List<Spot> spots = List.of(
@@ -96,7 +100,9 @@ final class CallPainter {
         Spot.right(x + 11, y + 15),
         Spot.right(x + 11, y - 5),
         Spot.left(x - 11, y + 15));
-    stage.labels().wish(new Labels.Wish(2, words, colour(call.result()), false, 2, spots));
+    stage
+        .labels()
+        .wish(new Labels.Wish(2, words, Palette.ink(colour(call.result())), false, 2, spots));
   }
 
   static void paintResult(Svg svg, double x, double y, Result result) {

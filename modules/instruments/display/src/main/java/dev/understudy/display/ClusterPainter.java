@@ -4,7 +4,9 @@ import dev.understudy.cluster.ClusterView;
 import dev.understudy.cluster.NodeView;
 import dev.understudy.cluster.NodeView.Entry;
 import dev.understudy.cluster.NodeView.Status;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Draws a row for each node, narrow enough for a phone. Entries with one index share a column. */
 final class ClusterPainter {
@@ -36,7 +38,42 @@ final class ClusterPainter {
   String paint(String title) {
     paintAll(title, 0); // a draft, to learn the height
     paintAll(title, y + 8);
-    return svg.finish();
+    return svg.finish(inWords());
+  }
+
+  String inWords() {
+    List<String> lines = new ArrayList<>();
+    lines.add("The nodes at " + Text.duration(view.now().toNanos()) + ".");
+    for (NodeView node : view.nodes()) {
+      String details = node.details().isEmpty() ? "" : "; " + node.details();
+      lines.add(node.name() + ": " + node.headline() + details);
+      if (!node.log().isEmpty()) {
+        String entries =
+            shown(node).stream().map(e -> inWords(node, e)).collect(Collectors.joining("; "));
+        lines.add(entries.isEmpty() ? end(node) : "log of " + node.name() + ": " + entries);
+      }
+    }
+    view.faults().forEach(fault -> lines.add(Wording.fault(fault)));
+    return String.join("\n", lines);
+  }
+
+  private static String inWords(NodeView node, Entry entry) {
+    return "index " + entry.index()
+        + (entry.term() == NodeView.NONE ? "" : ", " + node.termName() + " " + entry.term())
+        + (entry.text().isEmpty() ? "" : ", " + entry.text())
+        + (isUncommitted(node, entry) ? " (not known to be committed)" : "");
+  }
+
+  private List<Entry> shown(NodeView node) {
+    return node.log().stream().filter(entry -> entry.index() >= first).toList();
+  }
+
+  private static String end(NodeView node) {
+    return "its log ends at index " + node.log().get(node.log().size() - 1).index();
+  }
+
+  private static boolean isUncommitted(NodeView node, Entry entry) {
+    return node.commitIndex() != NodeView.NONE && entry.index() > node.commitIndex();
   }
 
   private void paintAll(String title, double height) {
@@ -71,35 +108,28 @@ final class ClusterPainter {
     paintLog(node);
     write(node.details(), 11, Palette.MUTED, "normal");
     if (isDown) {
-      MessagePainter.paintCross(svg, 10, top + 12);
+      FaultPainter.paintCrash(svg, 10, top + 12);
     } else {
       svg.rect(7, top + 5, leads ? 7 : 3, y - top - 3, "fill", Palette.role(node.role()));
     }
   }
 
   private void paintLog(NodeView node) {
-    List<Entry> shown =
-        node.log().stream().filter(entry -> entry.index() >= first).toList();
+    List<Entry> shown = shown(node);
     if (!shown.isEmpty()) {
       y += 6;
       shown.forEach(entry -> paintEntry(node, entry));
       y += CELL_HEIGHT;
     } else if (!node.log().isEmpty()) {
-      write(
-          "its log ends at index " + node.log().get(node.log().size() - 1).index(),
-          11,
-          Palette.INK,
-          "normal");
+      write(end(node), 11, Palette.INK, "normal");
     }
   }
 
   private void paintEntry(NodeView node, Entry entry) {
-    boolean isUncommitted =
-        node.commitIndex() != NodeView.NONE && entry.index() > node.commitIndex();
     boolean hasTerm = entry.term() != NodeView.NONE;
     String colour =
         hasTerm ? Palette.series(Math.floorMod(entry.term(), Palette.EPOCHS)) : Palette.MUTED;
-    svg.group("fill-opacity", 0.4, "stroke-dasharray", isUncommitted ? "3 3" : "none");
+    svg.group("fill-opacity", 0.4, "stroke-dasharray", isUncommitted(node, entry) ? "3 3" : "none");
     svg.rect(x(entry.index()), y, cell - 3, CELL_HEIGHT, "fill", colour, "stroke", Palette.INK);
     svg.endGroup();
     double middle = x(entry.index()) + (cell - 3) / 2;

@@ -24,8 +24,8 @@ public record ClusterPicture(String title, ClusterView view) implements Picture 
   }
 
   @Override
-  public String html() {
-    return Svg.image(svg(), text());
+  public String inWords() {
+    return new ClusterPainter(view).inWords();
   }
 
   @Override

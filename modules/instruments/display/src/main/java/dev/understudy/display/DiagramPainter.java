@@ -10,6 +10,7 @@ import java.util.function.Function;
  * Draws a diagram from back to front: heading, bands, lanes, arrows, marks and finally all text.
  */
 final class DiagramPainter {
+  private static final String NOTHING = "Nothing happened: the trace has no events here.";
   private static final double SCREEN = 700;
   private static final double SLIDE = 464; // below the heading, for labels of 18 pixels
   private static final double NAMES = 30;
@@ -31,27 +32,36 @@ final class DiagramPainter {
   }
 
   private final DiagramOptions options;
-  private final Composer composer;
   private final Wording words;
   private final boolean isInFull;
+  private final Composition drawn;
 
   DiagramPainter(Trace trace, DiagramOptions options, Selection selection) {
     this.options = options;
-    this.composer = new Composer(trace, options, selection);
     this.words = new Wording(trace, selection);
     this.isInFull = selection.isInFull || options.maximumEvents() != DiagramOptions.USUAL_EVENTS;
-  }
-
-  String paint() {
-    Composition what = isInFull
+    Composer composer = new Composer(trace, options, selection);
+    this.drawn = isInFull
         ? composer.inFull()
         : composer.fitting(
             part -> isBlank(part) || fitsSlide(frame(part)),
             part -> isBlank(part) || frame(part).height() <= SCREEN);
-    if (isBlank(what)) {
+  }
+
+  String inWords() {
+    if (isBlank(drawn)) {
+      return NOTHING;
+    }
+    List<String> lines = new ArrayList<>(List.of(new DiagramWords(drawn, words).text()));
+    lines.addAll(leftOut(drawn.scene()));
+    return String.join("\n", lines);
+  }
+
+  String paint() {
+    if (isBlank(drawn)) {
       return paintNothing();
     }
-    Frame frame = frame(what);
+    Frame frame = frame(drawn);
     Layout layout = frame.layout();
     Svg svg = new Svg(
         layout.width(),
@@ -64,11 +74,11 @@ final class DiagramPainter {
     double footer = frame.height() - LINE * frame.footer().size() - 6;
     Labels labels = new Labels(layout.axis() + 2, layout.width(), footer + 3);
     labels.block(Area.upright(0, 0, layout.width(), frame.names()));
-    Stage stage = new Stage(what.scene(), layout, frame.time(), svg, labels, words);
+    Stage stage = new Stage(drawn.scene(), layout, frame.time(), svg, labels, words);
     paintHeading(svg, layout.width());
     svg.group("font-size", Labels.SIZE, "font-family", Labels.FONT);
     frame.legend().paint(svg, frame.names() - frame.legend().height());
-    paintBody(stage, what, frame.names());
+    paintBody(stage, drawn, frame.names());
     LanePainter lanes = new LanePainter(stage);
     lanes.paintNames(frame.names());
     if (frame.isTall()) {
@@ -79,7 +89,7 @@ final class DiagramPainter {
       svg.text(16, footer, line, "font-style", "italic", "fill", Palette.RUST);
     }
     labels.paint(svg);
-    return svg.endGroup().finish();
+    return svg.endGroup().finish(inWords());
   }
 
   private static boolean isBlank(Composition what) {
@@ -89,8 +99,8 @@ final class DiagramPainter {
   /** Moves the rows closer together if the picture then fits a slide, or else a screen. */
   private Frame frame(Composition what) {
     Scene scene = what.scene();
-    Layout layout = Layout.of(scene, words, AxisPainter.width(what.moments()), options.width());
-    boolean isBroken = !scale(0, what, 1, layout).breaks().isEmpty();
+    Layout layout = Layout.of(scene, words, AxisPainter.width(what), options.width());
+    boolean isBroken = scale(0, what, 1, layout).breaks().stream().anyMatch(TimeScale.Break::isCut);
     Legend legend = new Legend(scene, what.ticking(), words, isBroken, 16, layout.width() - 10);
     if (!isInFull) {
       legend.shorten();
@@ -118,8 +128,14 @@ final class DiagramPainter {
     return title().isEmpty() ? 0 : 12 + 20 * heading(layout.width()).size();
   }
 
-  /** Says what was left out. */
   private static List<String> footer(Scene scene, double width) {
+    List<String> parts = leftOut(scene);
+    return parts.isEmpty()
+        ? parts
+        : Text.wrap(String.join("  ·  ", parts), Labels.MEASURE, width - 24, 4);
+  }
+
+  private static List<String> leftOut(Scene scene) {
     List<String> parts = new ArrayList<>();
     parts.add(events(scene.outside().earlier(), "earlier"));
     parts.add(events(scene.outside().later(), "later"));
@@ -129,9 +145,7 @@ final class DiagramPainter {
     List<String> notDrawn = scene.outside().notDrawn();
     parts.add(notDrawn.isEmpty() ? "" : "not drawn: " + String.join(", ", notDrawn));
     parts.removeIf(String::isEmpty);
-    return parts.isEmpty()
-        ? parts
-        : Text.wrap(String.join("  ·  ", parts), Labels.MEASURE, width - 24, 4);
+    return parts;
   }
 
   private static String events(int count, String when) {
@@ -152,7 +166,7 @@ final class DiagramPainter {
     AxisPainter axis = new AxisPainter(stage);
     faults.paintBands();
     stage.scene().bands().forEach(lanes::paintBand);
-    axis.paintTimes(names);
+    axis.paintTimes(Ticks.of(what), names);
     lanes.paintLines();
     axis.paintBreaks();
     new CallPainter(stage).paint();
@@ -182,14 +196,6 @@ final class DiagramPainter {
   private String paintNothing() {
     Svg svg = new Svg(420, 90, title().isEmpty() ? "Space-time diagram" : title());
     paintHeading(svg, 420);
-    svg.text(
-        16,
-        58,
-        "Nothing happened: the trace has no events here.",
-        "font-size",
-        12,
-        "fill",
-        Palette.MUTED);
-    return svg.finish();
+    return svg.text(16, 58, NOTHING, "font-size", 12, "fill", Palette.MUTED).finish(NOTHING);
   }
 }

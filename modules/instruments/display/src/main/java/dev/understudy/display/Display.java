@@ -87,6 +87,18 @@ public final class Display {
     return new BarChart(title, valueLabel, partNames, List.of(bars));
   }
 
+  /**
+   * Bands along a time axis, such as who accepted writes in which second.
+   *
+   * @param stepLabel the unit of the axis, such as "seconds"
+   * @param states what a band can stand for; each has its own colour and pattern, in this order
+   * @param rows each has its name, and then a state for every step from 0, or "" for none
+   */
+  public static Picture bands(
+      String title, String stepLabel, List<String> states, List<List<String>> rows) {
+    return new BandChart(title, stepLabel, states, rows);
+  }
+
   /** A histogram with about ten ranges of a round width. */
   public static BarChart histogram(String title, String label, double... samples) {
     return BarChart.histogram(title, label, 10, samples);

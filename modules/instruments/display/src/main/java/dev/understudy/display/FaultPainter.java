@@ -67,16 +67,22 @@ final class FaultPainter {
     return fault.ended() ? stage.y(fault.to()) : stage.time().bottom();
   }
 
-  /** Draws the crosses on the lanes. Call this after the lanes are drawn. */
+  /** Draws the crashes on the lanes. Call this after the lanes are drawn. */
   void paintSigns() {
     for (Fault fault : stage.scene().faults()) {
       for (String node : fault.nodes()) {
         double x = stage.x(node);
         if (fault.kind() == FaultKind.CRASH && fault.began()) {
-          MessagePainter.paintCross(stage.svg(), x, stage.y(fault.from()));
+          paintCrash(stage.svg(), x, stage.y(fault.from()));
         }
       }
     }
+  }
+
+  /** A bolt of lightning, because a cross is a lost message. */
+  static void paintCrash(Svg svg, double x, double y) {
+    String bolt = Svg.through(x + 4, y - 10) + " l-10 12 h5 l-3 9 l10 -13 h-5 Z";
+    svg.path(bolt, "stroke", "#ffffff", "stroke-width", 3, "paint-order", "stroke");
   }
 
   /**
@@ -114,7 +120,7 @@ final class FaultPainter {
   /** Draws the sign of a kind for the legend, around a point. */
   static void paintSign(Svg svg, FaultKind kind, double x, double y) {
     if (kind == FaultKind.CRASH) {
-      MessagePainter.paintCross(svg, x, y);
+      paintCrash(svg, x, y);
       return;
     }
     double[] place = place(kind);
@@ -205,13 +211,7 @@ final class FaultPainter {
 
   private void askForLabel(Fault fault, double left, double y) {
     String kind = fault.kind().words();
-    String detail = fault.detail().strip();
-    boolean isPlain = detail.equals(String.join(" ", fault.nodes()))
-        && stage.scene().lanes().stream().anyMatch(lane -> lane.nodes().equals(fault.nodes()));
-    String full = Wording.fault(
-        isPlain || detail.isEmpty()
-            ? kind
-            : detail.startsWith(kind) ? detail : kind + ": " + detail);
+    String full = Wording.label(fault, stage.scene());
     String when = fault.began()
         ? ""
         : (fault.kind() == FaultKind.CRASH ? " at " : " since ") + Text.duration(fault.since());
@@ -224,16 +224,6 @@ final class FaultPainter {
     }
     List<String> words =
         List.of(Labels.cut(full, 520) + when, Labels.cut(full, 200) + when, kind + when);
-    stage.headline(0, words, ink(fault.kind()), spots);
-  }
-
-  /** The colour of a kind, dark enough for text. */
-  private static String ink(FaultKind kind) {
-    return switch (colour(kind)) {
-      case Palette.VERMILLION -> Palette.RUST;
-      case Palette.PURPLE -> "#8e3a6b";
-      case Palette.GREEN -> Palette.PINE;
-      default -> colour(kind);
-    };
+    stage.headline(0, words, Palette.ink(colour(fault.kind())), spots);
   }
 }

@@ -2,6 +2,7 @@ package dev.understudy.display;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -68,7 +69,7 @@ public final class GridPicture implements Picture {
       }
     }
     arrows.forEach(arrow -> paintArrow(svg, arrow));
-    return svg.endGroup().endGroup().finish();
+    return svg.endGroup().endGroup().finish(inWords());
   }
 
   /** Lanes with arrows are far apart, so a dotted line leads from each heading down to its cells. */
@@ -129,6 +130,12 @@ public final class GridPicture implements Picture {
   private String place(int row, int column) {
     String heading = (table.header().get(0) + " " + table.header().get(column + 1)).strip();
     return table.rows().get(row).get(0) + (heading.isEmpty() ? "" : ", " + heading);
+  }
+
+  @Override
+  public String inWords() {
+    String lanes = table.rows().stream().map(row -> row.get(0)).collect(Collectors.joining(", "));
+    return ("Boxes on lanes for " + lanes + ".\n" + text()).strip();
   }
 
   /** A line for each box, lane by lane, and for each arrow. */

@@ -8,7 +8,7 @@ import dev.understudy.storage.Command;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A {@link History} with a row for each client and a bar for each operation, from its call to its
@@ -143,7 +143,7 @@ public final class HistoryPicture implements Picture {
     for (int i = 0; i < notes.size(); i++) {
       svg.text(LEFT, axis + 15 * (i + 1), notes.get(i), "font-size", FONT, "fill", Palette.MUTED);
     }
-    return svg.finish();
+    return svg.finish(inWords());
   }
 
   private void paint(Svg svg, Span span, double y, double edge) {
@@ -153,7 +153,15 @@ public final class HistoryPicture implements Picture {
     String usual = !operation.mayHaveHappened() ? Palette.FAINT : Palette.series(isRead ? 4 : 1);
     String colour = standsOut ? Palette.VERMILLION : usual;
     if (Double.isFinite(span.right())) {
-      svg.rect(span.left(), y - 5, span.right() - span.left(), 10, "fill", colour);
+      svg.rect(
+          span.left(),
+          y - 5,
+          span.right() - span.left(),
+          10,
+          "fill",
+          colour,
+          "stroke",
+          Palette.MUTED);
     } else {
       svg.group("stroke", colour, "stroke-width", 10, "stroke-dasharray", "12 4");
       svg.line(span.left(), y, edge - 10, y).endGroup();
@@ -332,20 +340,37 @@ public final class HistoryPicture implements Picture {
     return value == null ? "nothing" : Shown.words(value);
   }
 
-  /** The operations that are drawn, one in each line, in the order of their calls. */
+  /**
+   * The operations that are drawn, one in each line, in the order of their calls. Their calls and
+   * answers are numbered from left to right, so two operations are concurrent if their ranges overlap.
+   */
   @Override
-  public String text() {
+  public String inWords() {
     Sheet sheet = largestSheet();
+    List<Double> moments = sheet.spans().stream()
+        .flatMap(span -> Stream.of(span.left(), span.right()))
+        .filter(Double::isFinite)
+        .sorted()
+        .toList();
     List<String> lines = new ArrayList<>();
-    lines.add(title);
+    lines.add("A history, whose calls and answers are the moments 1 to " + moments.size() + ".");
     for (Span span : sheet.spans()) {
       Operation<?, ?> operation = span.operation();
-      int place = order.indexOf(operation);
-      lines.add((highlighted.contains(operation) ? "> " : "  ") + words(operation.client()) + "  "
-          + label(operation) + (place < 0 ? "" : "  [" + (place + 1) + "]"));
+      int end = moments.indexOf(span.right()) + 1;
+      int place = order.indexOf(operation) + 1;
+      lines.add(words(operation.client()) + ", from " + (moments.indexOf(span.left()) + 1)
+          + (end == 0 ? " without an end" : " to " + end) + ": " + label(operation)
+          + (place == 0 ? "" : (keepsRealTime() ? ", dot " : ", number ") + place)
+          + (highlighted.contains(operation) ? " (highlighted)" : ""));
     }
     lines.addAll(notes(sheet));
-    return lines.stream().filter(line -> !line.isEmpty()).collect(Collectors.joining("\n"));
+    return String.join("\n", lines);
+  }
+
+  /** The title and {@link #inWords}. */
+  @Override
+  public String text() {
+    return (title.isEmpty() ? "" : title + "\n") + inWords();
   }
 
   @Override

@@ -102,7 +102,7 @@ final class Labels {
 
   /** The text in at most so many lines of this width. */
   static String wrap(String text, double pixels, int lines) {
-    return String.join("\n", Text.wrap(text.replaceAll("\\R", " "), MEASURE, pixels, lines));
+    return String.join("\n", Text.wrap(Text.oneLine(text), MEASURE, pixels, lines));
   }
 
   void block(Area area) {

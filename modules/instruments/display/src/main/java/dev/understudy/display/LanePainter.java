@@ -89,25 +89,12 @@ final class LanePainter {
         .anyMatch(next -> next.node().equals(role.node()) && next.from() > role.from());
     double y2 = isReplaced ? stage.y(role.to()) : stage.end(role.to());
     boolean leads = Palette.isLeading(role.name());
-    double width = leads ? 8 : 4;
-    stage
-        .svg()
-        .rect(
-            x - width / 2,
-            y1,
-            width,
-            Math.max(1, y2 - y1),
-            "rx",
-            width / 2,
-            "fill",
-            Palette.role(role.name()));
+    paintRole(stage.svg(), role.name(), x, y1, x, Math.max(y1 + 1, y2));
     if (stage.scene().epochs().size() > 1) {
       paintRail(stage.svg(), role.epoch(), x - 7.5, y1, x - 7.5, Math.max(y1 + 1, y2));
     }
     String name = Labels.cut(role.name(), 110);
-    String epoch = ", " + stage.words().epoch(role.node()) + " " + role.epoch();
-    boolean hasEpochs = !stage.scene().epochs().equals(List.of(0L));
-    List<String> words = hasEpochs ? List.of(name + epoch, name) : List.of(name);
+    List<String> words = List.of(name + stage.words().epochOf(role, stage.scene()), name);
     List<Spot> spots = new ArrayList<>(Stage.beside(x, y1, leads ? 9 : 8));
     for (double y = y1 + 38; y < y2; y += 12) { // better further down than without the epoch
       spots.add(new Spot(x + 9, y, "start", 0, leads ? 4 + (y - y1) / 200 : 3, false));
@@ -116,6 +103,16 @@ final class LanePainter {
       stage.headline(1, words, Palette.INK, spots);
     } else {
       stage.labels().wish(new Labels.Wish(4, words, Palette.MUTED, false, 3, spots));
+    }
+  }
+
+  /** Draws the line of a role, which has its own colour, and its own width or white core. */
+  static void paintRole(Svg svg, String role, double x1, double y1, double x2, double y2) {
+    String core = Palette.core(role);
+    double width = Palette.isLeading(role) ? 8 : core.isEmpty() ? 4 : 6;
+    svg.line(x1, y1, x2, y2, "stroke", Palette.role(role), "stroke-width", width);
+    if (!core.isEmpty()) {
+      svg.line(x1, y1, x2, y2, "stroke", "#ffffff", "stroke-width", 2, "stroke-dasharray", core);
     }
   }
 
@@ -178,7 +175,7 @@ final class LanePainter {
       }
       case SAVE -> {
         paintSave(stage.svg(), x, y, false);
-        String text = mark.count() > 1 ? mark.count() + " records" : ShortText.of(mark.text(), 24);
+        String text = Wording.saved(mark);
         stage.remark(
             8,
             List.of(text, Labels.cut(text, stage.layout().spacing() - 16)),

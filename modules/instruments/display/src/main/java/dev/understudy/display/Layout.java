@@ -24,6 +24,10 @@ record Layout(List<Lane> lanes, double axis, double left, double spacing, double
     double wanted = widest(Stream.concat(
         scene.messages().stream().map(m -> words.of(m).get(0)),
         lanes.stream().flatMap(lane -> besideLane(scene, lane))));
+    double crossing = widest(scene.messages().stream()
+        .filter(m -> words.isNamed(m) && scene.messages().stream().anyMatch(m::crosses))
+        .map(m -> words.of(m).get(0)));
+    wanted = Math.max(wanted, 2 * crossing); // so that a label fits on either side of the crossing
     int gaps = Math.max(1, lanes.size() - 1);
     double filling = (MIN_WIDTH - first - margin) / gaps;
     double spacing = Math.min(

@@ -115,13 +115,8 @@ final class Legend {
 
   private void addRoles(List<Role> roles) {
     for (Role role : roles) {
-      double width = Palette.isLeading(role.name()) ? 8 : 4;
-      String colour = Palette.role(role.name());
-      add(
-          true,
-          Labels.cut(role.name(), 110),
-          (svg, x, y) ->
-              svg.rect(x - 9, y - width / 2, 18, width, "rx", width / 2, "fill", colour));
+      Sign sign = (svg, x, y) -> LanePainter.paintRole(svg, role.name(), x - 9, y, x + 9, y);
+      add(true, Labels.cut(role.name(), 110), sign);
     }
   }
 
@@ -149,7 +144,7 @@ final class Legend {
     add(
         has(messages, ticking::contains),
         "periodic message",
-        (svg, x, y) -> arrow(svg, x, y, "#a7b6bd", 0.8, "none"));
+        (svg, x, y) -> arrow(svg, x, y, Palette.PALE, 0.8, "none"));
     add(
         has(messages, m -> m.fate() == Fate.AGAIN),
         "duplicate",

@@ -1,9 +1,11 @@
 package dev.understudy.display;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 
 /**
  * Series of points over two axes, with or without lines between them.
@@ -17,6 +19,7 @@ import java.util.function.ToDoubleFunction;
 public record LineChart(String title, Axis x, Axis y, List<Series> series, boolean joined)
     implements Chart {
   private static final int MANY_POINTS = 40;
+  private static final int SPARSE_DOTS = 10; // on a line with more points than that
 
   /** Refuses an empty chart, an empty series, and numbers that an axis cannot show. */
   public LineChart {
@@ -61,7 +64,7 @@ public record LineChart(String title, Axis x, Axis y, List<Series> series, boole
     for (int i = 0; i < series.size(); i++) {
       paint(plot.svg(), i, across, up);
     }
-    return plot.svg().finish();
+    return plot.svg().finish(inWords());
   }
 
   private Scale xScale(double from, double to) {
@@ -102,13 +105,12 @@ public record LineChart(String title, Axis x, Axis y, List<Series> series, boole
           "stroke-linejoin",
           "round");
     }
-    if (!joined || points.size() <= MANY_POINTS) {
-      svg.group("fill", colour, "stroke", "#ffffff");
-      for (int i = 0; i < line.length; i += 2) {
-        Plot.paintDot(svg, index, line[i], line[i + 1], joined ? 3.2 : 4);
-      }
-      svg.endGroup();
-    }
+    int every = joined && points.size() > MANY_POINTS ? points.size() / SPARSE_DOTS : 1;
+    double[] dots = IntStream.range(0, line.length)
+        .filter(i -> (i / 2 + index) % every == 0) // lines that coincide take turns
+        .mapToDouble(i -> line[i])
+        .toArray();
+    Plot.paintDots(svg, index, joined ? 3.2 : 4, dots);
   }
 
   private double least(ToDoubleFunction<Point> value) {
@@ -127,28 +129,40 @@ public record LineChart(String title, Axis x, Axis y, List<Series> series, boole
         .orElse(0);
   }
 
+  @Override
+  public String inWords() {
+    return kind() + "\n" + table().text();
+  }
+
+  @Override
+  public String html() {
+    return Figure.html(title, svg(), kind(), table().html());
+  }
+
   /** The numbers as a table, with a row for each x and a column for each series. */
   @Override
   public String text() {
-    List<String> header = new ArrayList<>(List.of(x.label()));
-    series.forEach(s -> header.add(series.size() == 1 ? y.label() : s.name()));
-    TreeSet<Double> xs = new TreeSet<>();
-    series.forEach(s -> s.points().forEach(p -> xs.add(p.x())));
-    List<List<String>> rows = new ArrayList<>();
-    for (double at : xs) {
-      List<String> row = new ArrayList<>(List.of(Text.number(at)));
-      series.forEach(s -> row.add(valuesAt(s, at)));
-      rows.add(row);
-    }
-    return (title.isEmpty() ? "" : title + "\n") + new Table(header, rows).capped(200);
+    return (title.isEmpty() ? "" : title + "\n") + table().capped(200);
   }
 
-  private static String valuesAt(Series one, double at) {
-    List<String> values = one.points().stream()
-        .filter(p -> p.x() == at)
-        .map(p -> Text.number(p.y()))
-        .toList();
-    return String.join(" ", values);
+  private String kind() {
+    return (joined ? "A line chart: " : "A scatter chart: ") + y.label() + " against " + x.label()
+        + ".";
+  }
+
+  private Table table() {
+    List<String> header = new ArrayList<>(List.of(x.label()));
+    series.forEach(s -> header.add(series.size() == 1 ? y.label() : s.name()));
+    TreeMap<Double, List<String>> rows = new TreeMap<>();
+    for (int column = 1; column < header.size(); column++) {
+      for (Point point : series.get(column - 1).points()) {
+        List<String> row = rows.computeIfAbsent(
+            point.x(), at -> new ArrayList<>(Collections.nCopies(header.size(), "")));
+        row.set(0, Text.number(point.x()));
+        row.set(column, (row.get(column) + " " + Text.number(point.y())).strip());
+      }
+    }
+    return new Table(header, List.copyOf(rows.values()));
   }
 
   @Override

@@ -25,7 +25,7 @@ final class MessagePainter {
   private final Set<Message> ticking;
   private final Message highlighted; // null if none is
   private final Map<String, List<Message>> bundles = new HashMap<>(); // leave together on a route
-  private final Set<String> explained = new HashSet<>(); // a lost broadcast has its reason once
+  private final Set<String> explained = new HashSet<>(); // once for a broadcast, or a dead node
 
   MessagePainter(Stage stage, Set<Message> ticking, Message highlighted) {
     this.highlighted = highlighted;
@@ -87,7 +87,9 @@ final class MessagePainter {
     } else if (m.fate() == Fate.DROPPED) {
       paintCross(stage.svg(), x2, y2);
       stage.labels().block(Area.upright(x2 - 5, y2 - 5, 10, 10));
-      if (explained.add(m.sent() + m.from() + m.reason()) || m.equals(highlighted)) {
+      boolean isAtReceiver = m.reason().equals(Message.RECEIVER_DOWN);
+      if (explained.add((isAtReceiver ? m.to() : m.sent() + m.from()) + m.reason())
+          || m.equals(highlighted)) {
         askForReason(m, x2, y2);
       }
     } else {
@@ -118,7 +120,8 @@ final class MessagePainter {
     double missing = switch (m.fate()) {
       case DELIVERED, AGAIN -> 0;
       case IN_FLIGHT -> 0.5;
-      case DROPPED -> m.reason().startsWith("crash") ? 0.1 : 0.38;
+      case DROPPED ->
+        m.reason().startsWith("crash") || m.reason().equals(Message.RECEIVER_DOWN) ? 0.1 : 0.38;
     };
     return 1 - missing / Math.abs(stage.layout().index(m.to()) - stage.layout().index(m.from()));
   }
@@ -135,7 +138,7 @@ final class MessagePainter {
     if (m.fate() == Fate.DROPPED) {
       return Palette.VERMILLION;
     }
-    return ticking.contains(m) ? "#a7b6bd" : "#455a64";
+    return ticking.contains(m) ? Palette.PALE : "#455a64";
   }
 
   static void paintHead(Svg svg, double x, double y, double dx, double dy, String colour) {
@@ -272,15 +275,17 @@ final class MessagePainter {
     return variants;
   }
 
-  /** The centres of the gaps between lanes that an arrow crosses, the middle ones first. */
+  /** The centres of an arrow's pieces between lanes, the middle ones first. */
   private double[] shares(Message m, double[] line) {
     int steps = Math.abs(stage.layout().index(m.to()) - stage.layout().index(m.from()));
     double seen = Math.abs(line[2] - line[0]) / stage.layout().spacing();
     if (seen <= 1.05) {
-      return new double[] {0.5, 0.38, 0.62, 0.26, 0.74};
+      return stage.scene().messages().stream().anyMatch(m::crosses)
+          ? new double[] {0.26, 0.74, 0.5, 0.38, 0.62} // away from the crossing
+          : new double[] {0.5, 0.38, 0.62, 0.26, 0.74};
     }
     return IntStream.range(0, steps)
-        .mapToObj(i -> (i + 0.5) / seen)
+        .mapToObj(i -> (i + Math.min(1, seen - i) / 2) / seen)
         .filter(share -> share < 0.95)
         .sorted(Comparator.comparingDouble(share -> Math.abs(share - 0.5)))
         .mapToDouble(Double::doubleValue)

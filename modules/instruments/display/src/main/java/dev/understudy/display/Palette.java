@@ -7,11 +7,12 @@ import java.util.Locale;
 /**
  * Colours that colour-blind readers can distinguish: those of Okabe and Ito (2008), and a few that
  * were found by simulating three kinds of colour blindness. Everything that a colour shows is also
- * shown by a width, a sign or a word.
+ * shown by a width, a pattern, a sign or a word. Text has a contrast of at least 4.5 (WCAG 2.1, 1.4.3).
  */
 final class Palette {
   static final String INK = "#263238";
-  static final String MUTED = "#607d8b";
+  static final String MUTED = "#546e7a";
+  static final String PALE = "#78909c"; // for lines only
   static final String FAINT = "#cfd8dc";
   static final String ORANGE = "#e69f00";
   static final String YELLOW = "#f0e442";
@@ -34,7 +35,7 @@ final class Palette {
       List.of("#10208a", "#3fd05a", "#d63fd6", "#4d0f3d", "#d0b0b8", "#4c8c00");
 
   private static final List<String> DASHES =
-      List.of("none", "7 3", "2 2", "none", "4 4", "10 2 2 2");
+      List.of("none", "7 3", "2 2", "14 3", "4 4", "10 2 2 2");
 
   /** The number of epochs with different colours; then the colours repeat. */
   static final int EPOCHS = 6;
@@ -46,7 +47,17 @@ final class Palette {
     return SERIES.get(n % SERIES.size());
   }
 
-  /** Black or white, whichever is readable on the colour of the n-th series. */
+  /** The colour itself, or a darker shade if text needs one. */
+  static String ink(String colour) {
+    return switch (colour) {
+      case VERMILLION -> RUST;
+      case PURPLE -> "#8e3a6b";
+      case GREEN -> PINE;
+      default -> colour;
+    };
+  }
+
+  /** Black or white, whichever shows as a pattern on the colour of the n-th series. */
   static String on(int n) {
     return List.of(BLUE, GREEN, VERMILLION, INK, VIOLET).contains(series(n)) ? "#ffffff" : INK;
   }
@@ -76,6 +87,21 @@ final class Palette {
       case "promote" -> VERMILLION;
       case "reroute" -> VIOLET;
       default -> isLeading(role) ? ORANGE : GREEN;
+    };
+  }
+
+  /**
+   * The dashes of a white line within that of a role, which identify its colour in grey print. It is
+   * "" for the roles that their width or brightness identifies.
+   */
+  static String core(String role) {
+    return switch (role(role)) {
+      case GREEN -> "none";
+      case PURPLE -> "2 3";
+      case BLUE -> "7 3";
+      case VERMILLION -> "2 9";
+      case VIOLET -> "7 2 2 2";
+      default -> "";
     };
   }
 

@@ -9,21 +9,32 @@ import java.util.Map;
 
 /** A value that is drawn as a static SVG, which depends only on its content. */
 public sealed interface Picture extends Rendered
-    permits SpaceTimeDiagram, Chart, ClusterPicture, HistoryPicture, GridPicture {
+    permits SpaceTimeDiagram, Chart, ClusterPicture, HistoryPicture, GridPicture, BandChart {
 
   /** A short description of what the picture shows; may be empty. */
   String title();
 
-  /** The picture as a complete SVG document without styles, scripts and ids. */
+  /**
+   * The picture as a complete SVG document without styles, scripts and ids. Its {@code desc}
+   * element has {@link #inWords}.
+   */
   String svg();
 
   /**
-   * An image element with the picture as a data URI. Notebooks show images immediately, but hide
-   * raw SVG until the reader trusts them.
+   * What is drawn below the title, for those who cannot see it: a line for each arrow, bar or box,
+   * or a table of a chart's numbers. What the picture leaves out is left out here too, but an
+   * arrow has its label even if the picture had no room for it.
+   */
+  String inWords();
+
+  /**
+   * An image element with the picture as a data URI, and then its words in a folded {@code details}
+   * element of the class {@code in-words}. Notebooks show images immediately, but hide raw SVG until
+   * the reader trusts them.
    */
   @Override
   default String html() {
-    return Svg.image(svg(), title().isEmpty() ? "picture" : title());
+    return Figure.html(title(), svg(), inWords());
   }
 
   @Override

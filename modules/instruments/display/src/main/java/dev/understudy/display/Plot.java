@@ -17,6 +17,7 @@ final class Plot {
   /**
    * Begins a chart.
    *
+   * @param legend the names of the series; an empty one gets no entry
    * @param dots whether the legend shows points instead of patches
    * @param labels the room for numbers or names left of the plotting area
    * @param height the height of the whole picture
@@ -49,25 +50,26 @@ final class Plot {
   }
 
   private static double entryWidth(String name) {
-    return Text.width(Text.cut(name, FONT, 300), FONT) + 30;
+    return name.isEmpty() ? 0 : Text.width(Text.cut(name, FONT, 300), FONT) + 30;
   }
 
   private double paintLegend(List<String> names, boolean dots, double y) {
     double x = 16;
     double row = y + 4;
     for (int i = 0; i < names.size(); i++) {
+      if (names.get(i).isEmpty()) {
+        continue;
+      }
       double width = entryWidth(names.get(i));
       if (x > 16 && x + width > RIGHT) {
         x = 16;
         row += 18;
       }
-      svg.group("fill", Palette.series(i));
       if (dots) {
-        paintDot(svg, i, x + 7, row, 5);
+        paintDots(svg, i, 5, x + 7, row);
       } else {
-        svg.rect(x, row - 5, 14, 10, "rx", 2);
+        new Patch(i, x, row - 7, 16, 14).paint(svg);
       }
-      svg.endGroup();
       svg.text(x + 20, row + 5, Text.cut(names.get(i), FONT, 300), "font-size", FONT);
       x += width;
     }
@@ -99,7 +101,7 @@ final class Plot {
     svg.group("stroke", "#e4e9ec");
     scale.ticks().forEach(t -> svg.line(scale.pixel(t), top, scale.pixel(t), bottom));
     svg.endGroup();
-    svg.group("fill", "#546e7a", "text-anchor", "middle", "font-size", FONT);
+    svg.group("fill", Palette.MUTED, "text-anchor", "middle", "font-size", FONT);
     scale.ticks().forEach(t -> svg.text(scale.pixel(t), bottom + 18, scale.label(t)));
     svg.endGroup();
     paintXLabel(label, bottom + 40);
@@ -115,7 +117,7 @@ final class Plot {
     svg.group("stroke", "#e4e9ec");
     scale.ticks().forEach(t -> svg.line(left, scale.pixel(t), RIGHT, scale.pixel(t)));
     svg.endGroup();
-    svg.group("fill", "#546e7a", "text-anchor", "end", "font-size", FONT);
+    svg.group("fill", Palette.MUTED, "text-anchor", "end", "font-size", FONT);
     scale.ticks().forEach(t -> svg.text(left - 8, scale.pixel(t) + 5, scale.label(t)));
     svg.endGroup();
     double middle = (top + bottom) / 2;
@@ -127,14 +129,25 @@ final class Plot {
   /** Draws the two axes. */
   void paintEdges() {
     String path = Svg.through(left, top, left, bottom, RIGHT, bottom);
-    svg.path(path, "fill", "none", "stroke", "#78909c");
+    svg.path(path, "fill", "none", "stroke", Palette.PALE);
   }
 
   /**
-   * Draws a point of the n-th series. Each series also has its own shape, for readers who see no
-   * colours.
+   * Draws points of the n-th series, given as x, y, x, y, … Each series also has its own shape, full
+   * or hollow, for readers who see no colours.
    */
-  static void paintDot(Svg svg, int series, double x, double y, double half) {
+  static void paintDots(Svg svg, int series, double half, double... points) {
+    boolean isFull = series % 8 < 4;
+    String colour = Palette.series(series);
+    svg.group("fill", isFull ? colour : "#ffffff", "stroke", isFull ? Palette.INK : colour);
+    svg.group("stroke-width", isFull ? 0.6 : 2);
+    for (int i = 0; i < points.length; i += 2) {
+      paintDot(svg, series, points[i], points[i + 1], half);
+    }
+    svg.endGroup().endGroup();
+  }
+
+  private static void paintDot(Svg svg, int series, double x, double y, double half) {
     switch (series % 4) {
       case 0 -> svg.circle(x, y, half);
       case 1 -> svg.rect(x - half, y - half, 2 * half, 2 * half);

@@ -53,8 +53,14 @@ record Scene(
   /** A message from its send to its delivery or loss. A duplicate is a separate message. */
   record Message(
       long id, long sent, long end, String from, String to, String body, Fate fate, String reason) {
+    static final String RECEIVER_DOWN = "receiver down";
+
     String type() {
       return ShortText.type(body);
+    }
+
+    boolean crosses(Message other) {
+      return from.equals(other.to) && to.equals(other.from) && sent < other.end && other.sent < end;
     }
   }
 
@@ -115,7 +121,11 @@ record Scene(
   }
 
   /** A small sign on a lane, or {@code count} equal ones at the same time. */
-  record Mark(long at, String lane, Kind kind, String text, int count) {}
+  record Mark(long at, String lane, Kind kind, String text, int count) {
+    boolean isStart() {
+      return kind == Kind.START || kind == Kind.RESTART;
+    }
+  }
 
   /** Periodic messages between two moments, which are counted instead of drawn. */
   record Fold(long from, long to, String text) {}

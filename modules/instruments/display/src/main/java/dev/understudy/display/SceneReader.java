@@ -114,9 +114,12 @@ final class SceneReader {
 
   /** The trace says "crashed" whichever end it was. */
   private String reason(Dropped lost) {
-    boolean isOfSender =
-        lost.reason().equals("crashed") && isDown(lost.from()) && !isDown(lost.to());
-    return isOfSender ? "sender crashed" : lost.reason();
+    if (lost.reason().equals("crashed") && isDown(lost.to())) {
+      return Message.RECEIVER_DOWN;
+    }
+    return lost.reason().equals("crashed") && isDown(lost.from())
+        ? "sender crashed"
+        : lost.reason();
   }
 
   private boolean isDown(String node) {

@@ -185,6 +185,17 @@ public final class SpaceTimeDiagram implements Picture {
     return new DiagramPainter(trace, options, selection).paint();
   }
 
+  @Override
+  public String inWords() {
+    return new DiagramPainter(trace, options, selection).inWords();
+  }
+
+  @Override
+  public String html() {
+    DiagramPainter painter = new DiagramPainter(trace, options, selection); // composes only once
+    return Figure.html(title(), painter.paint(), painter.inWords());
+  }
+
   /**
    * The trace as text, with one event per line: at most 200 lines, and one that counts the rest.
    */

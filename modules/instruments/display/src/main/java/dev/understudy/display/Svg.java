@@ -1,7 +1,6 @@
 package dev.understudy.display;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
+import java.util.stream.Collectors;
 
 /**
  * Writes an SVG document, element by element, with presentation attributes only. It uses no {@code
@@ -75,15 +74,10 @@ final class Svg {
     return path.toString();
   }
 
-  /** An HTML image of a document, with a description for those who cannot see it. */
-  static String image(String document, String description) {
-    String data = Base64.getEncoder().encodeToString(document.getBytes(StandardCharsets.UTF_8));
-    return "<img alt=\"" + Text.escape(description)
-        + "\" style=\"max-width:100%;height:auto\" src=\"data:image/svg+xml;base64," + data + "\">";
-  }
-
-  String finish() {
-    return document + "</svg>\n";
+  /** The whole document, with what it shows in words after its title. */
+  String finish(String words) {
+    String lines = words.lines().map(Text::escape).collect(Collectors.joining("\n"));
+    return (document + "</svg>\n").replace("</title>\n", "</title>\n<desc>" + lines + "</desc>\n");
   }
 
   private StringBuilder open(String name, Object... attributes) {

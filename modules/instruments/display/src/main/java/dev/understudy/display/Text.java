@@ -30,6 +30,11 @@ final class Text {
     return safe.toString();
   }
 
+  /** The text with a space for each line break. */
+  static String oneLine(String text) {
+    return text.replaceAll("\\R", " ");
+  }
+
   private static boolean isXml(int c) {
     return c >= 0x20 && !(c >= 0xD800 && c <= 0xDFFF) && c != 0xFFFE && c != 0xFFFF;
   }

@@ -14,6 +14,7 @@ import java.util.function.ToDoubleFunction;
  * The vertical positions of moments. A cluster may be idle for seconds and then decide everything
  * within a millisecond. So distance grows with the logarithm of time, and long idle periods are cut
  * out of the axis. Those that take a third of the picture's time, or hide messages, are labelled.
+ * The wait after a lease is never cut out, because it is what the lease costs.
  */
 final class TimeScale {
   private static final double LEAST = 10;
@@ -26,11 +27,12 @@ final class TimeScale {
   private static final int IDLE = 7;
   private static final int CROWD = 120;
 
-  /** A period that was cut out of the axis; {@code y} is the middle of the gap. */
-  record Break(double y, long nanos, String folded, boolean isLabelled) {}
+  /** A long period, which is mostly cut out of the axis; {@code y} is the middle of the gap. */
+  record Break(double y, long nanos, String folded, boolean isLabelled, boolean isCut) {}
 
   private final TreeMap<Long, Double> heights = new TreeMap<>();
   private final List<Break> breaks = new ArrayList<>();
+  private final List<Scene.Band> bands;
   private final long pace;
   private final long span;
   private final double density;
@@ -48,7 +50,8 @@ final class TimeScale {
     TreeSet<Long> moments = what.moments();
     List<Message> messages = what.scene().messages();
     this.top = top;
-    this.pace = pace(moments, messages);
+    this.bands = what.scene().bands();
+    this.pace = pace(what);
     this.span = moments.last() - moments.first();
     this.density = moments.size() > CROWD ? Math.min(0.7, squeeze) : squeeze;
     Map<Long, List<Message>> bySend = new TreeMap<>();
@@ -79,14 +82,21 @@ final class TimeScale {
   private double next(double y, long at, long before, double earliest, Fold fold) {
     long gap = at - before;
     if (fold != null || gap > IDLE * pace) {
-      boolean isLabelled = fold != null || gap > span / 3;
+      boolean isWait = fold == null && isBetweenBands(before);
+      boolean isLabelled = isWait || fold != null || gap > span / 3;
       double room = Math.max(LEAST_BROKEN, BROKEN * density) + (isLabelled ? LABELLED : 0);
-      double next = Math.max(y + room, earliest);
-      breaks.add(new Break((y + next) / 2, gap, fold == null ? "" : fold.text(), isLabelled));
+      double next = Math.max(y + (isWait ? MOST : room), earliest);
+      String folded = fold == null ? "" : fold.text();
+      breaks.add(new Break((y + next) / 2, gap, folded, isLabelled, !isWait));
       return next;
     }
     double doublings = StrictMath.log(1 + 2.0 * gap / pace) / StrictMath.log(2);
     return Math.max(y + density * Math.min(MOST, LEAST + 11 * doublings), earliest);
+  }
+
+  private boolean isBetweenBands(long at) {
+    return bands.stream().anyMatch(band -> band.to() == at)
+        && bands.stream().anyMatch(band -> band.from() > at);
   }
 
   double y(long at) {
@@ -121,12 +131,15 @@ final class TimeScale {
   }
 
   /** The typical latency of a message, or without messages the typical time between two moments. */
-  private static long pace(TreeSet<Long> moments, List<Message> messages) {
+  static long pace(Composition what) {
     List<Long> times = new ArrayList<>();
-    messages.stream().map(m -> m.end() - m.sent()).filter(t -> t > 0).forEach(times::add);
+    what.scene().messages().stream()
+        .map(m -> m.end() - m.sent())
+        .filter(t -> t > 0)
+        .forEach(times::add);
     if (times.isEmpty()) {
       Long before = null;
-      for (long at : moments) {
+      for (long at : what.moments()) {
         if (before != null) {
           times.add(at - before);
         }

@@ -52,6 +52,27 @@ final class Wording {
     return withTerms.contains(node) && !withEpochs.contains(node) ? "term" : "epoch";
   }
 
+  /** What follows the name of a role: ", term 2", or nothing if the scene has no epochs. */
+  String epochOf(Scene.Role role, Scene scene) {
+    return scene.epochs().equals(List.of(0L)) ? "" : ", " + epoch(role.node()) + " " + role.epoch();
+  }
+
+  static String saved(Scene.Mark mark) {
+    return mark.count() > 1 ? mark.count() + " records" : ShortText.of(mark.text(), 24);
+  }
+
+  /** The kind of a fault, and its details unless they only name the lane that it is drawn on. */
+  static String label(Scene.Fault fault, Scene scene) {
+    String kind = fault.kind().words();
+    String detail = fault.detail().strip();
+    boolean isPlain = detail.equals(String.join(" ", fault.nodes()))
+        && scene.lanes().stream().anyMatch(lane -> lane.nodes().equals(fault.nodes()));
+    return fault(
+        isPlain || detail.isEmpty()
+            ? kind
+            : detail.startsWith(kind) ? detail : kind + ": " + detail);
+  }
+
   /** True if the reader was told to look for this kind of arrow. */
   boolean isNamed(Message m) {
     return labels.containsKey(m.id()) || selection.only.contains(m.type());

@@ -75,9 +75,12 @@ class HistoryPictureTest {
     assertThat(number(bars.get(1), "y"))
         .isEqualTo(number(bars.get(2), "y"))
         .isGreaterThan(number(bars.get(0), "y"));
-    assertThat(picture.text())
-        .isEqualTo(
-            "Toys\n  alice  write toy = bear\n  bob  read toy: nothing\n  bob  read toy: bear");
+    assertThat(picture.text()).isEqualTo("""
+            Toys
+            A history, whose calls and answers are the moments 1 to 6.
+            alice, from 1 to 6: write toy = bear
+            bob, from 2 to 3: read toy: nothing
+            bob, from 4 to 5: read toy: bear""");
   }
 
   @Test
@@ -109,11 +112,23 @@ class HistoryPictureTest {
   }
 
   @Test
+  @DisplayName("Histories that differ only in what overlaps differ in words")
+  void inWords() {
+    Operation<Command, String> quick = ok("alice", 0, 1, PUT, "owl");
+    assertThat(draw(List.of(quick, EARLY)).inWords()).contains("from 1 to 2", "from 3 to 4");
+    assertThat(draw(List.of(WRITE, EARLY)).highlight(List.of(EARLY)).inWords())
+        .contains("from 1 to 4", "from 2 to 3: read toy: nothing (highlighted)");
+    assertThat(draw(List.of(operation("alice", 1, 2, PUT, new Outcome.Unknown<>("timeout")), LATE))
+            .inWords())
+        .contains("alice, from 1 without an end", "bob, from 2 to 3");
+  }
+
+  @Test
   @DisplayName("An order against real time is numbered, but has no points")
   void againstRealTime() {
     HistoryPicture picture = draw(List.of(WRITE, EARLY, LATE)).inOrder(List.of(LATE, WRITE, EARLY));
     assertThat(elements(picture, "circle")).isEmpty();
-    assertThat(picture.text()).contains("nothing  [3]", "does not keep to real time");
+    assertThat(picture.text()).contains("nothing, number 3", "does not keep to real time");
   }
 
   @Test

@@ -15,7 +15,7 @@ class LabelsTest {
   private static String painted(Labels labels) {
     Svg svg = new Svg(300, 100, "");
     labels.paint(svg);
-    return svg.finish();
+    return svg.finish("");
   }
 
   @Test

@@ -75,12 +75,24 @@ class LegibleTest {
   }
 
   @Test
+  @DisplayName("The wait between two leases is labelled, and not cut out")
+  void waitBetweenLeases() {
+    TraceBuilder run = new TraceBuilder()
+        .nodes("a", "b")
+        .message(0, 1, "a", "b", "One")
+        .note(1, "a", "lease for 2 ms")
+        .message(53, 54, "a", "b", "Two")
+        .note(54, "b", "lease for 2 ms");
+    assertThat(Display.diagram(run.build()).svg())
+        .contains(">50 ms later<")
+        .doesNotContain("time skipped");
+  }
+
+  @Test
   @DisplayName("Of the skipped periods only a long one has a label, and the axis tells the others")
   void skipped() {
     TraceBuilder trace = new TraceBuilder().nodes("a", "b");
     List.of(1, 52, 853).forEach(at -> trace.message(at, at + 1, "a", "b", new Ask(at)));
-    assertThat(texts(svg(trace)))
-        .contains("2.00", "52.00", "800 ms idle")
-        .doesNotContain("50 ms idle");
+    assertThat(texts(svg(trace))).contains("2", "52", "800 ms idle").doesNotContain("50 ms idle");
   }
 }

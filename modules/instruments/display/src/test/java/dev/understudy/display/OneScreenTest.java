@@ -191,15 +191,13 @@ class OneScreenTest {
         .role(1, "a", "leader", 1)
         .role(2, "a", "follower", 1)
         .build();
-    NodeList rects = Xml.parse(Display.diagram(trace).svg()).getElementsByTagName("rect");
+    NodeList lines = Xml.parse(Display.diagram(trace).svg()).getElementsByTagName("line");
     Map<String, Element> bars = new HashMap<>(); // the last of each colour is not in the legend
-    for (int i = 0; i < rects.getLength(); i++) {
-      bars.put(((Element) rects.item(i)).getAttribute("fill"), (Element) rects.item(i));
+    for (int i = 0; i < lines.getLength(); i++) {
+      bars.put(((Element) lines.item(i)).getAttribute("stroke"), (Element) lines.item(i));
     }
-    Element leader = bars.get(Palette.ORANGE);
-    assertThat(Double.parseDouble(leader.getAttribute("y"))
-            + Double.parseDouble(leader.getAttribute("height")))
-        .isCloseTo(Double.parseDouble(bars.get(Palette.SKY).getAttribute("y")), within(0.2));
+    assertThat(Double.parseDouble(bars.get(Palette.ORANGE).getAttribute("y2")))
+        .isCloseTo(Double.parseDouble(bars.get(Palette.SKY).getAttribute("y1")), within(0.2));
   }
 
   @Test

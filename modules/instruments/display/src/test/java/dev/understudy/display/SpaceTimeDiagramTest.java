@@ -111,9 +111,8 @@ class SpaceTimeDiagramTest {
     Xml.parse(Display.diagram(trace).svg());
     Composition all = Stories.inFull(trace, DiagramOptions.titled(""));
     Wording words = new Wording(trace, new Selection());
-    assertThat(
-            Layout.of(all.scene(), words, AxisPainter.width(all.moments()), 900).axis())
-        .isGreaterThan(Labels.width("3000000.0010") + 6);
+    assertThat(Layout.of(all.scene(), words, AxisPainter.width(all), 900).axis())
+        .isGreaterThan(Labels.width("3000000.001") + 6);
   }
 
   @Test
@@ -228,7 +227,7 @@ class SpaceTimeDiagramTest {
     SpaceTimeDiagram diagram = Display.diagram(Stories.replication(), "two puts");
     assertThat(diagram.mimeBundle()).containsOnlyKeys("text/html", "text/plain");
     String html = diagram.mimeBundle().get("text/html");
-    String data = html.substring(html.indexOf("base64,") + 7, html.lastIndexOf('"'));
+    String data = html.substring(html.indexOf("base64,") + 7, html.indexOf("\">"));
     assertThat(Base64.getDecoder().decode(data))
         .asString(java.nio.charset.StandardCharsets.UTF_8)
         .isEqualTo(diagram.svg());
