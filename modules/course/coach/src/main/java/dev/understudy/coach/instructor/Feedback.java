@@ -15,12 +15,15 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What each student gets back: a page with the failing runs, and Gradescope's results. */
 public final class Feedback {
   private static final int LONGEST_NAME = 80;
+  private static final Pattern WORDS = Pattern.compile("<desc>([^<]*)</desc>");
   private static final String HEAD = """
       <!DOCTYPE html>
       <html lang="en">
@@ -149,9 +152,18 @@ public final class Feedback {
           "<figure tabindex=\"0\"><img alt=\"Space-time diagram of the failing run\" src=\"data:image/svg+xml;base64,"
               + Base64.getEncoder()
                   .encodeToString(failure.picture().getBytes(StandardCharsets.UTF_8))
-              + "\"></figure>";
+              + "\">" + inWords(failure.picture()) + "</figure>";
     }
     return html;
+  }
+
+  /** The words of an SVG are escaped already, and the pattern lets no element through. */
+  private static String inWords(String svg) {
+    Matcher words = WORDS.matcher(svg);
+    return words.find()
+        ? "<details class=\"in-words\"><summary>In words</summary><pre>" + words.group(1)
+            + "</pre></details>"
+        : "";
   }
 
   private static String summary(Grade grade) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.coach.Exercise;
+import dev.understudy.coach.Verdict;
 import dev.understudy.coach.instructor.Grades.Grade;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -103,6 +105,27 @@ class SubmissionsTest {
   void encodingAndPackageDoNotMatter(String encoding) {
     assertThat(SourceText.of("package a.b;\r\n// café".getBytes(Charset.forName(encoding))))
         .isEqualTo("\n// café");
+  }
+
+  @Test
+  void feedbackHasThePictureInWordsButNoElementOfIt() throws IOException {
+    assertThat(feedback("honest", "<svg><desc>a sends &lt;Ping&gt; to b</desc></svg>"))
+        .content()
+        .contains("<summary>In words</summary><pre>a sends &lt;Ping&gt; to b</pre>");
+    assertThat(feedback("forged", "<svg><desc><script>go()</script></desc></svg>"))
+        .content()
+        .doesNotContain("<script>", "In words");
+  }
+
+  private Path feedback(String name, String picture) {
+    Verdict.Failure failure = new Verdict.Failure("lost", Optional.empty(), "", "", picture);
+    Verdict.Test test =
+        new Verdict.Test("It keeps", "all", Verdict.Result.FAILED, Optional.of(failure));
+    Grade grade =
+        new Grade(tiny, new Verdict(List.of(test), List.of(), ""), "Tiny.java", List.of());
+    Feedback.in(folder.resolve(name))
+        .write(new SubmissionGrades(List.of("a"), List.of(new Grades(List.of(grade))), List.of()));
+    return folder.resolve(name).resolve("a/feedback.html");
   }
 
   @Test
