@@ -7,6 +7,11 @@ import java.util.Locale;
 final class Drawing {
   static final int WIDTH = 630;
   static final String GRID = "#cfd8dc";
+  private static final List<String> SHAPES = List.of(
+      "m-3.5 0 a3.5 3.5 0 1 0 7 0 a3.5 3.5 0 1 0 -7 0",
+      "m-3.5 -3.5 h7 v7 h-7 z",
+      "m0 -5 l4.5 8 h-9 z",
+      "m0 -5 l5 5 l-5 5 l-5 -5 z");
 
   /** A line of a chart. Ours are blue, and others orange. */
   record Bar(String label, boolean isOurs, Figure figure) {}
@@ -43,6 +48,13 @@ final class Drawing {
     add(
         "<circle cx='%.1f' cy='%.1f' r='3.5' fill='%s' stroke='%s'/>",
         x, y, isFull ? colour : "#fff", colour);
+  }
+
+  /** A dot in the n-th of four shapes, which tell lines apart without colour. */
+  void dot(double x, double y, int shape, String colour, boolean isFull) {
+    add(
+        "<path d='M%.1f %.1f %s' fill='%s' stroke='%s'/>",
+        x, y, SHAPES.get(shape), isFull ? colour : "#fff", colour);
   }
 
   /** Draws bars on an axis that begins at zero, and returns the last baseline. */

@@ -115,10 +115,10 @@ record LoadReport(String schema, boolean quick, Machine machine, int bytes, List
             y.applyAsDouble((isTail ? next.p99Micros() : next.p50Micros()).median()),
             colour,
             isTail);
-        drawing.dot(at, level, colour, !isTail);
+        drawing.dot(at, level, place, colour, !isTail);
       }
       if (row.rate() == 1000) {
-        drawing.dot(18 + 155 * place, 85, colour, true);
+        drawing.dot(18 + 155 * place, 85, place, colour, true);
         drawing.text(27 + 155 * place, 90, "start", "normal", ModesReport.words(row.mode()));
       }
     }
