@@ -86,7 +86,7 @@ final class DiagramWords {
     String label = Wording.label(fault, scene);
     boolean namesNodes = fault.nodes().stream().allMatch(fault.detail()::contains);
     String where =
-        namesNodes && !label.equals(fault.kind().words()) || fault.nodes().isEmpty()
+        (namesNodes && !label.equals(fault.kind().words())) || fault.nodes().isEmpty()
             ? ""
             : " (" + String.join(", ", fault.nodes()) + ")";
     add(
