@@ -42,6 +42,7 @@ final class CellDeck {
         own = ofText(file + ", cell " + (i + 1) + " from the top, line ", cell.source());
       }
       links.complete(new Page(file, own));
+      Drawings.addWords(new Page(file, own));
       Elements blocks = cell.isCode() ? ofCode(file, cell, own) : own.children();
       if (type.equals("fragment")) {
         slide.beginFragment();

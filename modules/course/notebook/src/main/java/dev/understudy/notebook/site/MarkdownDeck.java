@@ -6,7 +6,6 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,17 +14,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.Node;
-import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.TextNode;
-import org.jsoup.parser.Parser;
 import org.jsoup.select.Elements;
 
 /** A deck that is written in {@code notebooks/slides}. The guide for instructors has the format. */
 final class MarkdownDeck {
   private static final Pattern NOTE = Pattern.compile(
       Unseen.NOTE + "\\s*(?:(\\d{1,3}(?:[.,]\\d+)?) ?min(?:s|ut\\w*)?(?![\\p{L}-])\\.?\\s*)?");
-  private static final String SVG = "data:image/svg+xml;base64,";
   private static final String STORED = "a[href~=^[^:]*\\.ipynb#]";
 
   private final Course course;
@@ -143,22 +139,12 @@ final class MarkdownDeck {
   /** Adds a picture with its words, folded: those of its notebook, or the description in an SVG. */
   private static void addPicture(Element figure, Element image) {
     Element next = image.nextElementSibling();
-    Element desc = Jsoup.parse(svgOf(image), Parser.xmlParser()).selectFirst("svg > desc");
     figure.appendChild(image);
     if (next != null && next.is(".in-words")) {
       figure.appendChild(next);
-    } else if (desc != null && desc.hasText()) {
-      Element words = figure.appendElement("details").addClass("in-words");
-      words.appendElement("summary").text("In words");
-      desc.wholeText().strip().lines().forEach(line -> words.appendElement("p").text(line));
+    } else {
+      Drawings.words(image).ifPresent(figure::appendChild);
     }
-  }
-
-  /** The source of an embedded picture; "" if it is no SVG. */
-  private static String svgOf(Element image) {
-    String src = image.attr("src");
-    String data = src.startsWith(SVG) ? src.substring(SVG.length()) : "";
-    return new String(Base64.getMimeDecoder().decode(data), StandardCharsets.UTF_8);
   }
 
   private Element stored(Element block) {
@@ -206,7 +192,7 @@ final class MarkdownDeck {
       } else if (link.is("img") && link.attr("alt").isBlank()) {
         warn.accept("this picture has no description: say between ![ and ] what it shows");
       }
-      if (link.attr("src").startsWith(SVG) && !svgOf(link).contains("xmlns")) {
+      if (link.attr("src").startsWith(Drawings.SVG) && !Drawings.source(link).contains("xmlns")) {
         throw new NotebookException("an SVG file needs xmlns=\"http://www.w3.org/2000/svg\"");
       }
     }

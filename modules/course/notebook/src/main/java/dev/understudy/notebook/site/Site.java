@@ -130,6 +130,9 @@ public final class Site {
         front, contents, extras(front), page -> lessons.get(page).about(front, files.keySet()));
     for (Page page : pages) {
       links.complete(page);
+      if (!page.isFront()) {
+        Drawings.addWords(page);
+      }
       page.body().select("pre, table").attr("tabindex", "0"); // so that keys can scroll them
     }
     lessons.values().forEach(lesson -> lesson.introduce(files.keySet()));

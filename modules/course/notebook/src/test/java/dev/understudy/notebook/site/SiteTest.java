@@ -68,6 +68,16 @@ class SiteTest {
   }
 
   @Test
+  @DisplayName("Each drawing and each stored picture of a lesson has its words, folded")
+  void words() {
+    Document lesson = pages.get("notebooks/04-asynchronous-replication-and-lag.html");
+    assertThat(lesson.select("details.in-words:not([open])"))
+        .hasSameSizeAs(lesson.select("img[src^=data:image/svg]"))
+        .hasSizeGreaterThan(lesson.select("p img").size());
+    assertThat(lesson.select("p:has(img) + .in-words")).isNotEmpty();
+  }
+
+  @Test
   @DisplayName("The README's table has the subjects and the exercises that the front page shows")
   void table() {
     List<Element> rows =
