@@ -22,6 +22,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * A call that hands work on. Only its receiver tells whether the work leaves the world: the same
@@ -143,9 +144,10 @@ final class HandOff {
     Object[] arguments = call.arguments();
     Object work = arguments[1];
     arguments[0] = pool.isShutdown() ? pool : layer.platform.caller(); // the pool rejects it
+    Supplier<Object> due = () -> unlessShutdown(layer, call.name(), pool, work);
     arguments[1] = call.type().parameterType(1) == Runnable.class
-        ? (Runnable) () -> ((Runnable) unlessShutdown(pool, work)).run()
-        : (Callable<?>) () -> ((Callable<?>) unlessShutdown(pool, work)).call();
+        ? (Runnable) () -> ((Runnable) due.get()).run()
+        : (Callable<?>) () -> ((Callable<?>) due.get()).call();
     return callOn(ScheduledExecutorService.class, call.name(), call.type(), arguments);
   }
 
@@ -157,8 +159,13 @@ final class HandOff {
   }
 
   /** The exception ends a periodic timer, and stays in its future. */
-  private static Object unlessShutdown(ScheduledExecutorService pool, Object work) {
+  private static Object unlessShutdown(
+      Layer layer, String method, ScheduledExecutorService pool, Object work) {
     if (pool.isShutdown()) {
+      if (method.equals("schedule")) {
+        layer.warn("a timer of " + pool.getClass().getName() + " is dropped, because the pool is"
+            + " shut down. After shutdown(), unlike shutdownNow(), a real pool would still run it");
+      }
       throw new CancellationException();
     }
     return work;

@@ -1,5 +1,6 @@
 package dev.understudy.sockets;
 
+import io.vertx.core.MultiMap;
 import io.vertx.core.shareddata.ClusterSerializable;
 import java.lang.invoke.MethodHandle;
 import java.lang.reflect.Field;
@@ -13,9 +14,11 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -36,7 +39,13 @@ final class StaticFields {
       AtomicIntegerArray.class,
       AtomicLongArray.class,
       BitSet.class,
+      Semaphore.class,
+      MultiMap.class,
       ClusterSerializable.class);
+
+  /** The caches of Caffeine and Guava, and Guava's multimaps. */
+  private static final String WITH_MAP_VIEW =
+      ".*\\.(caffeine|common)\\.(cache\\..*Cache|collect\\..*Multimap)";
 
   private record Seen(MethodHandle getter, int hash) {}
 
@@ -103,8 +112,10 @@ final class StaticFields {
       return Arrays.stream(array);
     } else if (value instanceof AtomicReference<?> reference) {
       return Stream.of(reference.get());
-    } else if (value.getClass().getName().matches(".*\\.(caffeine|common)\\.cache\\..*Cache")) {
-      var asMap = value.getClass().getMethod("asMap"); // of Caffeine and Guava
+    } else if (value instanceof Optional<?> optional) {
+      return optional.stream();
+    } else if (value.getClass().getName().matches(WITH_MAP_VIEW)) {
+      var asMap = value.getClass().getMethod("asMap");
       asMap.setAccessible(true);
       return partsOf(asMap.invoke(value));
     }

@@ -55,6 +55,11 @@ final class Tally {
           + " tested nothing: start a client that calls it, in the set-up");
       Agent.warn(all.get(all.size() - 1));
     }
+    if (idleTargets.isEmpty() && requests + otherMessages == 0) {
+      all.add(
+          "no node sent anything to another: start a client in the set-up, and add faults(...)");
+      Agent.warn(all.get(all.size() - 1));
+    }
     return all.stream().map(warning -> "Warning: " + warning + ".").toList();
   }
 }

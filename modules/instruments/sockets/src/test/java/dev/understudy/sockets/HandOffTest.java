@@ -33,6 +33,7 @@ class HandOffTest {
     assertThat(ticks)
         .map(Instant::toString)
         .containsExactly("2026-01-01T00:01:00Z", "2026-01-01T00:02:00Z");
+    assertThat(world.http().report()).contains("is dropped, because the pool is shut down");
     assertThatThrownBy(() -> in(world, "rome", vertx -> Pools.tooLate()))
         .hasRootCauseInstanceOf(RejectedExecutionException.class);
   }

@@ -59,6 +59,10 @@ class SearchTest {
         .search(3)
         .report();
     assertThat(report).contains("0 requests", "'shop' never served").doesNotContain("'ticker'");
+    assertThat(WorldChaos.of(world -> world.node("shop").run(SearchTest::listen))
+            .search(1)
+            .report())
+        .contains("Warning: no node sent anything");
   }
 
   private static Deployable ticker() {
@@ -82,7 +86,15 @@ class SearchTest {
         .map(
             line -> line.replaceFirst(".*shop\\.Holders\\W(\\S+) changed while 'shop' ran.*", "$1"))
         .containsExactlyInAnyOrder(
-            "KEYS", "IDS", "SESSIONS", "SLOTS", "count", "Registry.INSTANCE");
+            "KEYS",
+            "IDS",
+            "SESSIONS",
+            "SLOTS",
+            "SALES",
+            "PERMITS",
+            "TAGS",
+            "count",
+            "Registry.INSTANCE");
   }
 
   @Test

@@ -22,6 +22,8 @@ import org.jsoup.select.Elements;
 final class MarkdownDeck {
   private static final Pattern NOTE = Pattern.compile(
       Unseen.NOTE + "\\s*(?:(\\d{1,3}(?:[.,]\\d+)?) ?min(?:s|ut\\w*)?(?![\\p{L}-])\\.?\\s*)?");
+  private static final Pattern LIKE_A_NOTE = Pattern.compile(
+      "(?im)^(speaker\\S* notes?\\b|notes? ?(\\(.*\\):|[-\u2013\uFF1A] )|:::+ ?notes|<aside\\b|\\?{3}$)");
   private static final String STORED = "a[href~=^[^:]*\\.ipynb#]";
 
   private final Course course;
@@ -59,6 +61,10 @@ final class MarkdownDeck {
       try {
         if (block instanceof FencedCodeBlock code && code.getClosingFenceLength() == null) {
           throw new NotebookException("this code never ends: close it with a line ```");
+        } else if (block instanceof FencedCodeBlock code
+            && code.getLiteral()
+                .matches("(?s).*\n---\n.*\n`{" + code.getOpeningFenceLength() + "}\\w.*")) {
+          deck.warn.accept("this code runs on into a later slide: close it with a line ```");
         }
         Page.of(notebook, SafeHtml.render(block)).body().children().forEach(deck::add);
       } catch (NotebookException wrong) {
@@ -112,6 +118,10 @@ final class MarkdownDeck {
   }
 
   private void show(Element block) {
+    if (block.is("h3:matches((?i)^notes?(:|$))")
+        || (!block.is("pre") && LIKE_A_NOTE.matcher(block.wholeText()).find())) {
+      warn.accept("the room will see this: if it is for the speaker, begin its line with Note:");
+    }
     Element image = block.selectFirst("img");
     if (image != null && !block.hasText()) {
       Element figure = new Element("figure");

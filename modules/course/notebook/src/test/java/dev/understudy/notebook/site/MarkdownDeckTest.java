@@ -287,6 +287,10 @@ class MarkdownDeckTest {
       value = {
         "~~![](idea.svg)                 | this picture has no description",
         "~~See [x](gone.md).             | the link to gone.md becomes text",
+        "~~Speaker notes: ask            | the room will see this",
+        "~~Note (2 min): ask             | the room will see this",
+        "~~### Notes                     | the room will see this",
+        "~~```~a~---~## U~```java~b~```  | this code runs on into a later slide",
         "Note: a~~### Next               | put --- before its title",
         "Note: a~Text.~Note: b           | put --- before its title"
       })

@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Put the folder on any web server, or open its index.html from the disk. The pages load"
           + " nothing from elsewhere, and can be read without scripts. Solutions, hints and the"
-          + " notes for instructors are left out."
+          + " guide for instructors are left out; decks have their speaker's notes."
     },
     footer = {"", "Exit code: 0 written, 2 wrong usage or input, 130 interrupted."})
 public final class SiteCommand implements Callable<Integer> {

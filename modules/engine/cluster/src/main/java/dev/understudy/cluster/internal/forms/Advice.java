@@ -1,11 +1,19 @@
 package dev.understudy.cluster.internal.forms;
 
+import java.util.stream.Collectors;
+
 /** The sentences in which refusals and doubts name a change, and the rule to write for it. */
 final class Advice {
   private Advice() {}
 
   static String describe(FormPart part) {
     return part.isRecord() ? part.name() + part.names() : part.words();
+  }
+
+  static String signature(FormPart record) {
+    return record.fields().stream()
+        .map(field -> record.member(field).words() + " " + field)
+        .collect(Collectors.joining(", ", record.name() + "(", ")"));
   }
 
   static String retyped(FormPart from, FormPart to, String place) {

@@ -49,16 +49,17 @@ public final class Doubts {
   }
 
   public List<String> find() {
-    upgradesOf(later)
-        .filter(this::isNew)
-        .forEach(it -> taken.put(it.words(), new LinkedHashSet<>()));
+    Map<String, FormPart> copies = new LinkedHashMap<>(); // by new upgrade
+    upgradesOf(later).filter(this::isNew).forEach(it -> copies.put(it.words(), it.copy()));
+    copies.keySet().forEach(upgrade -> taken.put(upgrade, new LinkedHashSet<>()));
     for (int i = 0; i < later.size(); i++) {
       compare(earlier.get(i), later.get(i), "the value");
     }
     taken.forEach((upgrade, types) -> {
       doubtIf(
           types.isEmpty(),
-          upgrade + " is new, and is for no type of the last release. Give the"
+          upgrade + " is new, and is for no type of the last release"
+              + contrast(copies.get(upgrade)) + ". Give the"
               + " copy exactly the old fields and types, and the old name with Old in front. If they are"
               + " today's, rename the field whose meaning changes. If nothing has changed, delete the rule");
       doubtIf(
@@ -68,6 +69,15 @@ public final class Doubts {
     });
     partsOf(later).filter(FormPart::isCurrent).forEach(this::checkDropped);
     return List.copyOf(doubts);
+  }
+
+  /** Sets the fields of a copy against those of the record after which it is named. */
+  private String contrast(FormPart copy) {
+    return partsOf(earlier)
+        .filter(was -> was.isRecord() && was.isCurrent() && copy.isNamedAfter(was.name()))
+        .findFirst()
+        .map(was -> ", which had " + Advice.signature(was) + " and not " + Advice.signature(copy))
+        .orElse("");
   }
 
   private void compare(FormPart was, FormPart is, String place) {

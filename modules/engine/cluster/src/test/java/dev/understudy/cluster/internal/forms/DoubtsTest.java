@@ -206,7 +206,9 @@ class DoubtsTest {
     new Release<Two.Account>() {
       static final TypeRules TYPES =
           NUMBERED.upgrade(OldAccount.class, Two.Account.class, old -> null);
-    }.hasDoubt(ACCOUNT, "upgrade(OldAccount.class, Account.class, …) is new, and is for no type");
+    }.hasDoubt(
+        ACCOUNT,
+        "upgrade(OldAccount.class, Account.class, …) is new, and is for no type of the last release, which had Account(String email, String name) and not OldAccount(String eMail, String name)");
     new Release<Two.Account>() {
       static final TypeRules TYPES = NUMBERED.upgrade(
           One.Account.class,
