@@ -48,6 +48,7 @@
         <include>SECURITY.md</include>
         <include>docs/**</include>
         <include>benchmarks/results/**</include>
+        <include>benchmarks/sofajraft/**</include>
         <include>notebooks/**</include>
         <include>exercises/*/**</include>
         <include>exercises/README.md</include>

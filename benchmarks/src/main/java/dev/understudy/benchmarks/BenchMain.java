@@ -11,23 +11,23 @@ import org.openjdk.jmh.runner.RunnerException;
 /**
  * Measures in a separate JVM: {@code BenchMain quick|full FOLDER HISTORIES PEERS PART…}. A part is
  * {@code modes}, {@code load}, {@code replication-disk}, {@code replication}, {@code failover}, {@code etcd},
- * {@code postgres}, {@code endurance},
+ * {@code postgres}, {@code library}, {@code endurance},
  * {@code storage}, {@code simulator}, {@code crdt} or {@code
  * checker}, which judges the histories in the folder HISTORIES. Its report is written to {@code
  * FOLDER/PART.json} when it is complete. PEERS is the folder in which npm installs the libraries
- * for comparison with {@code crdt}. Progress is printed to standard output.
+ * for comparison with {@code crdt}, and Maven builds the peer of {@code library}. Progress is printed to standard output.
  */
 public final class BenchMain {
   private BenchMain() {}
 
   /** Measures the parts one after the other. */
   public static void main(String[] arguments)
-      throws IOException, RunnerException, InterruptedException {
+      throws IOException, RunnerException, InterruptedException, ReflectiveOperationException {
     Effort effort = arguments[0].equals("quick") ? Effort.QUICK : Effort.FULL;
     Path folder = Path.of(arguments[1]);
     Path histories = Path.of(arguments[2]);
     Path peers = Path.of(arguments[3]);
-    Results results = new Results(folder);
+    Results results = new Results(folder, effort);
     for (String part : List.of(arguments).subList(4, arguments.length)) {
       try {
         results.add(part, measure(part, effort, histories, peers));
@@ -46,7 +46,7 @@ public final class BenchMain {
   }
 
   private static Object measure(String part, Effort effort, Path histories, Path peers)
-      throws RunnerException, InterruptedException {
+      throws IOException, RunnerException, InterruptedException, ReflectiveOperationException {
     String data = System.getenv("UNDERSTUDY_DATA");
     return switch (part) {
       case "modes" -> ModesReport.measure(effort, System.out::println);
@@ -54,6 +54,8 @@ public final class BenchMain {
       case "replication-disk" -> new ReplicationRun(effort, System.out::println).runOnDisk();
       case "etcd" -> new EtcdRun(effort, System.out::println).run();
       case "postgres" -> new PostgresRun(effort, System.out::println).run();
+      case "library" ->
+        LibraryReport.measure(effort, peers.resolve("sofajraft"), System.out::println);
       case "replication" -> new ReplicationRun(effort, System.out::println).run();
       case "failover" -> new FailoverRun(effort, System.out::println).run();
       case "endurance" -> EnduranceReport.measure(effort, System.out::println);

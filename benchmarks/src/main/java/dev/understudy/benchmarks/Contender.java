@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -72,6 +73,13 @@ final class Contender implements AutoCloseable {
     List<Putter> clients = Stream.generate(cluster::client).limit(CLIENTS).toList();
     return new Contender(
         cluster::close, null, cluster.pids(), (loop, writers) -> loop.run(clients, writers));
+  }
+
+  /** All writers share the client. The caller closes the cluster. */
+  static Contender of(LibraryCluster cluster) {
+    List<Putter> clients = Collections.nCopies(CLIENTS, cluster.client);
+    return new Contender(
+        () -> {}, null, cluster.pids(), (loop, writers) -> loop.run(clients, writers));
   }
 
   static Contender of(FloorCluster floor) {

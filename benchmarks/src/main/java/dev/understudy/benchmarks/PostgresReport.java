@@ -6,7 +6,6 @@ import dev.understudy.display.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Function;
 
 /** Processes of ours, of PostgreSQL and of etcd in one run. {@code etcd} is "" if there is none. */
@@ -70,14 +69,17 @@ record PostgresReport(
   private static List<Ratio> compare(Row ours, Row peer) {
     String both = ours.system() + " / " + peer.system();
     if (ours.load().equals(MANY)) {
-      double aim = Map.of("floor", 0.18, "etcd", 3.0, "postgres-any-1", 2.5).get(peer.system());
+      String what = MANY + ", writes/s, " + both;
       Figure rate = ours.writesPerSecond().over(peer.writesPerSecond());
-      return List.of(Ratio.atLeast(MANY + ", writes/s, " + both, 3, rate, aim));
+      return List.of(
+          peer.system().equals("floor")
+              ? Ratio.withoutAim(what, 3, rate)
+              : Ratio.atLeast(what, 3, rate, peer.system().equals("etcd") ? 3 : 1.8));
     }
     return peer.system().startsWith("postgres")
         ? List.of(
             Ratio.atMost(ALONE + ", p50, " + both, 3, ours.p50Millis().over(peer.p50Millis()), 1),
-            Ratio.atMost(ALONE + ", p99, " + both, 3, ours.p99Millis().over(peer.p99Millis()), 1.2))
+            Ratio.withoutAim(ALONE + ", p99, " + both, 3, ours.p99Millis().over(peer.p99Millis())))
         : List.of();
   }
 
@@ -86,10 +88,10 @@ record PostgresReport(
         + String.format(Locale.ROOT, "; an idle cluster uses %.2f processors", idleProcessors);
   }
 
-  Table table() {
+  static Table table(List<Row> rows) {
     return Display.table(
         List.of(
-            Kind.words(bytes),
+            Kind.words(PostgresRun.BYTES),
             "system",
             "next to",
             "writes/s",

@@ -15,7 +15,8 @@ import java.util.List;
  * @param high the upper end
  * @param aim the aim, in words
  * @param reached whether the whole interval reaches the aim
- * @param verdict {@code reached}, {@code missed}, or {@code unclear} if the interval includes the aim
+ * @param verdict {@code reached}, {@code missed}, or {@code unclear} if the interval includes the aim;
+ *     empty without an aim, and in a quick run
  */
 public record Ratio(
     String what,
@@ -45,6 +46,15 @@ public record Ratio(
   /** A ratio that should not be above the aim. */
   static Ratio atMost(String what, int members, Figure ratio, double aim) {
     return judged(what, members, ratio, "at most " + aim, ratio.high() <= aim, ratio.low() > aim);
+  }
+
+  /** A ratio that only informs. */
+  static Ratio withoutAim(String what, int members, Figure ratio) {
+    return new Ratio(what, members, ratio.median(), ratio.low(), ratio.high(), "", false, "");
+  }
+
+  Ratio withoutVerdict() {
+    return new Ratio(what, members, value, low, high, aim, false, "");
   }
 
   private static Ratio judged(

@@ -1,7 +1,5 @@
 package dev.understudy.benchmarks;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.understudy.storage.Command;
 import java.util.List;
 import java.util.Random;
@@ -52,7 +50,8 @@ final class Writes {
       int end = begin;
       int length = 0;
       for (; length < bytes; end++) {
-        length += String.valueOf(text.charAt(end)).getBytes(UTF_8).length;
+        length +=
+            text.charAt(end) < 0x80 ? 1 : text.charAt(end) < 0x800 ? 2 : 3; // allocates nothing
       }
       if (length == bytes) { // otherwise the value would end inside a letter
         begins[found] = begin;

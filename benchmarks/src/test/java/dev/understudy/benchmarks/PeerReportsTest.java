@@ -6,11 +6,16 @@ import dev.understudy.benchmarks.EtcdReport.Failover;
 import dev.understudy.benchmarks.EtcdReport.Throughput;
 import dev.understudy.benchmarks.PostgresReport.Row;
 import dev.understudy.drills.EtcdComparison.Side;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class PeerReportsTest {
   private static List<Double> upTo(int last) {
@@ -58,7 +63,36 @@ class PeerReportsTest {
         row("floor", "raft", PostgresReport.MANY, of(40, 40)));
     assertThat(PostgresReport.of(Effort.QUICK, "", "", 0, rows).ratios())
         .extracting(ratio -> ratio.value() + " " + ratio.verdict())
-        .containsExactly("0.5 unclear", "0.5 unclear", "3.0 reached", "0.1 missed");
+        .containsExactly("0.5 unclear", "0.5 ", "3.0 reached", "0.1 ");
+  }
+
+  @Test
+  @DisplayName("The library is compared in rate, p99 and start, and a quick run gives no verdict")
+  void library(@TempDir Path folder) throws IOException {
+    LibraryReport report =
+        LibraryReport.of(Effort.FULL, starts(3, 900, 2000), starts(2, 600, 1000));
+    assertThat(report.ratios())
+        .extracting(ratio -> ratio.value() + " " + ratio.verdict())
+        .containsExactly("1.5 reached", "2.0 missed", "1.5 missed");
+    for (Effort effort : Effort.values()) {
+      Results results = new Results(folder, effort);
+      results.add("library", report);
+      results.writeAnswer();
+      for (String file : List.of("answer/text", "answer/json", "library.json")) {
+        assertThat(Files.readString(folder.resolve(file)).contains("missed"))
+            .as(file)
+            .isEqualTo(!effort.isQuick());
+      }
+      assertThat(Files.readString(folder.resolve("answer/text")).contains("warms up"))
+          .isEqualTo(effort.isQuick());
+    }
+  }
+
+  private static LibraryReport.Starts starts(double seconds, double rate, long micros) {
+    Histogram waits = new Histogram(3);
+    waits.recordValue(micros);
+    List<Contender.Round> rounds = List.of(new Contender.Round(rate, waits, 1));
+    return new LibraryReport.Starts(List.of(seconds), rounds, rounds);
   }
 
   private static Row row(String system, String partner, String load, Figure all) {

@@ -14,6 +14,7 @@ import dev.understudy.launch.TemporaryFiles;
 import dev.understudy.launch.internal.UserOptions;
 import dev.understudy.postgres.Installation;
 import dev.understudy.service.OwnNode;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +45,7 @@ import picocli.CommandLine.Parameters;
       "  checker      the time to check a history",
       "  etcd         real processes, against the etcd on the PATH (10 min)",
       "  postgres     processes, against PostgreSQL, etcd and a floor (30 to 60 min)",
+      "  library      EmbeddedMember, against SOFAJRaft, which it fetches first (15 min)",
       "  endurance    heap, disk and restart time of members in a long run (8 min)",
       "  snapshot     the longest wait while processes take snapshots of 200 MB (6 min)",
       "",
@@ -72,21 +74,24 @@ final class BenchCommand implements Callable<Integer> {
       "checker",
       "etcd",
       "postgres",
+      "library",
       "endurance",
       "snapshot",
       "replication-disk");
 
   /** Here the benchmark's JVM is only a client, which shares the processors with the members. */
   private static final List<String> OF_PROCESSES =
-      List.of("etcd", "postgres", "endurance", "snapshot");
+      List.of("etcd", "postgres", "library", "endurance", "snapshot");
 
   @Parameters(
       paramLabel = "PART",
       description =
-          "what to measure; all but etcd, postgres, endurance, snapshot and replication-disk unless given")
+          "what to measure; all but etcd, postgres, library, endurance, snapshot and replication-disk unless given")
   private List<String> parts = List.of();
 
-  @Option(names = "--quick", description = "measure less: about six minutes in all, rough figures")
+  @Option(
+      names = "--quick",
+      description = "measure less: about six minutes in all, rough figures and no verdict")
   private boolean quick;
 
   @Mixin
@@ -141,6 +146,11 @@ final class BenchCommand implements Callable<Integer> {
     if (parts.contains("postgres") && Installation.find().isEmpty()) {
       throw new WrongInput(Installation.MISSING);
     }
+    if (parts.contains("library") && !buildPeer()) {
+      console.tell(
+          "lab: SOFAJRaft could not be fetched and built, see above; nothing was measured");
+      return Exit.DOES_NOT_HOLD;
+    }
     if (fetch) {
       // If this fails, the report says what is missing.
       run(Program.java(BENCHMARKS + "DiamondTypes").with(peers()));
@@ -154,6 +164,26 @@ final class BenchCommand implements Callable<Integer> {
       TemporaryFiles.delete(scratch);
       duty.done();
     }
+  }
+
+  private boolean buildPeer() throws IOException, InterruptedException {
+    Path pom = project.root().resolve("benchmarks/sofajraft/pom.xml");
+    if (!Files.exists(pom)) {
+      throw new WrongInput("there is no " + pom + ": measure the library in the full edition");
+    }
+    console.tell("building the peer; the first time fetches SOFAJRaft");
+    return run(Program.of(project
+            .root()
+            .resolve(File.separatorChar == '/' ? "mvnw" : "mvnw.cmd")
+            .toString())
+        .with(
+            "-B",
+            "-q",
+            "-f",
+            pom.toString(),
+            "-Dpeer.folder=" + Path.of(peers(), "sofajraft"),
+            "compile")
+        .in(project.root()));
   }
 
   private void checkNode() throws IOException {

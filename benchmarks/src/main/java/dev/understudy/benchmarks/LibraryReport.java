@@ -1,0 +1,119 @@
+package dev.understudy.benchmarks;
+
+import static dev.understudy.benchmarks.PostgresReport.ALONE;
+import static dev.understudy.benchmarks.PostgresReport.MANY;
+
+import dev.understudy.benchmarks.Contender.Round;
+import dev.understudy.benchmarks.PostgresReport.Row;
+import java.io.File;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** {@code EmbeddedMember} next to SOFAJRaft. Each value of a figure is from a new start of both. */
+record LibraryReport(
+    String schema,
+    boolean quick,
+    Machine machine,
+    List<Row> rows,
+    Figure ourStartSeconds,
+    Figure peerStartSeconds,
+    List<Ratio> ratios) {
+  private static final String OURS = "EmbeddedMember";
+  private static final String PEER = "SOFAJRaft";
+  private static final Duration TURN = Duration.ofSeconds(2);
+  private static final int WARM_UP_ROUNDS = 8; // of 8 s
+
+  /** The values of all starts of one system. */
+  record Starts(List<Double> seconds, List<Round> alone, List<Round> many) {
+    Starts() {
+      this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    }
+  }
+
+  /** Takes the folder into which {@code benchmarks/sofajraft} was built. */
+  static LibraryReport measure(Effort effort, Path built, Consumer<String> progress)
+      throws IOException, InterruptedException, ReflectiveOperationException {
+    String classPath = built.resolve("classes")
+        + File.pathSeparator
+        + Files.readString(built.resolve("class-path"));
+    List<URL> entries = new ArrayList<>();
+    for (String entry : classPath.split(File.pathSeparator)) {
+      entries.add(Path.of(entry).toUri().toURL());
+    }
+    ClassLoader loader =
+        new URLClassLoader(entries.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+    Thread.currentThread().setContextClassLoader(loader);
+    System.setProperty("logging.path", System.getProperty("java.io.tmpdir")); // or it logs at home
+    Starts ours = new Starts();
+    Starts peer = new Starts();
+    for (int start = 1; start <= effort.forks(); start++) {
+      progress.accept("library: start " + start + " of " + effort.forks());
+      try (LibraryCluster alone = LibraryCluster.sofaJRaft(classPath, loader)) {
+        peer.seconds().add(alone.awaitFirstWrite());
+      }
+      try (LibraryCluster first = LibraryCluster.ours()) {
+        ours.seconds().add(first.awaitFirstWrite());
+        try (LibraryCluster second = LibraryCluster.sofaJRaft(classPath, loader)) {
+          second.awaitFirstWrite();
+          takeTurns(effort, Contender.of(first), Contender.of(second), ours, peer);
+        }
+      }
+    }
+    return of(effort, ours, peer);
+  }
+
+  private static void takeTurns(
+      Effort effort, Contender first, Contender second, Starts ours, Starts peer)
+      throws InterruptedException {
+    List<String> values = Contender.values(PostgresRun.BYTES);
+    for (Contender each : List.of(first, second)) {
+      for (int round = 0; round < (effort.isQuick() ? 1 : WARM_UP_ROUNDS); round++) {
+        each.write(1, values, Duration.ofSeconds(1));
+        each.write(Contender.CLIENTS, values, Duration.ofSeconds(7));
+      }
+    }
+    for (int writers : List.of(Contender.CLIENTS, 1)) {
+      List<Round> both = first.takeTurns(second, writers, values, TURN);
+      (writers == 1 ? ours.alone() : ours.many()).add(both.get(0));
+      (writers == 1 ? peer.alone() : peer.many()).add(both.get(1));
+    }
+  }
+
+  static LibraryReport of(Effort effort, Starts ours, Starts peer) {
+    Row we = Row.of(OURS, PEER, MANY, ours.many());
+    Row they = Row.of(PEER, OURS, MANY, peer.many());
+    Figure ourStart = Figure.of(ours.seconds());
+    Figure peerStart = Figure.of(peer.seconds());
+    return new LibraryReport(
+        "understudy-bench-library-1",
+        effort.isQuick(),
+        Machine.here(),
+        List.of(
+            Row.of(OURS, PEER, ALONE, ours.alone()),
+            Row.of(PEER, OURS, ALONE, peer.alone()),
+            we,
+            they),
+        ourStart,
+        peerStart,
+        List.of(
+            Ratio.atLeast(
+                MANY + ", writes/s / " + PEER,
+                3,
+                we.writesPerSecond().over(they.writesPerSecond()),
+                1.2),
+            Ratio.atMost(MANY + ", p99 / " + PEER, 3, we.p99Millis().over(they.p99Millis()), 1.3),
+            Ratio.atMost("time to the first write / " + PEER, 3, ourStart.over(peerStart), 1)));
+  }
+
+  String conditions() {
+    return machine + "; seconds from the start to the first write: " + OURS + " "
+        + ourStartSeconds.text() + ", " + PEER + " " + peerStartSeconds.text();
+  }
+}
