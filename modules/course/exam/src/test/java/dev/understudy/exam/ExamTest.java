@@ -24,7 +24,7 @@ class ExamTest {
   @Test
   @DisplayName("A seed gives the same papers on every JDK and in every locale")
   void stable() {
-    assertThat(FILES.get("key.html").hashCode()).isEqualTo(1928347401);
+    assertThat(FILES.get("key.html").hashCode()).isEqualTo(-1559783451);
   }
 
   @Test

@@ -46,7 +46,7 @@ import picocli.CommandLine.Option;
 public final class ExamCommand implements Callable<Integer> {
   private static final int MAX_PAPERS = 1000;
   private static final String SEED_FILE = "seed.txt";
-  private static final String LIST = "understudy-exam.sha256";
+  static final String LIST = "understudy-exam.sha256";
   private static final String PAPERS = "paper.html";
   private static final Pattern PAPER = Pattern.compile("(?s)<article>.*?</article>");
 
@@ -162,12 +162,16 @@ public final class ExamCommand implements Callable<Integer> {
     }
   }
 
-  /** A hash of each paper, since the text of all would fill the heap. */
+  /**
+   * A hash of each paper, since the text of all would fill the heap. A picture counts by its alternative
+   * text, because another version may draw it with other colours.
+   */
   private static List<UUID> papersIn(Path folder) throws IOException {
     Path file = folder.resolve(PAPERS);
     try (Scanner page = Files.exists(file) ? new Scanner(file, UTF_8) : new Scanner("")) {
       return page.findAll(PAPER)
-          .map(paper -> UUID.nameUUIDFromBytes(paper.group().getBytes(UTF_8)))
+          .map(paper -> paper.group().replaceAll("src=\"data:[^\"]*", ""))
+          .map(paper -> UUID.nameUUIDFromBytes(paper.getBytes(UTF_8)))
           .toList();
     }
   }

@@ -6,10 +6,13 @@ import dev.understudy.exam.Exam;
 import dev.understudy.lab.CommandLineOnTrial;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.launch.TemporaryFiles;
+import dev.understudy.notebook.site.SiteFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -65,6 +68,23 @@ class ExamCommandTest {
     Files.writeString(out("paper.html"), "edited");
     assertThat(exam("--seed=1", "--kinds=restore").status()).isEqualTo(Exit.WRONG_INPUT);
     assertThat(out("paper.html")).hasContent("edited");
+  }
+
+  @Test
+  @DisplayName("An exam whose pictures an earlier version drew can be continued")
+  void earlierInk() throws IOException {
+    exam("--seed=1", "--kinds=history");
+    String paper = Files.readString(out("paper.html"));
+    assertThat(paper).contains("base64,");
+    Files.writeString(out("paper.html"), paper.replace("base64,", "base64,AAAA"));
+    try (Stream<Path> all = Files.walk(out(""))) {
+      Set<String> names = all.filter(
+              file -> Files.isRegularFile(file) && !file.endsWith(ExamCommand.LIST))
+          .map(file -> out("").relativize(file).toString().replace('\\', '/'))
+          .collect(Collectors.toSet());
+      SiteFolder.list(names, out(""), ExamCommand.LIST);
+    }
+    assertThat(exam("--seed=1", "--kinds=history", "--papers=2").status()).isEqualTo(Exit.HOLDS);
   }
 
   @Test
