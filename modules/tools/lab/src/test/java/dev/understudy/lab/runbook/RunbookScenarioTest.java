@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.TypeRules;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.raft.RaftAdmin;
 import dev.understudy.raft.RaftClient;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class RunbookScenarioTest {
   private static final String REFUSED = "A command is refused during a release";
   private static final String WAITS = "A member waits for its upgrade";
+  private static final String DOUBT = "A release has a doubt";
   private static final String SNAPSHOT = "A snapshot fails";
   private static final String DIFFER = "Members differ";
   private static final String STOPPED = "A member has stopped";
@@ -76,6 +78,29 @@ class RunbookScenarioTest {
     @Override
     public Integer apply(TipJar.Sale sale) {
       sum += sale.items() + sale.tip();
+      return sum;
+    }
+
+    @Override
+    public Integer snapshot() {
+      return sum;
+    }
+
+    @Override
+    public void restore(Integer state) {
+      sum = state;
+    }
+  }
+
+  /** Another second release, in which the sale has a new name. */
+  private abstract static class Kiosk implements StateMachine<Kiosk.Purchase, Integer, Integer> {
+    record Purchase(int items) {}
+
+    private int sum;
+
+    @Override
+    public Integer apply(Kiosk.Purchase sale) {
+      sum += sale.items();
       return sum;
     }
 
@@ -144,6 +169,30 @@ class RunbookScenarioTest {
         .hasMessageContaining("rollback is refused");
     restart("cyrene", TipJar::new);
     assertEachServes(7);
+  }
+
+  @Test
+  @Follows(DOUBT)
+  @DisplayName("The rule that a doubt names ends both the refusal and the warning")
+  @SuppressWarnings("UnusedVariable") // a member finds its rules by reflection
+  void doubt() {
+    class Numbered extends Kiosk {
+      static final TypeRules TYPES = TypeRules.defaults().release(2);
+    }
+    class Unnumbered extends Kiosk {}
+    class Corrected extends Kiosk {
+      static final TypeRules TYPES =
+          TypeRules.defaults().release(2).renamed("Sale", Purchase.class);
+    }
+    page.let("N", 2);
+    assertThatThrownBy(() -> restart("cyrene", Numbered::new))
+        .satisfies(refusal -> page.assertShows(DOUBT, refusal.getMessage()));
+    restart("cyrene", Unnumbered::new);
+    page.assertShows(DOUBT, warnings());
+    MEMBERS.forEach(name -> restart(name, Corrected::new));
+    until(() -> warnings().isEmpty());
+    var client = RaftClient.of(Corrected.class, cluster.client("bob"));
+    assertThat(cluster.await(client.submit(new Kiosk.Purchase(1)))).isEqualTo(2);
   }
 
   @Test
