@@ -23,6 +23,7 @@ final class Drawings {
         last = words.orElse(last);
       }
     }
+    page.body().select(".in-words > p").tagName("div"); // paragraphs are the text that is printed
   }
 
   /** The description in an SVG, folded. */
