@@ -38,6 +38,9 @@ final class EncodedMachine<C, R, S> {
     }
   }
 
+  /** A command that the leader has decoded, and need not decode again to apply it. */
+  record Decoded(Request request, boolean isReadOnly, Supplier<Answer> application) {}
+
   private static final RecordCodec MESSAGES = new RecordCodec();
   private static final int ALWAYS_FITS = RecordCodec.MOST_BYTES / 8; // characters, even if escaped
   private static final int QUOTED = 200; // characters of a command in a message
@@ -74,13 +77,22 @@ final class EncodedMachine<C, R, S> {
   }
 
   /** Throws if the machine has no such command. */
-  boolean isReadOnly(Request request) {
-    return machine.isReadOnly(decode(request));
+  Decoded decoded(Request request) {
+    C command = decode(request);
+    // How a command of another release is read may change with the next ReleaseTable.
+    boolean isFinal = readings == null || request.command().key().equals(readings.key);
+    return new Decoded(
+        request,
+        machine.isReadOnly(command),
+        () -> apply(isFinal ? command : read(request), request));
   }
 
   /** What the machine throws is the same on every member, and only an answer, or a LocalError. */
   Answer apply(Request request) {
-    C command = read(request);
+    return apply(read(request), request);
+  }
+
+  private Answer apply(C command, Request request) {
     R result;
     try {
       result = machine.apply(command);
@@ -114,7 +126,7 @@ final class EncodedMachine<C, R, S> {
   @SuppressWarnings("unchecked") // encoding it fails if it is not
   Request asQuery(Object command) {
     Request request = new Request("", 0, encoding.writeCommand().apply((C) command));
-    if (!isReadOnly(request)) {
+    if (!decoded(request).isReadOnly()) {
       throw new IllegalArgumentException(command + " cannot be watched, because " + name
           + ".isReadOnly is false for it: watch a command that changes nothing, and say so there");
     }
@@ -209,22 +221,27 @@ final class EncodedMachine<C, R, S> {
         && one.getClass().getName().matches("java\\.util\\.[^$]+");
   }
 
-  /** Encodes the present state, and must be called before the next command. */
+  /**
+   * Encodes the present state now. The result reads it back on any thread, and throws unless both
+   * succeed, since it will replace the log.
+   */
   Supplier<List<String>> snapshot(int partLength) {
-    return () -> encode(machine::snapshot, partLength);
+    return later(() -> {
+      List<String> parts = states.encodeInParts(machine.snapshot(), partLength);
+      return () -> readBack(parts);
+    });
   }
 
-  /** Encodes the present state on any thread, whatever is applied until {@link #thaw}. */
+  /** Like {@link #snapshot}, but also encodes later if it can, whatever is applied until {@link #thaw}. */
   @SuppressWarnings("unchecked") // S is the type of a KeyValueMachine's state
   Supplier<List<String>> freeze(int partLength) {
-    try {
-      S state = machine instanceof KeyValueMachine store ? (S) store.freeze() : machine.snapshot();
-      return () -> encode(() -> state, partLength);
-    } catch (Throwable thrown) {
-      return () -> {
-        throw new IllegalStateException(failureOf("snapshot", thrown), thrown);
-      };
+    if (readings != null && !canFreeze()) {
+      return snapshot(partLength);
     }
+    return later(() -> {
+      S state = machine instanceof KeyValueMachine store ? (S) store.freeze() : machine.snapshot();
+      return () -> readBack(states.encodeInParts(state, partLength));
+    });
   }
 
   void thaw() {
@@ -233,17 +250,29 @@ final class EncodedMachine<C, R, S> {
     }
   }
 
-  /** Throws unless the state can be written and read back, since it will replace the log. */
-  private List<String> encode(Supplier<S> state, int partLength) {
+  /** Does the first step now. The result does the second, and throws if either fails. */
+  private Supplier<List<String>> later(Supplier<Supplier<List<String>>> first) {
     try {
-      List<String> parts = states.encodeInParts(state.get(), partLength);
-      if (!(machine instanceof KeyValueMachine)) {
-        states.decodeParts(parts);
-      }
-      return parts;
+      Supplier<List<String>> second = first.get();
+      return () -> {
+        try {
+          return second.get();
+        } catch (Throwable thrown) {
+          throw new IllegalStateException(failureOf("snapshot", thrown), thrown);
+        }
+      };
     } catch (Throwable thrown) {
-      throw new IllegalStateException(failureOf("snapshot", thrown), thrown);
+      return () -> {
+        throw new IllegalStateException(failureOf("snapshot", thrown), thrown);
+      };
     }
+  }
+
+  private List<String> readBack(List<String> parts) {
+    if (readings != null) {
+      states.decodeParts(parts);
+    }
+    return parts;
   }
 
   void restore(String form, List<String> parts) {

@@ -33,6 +33,7 @@ final class Snapshots {
 
   private static final int MOST_INTERVALS = 8; // for which a leader puts off a snapshot
   private static final int LONGEST_TAIL = 2 << 20; // bytes
+  private static final int SMALL = 256 << 10; // bytes of a snapshot that holds nobody up
   private static final int LARGE = 4 << 20; // bytes of a snapshot
   private static final int MAX_IN_HEAP = 1 << 20; // bytes of a snapshot that the disk has too
   private static final int MAX_HELD = 64 << 20; // bytes of log that wait for a voter's upgrade
@@ -70,6 +71,10 @@ final class Snapshots {
 
   long bytes() {
     return snapshotBytes;
+  }
+
+  boolean isSmall() {
+    return snapshotBytes < SMALL;
   }
 
   /** Completes the promise when a snapshot of all that is applied now is on the disk. */
@@ -119,14 +124,15 @@ final class Snapshots {
    * that it gets, or it would start over indefinitely.
    */
   private void compactIfDue() {
-    // Each member takes a large snapshot at another entry, and waits a while if another one is
-    // busy.
+    // Each member takes a snapshot at another entry, unless it is small. With a large one it also
+    // waits a while if another member is busy.
     int rank = Math.max(0, raft.voters.indexOf(raft.self()));
     long large = snapshotBytes < LARGE ? snapshotBytes : snapshotBytes + snapshotBytes / 8 * rank;
     long interval = Math.max(raft.options.snapshotBytes(), large);
     boolean yields = hintHeardAt != null && raft.isWithin(2 + rank, hintHeardAt);
-    boolean isDue = appliedBytes - (yields ? interval / 2 : 0) >= interval
-        || raft.commitIndex - last.index() >= raft.options.snapshotEvery();
+    double share = isSmall() || snapshotBytes >= LARGE ? 1 : 32.0 / (32 + rank);
+    boolean isDue = appliedBytes - (yields ? interval / 2 : 0) >= share * interval
+        || raft.commitIndex - last.index() >= share * raft.options.snapshotEvery();
     if (raft.commitIndex == last.index() || !(isDue || isOwed || !demands.isEmpty())) {
       return;
     }

@@ -1,0 +1,166 @@
+package dev.understudy.raft;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.trace.Recorder.Keep;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** How often, and when, the members of an application encode and decode its values. */
+class EncodingWorkScenarioTest {
+  private static final String BALLAST = "x".repeat(300_000); // no longer a small snapshot
+  private static final String UNREADABLE = "a line that no state may have";
+  private static final AtomicInteger MADE = new AtomicInteger();
+
+  record Add(String line) {
+    Add {
+      MADE.incrementAndGet();
+    }
+  }
+
+  record Lines(List<String> all) {
+    Lines {
+      if (all.contains(UNREADABLE)) {
+        throw new IllegalArgumentException(UNREADABLE);
+      }
+    }
+  }
+
+  /** Its snapshot is the state itself, which the next command changes. */
+  static final class Diary implements StateMachine<Add, Integer, Lines> {
+    private Lines lines = new Lines(new ArrayList<>());
+
+    @Override
+    public Integer apply(Add add) {
+      lines.all().add(add.line());
+      return lines.all().size();
+    }
+
+    @Override
+    public Lines snapshot() {
+      return lines;
+    }
+
+    @Override
+    public void restore(Lines state) {
+      lines = state;
+    }
+  }
+
+  @AutoClose
+  private final Cluster cluster = Cluster.simulated(1);
+
+  private final Map<String, RaftServer> nodes = new TreeMap<>();
+  private final Map<String, Diary> diaries = new TreeMap<>();
+  private RaftClient<Add, Integer> alice;
+
+  private RaftServer start(int snapshotEvery) {
+    RaftOptions options =
+        RaftOptions.defaults().withElectionTimeout(ofMillis(100)).withSnapshotEvery(snapshotEvery);
+    cluster.keep(Keep.NOTHING);
+    cluster.startEach(
+        name -> {
+          diaries.put(name, new Diary());
+          nodes.put(name, new RaftServer(diaries.get(name), options));
+          return nodes.get(name);
+        },
+        "athens",
+        "byzantium",
+        "cyrene");
+    alice = RaftClient.of(Diary.class, cluster.client("alice"));
+    return nodes.get(cluster.awaitLeader());
+  }
+
+  private void add(String line) {
+    cluster.await(alice.submit(new Add(line)));
+  }
+
+  private List<String> linesOf(RaftServer node) {
+    return diaries.get(node.self()).lines.all();
+  }
+
+  @Test
+  @DisplayName("Each member decodes a command once, also the leader that has checked it before")
+  void decodedOnce() {
+    start(1000);
+    Add add = new Add("paw");
+    int before = MADE.get();
+    cluster.await(alice.submit(add));
+    cluster.runFor(ofSeconds(1));
+    assertThat(MADE.get() - before).isEqualTo(3);
+  }
+
+  @Test
+  @DisplayName(
+      "What the leader has decoded is not applied in place of another entry, such as a refusal")
+  void inOrder() {
+    RaftServer leader = start(1000);
+    add("first");
+    leader.others.forEach(follower -> cluster.cut(follower, leader.self())); // nothing commits
+    for (String json : List.of("not JSON", "{\"line\":\"second\"}", "{\"line\":\"third\"}")) {
+      long last = leader.log.lastIndex();
+      var unused = cluster.client("client" + last).put("", json);
+      cluster.runUntil(() -> leader.log.lastIndex() > last, ofSeconds(1));
+    }
+    cluster.heal();
+    cluster.runFor(ofSeconds(1));
+    assertThat(linesOf(leader)).containsExactly("first", "second", "third");
+  }
+
+  @Test
+  @DisplayName("Writes continue while a snapshot is read back, and it contains none of them")
+  void readBackApart() {
+    RaftServer leader = start(1000);
+    add(BALLAST);
+    cluster.await(leader.snapshot());
+    add("before");
+    Future<Long> taken = leader.snapshot();
+    cluster.runUntil(leader.captures::isBusy, ofSeconds(1));
+    add("during");
+    assertThat(leader.captures.isBusy()).isTrue();
+    cluster.await(taken);
+    cluster.crash(leader.self());
+    cluster.restart(leader.self());
+    assertThat(linesOf(leader)).hasSize(2).endsWith("before");
+  }
+
+  @Test
+  @DisplayName("A snapshot that another thread cannot read back does not replace the log")
+  void unreadable() {
+    RaftServer leader = start(1000);
+    add(BALLAST);
+    long covered = cluster.await(leader.snapshot());
+    add(UNREADABLE);
+    Future<Long> taken = leader.snapshot();
+    cluster.runUntil(taken::isComplete, ofSeconds(5));
+    assertThat(taken.cause()).hasMessageContaining(UNREADABLE);
+    assertThat(leader.snapshots.last().index()).isEqualTo(covered);
+  }
+
+  @Test
+  @DisplayName("Members take their snapshots at different entries, and none later than it was told")
+  void staggered() {
+    start(64);
+    add(BALLAST);
+    cluster.runFor(ofSeconds(1));
+    nodes.values().forEach(node -> cluster.await(node.snapshot()));
+    long first = nodes.get("athens").snapshots.last().index();
+    for (int i = 0; i < 64; i++) {
+      add("line");
+      cluster.runFor(ofMillis(50)); // a heartbeat tells the followers of the commit
+    }
+    cluster.runFor(ofSeconds(1));
+    assertThat(nodes.values().stream().map(node -> node.snapshots.last().index() - first))
+        .containsExactly(64L, 63L, 61L);
+  }
+}
