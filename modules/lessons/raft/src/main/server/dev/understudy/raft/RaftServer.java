@@ -228,6 +228,18 @@ public final class RaftServer extends RaftNode {
   }
 
   @Override
+  protected void onStart() {
+    super.onStart();
+    if (isAmongProcesses()) { // in one process, stored seeds must repeat their runs
+      vacancy.hurryFirstElection();
+    }
+  }
+
+  private boolean isAmongProcesses() {
+    return !sessionName().equals(self());
+  }
+
+  @Override
   void recover() {
     log = openLogAfterSnapshot(Entry.class);
     Origin origin = load(Origin.class).orElseGet(this::firstStart);
@@ -340,7 +352,7 @@ public final class RaftServer extends RaftNode {
     snapshots.endOfTurn();
     watches.endOfTurn(isReady(), !isLeader() || commitIndex <= syncedIndex);
     commitNotices.endOfTurn(!watches.isEmpty());
-    if (!sessionName().equals(self())) { // only among processes does a folder outlive its cluster
+    if (isAmongProcesses()) { // only there does a folder outlive its cluster
       exports.noteCommitLater();
     }
     monitor.endOfTurn(new Status(

@@ -12,6 +12,8 @@ final class Vacancy {
   /** Less than a client waits for an answer. */
   static final Duration LONGEST_HOLD = Duration.ofMillis(150);
 
+  private static final Duration FIRST_CAMPAIGNS = Duration.ofMillis(250); // from one to the next
+
   private record Held(String client, Request request) {}
 
   private final RaftServer raft;
@@ -36,6 +38,17 @@ final class Vacancy {
         .count();
     Duration delay = raft.options.electionTimeout().multipliedBy(1 + 5 * before).dividedBy(20);
     raft.host.setTimer("election", delay, raft::onElectionTimeout);
+  }
+
+  /**
+   * A new cluster has no leader to wait for, so its first voter campaigns until a term begins. Its
+   * pre-votes disturb nobody if the others have a leader already.
+   */
+  void hurryFirstElection() {
+    if (raft.currentTerm == 0 && raft.voters.indexOf(raft.self()) == 0) {
+      raft.onElectionTimeout();
+      raft.host.setTimer("first election", FIRST_CAMPAIGNS, this::hurryFirstElection);
+    }
   }
 
   /** Keeps a request while no leader is known, so that its client learns of the next one at once. */

@@ -126,6 +126,17 @@ class EmbeddedMemberRealTimeTest {
   }
 
   @Test
+  @DisplayName("A new cluster has a leader before any election timeout")
+  void firstElection() throws InterruptedException {
+    Duration never = Duration.ofMinutes(10); // longer than this test may take
+    EmbeddedMember<Integer, Integer> athens =
+        start(member("athens", "byzantium").timeout(never));
+    start(member("byzantium", "athens").timeout(never));
+    until(() -> athens.status().isReady());
+    assertThat(athens.status().leader()).isEqualTo("athens");
+  }
+
+  @Test
   @DisplayName("A listener runs on its verticle's context, and skips results while that is busy")
   void watch() throws InterruptedException {
     EmbeddedMember<Integer, Integer> athens = start(member("athens"));
