@@ -63,11 +63,13 @@ record Endpoint(long pid, String started, long parent, int port, String token, S
     }
   }
 
-  /** Writes it again if the file is damaged, or commands would take the member for stopped. */
-  void mend(Path folder) {
-    if (readAny(folder).isEmpty() && Files.exists(folder.resolve(NAME))) {
+  /** Writes a damaged file again, or commands would take the member for stopped; false if it is not. */
+  boolean mend(Path folder) {
+    boolean isDamaged = readAny(folder).isEmpty() && Files.exists(folder.resolve(NAME));
+    if (isDamaged) {
       write(folder);
     }
+    return isDamaged;
   }
 
   /** Reads the endpoint from the folder of a member; empty if it has none, or only a copied one. */

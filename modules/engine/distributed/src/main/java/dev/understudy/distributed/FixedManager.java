@@ -16,7 +16,6 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -34,7 +33,7 @@ final class FixedManager implements ClusterManager {
   private final JoinOptions options;
   private final Directory directory;
   private final Troubles troubles;
-  private final Set<String> cached = ConcurrentHashMap.newKeySet(); // by the event bus
+  private final Map<String, Address> cached = new ConcurrentHashMap<>(); // by the event bus
   private volatile RegistrationListener cache;
   private volatile HostNames hostNames;
   private volatile NodeInfo own;
@@ -60,10 +59,15 @@ final class FixedManager implements ClusterManager {
   /** Makes the event bus ask again, so that it follows members and forgets clients that have left. */
   private void refresh() {
     hostNames.refresh();
-    for (String address : List.copyOf(cached)) {
-      cached.remove(address);
-      cache.registrationsUpdated(new RegistrationUpdateEvent(address, List.of()));
-    }
+    cached.forEach((process, at) -> {
+      boolean isSure = directory.members().contains(process)
+          && directory.addressOf(process).equals(Optional.of(at))
+          && HostNames.isIpAddress(at.host());
+      if (!isSure) {
+        cached.remove(process);
+        cache.registrationsUpdated(new RegistrationUpdateEvent(addressOf(process), List.of()));
+      }
+    });
   }
 
   @Override
@@ -107,7 +111,7 @@ final class FixedManager implements ClusterManager {
     hostNames
         .addressOf(listed.get().host())
         .map(host -> List.of(registration(process, host, listed.get().port())))
-        .onSuccess(registrations -> cached.add(address))
+        .onSuccess(registrations -> cached.put(process, listed.get()))
         .onComplete(found);
   }
 
