@@ -5,6 +5,7 @@ import dev.understudy.drills.EtcdComparison.Putter;
 import dev.understudy.launch.Program;
 import dev.understudy.raft.RaftClient;
 import io.vertx.core.Vertx;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,11 +15,20 @@ import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Three processes that embed a Raft library, and a client in this one. */
 final class LibraryCluster implements AutoCloseable {
   static final int ENTRIES_PER_SNAPSHOT = 3000; // before our default of 4 MiB is reached
   private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+
+  /** The jars that an application gets with the library. The rest of the course would slow its start. */
+  private static final Pattern OF_LIBRARY = Pattern.compile(
+      "vertx-core|netty|jackson-(core|databind|ann)|micrometer-(core|commons|obs)|Hdr|jspecify|edn"
+          + "|understudy-(benchmarks|embedded|raft|coordination|distributed|cluster|storage|http"
+          + "|launch|checker|fencing|sim-\\d)");
 
   private final Scratch scratch = new Scratch();
   private final List<Process> members = new ArrayList<>();
@@ -45,8 +55,11 @@ final class LibraryCluster implements AutoCloseable {
   }
 
   static LibraryCluster ours() throws IOException {
-    LibraryCluster cluster =
-        new LibraryCluster(EmbeddedMap.class.getName(), System.getProperty("java.class.path"));
+    String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+        .filter(entry -> !entry.endsWith(".jar")
+            || OF_LIBRARY.matcher(new File(entry).getName()).lookingAt())
+        .collect(Collectors.joining(File.pathSeparator));
+    LibraryCluster cluster = new LibraryCluster(EmbeddedMap.class.getName(), classPath);
     Vertx vertx = Vertx.vertx();
     RaftClient<EmbeddedMap.Put, String> commands =
         EmbeddedMap.cluster(cluster.addresses).connect(vertx, EmbeddedMap.class).await();

@@ -28,7 +28,7 @@ record LibraryReport(
   private static final String OURS = "EmbeddedMember";
   private static final String PEER = "SOFAJRaft";
   private static final Duration TURN = Duration.ofSeconds(2);
-  private static final int WARM_UP_ROUNDS = 8; // of 8 s
+  private static final int WARM_WRITES = 300_000; // the JIT counts calls, not seconds
 
   /** The values of all starts of one system. */
   record Starts(List<Double> seconds, List<Round> alone, List<Round> many) {
@@ -74,9 +74,11 @@ record LibraryReport(
       throws InterruptedException {
     List<String> values = Contender.values(PostgresRun.BYTES);
     for (Contender each : List.of(first, second)) {
-      for (int round = 0; round < (effort.isQuick() ? 1 : WARM_UP_ROUNDS); round++) {
+      for (long written = 0; written < (effort.isQuick() ? 1 : WARM_WRITES); ) {
         each.write(1, values, Duration.ofSeconds(1));
-        each.write(Contender.CLIENTS, values, Duration.ofSeconds(7));
+        written += each.write(Contender.CLIENTS, values, Duration.ofSeconds(7))
+            .micros()
+            .getTotalCount();
       }
     }
     for (int writers : List.of(Contender.CLIENTS, 1)) {
