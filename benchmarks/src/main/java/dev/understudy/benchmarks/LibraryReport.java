@@ -27,7 +27,7 @@ record LibraryReport(
     List<Ratio> ratios) {
   private static final String OURS = "EmbeddedMember";
   private static final String PEER = "SOFAJRaft";
-  private static final Duration TURN = Duration.ofSeconds(2);
+  private static final Duration ROUND = Duration.ofSeconds(10);
   private static final int WARM_WRITES = 300_000; // the JIT counts calls, not seconds
 
   /** The values of all starts of one system. */
@@ -55,37 +55,29 @@ record LibraryReport(
     Starts peer = new Starts();
     for (int start = 1; start <= effort.forks(); start++) {
       progress.accept("library: start " + start + " of " + effort.forks());
-      try (LibraryCluster alone = LibraryCluster.sofaJRaft(classPath, loader)) {
-        peer.seconds().add(alone.awaitFirstWrite());
-      }
-      try (LibraryCluster first = LibraryCluster.ours()) {
-        ours.seconds().add(first.awaitFirstWrite());
-        try (LibraryCluster second = LibraryCluster.sofaJRaft(classPath, loader)) {
-          second.awaitFirstWrite();
-          takeTurns(effort, Contender.of(first), Contender.of(second), ours, peer);
+      // In the order ABBA, which cancels a drift. An idle cluster would take a tenth of the
+      // machine.
+      for (boolean isOurs : List.of(start % 2 == 1, start % 2 == 0)) {
+        try (LibraryCluster cluster =
+            isOurs ? LibraryCluster.ours() : LibraryCluster.sofaJRaft(classPath, loader)) {
+          measure(effort, cluster, isOurs ? ours : peer);
         }
       }
     }
     return of(effort, ours, peer);
   }
 
-  private static void takeTurns(
-      Effort effort, Contender first, Contender second, Starts ours, Starts peer)
+  private static void measure(Effort effort, LibraryCluster cluster, Starts starts)
       throws InterruptedException {
+    starts.seconds().add(cluster.awaitFirstWrite());
+    Contender contender = Contender.of(cluster);
     List<String> values = Contender.values(PostgresRun.BYTES);
-    for (Contender each : List.of(first, second)) {
-      for (long written = 0; written < (effort.isQuick() ? 1 : WARM_WRITES); ) {
-        each.write(1, values, Duration.ofSeconds(1));
-        written += each.write(Contender.CLIENTS, values, Duration.ofSeconds(7))
-            .micros()
-            .getTotalCount();
-      }
+    for (long written = 0; written < (effort.isQuick() ? 1 : WARM_WRITES); ) {
+      contender.write(1, values, Duration.ofSeconds(1));
+      written += contender.write(Contender.CLIENTS, values, ROUND).micros().getTotalCount();
     }
-    for (int writers : List.of(Contender.CLIENTS, 1)) {
-      List<Round> both = first.takeTurns(second, writers, values, TURN);
-      (writers == 1 ? ours.alone() : ours.many()).add(both.get(0));
-      (writers == 1 ? peer.alone() : peer.many()).add(both.get(1));
-    }
+    starts.many().add(contender.write(Contender.CLIENTS, values, ROUND));
+    starts.alone().add(contender.write(1, values, ROUND.dividedBy(2)));
   }
 
   static LibraryReport of(Effort effort, Starts ours, Starts peer) {
