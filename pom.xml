@@ -103,6 +103,8 @@
     <!-- Added where a JVM computes for minutes: the optimizing compiler, with short compilations as in member.flags. -->
     <test.jvm.optimizing>-XX:TieredStopAtLevel=4 -XX:MaxInlineLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=600 -XX:Tier3DelayOn=1 -XX:Tier3DelayOff=0 -XX:-OmitStackTraceInFastThrow</test.jvm.optimizing>
     <test.jvm.compiler/>
+    <!-- true in a module whose tests start many members that end before the optimizing compiler pays. -->
+    <test.short.lives>false</test.short.lives>
     <!-- false in a module whose tests share what a JVM has only one of. -->
     <test.classes.at.once>true</test.classes.at.once>
     <!-- More in a module whose tests mostly wait for other processes. -->
@@ -334,6 +336,7 @@
             <systemPropertyVariables>
               <jqwik.database>${project.build.directory}/jqwik-database</jqwik.database>
               <test.jvm.optimizing>${test.jvm.optimizing}</test.jvm.optimizing>
+              <understudy.short.lives>${test.short.lives}</understudy.short.lives>
               <vertx.disableDnsResolver>true</vertx.disableDnsResolver>
             </systemPropertyVariables>
           </configuration>

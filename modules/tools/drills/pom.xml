@@ -13,6 +13,10 @@
   <name>Understudy :: drills</name>
   <description>Failures of real processes under load, and what they cost</description>
 
+  <properties>
+    <test.short.lives>true</test.short.lives>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

@@ -108,6 +108,9 @@ public final class Program {
   /** Like {@link #java(Class, String...)}, with the {@link #serverFlags}. */
   public static Program server(Class<?> main, String... flags) {
     List<String> all = new ArrayList<>(serverFlags());
+    if (Boolean.getBoolean("understudy.short.lives")) { // set by our tests, see pom.xml
+      all.add("-XX:TieredStopAtLevel=1");
+    }
     if (ARCHIVE != null) {
       all.addAll(List.of(UserOptions.unlessSet("-XX:SharedArchiveFile=" + ARCHIVE + ".server")));
     }

@@ -40,6 +40,7 @@ public final class LabProcess implements AutoCloseable {
     command.add(java.java().toString());
     command.addAll(java.flags());
     command.addAll(List.of("-Xmx256m", "-XX:-UsePerfData", "-Dunderstudy.home=" + folder));
+    command.add("-Dunderstudy.short.lives=true");
     Path logging = Path.of("src/test/resources/process-logging.properties").toAbsolutePath();
     command.add("-Djava.util.logging.config.file=" + logging);
     command.addAll(List.of("-cp", java.classPath(), Lab.class.getName()));
