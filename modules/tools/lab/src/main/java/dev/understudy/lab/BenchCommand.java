@@ -45,7 +45,7 @@ import picocli.CommandLine.Parameters;
       "  checker      the time to check a history",
       "  etcd         real processes, against the etcd on the PATH (10 min)",
       "  postgres     processes, against PostgreSQL, etcd and a floor (30 to 60 min)",
-      "  library      EmbeddedMember, against SOFAJRaft, which it fetches first (15 min)",
+      "  library      EmbeddedMember, against SOFAJRaft, which it fetches first (25 min)",
       "  endurance    heap, disk and restart time of members in a long run (8 min)",
       "  snapshot     the longest wait while processes take snapshots of 200 MB (6 min)",
       "",
