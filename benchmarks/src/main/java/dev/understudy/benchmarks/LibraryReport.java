@@ -55,8 +55,7 @@ record LibraryReport(
     Starts peer = new Starts();
     for (int start = 1; start <= effort.forks(); start++) {
       progress.accept("library: start " + start + " of " + effort.forks());
-      // In the order ABBA, which cancels a drift. An idle cluster would take a tenth of the
-      // machine.
+      // Each runs alone, because an idle cluster takes up to a tenth of the machine.
       for (boolean isOurs : List.of(start % 2 == 1, start % 2 == 0)) {
         try (LibraryCluster cluster =
             isOurs ? LibraryCluster.ours() : LibraryCluster.sofaJRaft(classPath, loader)) {

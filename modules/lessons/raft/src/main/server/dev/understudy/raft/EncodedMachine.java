@@ -38,9 +38,6 @@ final class EncodedMachine<C, R, S> {
     }
   }
 
-  /** A command that the leader has decoded, and need not decode again to apply it. */
-  record Decoded(Request request, boolean isReadOnly, Supplier<Answer> application) {}
-
   private static final RecordCodec MESSAGES = new RecordCodec();
   private static final int ALWAYS_FITS = RecordCodec.MOST_BYTES / 8; // characters, even if escaped
   private static final int QUOTED = 200; // characters of a command in a message
@@ -77,22 +74,13 @@ final class EncodedMachine<C, R, S> {
   }
 
   /** Throws if the machine has no such command. */
-  Decoded decoded(Request request) {
-    C command = decode(request);
-    // How a command of another release is read may change with the next ReleaseTable.
-    boolean isFinal = readings == null || request.command().key().equals(readings.key);
-    return new Decoded(
-        request,
-        machine.isReadOnly(command),
-        () -> apply(isFinal ? command : read(request), request));
+  boolean isReadOnly(Request request) {
+    return machine.isReadOnly(decode(request));
   }
 
   /** What the machine throws is the same on every member, and only an answer, or a LocalError. */
   Answer apply(Request request) {
-    return apply(read(request), request);
-  }
-
-  private Answer apply(C command, Request request) {
+    C command = read(request);
     R result;
     try {
       result = machine.apply(command);
@@ -126,7 +114,7 @@ final class EncodedMachine<C, R, S> {
   @SuppressWarnings("unchecked") // encoding it fails if it is not
   Request asQuery(Object command) {
     Request request = new Request("", 0, encoding.writeCommand().apply((C) command));
-    if (!decoded(request).isReadOnly()) {
+    if (!isReadOnly(request)) {
       throw new IllegalArgumentException(command + " cannot be watched, because " + name
           + ".isReadOnly is false for it: watch a command that changes nothing, and say so there");
     }

@@ -4,11 +4,8 @@ import dev.understudy.cluster.ClientMessage.Busy;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.SessionMessage.Roster;
 import dev.understudy.cluster.SessionMessage.Stamp;
-import dev.understudy.raft.EncodedMachine.Decoded;
-import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -24,7 +21,6 @@ final class Requests {
 
   // Volatile on leaders.
   private final Map<String, Long> unanswered = new TreeMap<>(); // the sequence, by client
-  private final Queue<Decoded> proposed = new ArrayDeque<>(); // not applied yet, in the log's order
   private long expiryIndex; // of the last expiry that this one appended
 
   Requests(RaftServer raft) {
@@ -86,13 +82,11 @@ final class Requests {
       return;
     }
     boolean isReadOnly = request.command().isReadOnly();
-    Optional<Decoded> decoded = Optional.empty();
     Optional<String> objection = Optional.empty();
     try {
       if (!isForLease(request)) {
         request = raft.releases.admit(request);
-        decoded = Optional.of(raft.machine.decoded(request));
-        isReadOnly = decoded.get().isReadOnly();
+        isReadOnly = raft.machine.isReadOnly(request);
       }
     } catch (RefusedException unreadable) {
       objection = Optional.of(unreadable.getMessage());
@@ -109,7 +103,6 @@ final class Requests {
     } else {
       String wish = stamp.map(RequestKind.COMMAND::stamped).orElse(RequestKind.ONCE.wish);
       raft.propose(new Request(request.client(), request.sequence(), request.command(), wish));
-      decoded.ifPresent(proposed::add);
     }
   }
 
@@ -132,7 +125,6 @@ final class Requests {
 
   void becomeLeader() {
     unanswered.clear();
-    proposed.clear();
     expiryIndex = raft.log.lastIndex();
     expireLater();
   }
@@ -166,7 +158,6 @@ final class Requests {
 
   /** Applies a committed entry, and returns the answer to its client, or null if it has none. */
   Answer apply(Request request, long index) {
-    Supplier<Answer> application = applicationOf(request);
     return switch (RequestKind.of(request)) {
       case EXPIRY -> {
         raft.sessions.expire(request.sequence());
@@ -178,31 +169,20 @@ final class Requests {
       }
       case WITHDRAWAL, NO_OP -> null;
       case UNKNOWN -> throw RequestKind.unknown(request);
-      case ONCE -> execute(request, index, application);
+      case ONCE -> execute(request, index);
       case MEMBERS -> once(request, index, () -> Answer.done(Encoding.unpack(request.command())));
       case REFUSAL ->
         once(request, index, () -> Answer.refused(Encoding.unpack(request.command())));
-      case COMMAND, CHANGE, EXPORT ->
-        once(request, index, () -> execute(request, index, application));
+      case COMMAND, CHANGE, EXPORT -> once(request, index, () -> execute(request, index));
     };
   }
 
-  @SuppressWarnings("ReferenceEquality") // only the very command that was decoded counts
-  private Supplier<Answer> applicationOf(Request request) {
-    if (!raft.isLeader()) {
-      proposed.clear(); // they may never be committed
-    }
-    return !proposed.isEmpty() && proposed.peek().request().command() == request.command()
-        ? proposed.remove().application()
-        : () -> raft.machine.apply(request);
-  }
-
-  private Answer execute(Request request, long index, Supplier<Answer> application) {
+  private Answer execute(Request request, long index) {
     if (isForLease(request)) {
       return raft.sessions.leases.apply(request.command());
     }
     raft.retention.onCommand();
-    return raft.withdrawals.answerAt(index).orElseGet(application);
+    return raft.withdrawals.answerAt(index).orElseGet(() -> raft.machine.apply(request));
   }
 
   private boolean isForLease(Request request) {

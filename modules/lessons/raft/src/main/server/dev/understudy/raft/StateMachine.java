@@ -40,10 +40,7 @@ public interface StateMachine<C, R, S> {
   /** Replaces the whole state. The machine may keep the argument and change its collections. */
   void restore(S state);
 
-  /**
-   * True if the command changes nothing. The leader then applies it alone, without the log. This
-   * method must not change its argument, which the leader goes on to apply.
-   */
+  /** True if the command changes nothing. The leader then applies it alone, without the log. */
   default boolean isReadOnly(C command) {
     return false;
   }

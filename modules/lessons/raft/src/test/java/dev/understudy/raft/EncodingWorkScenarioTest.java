@@ -8,25 +8,20 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** How often, and when, the members of an application encode and decode its values. */
+/** When the members of an application encode and decode its values. */
 class EncodingWorkScenarioTest {
   private static final String BALLAST = "x".repeat(300_000); // no longer a small snapshot
   private static final String UNREADABLE = "a line that no state may have";
-  private static final AtomicInteger MADE = new AtomicInteger();
 
-  record Add(String line) {
-    Add {
-      MADE.incrementAndGet();
-    }
-  }
+  record Add(List<String> lines) {}
 
   record Lines(List<String> all) {
     Lines {
@@ -42,8 +37,14 @@ class EncodingWorkScenarioTest {
 
     @Override
     public Integer apply(Add add) {
-      lines.all().add(add.line());
+      lines.all().addAll(add.lines());
       return lines.all().size();
+    }
+
+    @Override
+    public boolean isReadOnly(Add add) {
+      Collections.sort(add.lines()); // careless, but only its own copy
+      return false;
     }
 
     @Override
@@ -82,7 +83,7 @@ class EncodingWorkScenarioTest {
   }
 
   private void add(String line) {
-    cluster.await(alice.submit(new Add(line)));
+    cluster.await(alice.submit(new Add(List.of(line))));
   }
 
   private List<String> linesOf(RaftServer node) {
@@ -90,31 +91,12 @@ class EncodingWorkScenarioTest {
   }
 
   @Test
-  @DisplayName("Each member decodes a command once, also the leader that has checked it before")
-  void decodedOnce() {
+  @DisplayName("The leader applies a command as it was sent, whatever isReadOnly did to its copy")
+  void asSent() {
     start(1000);
-    Add add = new Add("paw");
-    int before = MADE.get();
-    cluster.await(alice.submit(add));
+    cluster.await(alice.submit(new Add(List.of("paw", "ear"))));
     cluster.runFor(ofSeconds(1));
-    assertThat(MADE.get() - before).isEqualTo(3);
-  }
-
-  @Test
-  @DisplayName(
-      "What the leader has decoded is not applied in place of another entry, such as a refusal")
-  void inOrder() {
-    RaftServer leader = start(1000);
-    add("first");
-    leader.others.forEach(follower -> cluster.cut(follower, leader.self())); // nothing commits
-    for (String json : List.of("not JSON", "{\"line\":\"second\"}", "{\"line\":\"third\"}")) {
-      long last = leader.log.lastIndex();
-      var unused = cluster.client("client" + last).put("", json);
-      cluster.runUntil(() -> leader.log.lastIndex() > last, ofSeconds(1));
-    }
-    cluster.heal();
-    cluster.runFor(ofSeconds(1));
-    assertThat(linesOf(leader)).containsExactly("first", "second", "third");
+    nodes.values().forEach(node -> assertThat(linesOf(node)).containsExactly("paw", "ear"));
   }
 
   @Test
