@@ -106,6 +106,13 @@ public final class Chromium implements AutoCloseable {
     awaitLoad();
   }
 
+  /** Clicks a link to another page, and waits until that has loaded. */
+  void follow(String selector) throws Exception {
+    isLoading = true;
+    click(selector);
+    awaitLoad();
+  }
+
   /** A question before that may reach the old page, and is lost with it. */
   private void awaitLoad() throws Exception {
     while (isLoading) {
@@ -254,8 +261,10 @@ public final class Chromium implements AutoCloseable {
 
   @Override
   public void close() {
-    process.descendants().forEach(ProcessHandle::destroyForcibly);
-    process.destroyForcibly().onExit().join(); // it writes to its folder until it ends
+    // The browser ends first: it would start a killed child again, which writes to its folder.
+    List<ProcessHandle> children = process.descendants().toList();
+    process.destroyForcibly().onExit().join();
+    children.forEach(ProcessHandle::destroyForcibly);
   }
 
   private static String program() throws IOException {

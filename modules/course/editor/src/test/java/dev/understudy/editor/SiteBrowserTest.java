@@ -139,7 +139,7 @@ class SiteBrowserTest {
     browser.click("#words");
     browser.type("LONGER");
     assertThat(visibleText()).contains("1 found").doesNotContain("longer log", "Quorums");
-    browser.click("#found a");
+    browser.follow("#found a");
     browser.until("document.body?.innerText.includes('The longer log')");
     open("search.html");
     browser.click("#words");
