@@ -13,6 +13,11 @@
   <name>Understudy :: exercises</name>
   <description>What learners write, and the proof that its judges can tell right from wrong</description>
 
+  <properties>
+    <!-- Each judge warms up for a minute, and another module keeps the other core busy. -->
+    <test.classes.per.core>0.5</test.classes.per.core>
+  </properties>
+
   <dependencies>
     <dependency>
       <!-- Brings all lessons, and the coach. -->

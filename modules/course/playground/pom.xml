@@ -13,6 +13,10 @@
   <name>Understudy :: playground</name>
   <description>A live cluster in the browser, to be broken with the mouse</description>
 
+  <properties>
+    <test.jvm.compiler>${test.jvm.optimizing}</test.jvm.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

@@ -13,6 +13,10 @@
   <name>Understudy :: suites</name>
   <description>The suites that judge the exercises, and our own classes alike</description>
 
+  <properties>
+    <test.jvm.compiler>${test.jvm.optimizing}</test.jvm.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

@@ -13,6 +13,10 @@
   <name>Understudy :: chaos</name>
   <description>Schedules of faults drawn from a seed, run, judged and shrunk</description>
 
+  <properties>
+    <test.jvm.compiler>${test.jvm.optimizing}</test.jvm.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

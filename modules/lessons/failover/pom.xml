@@ -12,6 +12,10 @@
   <name>Understudy :: failover</name>
   <description>Replacing a failed leader: detect, confirm, fence, promote, re-route</description>
 
+  <properties>
+    <test.jvm.compiler>${test.jvm.optimizing}</test.jvm.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

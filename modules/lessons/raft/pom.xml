@@ -12,6 +12,10 @@
   <name>Understudy :: raft</name>
   <description>Raft: a log that is replicated by an elected leader</description>
 
+  <properties>
+    <test.jvm.compiler>${test.jvm.optimizing}</test.jvm.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <!-- Only for ServerSubject, which needs package-private state of RaftServer. -->

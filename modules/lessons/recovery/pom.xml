@@ -12,6 +12,10 @@
   <name>Understudy :: recovery</name>
   <description>A database comes back from its backups: in five steps, or in none</description>
 
+  <properties>
+    <test.jvm.compiler>${test.jvm.optimizing}</test.jvm.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

@@ -12,6 +12,10 @@
   <name>Understudy :: replication</name>
   <description>Leader-follower replication: asynchronous, synchronous, quorum</description>
 
+  <properties>
+    <test.jvm.compiler>${test.jvm.optimizing}</test.jvm.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

@@ -12,6 +12,10 @@
   <name>Understudy :: standby</name>
   <description>Hot, warm and cold standbys, and a region abroad: what each costs, and what it saves</description>
 
+  <properties>
+    <test.jvm.compiler>${test.jvm.optimizing}</test.jvm.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

@@ -13,6 +13,10 @@
   <name>Understudy :: choosing</name>
   <description>Choosing a design: a review, a comparison of strategies, and three reference designs</description>
 
+  <properties>
+    <test.jvm.compiler>${test.jvm.optimizing}</test.jvm.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

@@ -13,6 +13,10 @@
   <name>Understudy :: systems</name>
   <description>Real systems in miniature, put together from the lessons</description>
 
+  <properties>
+    <test.jvm.compiler>${test.jvm.optimizing}</test.jvm.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

@@ -249,7 +249,7 @@
       <id>checks</id>
       <properties>
         <maven.test.skip>false</maven.test.skip>
-        <test>TidyTest,ArchitectureTest,ApiPageTest,FrontDoorTest,ReleasedApiTest</test>
+        <test.tags>checks</test.tags>
       </properties>
       <build>
         <plugins>

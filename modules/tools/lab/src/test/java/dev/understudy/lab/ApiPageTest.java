@@ -20,9 +20,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code docs/API.md} is enough to write a program. It lists a class by linking to its source. */
+@Tag("checks")
 class ApiPageTest {
   private static final Path ROOT = Path.of("../../..");
   private static final String MACHINERY = "## Methods that belong to the machinery";

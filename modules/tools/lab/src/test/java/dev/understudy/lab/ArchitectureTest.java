@@ -36,6 +36,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * What Maven cannot see: where chance and real time may enter, and which way the arrows between
  * modules point. For each rule there is a small wrong class that it must catch.
  */
+@Tag("checks")
 class ArchitectureTest {
   /** Stands before the concepts and knows none of them. */
   private static final List<String> INFRASTRUCTURE = List.of(

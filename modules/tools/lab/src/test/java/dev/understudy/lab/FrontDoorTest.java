@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A lesson has a front door: the files that its package documentation names after {@code Start
  * here:}. They hold the whole idea, and are short enough to be read in one sitting.
  */
+@Tag("checks")
 class FrontDoorTest {
   private static final int MOST_LINES = 500; // without imports
 

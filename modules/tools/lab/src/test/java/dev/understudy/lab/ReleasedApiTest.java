@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -30,6 +31,7 @@ import picocli.CommandLine;
  * one of {@code flags.txt} a command and its flags. Nothing is removed from them. For a
  * release, {@code -Dunderstudy.released.update=true} adds all that is public now.
  */
+@Tag("checks")
 class ReleasedApiTest {
   private static final Path RELEASED = Path.of("src/test/resources/released");
 

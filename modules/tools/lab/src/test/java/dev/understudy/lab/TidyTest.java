@@ -22,6 +22,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
  * small classes, documents that name only what exists. Each check first proves on a made-up text
  * that it can fail.
  */
+@Tag("checks")
 class TidyTest {
   private static final Path ROOT = root();
 
@@ -109,7 +111,8 @@ class TidyTest {
   }
 
   private static List<String> wholeJvm(String path, String text) {
-    return text.contains("@Isolated")
+    // A listener of the session runs before the first test begins.
+    return text.contains("@Isolated") || text.contains("implements LauncherSessionListener")
         ? List.of()
         : finds(
             Pattern.compile(
