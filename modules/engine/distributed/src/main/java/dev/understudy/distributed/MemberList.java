@@ -90,8 +90,9 @@ public final class MemberList {
    * @param version rises with time, like the commit index at which these were the members
    */
   public Future<ClusterFile> follow(long version, List<String> names) {
-    ClusterIdentity now = gate.identity().cluster();
-    return names.isEmpty() || now.withMembers(version, names).members().equals(now.members())
+    boolean isKnown = Stream.of(gate.identity().cluster(), current().identity()) // the list lags
+        .allMatch(now -> now.withMembers(version, names).members().equals(now.members()));
+    return names.isEmpty() || isKnown
         ? Future.succeededFuture(current())
         : whenSeated(() -> gate.change(known -> known.withMembers(version, names)));
   }

@@ -98,6 +98,16 @@ class ClusterFolderTest {
   }
 
   @Test
+  @DisplayName("Nothing is in the way of a new member that has a seat, but is not listed yet")
+  void seatBeforeList() {
+    Path data = founded("data");
+    ClusterFolder folder = new ClusterFolder(data);
+    folder.record(ClusterFile.read(data).identity().vacating("d", "127.0.0.1:1"));
+    assertThat(ClusterFile.read(data).members()).doesNotContainKey("d");
+    assertThat(folder.makeRoomFor("d")).isEmpty();
+  }
+
+  @Test
   @DisplayName("A first start that ends before the journal is open has lost nothing")
   void failedFirstStart() {
     try (Gate first = Gate.at(temporary.resolve("a"), "a", fresh)) {

@@ -204,7 +204,9 @@ public final class ClusterOperator {
       steps.repeat(
           "/admit",
           name + "=" + address,
-          hasNewSeat(name, address, before).and(leader -> leader.learners().contains(name)));
+          hasNewSeat(name, address, before)
+              .and(leader -> leader.learners().contains(name))
+              .and(leader -> leader.identity().members().contains(name)));
     }
   }
 
