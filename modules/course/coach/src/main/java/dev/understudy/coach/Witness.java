@@ -25,7 +25,7 @@ final class Witness implements AutoCloseable {
   private final Javac javac = new Javac();
   private boolean isFree = true;
 
-  private Witness(Path folder, Process process) {
+  Witness(Path folder, Process process) {
     this.folder = folder;
     this.process = process;
     printed = Printed.by(process);
@@ -65,14 +65,15 @@ final class Witness implements AutoCloseable {
   /** Runs a job, and returns its verdict. */
   Verdict hear(Order order, Duration limit) throws IOException, InterruptedException {
     isFree = false;
-    Path answer = Path.of(order.answer());
+    String ending;
     try {
       give(order);
+      ending = awaitEnding(order, limit);
     } catch (IOException gone) {
-      return Testimony.read(answer, "its JVM did not start", printed.text());
+      ending = "its JVM did not start";
     }
-    String ending = awaitEnding(order, limit);
-    return Testimony.read(answer, ending, printed.text());
+    printed.awaitDone(PATIENCE); // the output of a JVM that has ended may still be in the pipe
+    return Testimony.read(Path.of(order.answer()), ending, printed.text());
   }
 
   private void give(Order order) throws IOException {
