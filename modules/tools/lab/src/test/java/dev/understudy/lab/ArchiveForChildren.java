@@ -1,9 +1,8 @@
 package dev.understudy.lab;
 
+import dev.understudy.lab.cli.Ports;
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,7 +37,7 @@ public final class ArchiveForChildren implements LauncherSessionListener {
     String all = jars + File.pathSeparator + classPath(false);
     List<String> member = new ArrayList<>(List.of("-XX:DumpLoadedClassList=list", "-cp", all));
     member.addAll(List.of(Lab.class.getName(), "node", "a", "--for", "1s", "--data", "data"));
-    member.addAll(List.of("--members", "a=127.0.0.1:" + freePort()));
+    member.addAll(List.of("--members", "a=127.0.0.1:" + Ports.choose(0)));
     java(folder, member); // if it loses its port, the list is only shorter
     Path archive = folder.resolve("classes.jsa");
     String target = "-XX:SharedArchiveFile=" + archive;
@@ -52,12 +51,6 @@ public final class ArchiveForChildren implements LauncherSessionListener {
     return Stream.of(System.getProperty(CLASS_PATH).split(File.pathSeparator))
         .filter(entry -> entry.endsWith(".jar") == ofJars)
         .collect(Collectors.joining(File.pathSeparator));
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 
   /** Does not use {@code Program}, which reads the name of the archive when it is loaded. */
