@@ -15,7 +15,7 @@
 
   <properties>
     <!-- Each judge warms up for a minute, and another module keeps the other core busy. -->
-    <test.classes.per.core>0.5</test.classes.per.core>
+    <test.classes.at.once>false</test.classes.at.once>
   </properties>
 
   <dependencies>
