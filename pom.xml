@@ -100,7 +100,7 @@
     <!-- Without tiers the JVM keeps only 48 MB of compiled code, and stops compiling when that is full. -->
     <!-- Tests run in the user's locale. Only its digits are fixed, since tests compare the numbers in messages. -->
     <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xmx2g -Duser.extensions=u-nu-latn</test.jvm.flags>
-    <!-- Added where a JVM computes for 40 s or more: the optimizing compiler, with short compilations as in member.flags. -->
+    <!-- Added where a JVM repeats the same simulations for long: the optimizing compiler, with short compilations as in member.flags. -->
     <!-- It leaves loops as they are, and takes only methods that are four times as hot as usual. -->
     <test.jvm.optimizing>-XX:TieredStopAtLevel=4 -XX:MaxInlineLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=600 -XX:Tier3DelayOn=1 -XX:Tier3DelayOff=0 -XX:-OmitStackTraceInFastThrow -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0 -XX:-PartialPeelLoop -XX:-LoopUnswitching -XX:Tier4InvocationThreshold=20000 -XX:Tier4MinInvocationThreshold=2400 -XX:Tier4CompileThreshold=60000</test.jvm.optimizing>
     <test.jvm.compiler/>
