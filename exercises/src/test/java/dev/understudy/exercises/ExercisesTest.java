@@ -18,8 +18,9 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
@@ -187,19 +188,20 @@ class ExercisesTest {
       "What learners finished with a released version still passes, and so do other styles")
   Stream<DynamicTest> otherSolutions() throws IOException {
     List<Exercise> all = new Catalogue(Path.of("").toAbsolutePath()).all();
-    List<DynamicTest> tests = new ArrayList<>();
+    Map<String, DynamicTest> byText = new LinkedHashMap<>(); // releases share most solutions
     for (Path file : filesIn(Path.of("src/test/resources"))) {
       if (file.toString().endsWith(".zip")) { // a release
         try (FileSystem zip = FileSystems.newFileSystem(file)) {
           for (Path solution : filesIn(zip.getPath("solutions"))) {
-            tests.add(stillPasses(all, file + " " + solution, solution));
+            byText.put(
+                Files.readString(solution), stillPasses(all, file + " " + solution, solution));
           }
         }
       } else {
-        tests.add(stillPasses(all, file.toString(), file));
+        byText.put(Files.readString(file), stillPasses(all, file.toString(), file));
       }
     }
-    return tests.stream();
+    return byText.values().stream();
   }
 
   private static List<Path> filesIn(Path folder) throws IOException {
