@@ -31,6 +31,9 @@ public final class BenchMain {
     for (String part : List.of(arguments).subList(4, arguments.length)) {
       try {
         results.add(part, measure(part, effort, histories, peers));
+      } catch (PostgresRun.UnknownSystem wrong) {
+        System.out.println(wrong.getMessage());
+        System.exit(2); // wrong usage, as for ./lab
       } catch (RunnerException failed) {
         if (System.getProperty(ModesBenchmark.NODE) == null || failed.getCause() == null) {
           throw failed;

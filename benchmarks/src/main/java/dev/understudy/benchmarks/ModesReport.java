@@ -89,7 +89,14 @@ record ModesReport(
         ModesBenchmark.ROUND_TRIP.toMillis(),
         row(forks, Subject.HOP),
         rows,
-        List.of(checkSameWork(rows), checkRepetition(rows, earlier)));
+        checks(effort, rows, earlier));
+  }
+
+  /** A quick run gives no verdict. */
+  static List<String> checks(Effort effort, List<Row> rows, File earlier) {
+    return effort.isQuick()
+        ? List.of()
+        : List.of(checkSameWork(rows), checkRepetition(rows, earlier));
   }
 
   private static Row row(Forks<Subject> forks, Subject subject) {
@@ -157,7 +164,7 @@ record ModesReport(
     }
     return quotients.isEmpty()
         ? "To see whether the ratios repeat, run twice with the same --out FOLDER."
-        : check("the ratios of this run and of the earlier one in its folder", quotients);
+        : check("the ratios of this run and of the modes.json that it replaces", quotients);
   }
 
   /** A quotient beyond the tolerance is unclear as long as its interval reaches into it. */

@@ -39,6 +39,15 @@ final class PostgresRun {
       "raft", List.of("postgres-any-1", "floor", "etcd"),
       "sync", List.of("postgres-any-2")));
 
+  /** The user has asked for a system that cannot be measured. */
+  static final class UnknownSystem extends IllegalArgumentException {
+    private static final long serialVersionUID = 1;
+
+    UnknownSystem(String message) {
+      super(message);
+    }
+  }
+
   private record Series(String system, String partner, String load) {}
 
   private final Effort effort;
@@ -88,7 +97,7 @@ final class PostgresRun {
     String only = System.getenv(ONLY);
     List<String> asked = only == null ? present : List.of(only.split(",", -1));
     if (!present.containsAll(asked)) {
-      throw new IllegalArgumentException(
+      throw new UnknownSystem(
           ONLY + " is '" + only + "': give some of " + String.join(",", present));
     }
     return present.stream().filter(asked::contains).toList();

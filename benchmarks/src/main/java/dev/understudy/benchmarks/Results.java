@@ -51,7 +51,7 @@ final class Results {
     } else if (report instanceof ModesReport modes) {
       describe(modes.machine(), modes.table());
       Files.writeString(folder.resolve("modes.svg"), ModesChart.svg(modes));
-      paragraphs.add(String.join("\n", modes.checks()));
+      paragraphs.addAll(modes.checks());
     } else if (report instanceof LoadReport load) {
       describe(load.machine(), load.table());
       Files.writeString(folder.resolve("load.svg"), load.svg());

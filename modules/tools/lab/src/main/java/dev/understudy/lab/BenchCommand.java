@@ -45,13 +45,13 @@ import picocli.CommandLine.Parameters;
       "  checker      the time to check a history",
       "  etcd         real processes, against the etcd on the PATH (10 min)",
       "  postgres     processes, against PostgreSQL, etcd and a floor (30 to 60 min)",
-      "  library      EmbeddedMember, against SOFAJRaft, which it fetches first (25 min)",
+      "  library      EmbeddedMember, against SOFAJRaft, which it fetches (25 min)",
       "  endurance    heap, disk and restart time of members in a long run (8 min)",
-      "  snapshot     the longest wait while processes take snapshots of 200 MB (6 min)",
+      "  snapshot     the longest wait while processes snapshot 200 MB (6 min)",
       "",
       "The checker judges the histories in docs/histories, and those of porcupine/verdicts.csv in"
           + " the folder that UNDERSTUDY_DATA names; crdt replays traces/automerge-paper.json.gz"
-          + " from there.",
+          + " from there. UNDERSTUDY_SYSTEMS=raft,floor limits postgres to those systems.",
       "",
       "A full run writes its figures and charts into benchmarks/results when it is complete; a quick"
           + " one writes nothing unless --out names a folder. Each figure has an interval from its forks or rounds."
@@ -97,7 +97,10 @@ final class BenchCommand implements Callable<Integer> {
   @Mixin
   private final Output output;
 
-  @Option(names = "--out", paramLabel = "FOLDER", description = "write figures and charts there")
+  @Option(
+      names = "--out",
+      paramLabel = "FOLDER",
+      description = "write results into this existing folder")
   private Path out;
 
   @Option(
@@ -108,7 +111,7 @@ final class BenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--fetch",
-      description = "first get diamond-types from the npm registry, into .lab/peers; needs Node.js")
+      description = "first get diamond-types from npm into .lab/peers; needs Node.js")
   private boolean fetch;
 
   private final Project project;
@@ -129,8 +132,8 @@ final class BenchCommand implements Callable<Integer> {
     }
     for (String part : parts) {
       if (!PARTS.contains(part)) {
-        throw new WrongInput("there is nothing to measure called '" + part + "'"
-            + NearMisses.of(part, PARTS) + "; there are " + String.join(", ", PARTS));
+        throw new WrongInput("there is nothing to measure called '" + part + "'; there are "
+            + String.join(", ", PARTS) + NearMisses.of(part, PARTS));
       }
     }
     if (out != null && !Files.isDirectory(out)) {
@@ -247,9 +250,12 @@ final class BenchCommand implements Callable<Integer> {
       duty = interruption.duty(() -> Program.end(process));
     }
     try {
-      boolean isWell = Program.follow(process, LIMIT, console::tell) && process.exitValue() == 0;
+      boolean hasEnded = Program.follow(process, LIMIT, console::tell);
       interruption.check();
-      return isWell;
+      if (hasEnded && process.exitValue() == Exit.WRONG_INPUT) {
+        throw new WrongInput("nothing was written, for the reason above");
+      }
+      return hasEnded && process.exitValue() == 0;
     } finally {
       duty.done();
     }

@@ -1,8 +1,10 @@
 package dev.understudy.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.understudy.lab.cli.Exit;
+import dev.understudy.postgres.Installation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,5 +46,20 @@ class BenchCommandTest {
     assertThat(call.get().status()).isEqualTo(Exit.INTERRUPTED);
     assertThat(children).isNotEmpty().noneMatch(ProcessHandle::isAlive);
     assertThat(written()).isEmpty();
+  }
+
+  @Test
+  @Tag("thorough")
+  @Timeout(600)
+  @DisplayName("A misspelt system is wrong usage, and the message names the right ones")
+  void unknownSystem() throws Exception {
+    assumeTrue(Installation.find().isPresent(), Installation.MISSING);
+    ProcessBuilder bench = LabProcess.builder(folder, "bench", "postgres", "--quick");
+    bench.environment().put("UNDERSTUDY_SYSTEMS", "raft,postgress");
+    assertThat(bench.start().waitFor()).isEqualTo(Exit.WRONG_INPUT);
+    assertThat(folder.resolve("complaints"))
+        .content()
+        .contains("UNDERSTUDY_SYSTEMS is 'raft,postgress'", "postgres-any-1")
+        .doesNotContain("Exception");
   }
 }

@@ -169,7 +169,7 @@ class WrongUsageTest extends InEmptyProject {
         "exercises run 05 --timeout 0 | --timeout 0: give 1 to 3600 seconds",
         "exercises run 05 --seed x | 'x' is not a seed",
         "exercises wach | there is no command wach; did you mean watch?",
-        "bench simulater | called 'simulater'; did you mean simulator?; there are modes, load, replication, failover, storage, simulator",
+        "bench simulater | replication-disk; did you mean simulator?",
         "bench --quick --out no/such/folder | --out no/such/folder: give a folder that is there",
         "kernelspec | Missing required subcommand",
         "store | Missing required subcommand",

@@ -115,8 +115,8 @@ final class BackupVerify implements Callable<Integer> {
         && contents.link(id).isEmpty()
         && !contents.damaged().containsKey(id + ".json")) {
       throw new WrongInput("there is no backup " + id + " in " + work.from()
-          + NearMisses.of(id, contents.links().stream().map(link -> link.id()).toList())
-          + "; ./lab backup list names them");
+          + "; ./lab backup list names them"
+          + NearMisses.of(id, contents.links().stream().map(link -> link.id()).toList()));
     }
   }
 
