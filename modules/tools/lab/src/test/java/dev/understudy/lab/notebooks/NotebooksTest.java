@@ -62,15 +62,10 @@ class NotebooksTest {
   @Execution(ExecutionMode.CONCURRENT)
   @DisplayName("Notebooks run without an error and give the outputs that are committed with them")
   void outputs() throws IOException {
-    // Two JVMs at once, or this test would end long after all others, with one core idle.
     List<Path> all = notebooks();
-    List<Path> first = all.subList(0, all.size() / 2);
-    List<Path> second = all.subList(first.size(), all.size());
-    Process firstJvm = NotebooksJvm.start(RunMode.COMPARE, first, folder);
-    Process secondJvm = NotebooksJvm.start(RunMode.COMPARE, second, folder);
-    assertThat(NotebooksJvm.summary(firstJvm) + "\n" + NotebooksJvm.summary(secondJvm))
+    assertThat(NotebooksJvm.summary(NotebooksJvm.start(RunMode.COMPARE, all, folder)))
         .as("./lab notebooks --run --update writes new outputs, if they are meant to be new")
-        .matches(withoutErrors(first) + "\n" + withoutErrors(second));
+        .matches(withoutErrors(all));
   }
 
   private static String withoutErrors(List<Path> notebooks) {
