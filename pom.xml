@@ -110,6 +110,8 @@
     <test.classes.at.once>true</test.classes.at.once>
     <!-- More in a module whose tests mostly wait for other processes. -->
     <test.classes.per.core>1</test.classes.per.core>
+    <!-- true if modules/shared-jvm is part of this build. A module whose tests it runs gives this to skipTests. -->
+    <test.shared.jvm.runs>${session.projectMap(dev.understudy:understudy-shared-jvm:1.2.0-SNAPSHOT).properties(runs)}</test.shared.jvm.runs>
     <!-- When a module gets what only other projects need. -->
     <publishing.phase>install</publishing.phase>
     <javadoc.phase>none</javadoc.phase>
@@ -256,6 +258,11 @@
         <artifactId>slf4j-nop</artifactId>
         <version>${slf4j.version}</version>
       </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>axe-core</artifactId>
+        <version>4.6.3</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -391,6 +398,21 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- For the shared JVM, and for tests that use those of another module, such as ScenarioContract. -->
+            <id>test-jar</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <skipIfEmpty>true</skipIfEmpty>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- For projects that use a module: its POM without our parent, and its sources. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
@@ -608,6 +630,17 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <id>shared-jvm</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <modules>
+        <module>modules/shared-jvm</module>
+      </modules>
     </profile>
     <profile>
       <!-- The archive that runs without sources and Maven. -->

@@ -15,6 +15,7 @@
 
   <properties>
     <test.jvm.compiler>${test.jvm.optimizing}</test.jvm.compiler>
+    <skipTests>${test.shared.jvm.runs}</skipTests>
   </properties>
 
   <dependencies>
@@ -66,7 +67,6 @@
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>axe-core</artifactId>
-      <version>4.6.3</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -15,6 +15,7 @@
 
   <properties>
     <test.jvm.compiler>${test.jvm.optimizing}</test.jvm.compiler>
+    <skipTests>${test.shared.jvm.runs}</skipTests>
   </properties>
 
   <dependencies>

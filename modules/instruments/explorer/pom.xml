@@ -13,6 +13,10 @@
   <name>Understudy :: explorer</name>
   <description>Bounded exhaustive search: every order of messages, drops, crashes and timers of a small cluster</description>
 
+  <properties>
+    <skipTests>${test.shared.jvm.runs}</skipTests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>
