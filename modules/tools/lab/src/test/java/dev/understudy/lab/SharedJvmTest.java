@@ -1,5 +1,6 @@
 package dev.understudy.lab;
 
+import static java.util.function.Predicate.not;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -18,17 +19,22 @@ import org.junit.jupiter.api.Test;
 class SharedJvmTest {
   private static final Path ROOT = Path.of("../../..");
   private static final Path SHARED = ROOT.resolve("modules/shared-jvm");
+  private static final String POM = "modules/shared-jvm/pom.xml";
 
   @Test
   @DisplayName("The shared JVM runs the tests of exactly those modules that skip them")
   void sameModules() throws IOException {
     List<String> run =
         find(SHARED, "understudy-([\\w-]+)</artifactId>\\s*<version>.*\\s*<type>test-jar");
-    assertThat(skipping())
-        .extracting(module -> module.getFileName().toString())
-        .contains("raft", "zoo")
-        .as("the modules with skipTests, and the test jars in modules/shared-jvm/pom.xml")
-        .containsExactlyInAnyOrderElementsOf(run);
+    List<String> skipped =
+        skipping().stream().map(module -> module.getFileName().toString()).toList();
+    assertThat(skipped).contains("raft", "zoo");
+    assertThat(skipped.stream().filter(not(run::contains)))
+        .as("a whole build would skip these modules' tests: add their test jars to %s", POM)
+        .isEmpty();
+    assertThat(run.stream().filter(not(skipped::contains)))
+        .as("%s runs these modules' tests a second time: give them skipTests, as zoo has", POM)
+        .isEmpty();
   }
 
   @Test
