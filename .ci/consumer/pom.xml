@@ -18,7 +18,7 @@
       <dependency>
         <groupId>dev.understudy</groupId>
         <artifactId>understudy-bom</artifactId>
-        <version>1.2.0-SNAPSHOT</version>
+        <version>1.2.0</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
