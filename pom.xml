@@ -6,7 +6,7 @@
 
   <groupId>dev.understudy</groupId>
   <artifactId>understudy</artifactId>
-  <version>1.2.0</version>
+  <version>1.3.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Understudy</name>
   <description>High availability to run, break and repair: a course and a library on Vert.x</description>
@@ -111,7 +111,7 @@
     <!-- More in a module whose tests mostly wait for other processes. -->
     <test.classes.per.core>1</test.classes.per.core>
     <!-- true if modules/shared-jvm is part of this build. A module whose tests it runs gives this to skipTests. -->
-    <test.shared.jvm.runs>${session.projectMap(dev.understudy:understudy-shared-jvm:1.2.0).properties(runs)}</test.shared.jvm.runs>
+    <test.shared.jvm.runs>${session.projectMap(dev.understudy:understudy-shared-jvm:1.3.0-SNAPSHOT).properties(runs)}</test.shared.jvm.runs>
     <!-- When a module gets what only other projects need. -->
     <publishing.phase>install</publishing.phase>
     <javadoc.phase>none</javadoc.phase>

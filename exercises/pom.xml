@@ -105,7 +105,7 @@
         <dependency>
           <groupId>dev.understudy</groupId>
           <artifactId>understudy-suites</artifactId>
-          <version>1.2.0</version>
+          <version>1.3.0-SNAPSHOT</version>
         </dependency>
       </dependencies>
     </profile>

@@ -18,7 +18,7 @@
       <dependency>
         <groupId>dev.understudy</groupId>
         <artifactId>understudy-bom</artifactId>
-        <version>1.2.0</version>
+        <version>1.3.0-SNAPSHOT</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
