@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * Encodes the state as the pieces of a snapshot. A state that later commands do not change is encoded
- * on another thread while the member continues, one snapshot at a time. Any other is encoded at once,
- * and unless it is small, it is read back on that thread.
+ * on another thread while the member continues, one snapshot at a time. Any other is encoded and read
+ * back at once, because the application's constructors and codecs need not be thread-safe.
  */
 final class Captures {
   /** A snapshot that these members must be able to read, and what to do with it. */
@@ -51,8 +51,7 @@ final class Captures {
     if (!raft.machine.checkImmutability()) {
       raft.monitor.warn("immutable", SHARED);
     }
-    boolean isLongToRead = !raft.isKeyValueStore && !raft.snapshots.isSmall();
-    if (isBusy() || raft.machine.canFreeze() || isLongToRead) {
+    if (isBusy() || raft.machine.canFreeze()) {
       orders.putIfAbsent(purpose, new Order(readers, then));
       beginNext();
     } else {

@@ -73,7 +73,7 @@ final class Snapshots {
     return snapshotBytes;
   }
 
-  boolean isSmall() {
+  private boolean isSmall() {
     return snapshotBytes < SMALL;
   }
 

@@ -100,24 +100,7 @@ class EncodingWorkScenarioTest {
   }
 
   @Test
-  @DisplayName("Writes continue while a snapshot is read back, and it contains none of them")
-  void readBackApart() {
-    RaftServer leader = start(1000);
-    add(BALLAST);
-    cluster.await(leader.snapshot());
-    add("before");
-    Future<Long> taken = leader.snapshot();
-    cluster.runUntil(leader.captures::isBusy, ofSeconds(1));
-    add("during");
-    assertThat(leader.captures.isBusy()).isTrue();
-    cluster.await(taken);
-    cluster.crash(leader.self());
-    cluster.restart(leader.self());
-    assertThat(linesOf(leader)).hasSize(2).endsWith("before");
-  }
-
-  @Test
-  @DisplayName("A snapshot that another thread cannot read back does not replace the log")
+  @DisplayName("A snapshot that cannot be read back does not replace the log")
   void unreadable() {
     RaftServer leader = start(1000);
     add(BALLAST);
