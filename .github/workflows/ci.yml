@@ -11,7 +11,7 @@ permissions:
   contents: read
 
 env:
-  LAST_RELEASE: ff7b2ef22e5e1abcbd5c943de6686d487f9bd9ef # 1.1.0, as in LastRelease.java
+  LAST_RELEASE: c92605a5a04d3afa03bf5b304bf69da486814059 # 1.2.0, as in LastRelease.java
   UNDERSTUDY_UPGRADE_TESTS: required # the rolling upgrade from that commit fails instead of being skipped
 
 jobs:

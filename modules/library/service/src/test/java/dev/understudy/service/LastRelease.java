@@ -24,8 +24,8 @@ import java.util.stream.Stream;
  * is called directly, because that release's Maven build takes several times as long.
  */
 final class LastRelease {
-  static final String VERSION = "1.1.0";
-  static final String COMMIT = "ff7b2ef22e5e1abcbd5c943de6686d487f9bd9ef"; // also in ci.yml
+  static final String VERSION = "1.2.0";
+  static final String COMMIT = "c92605a5a04d3afa03bf5b304bf69da486814059"; // also in ci.yml
 
   private static final Path ROOT = Path.of("../../..");
   private static final Path JAR = Path.of("target", "last-release", COMMIT + ".jar");
