@@ -110,14 +110,18 @@
     <test.classes.at.once>true</test.classes.at.once>
     <!-- More in a module whose tests mostly wait for other processes. -->
     <test.classes.per.core>1</test.classes.per.core>
-    <!-- true if modules/shared-jvm is part of this build. A module whose tests it runs gives this to skipTests. -->
-    <test.shared.jvm.runs>${session.projectMap(dev.understudy:understudy-shared-jvm:1.3.0-SNAPSHOT).properties(runs)}</test.shared.jvm.runs>
     <!-- When a module gets what only other projects need. -->
     <publishing.phase>install</publishing.phase>
     <javadoc.phase>none</javadoc.phase>
+    <!-- install in a module whose test jar has helpers for the tests of others: -Dquick then installs that too. -->
+    <test.helpers.phase>none</test.helpers.phase>
     <!-- Which tests run, by tag: all but those of the profiles below. -->
-    <test.tags/>
-    <test.tags.left.out>browser,thorough</test.tags.left.out>
+    <excludedGroups>browser,thorough</excludedGroups>
+    <!-- A module in which no test runs fails, unless the command sets one of these to false. -->
+    <surefire.failIfNoSpecifiedTests>true</surefire.failIfNoSpecifiedTests>
+    <failIfNoTests>${surefire.failIfNoSpecifiedTests}</failIfNoTests>
+    <!-- A profile whose tests are in few modules allows that, and names their folders. One must be in the build. -->
+    <test.folders>.*</test.folders>
   </properties>
 
   <dependencyManagement>
@@ -327,8 +331,6 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>${test.jvm.flags} ${test.jvm.compiler}</argLine>
-            <groups>${test.tags}</groups>
-            <excludedGroups>${test.tags.left.out}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
             <!-- What would change the output of a process that a test starts. Only thorough tests read our other variables. -->
             <excludedEnvironmentVariables>UNDERSTUDY_SEEDS,JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS,CLICOLOR_FORCE,JPY_PARENT_PID,TAR_OPTIONS</excludedEnvironmentVariables>
@@ -339,6 +341,7 @@
                 junit.jupiter.execution.parallel.mode.classes.default = concurrent
                 junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
                 junit.jupiter.execution.parallel.config.dynamic.factor = ${test.classes.per.core}
+                jqwik.reporting.onlyfailures = true
               </configurationParameters>
             </properties>
             <systemPropertyVariables>
@@ -398,20 +401,12 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <!-- In this order, and before the install plugin: with -Dquick all three may run in one phase. -->
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+      </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- For the shared JVM, and for tests that use those of another module, such as ScenarioContract. -->
-            <id>test-jar</id>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-            <configuration>
-              <skipIfEmpty>true</skipIfEmpty>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <!-- For projects that use a module: its POM without our parent, and its sources. -->
       <plugin>
@@ -495,6 +490,11 @@
                   </excludes>
                 </bannedDependencies>
                 <dependencyConvergence/>
+                <requireProperty>
+                  <property>session.projects</property>
+                  <regex>(?s).*[/\\]${test.folders}[/\\][\w-]*pom\.xml.*</regex>
+                  <regexMessage>No test would run: ${test.folders.advice}</regexMessage>
+                </requireProperty>
               </rules>
             </configuration>
           </execution>
@@ -573,7 +573,6 @@
         </property>
       </activation>
       <properties>
-        <maven.test.skip>true</maven.test.skip>
         <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
       </properties>
       <build>
@@ -587,7 +586,7 @@
             <executions>
               <execution>
                 <id>default-testCompile</id>
-                <phase>none</phase>
+                <phase>${test.helpers.phase}</phase>
               </execution>
             </executions>
           </plugin>
@@ -605,7 +604,7 @@
             <executions>
               <execution>
                 <id>test-jar</id>
-                <phase>none</phase>
+                <phase>${test.helpers.phase}</phase>
               </execution>
             </executions>
           </plugin>
@@ -630,17 +629,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <id>shared-jvm</id>
-      <activation>
-        <property>
-          <name>!quick</name>
-        </property>
-      </activation>
-      <modules>
-        <module>modules/shared-jvm</module>
-      </modules>
     </profile>
     <profile>
       <!-- The archive that runs without sources and Maven. -->
@@ -704,28 +692,18 @@
       <!-- The tests that need a Chromium, and no others. -->
       <id>browser</id>
       <properties>
-        <test.tags>browser</test.tags>
-        <test.tags.left.out/>
+        <groups>browser</groups>
+        <excludedGroups/>
+        <failIfNoTests>false</failIfNoTests>
+        <test.folders>(display|editor|playground)</test.folders>
+        <test.folders.advice>only display, editor and playground have browser tests. Add one of them to -pl.</test.folders.advice>
       </properties>
     </profile>
     <profile>
-      <!-- The tests that take long and rarely fail alone, and no others. -->
+      <!-- Adds the tests that take long and rarely fail alone. -->
       <id>thorough</id>
       <properties>
-        <test.tags>thorough</test.tags>
-        <test.tags.left.out>exhaustive</test.tags.left.out>
-      </properties>
-    </profile>
-    <profile>
-      <!-- With -Dunderstudy.exhaustive nothing is left out, and no test takes only a sample. -->
-      <id>exhaustive</id>
-      <activation>
-        <property>
-          <name>understudy.exhaustive</name>
-        </property>
-      </activation>
-      <properties>
-        <test.tags.left.out/>
+        <excludedGroups>browser,exhaustive</excludedGroups>
       </properties>
     </profile>
     <profile>
@@ -737,17 +715,46 @@
         </property>
       </activation>
       <properties>
-        <test>dev/understudy/${lesson}/**/*Test,LessonsChaosTest,LessonsBrokenTwinTest</test>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-        <test.tags.left.out>browser</test.tags.left.out>
+        <surefire.includes>dev/understudy/**/${lesson}/**/*Test,LessonsChaosTest,LessonsBrokenTwinTest</surefire.includes>
+        <excludedGroups>browser</excludedGroups>
+        <failIfNoTests>false</failIfNoTests>
+        <test.folders>(lessons|systems|engine(?=.storage)).\Q${lesson}\E</test.folders>
+        <test.folders.advice>this build has no lesson '${lesson}'. Expected storage, or a folder of modules/lessons or modules/systems, as in -Dlesson=election -pl :understudy-election -am</test.folders.advice>
       </properties>
     </profile>
     <profile>
       <!-- Mutation testing of the exercises' suites, and no other tests. -->
       <id>pit</id>
       <properties>
-        <test>MutationTest</test>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <surefire.includes>MutationTest</surefire.includes>
+        <failIfNoTests>false</failIfNoTests>
+        <test.folders>exercises</test.folders>
+        <test.folders.advice>-Ppit tests the exercises. Add -pl :understudy-exercises -am</test.folders.advice>
+      </properties>
+    </profile>
+    <profile>
+      <!-- A test that -Dtest names runs even if it is thorough or needs a browser. -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups>exhaustive</excludedGroups>
+        <failIfNoTests>${surefire.failIfNoSpecifiedTests}</failIfNoTests>
+      </properties>
+    </profile>
+    <profile>
+      <!-- With -Dunderstudy.exhaustive nothing is left out, and no test takes only a sample. -->
+      <id>exhaustive</id>
+      <activation>
+        <property>
+          <name>understudy.exhaustive</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
       </properties>
     </profile>
   </profiles>

@@ -255,7 +255,9 @@
         <artifactId>flatten-maven-plugin</artifactId>
         <configuration>
           <updatePomFile>true</updatePomFile>
-          <flattenMode>bom</flattenMode>
+          <pomElements>
+            <dependencyManagement>interpolate</dependencyManagement>
+          </pomElements>
         </configuration>
       </plugin>
     </plugins>

@@ -14,10 +14,6 @@
   <name>Understudy :: lesson</name>
   <description>What the lessons share: the node and the judges</description>
 
-  <properties>
-    <skipTests>${test.shared.jvm.runs}</skipTests>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

@@ -13,6 +13,10 @@
   <name>Understudy :: editor</name>
   <description>Editors in the browser: for a replicated text, and for the cells of notebooks</description>
 
+  <properties>
+    <test.helpers.phase>install</test.helpers.phase>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>
@@ -126,4 +130,20 @@
       <scope>runtime</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-jar</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

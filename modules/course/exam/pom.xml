@@ -13,10 +13,6 @@
   <name>Understudy :: exam</name>
   <description>Exam papers and their keys, different for each student</description>
 
-  <properties>
-    <skipTests>${test.shared.jvm.runs}</skipTests>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

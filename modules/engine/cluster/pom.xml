@@ -13,6 +13,10 @@
   <name>Understudy :: cluster</name>
   <description>Node, Cluster, client and trace</description>
 
+  <properties>
+    <test.helpers.phase>install</test.helpers.phase>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>
@@ -41,4 +45,21 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- ScenarioContract and its like, for the tests of other modules only. -->
+            <id>test-jar</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -13,6 +13,10 @@
   <name>Understudy :: storage</name>
   <description>Disks, the write-ahead log and the key-value state machine</description>
 
+  <properties>
+    <test.helpers.phase>install</test.helpers.phase>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>
@@ -29,4 +33,21 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- DiskContract and its like, for the tests of other modules only. -->
+            <id>test-jar</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -15,7 +15,6 @@
 
   <properties>
     <test.jvm.compiler>${test.jvm.optimizing}</test.jvm.compiler>
-    <skipTests>${test.shared.jvm.runs}</skipTests>
   </properties>
 
   <dependencies>

@@ -13,10 +13,6 @@
   <name>Understudy :: explorer</name>
   <description>Bounded exhaustive search: every order of messages, drops, crashes and timers of a small cluster</description>
 
-  <properties>
-    <skipTests>${test.shared.jvm.runs}</skipTests>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

@@ -13,10 +13,6 @@
   <name>Understudy :: backup</name>
   <description>Backups that can be restored: full, incremental, log; to a time, in another region</description>
 
-  <properties>
-    <skipTests>${test.shared.jvm.runs}</skipTests>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

@@ -12,11 +12,6 @@
   <name>Understudy :: coordination</name>
   <description>Leases, ephemeral nodes, watches and locks on a replicated log</description>
 
-  <properties>
-    <!-- Not in the shared JVM: ZooKeeper brings libraries that would change how the other tests log. -->
-    <skipTests>false</skipTests>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

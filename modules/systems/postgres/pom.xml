@@ -13,11 +13,6 @@
   <name>Understudy :: postgres</name>
   <description>A real PostgreSQL primary and its standby, failed over by the orchestrator of the course</description>
 
-  <properties>
-    <!-- Not in the shared JVM: these tests wait for real servers. -->
-    <skipTests>false</skipTests>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>

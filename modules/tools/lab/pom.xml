@@ -248,8 +248,7 @@
       <!-- With -Dquick -Pwith-tests: only the checks of documents and architecture, on the classes of the script lab. -->
       <id>checks</id>
       <properties>
-        <maven.test.skip>false</maven.test.skip>
-        <test.tags>checks</test.tags>
+        <groups>checks</groups>
       </properties>
       <build>
         <plugins>

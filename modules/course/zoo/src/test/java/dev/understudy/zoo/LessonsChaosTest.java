@@ -21,7 +21,8 @@ class LessonsChaosTest {
   /** All lessons, or the one that {@code -Dlesson} names. */
   static Stream<Lesson> chosenLessons() {
     String name = System.getProperty("lesson");
-    return name == null ? Lessons.all().stream() : Stream.of(Lessons.named(name));
+    String entry = "reads".equals(name) ? "replication" : name; // the two share an entry
+    return Lessons.all().stream().filter(lesson -> entry == null || lesson.name().equals(entry));
   }
 
   static Stream<Arguments> subjects() {

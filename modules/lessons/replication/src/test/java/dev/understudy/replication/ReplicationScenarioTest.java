@@ -46,8 +46,7 @@ class ReplicationScenarioTest extends ScenarioContract {
   @DisplayName("An isolated leader believes that it still leads, until it hears of a later epoch")
   void goldenTrace() throws IOException {
     String trace = scenario("zombie-leader").run(1).trace().text();
-    Path golden = Path.of("../../lessons/replication/src/test/resources")
-        .resolve("dev/understudy/replication/zombie-leader-seed-1.trace");
+    Path golden = Path.of("src/test/resources/golden/zombie-leader-seed-1.trace");
     if (Boolean.getBoolean("understudy.golden.update")) {
       Files.createDirectories(golden.getParent());
       Files.writeString(golden, trace);
