@@ -53,9 +53,14 @@
  *       log or in the new snapshot.
  * </ul>
  *
- * <p><b>An exception.</b> A node sends its messages only after everything that it saved is durable.
- * {@code Written} is the exception: a follower sends it before the flush, for entries whose clients
- * asked only that they are written. One power failure may lose them on all nodes.
+ * <p><b>Two exceptions.</b> A node sends its messages only after everything that it saved is
+ * durable. But a follower sends {@code Written} before the flush, for entries whose clients asked
+ * only that they are written. One power failure may lose them on all nodes. And a leader with
+ * {@linkplain Replica#withParallelSync parallel sync} sends new entries during its own flush, so it
+ * needs a new epoch to lead after a crash.
+ *
+ * <p>A snapshot of a small store is taken within one turn. That of a large store is taken off the
+ * event loop, while writes continue.
  *
  * <p>{@link ReplicationDrill} measures what each mode costs when a replica fails, and checks R1 to
  * R3.
@@ -69,9 +74,8 @@
  * it (2017).
  *
  * <p><b>Left out.</b> Failure detection and elections: a script tells the operator when to promote.
- * A snapshot that is taken while writes continue: here it takes one turn, which lasts longer the
- * more data there is. A follower that is always slower than the writers gets one snapshot after
- * another. A disk that was replaced without telling the node (see
+ * A follower that is always slower than the writers gets one snapshot after another. A disk that
+ * was replaced without telling the node (see
  * {@link dev.understudy.cluster.Node}): the node takes the empty disk for its first one.
  */
 package dev.understudy.replication;
