@@ -45,6 +45,7 @@ import dev.understudy.stateless.StatelessScenarios;
 import dev.understudy.stateless.chaos.PoolSubject;
 import dev.understudy.stateless.chaos.StatelessSubject;
 import dev.understudy.text.chaos.TextSubject;
+import dev.understudy.text.internal.TextScenarios;
 import dev.understudy.zoo.games.BackupGame;
 import dev.understudy.zoo.games.BasketGame;
 import dev.understudy.zoo.games.ClockGame;
@@ -147,7 +148,7 @@ public final class Lessons {
           .withScenarios(CrdtScenarios::all)
           .withSubjects(CrdtSubject::all)
           .withTwins(CrdtExhibits::all),
-      new Lesson("text").withSubjects(TextSubject::all),
+      new Lesson("text").withScenarios(TextScenarios::all).withSubjects(TextSubject::all),
       new Lesson("systems"),
       new Lesson("choosing"));
 

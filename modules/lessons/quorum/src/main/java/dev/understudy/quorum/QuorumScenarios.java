@@ -8,6 +8,7 @@ import dev.understudy.cluster.Scenario.Verdict;
 import dev.understudy.cluster.fault.Fault.Loss;
 import dev.understudy.cluster.fault.Fault.Traffic;
 import dev.understudy.quorum.Rules.Repair;
+import dev.understudy.quorum.lesson.QuorumNode;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,6 +49,10 @@ public final class QuorumScenarios {
             "quorum-misses",
             "R + W <= N: a read may miss an acknowledged write, and nobody notices",
             QuorumScenarios::misses),
+        new Scenario(
+            "quorum-node",
+            "QuorumNode, R + W > N: a node that missed a write finds it by a read, and stores it",
+            QuorumScenarios::quorumNode),
         new Scenario(
             "quorum-retry",
             "A write that is retried at another node does not overwrite what came in between",
@@ -151,6 +156,25 @@ public final class QuorumScenarios {
 
   private static long lose(Cluster cluster, String from, String to, String type) {
     return cluster.begin(new Loss(new Traffic(from, to, type), 1));
+  }
+
+  private static Verdict quorumNode(Cluster cluster) {
+    cluster.start(() -> new QuorumNode(2, 2), "athens", "byzantium", "cyrene");
+    cluster.isolate("cyrene");
+    cluster.await(clientOf(cluster, "alice", "athens").put(KEY, "bear"));
+    String before = copyAt(cluster, "cyrene");
+    cluster.crash("athens");
+    cluster.heal();
+    Outcome<String> read = cluster.await(clientOf(cluster, "bob", "cyrene").get(KEY));
+    String after = copyAt(cluster, "cyrene");
+    return new Verdict(
+        !before.equals("bear") && read.equals(Outcome.ok("bear")) && after.equals("bear"),
+        "cyrene had " + before + ", answered " + read + ", and now has " + after);
+  }
+
+  private static String copyAt(Cluster cluster, String node) {
+    QuorumNode.Copy copy = cluster.state(node, QuorumNode.State.class).copies().get(KEY);
+    return copy == null ? "nothing" : copy.value();
   }
 
   private static Verdict retry(Cluster cluster) {

@@ -6,6 +6,7 @@ import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
 import dev.understudy.replication.Snapshot.Stamp;
+import dev.understudy.replication.lesson.LogReplica;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,6 +35,10 @@ public final class ReplicationScenarios {
             "late-follower",
             "A follower that missed a lot gets a snapshot in chunks while clients write, then the log",
             ReplicationScenarios::lateFollower),
+        new Scenario(
+            "log-replica",
+            "LogReplica, asynchronous: a leader that returns drops the write that only it had",
+            ReplicationScenarios::logReplica),
         new Scenario(
             "quorum-failover",
             "Quorum: acknowledged writes survive the loss of the leader",
@@ -90,6 +95,31 @@ public final class ReplicationScenarios {
     return IntStream.range(0, writes)
         .filter(i -> !cluster.await(client.get("toy/" + i)).equals(Outcome.ok("here")))
         .count();
+  }
+
+  private static Verdict logReplica(Cluster cluster) {
+    cluster.start(() -> new LogReplica(Mode.ASYNC), "athens", "byzantium", "cyrene");
+    Operator operator = cluster.join("operator", new Operator());
+    Client alice = cluster.client("alice");
+    cluster.await(alice.put("toy", "bear"));
+    cluster.runUntil(() -> allHave(cluster, "bear"), SOON);
+    cluster.partition("athens", "byzantium cyrene");
+    boolean isAcknowledged = cluster.await(alice.put("toy", "rabbit")).isOk();
+    cluster.isolate("athens");
+    String leader = cluster.await(operator.promoteAfter(Duration.ZERO));
+    Outcome<String> read = cluster.await(alice.get("toy"));
+    cluster.heal();
+    boolean isDropped = cluster.waitFor(() -> allHave(cluster, "bear"), SOON);
+    return new Verdict(
+        isAcknowledged && read.equals(Outcome.ok("bear")) && isDropped,
+        "athens alone acknowledged rabbit: " + isAcknowledged + "; its successor " + leader
+            + " answers " + read + "; athens has dropped rabbit: " + isDropped);
+  }
+
+  private static boolean allHave(Cluster cluster, String toy) {
+    return cluster.members().stream()
+        .map(name -> cluster.state(name, LogReplica.State.class).data().get("toy"))
+        .allMatch(toy::equals);
   }
 
   private static Verdict catchUp(Cluster cluster) {
