@@ -37,9 +37,12 @@ class LessonReadmesRealTimeTest {
   private static final Pattern PROGRAM_AND_OUTPUT =
       Pattern.compile("(?s)```java\n(.*?)```\\s+```\n(.*?)```");
 
+  /** Without the native parts, which only other dependencies of these tests bring. */
+  private static final String NETTY = "netty-(?![^/]*(epoll|boringssl))[^/]*";
+
   /** What the artifacts of others depend on, which our POMs do not say. Each is a pattern. */
   private static final Map<String, List<String>> BRINGS = Map.of(
-      "vertx-core", List.of("vertx-core-logging", "netty-[^/]*", "jackson-core"),
+      "vertx-core", List.of("vertx-core-logging", NETTY, "jackson-core"),
       "jackson-databind", List.of("jackson-core", "jackson-annotations"));
 
   @TempDir
