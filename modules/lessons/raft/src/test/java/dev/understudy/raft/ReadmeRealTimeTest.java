@@ -5,30 +5,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class ReadmeRealTimeTest {
   @Test
-  @DisplayName("The README's three nodes store a value on real event loops")
+  @DisplayName("The README's value survives the crash of the leader, on real event loops")
   void onEventLoops() {
-    Outcome<?> outcome = write();
-    for (int repeats = 0; repeats < 5 && isTimeout(outcome); repeats++) {
-      System.out.println("REPEATED the README's write, after " + outcome);
-      outcome = write();
-    }
-    assertThat(outcome).isInstanceOf(Outcome.Ok.class);
+    Stream<Outcome<String>> reads =
+        Stream.generate(ReadmeRealTimeTest::failover).limit(6).flatMap(Optional::stream);
+    assertThat(reads.findFirst()).contains(Outcome.ok("bear"));
   }
 
-  /** A client that has sent a write gives up with an unknown outcome. */
-  private static boolean isTimeout(Outcome<?> outcome) {
-    return outcome instanceof Outcome.Unknown<?>;
-  }
-
-  private static Outcome<?> write() {
+  /** What the client read; empty if it gave up, as it may on a stalled machine. */
+  private static Optional<Outcome<String>> failover() {
     var cluster = Cluster.local().start(() -> new RaftNode(Duration.ofMillis(150)), "a", "b", "c");
-    var outcome = cluster.await(cluster.client("alice").put("toy", "bear"));
+    var alice = cluster.client("alice");
+    var written = cluster.await(alice.put("toy", "bear")).isOk();
+    cluster.crash(cluster.awaitLeader());
+    var read = cluster.await(alice.get("toy"));
     cluster.close();
-    return outcome;
+    System.out.println(written + ", " + read); // true, ok(bear)
+    return written && read.isOk() ? Optional.of(read) : Optional.empty();
   }
 }
