@@ -21,7 +21,8 @@ final class ApiOverview {
       link.attr(
           "href",
           type.equals(href)
-              ? "../docs/" + href.replace("README.md", "index.md").replace(".md", ".html")
+              ? "../docs/"
+                  + href.replace("README.md", "index.md").replaceFirst("\\.(md|ipynb)", ".html")
               : "../" + type);
     }
     body.select("table").addClass("striped");

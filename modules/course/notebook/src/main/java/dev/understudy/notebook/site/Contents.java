@@ -4,39 +4,67 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jsoup.nodes.Element;
 
 /**
- * The order of the pages. The README's table "The course" sorts the lessons into parts, and its
- * table "Pages" the documents by reader. Pages that it does not name come last.
+ * The order of the pages. The table in {@link Course#LESSONS} sorts the lessons into parts, and that
+ * in {@link Course#DOCUMENTS} the documents by reader. Modules are in the order of {@link
+ * Course#MODULES}. Pages that these do not name come last.
+ *
+ * <p>A course may instead have both tables in its root README, under "The course" and "Pages".
  */
 final class Contents {
   private final Map<String, List<Page>> parts = new LinkedHashMap<>();
-  /** The exercises, and the documents by reader. */
+  /** The exercises, the modules, and the documents by reader. */
   private final Map<String, List<Page>> groups = new LinkedHashMap<>();
 
   private final List<Page> unsorted;
 
   Contents(Page readme, List<Page> pages) {
     unsorted = new ArrayList<>(pages);
+    boolean hasTables = !rows(readme, "the-course").isEmpty();
+    List<Page> indexes = hasTables ? List.of() : pages;
+    sortLessons(find(indexes, Course.LESSONS).orElse(readme));
+    move(page -> page.isAt("exercises/README.md"), groups, "Exercises");
+    move(Page::isExercise, groups, "Exercises");
+    find(pages, Course.MODULES).ifPresent(this::sortModules);
+    move(page -> page.isAt("modules"), groups, "Modules");
+    unsorted.removeIf(page -> page.isAt(Course.DOCUMENTS)); // it is linked above the contents
+    sortDocuments(find(indexes, Course.DOCUMENTS).orElse(readme));
+  }
+
+  private static Optional<Page> find(List<Page> pages, String file) {
+    return pages.stream().filter(page -> page.isAt(file)).findFirst();
+  }
+
+  private void sortLessons(Page index) {
     String part = "Lessons";
-    for (Element row : rows(readme, "the-course")) {
+    for (Element row : rows(index, "the-course")) {
       if (row.child(0).is("td:not(:has(a))") && row.child(0).hasText()) {
         part = row.child(0).text();
       }
-      for (String file : Links.files(readme, row)) {
+      for (String file : Links.files(index, row)) {
         move(page -> page.isNotebook() && page.isAt(file), parts, part);
       }
     }
     move(Page::isNotebook, parts, parts.isEmpty() ? "Lessons" : "More lessons");
-    move(page -> page.isAt("exercises/README.md"), groups, "Exercises");
-    move(Page::isExercise, groups, "Exercises");
-    List<Element> rows = rows(readme, "pages");
+  }
+
+  private void sortModules(Page map) {
+    move(map::equals, groups, "Modules");
+    for (String file : Links.files(map, map.body())) {
+      move(page -> file.startsWith("modules/lessons/") && page.isAt(file), groups, "Modules");
+    }
+  }
+
+  private void sortDocuments(Page index) {
+    List<Element> rows = rows(index, "pages");
     for (Element reader : rows.isEmpty() ? rows : rows.get(0).children()) {
       for (Element row : rows) {
-        for (String file : Links.files(readme, row.child(reader.elementSiblingIndex()))) {
+        for (String file : Links.files(index, row.child(reader.elementSiblingIndex()))) {
           move(page -> page.isAt(file), groups, reader.text());
         }
       }
@@ -44,8 +72,10 @@ final class Contents {
     move(page -> true, groups, "More pages");
   }
 
-  private static List<Element> rows(Page readme, String heading) {
-    Element table = readme.body().selectFirst("#" + heading + " ~ table");
+  /** The rows of a page's first table; in the root README, of the first after this heading. */
+  private static List<Element> rows(Page index, String heading) {
+    String query = index.isFront() ? "#" + heading + " ~ table" : "table";
+    Element table = index.body().selectFirst(query);
     return table == null ? List.of() : table.select("tr");
   }
 

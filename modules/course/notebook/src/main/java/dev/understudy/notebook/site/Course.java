@@ -17,30 +17,39 @@ import java.util.stream.Stream;
  */
 record Course(Path root) {
   static final String FRONT = "README.md";
+  static final String LESSONS = "notebooks/README.md";
+  static final String DOCUMENTS = "docs/README.md";
+  static final String MODULES = "modules/README.md";
   static final String GLOSSARY = "docs/GLOSSARY.md";
   /** The text of the front page. */
   static final String INTRODUCTION = "docs/FRONT.md";
 
   /** The files to include, without solutions, mutants, hints and answers. */
   private static final String PAGES =
-      "notebooks/([^/]+\\.ipynb|README\\.md)|exercises/(p?\\d+-[^/]+/)?README\\.md|docs/.+\\.md";
+      "notebooks/([^/]+\\.ipynb|README\\.md)|exercises/(p?\\d+-[^/]+/)?README\\.md|docs/.+\\.md"
+          + "|modules/(lessons/[^/]+/)?README\\.md";
   /** The guide for instructors. */
   private static final String NOTES = "docs/INSTRUCTOR.md";
 
   /** The paths of the files in the project, separated by '/' and sorted by folder. */
   List<String> files() {
-    return Stream.of("notebooks", "exercises", "docs")
-        .flatMap(folder -> filesIn(folder, PAGES))
+    return Stream.concat(
+            Stream.of("notebooks", "exercises", "docs").flatMap(folder -> filesIn(folder, PAGES)),
+            filesIn("modules", PAGES, 3)) // no deeper, where a build may be deleting files
         .filter(file -> !file.equals(INTRODUCTION))
         .toList();
   }
 
   /** The paths of the files in a folder that match a pattern. */
   Stream<String> filesIn(String folder, String pattern) {
+    return filesIn(folder, pattern, Integer.MAX_VALUE);
+  }
+
+  private Stream<String> filesIn(String folder, String pattern, int depth) {
     if (!Files.isDirectory(root.resolve(folder))) {
       return Stream.of();
     }
-    try (Stream<Path> walk = Files.walk(root.resolve(folder))) {
+    try (Stream<Path> walk = Files.walk(root.resolve(folder), depth)) {
       List<String> names = walk.filter(Files::isRegularFile)
           .map(file -> root.relativize(file).toString().replace('\\', '/'))
           .filter(name -> name.matches(pattern) && !name.equals(NOTES))

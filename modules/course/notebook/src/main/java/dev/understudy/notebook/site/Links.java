@@ -98,9 +98,10 @@ final class Links {
       String part = javadoc.equals(file) ? href.replaceFirst("^[^#]*", "") : "";
       return Optional.of(address(page, javadoc) + part);
     }
-    Optional<Page> other = pages.values().stream()
-        .filter(one -> one.isAt(file) || one.target().equals(file))
-        .findFirst();
+    Optional<Page> other = Optional.ofNullable(pages.get(file + "/README.md"))
+        .or(() -> pages.values().stream()
+            .filter(one -> one.isAt(file) || one.target().equals(file))
+            .findFirst());
     if (other.isEmpty()) {
       return picture(file).map(bytes -> {
         figures.put(file, bytes);

@@ -49,6 +49,17 @@ public final class Site {
       </html>
       """;
 
+  /** What remains at the address of a page that is gone. */
+  private static final String REDIRECT = """
+      <!DOCTYPE html>
+      <html lang="en">
+      <meta charset="utf-8">
+      <meta http-equiv="refresh" content="0; url=%1$s">
+      <title>Moved</title>
+      <p>This page has <a href="%1$s">moved</a>.</p>
+      </html>
+      """;
+
   private static final String PRACTICE = "practice.html";
 
   private final String style = HtmlPage.style().replace("\r\n", "\n") + resource("site.css");
@@ -143,7 +154,15 @@ public final class Site {
     lessons.keySet().forEach(notebook -> Recordings.show(notebook, files.keySet()));
     pages.forEach(page -> write(page, side(page), style));
     files.putAll(links.figures());
+    redirect("docs/PROFILES.html", "docs/MEASURED.html");
     return files;
+  }
+
+  private void redirect(String from, String to) {
+    if (files.containsKey(to)) {
+      String html = REDIRECT.formatted(Links.address(Page.of(from, ""), to));
+      files.putIfAbsent(from, html.getBytes(StandardCharsets.UTF_8));
+    }
   }
 
   private void write(Page page, Element side, String style) {
@@ -176,10 +195,12 @@ public final class Site {
     };
     offer.accept("The whole book", Book.FILE);
     offer.accept("Exercises", "exercises/index.html");
+    offer.accept("Modules", "modules/index.html");
     offer.accept("Notes", Notes.FILE);
     offer.accept("Practice", PRACTICE);
     offer.accept("Glossary", "docs/GLOSSARY.html");
     offer.accept("Javadoc", SiteJavadoc.FOLDER + "index.html");
+    offer.accept("All pages", "docs/index.html");
     return extras;
   }
 

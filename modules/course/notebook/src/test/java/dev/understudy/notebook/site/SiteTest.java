@@ -38,6 +38,7 @@ class SiteTest {
   static void makeSiteOfThisCourse() {
     files = Site.of(ROOT);
     pages = parsed(files);
+    pages.values().removeIf(page -> !page.select("meta[http-equiv=refresh]").isEmpty());
   }
 
   private static Map<String, Document> parsed(Map<String, byte[]> files) {
@@ -78,10 +79,10 @@ class SiteTest {
   }
 
   @Test
-  @DisplayName("The README's table has the subjects and the exercises that the front page shows")
+  @DisplayName("The course's table has the subjects and the exercises that the front page shows")
   void table() {
     List<Element> rows =
-        Page.read(new Course(ROOT), "README.md").body().select("#the-course + table td:eq(1)");
+        Page.read(new Course(ROOT), Course.LESSONS).body().select("td:eq(1)");
     List<Element> lessons = pages.get("index.html").select(".lessons li");
     assertThat(lessons).hasSameSizeAs(rows).hasSizeGreaterThan(10);
     for (int i = 0; i < rows.size(); i++) {
@@ -94,7 +95,7 @@ class SiteTest {
       assertThat(lesson.select("[href^=exercises]").eachAttr("href"))
           .as(lesson.text())
           .isEqualTo(row.child(3).select("a").eachAttr("href").stream()
-              .map(href -> href.replace("README.md", "index.html"))
+              .map(href -> href.replace("../", "").replace("README.md", "index.html"))
               .toList());
     }
   }
@@ -109,7 +110,54 @@ class SiteTest {
     assertThat(front.select(".hero img")).hasSize(1);
     assertThat(front.select(".side details details > summary").eachText())
         .containsExactly(
-            "Exercises", "For learners", "For teachers", "For programmers", "For contributors");
+            "Exercises",
+            "Modules",
+            "For learners",
+            "For teachers",
+            "For programmers",
+            "For contributors");
+  }
+
+  @Test
+  @DisplayName("Each lesson module has a page, to which the map of the modules leads")
+  void modules() throws IOException {
+    List<String> map = pages.get("modules/index.html").select("main a").eachAttr("href");
+    assertThat(expected("modules/lessons", "(?!target)(\\w+)", "../modules/lessons/$1/index.html"))
+        .hasSizeGreaterThan(10)
+        .isSubsetOf(map);
+  }
+
+  @Test
+  @DisplayName("The folders' READMEs sort the pages, unless the root README has the tables")
+  void indexes() throws IOException {
+    String lessons = "\n\n| | Notebook |\n|-|-|\n| %s | [a](%s) |\n\n";
+    String documents = "\n\n| %s |\n|-|\n| [a](%s) |\n\n";
+    String readme = "# Toys\n\n## Pages" + documents.formatted("For cats", "docs/A.md");
+    writeNotebook("a", "# A");
+    write("docs/A.md", "# A\n\n[all](../docs)");
+    write("notebooks/README.md", "# Any title" + lessons.formatted("Bears", "a.ipynb"));
+    write("docs/README.md", "# Any title" + documents.formatted("For bears", "A.md"));
+    write("README.md", readme);
+    String groups = ".side b, .side details details > summary";
+    Document page = parsed(Site.of(project)).get("docs/A.html");
+    assertThat(page.select(groups).eachText()).startsWith("Bears", "For bears");
+    assertThat(page.select("main a").attr("href")).isEqualTo("../docs/index.html");
+
+    write("README.md", readme + "## The course" + lessons.formatted("Cats", "notebooks/a.ipynb"));
+    assertThat(parsed(Site.of(project)).get("docs/A.html").select(groups).eachText())
+        .startsWith("Cats", "For cats");
+  }
+
+  @Test
+  @DisplayName("The address of a page that is gone redirects, unless a course still has the page")
+  void redirect() throws IOException {
+    write("README.md", "# Toys");
+    write("docs/MEASURED.md", "# Measured");
+    Document gone = parsed(Site.of(project)).get("docs/PROFILES.html");
+    assertThat(gone.select("meta[http-equiv=refresh]").attr("content"))
+        .isEqualTo("0; url=../docs/MEASURED.html");
+    write("docs/PROFILES.md", "# Mine");
+    assertThat(parsed(Site.of(project)).get("docs/PROFILES.html").title()).isEqualTo("Mine");
   }
 
   @Test
