@@ -121,6 +121,8 @@ record Commands(
   private List<Entry> toMeasure() {
     return List.of(
         new Entry(
+            "bench", "run the benchmarks", () -> new BenchCommand(project, console, interruption)),
+        new Entry(
             "drill", "RPO and RTO of a failover", () -> new DrillCommand(console, interruption)),
         new Entry(
             "standby",
@@ -197,8 +199,6 @@ record Commands(
             "faults",
             "list which faults are tested where",
             () -> new FaultsCommand(console, Lessons::faults)),
-        new Entry(
-            "bench", "run the benchmarks", () -> new BenchCommand(project, console, interruption)),
         new Entry(
             "class-archive", "make all commands start sooner", () -> new ClassArchive(project)));
   }
