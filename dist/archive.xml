@@ -53,6 +53,20 @@
         <include>exercises/*/**</include>
         <include>exercises/README.md</include>
         <include>exercises/pom.xml</include>
+        <!-- What the pages link to. The step archive of .ci/run finds a link that is dead. -->
+        <include>CONTRIBUTING.md</include>
+        <include>.ci/consumer/**</include>
+        <include>benchmarks/README.md</include>
+        <include>benchmarks/src/main/java/**</include>
+        <include>modules/README.md</include>
+        <include>modules/*/*/README.md</include>
+        <include>modules/*/*/src/main/**/*.java</include>
+        <include>modules/**/NodesPageScenarioTest.java</include>
+        <include>modules/**/OrdersChaosTest.java</include>
+        <include>modules/**/OwnNodeExampleTest.java</include>
+        <include>modules/**/OwnNodesChaosTest.java</include>
+        <include>modules/**/PaymentsChaosTest.java</include>
+        <include>modules/**/ReadmeExampleTest.java</include>
       </includes>
       <excludes>
         <exclude>**/target/**</exclude>

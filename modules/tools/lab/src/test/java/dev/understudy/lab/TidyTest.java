@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("checks")
 class TidyTest {
-  private static final Path ROOT = root();
+  static final Path ROOT = root();
 
   private static final Set<String> NOT_OURS = Set.of(
       ".git",
@@ -48,7 +48,7 @@ class TidyTest {
 
   /** What a learner writes: notebooks, classes, and notes next to an exercise. */
   private static final String LEARNERS =
-      "notebooks/.*|exercises/[^/]+/(yours/.*|(?!README)[^/]+\\.md)";
+      "notebooks(?!/README\\.md).*|exercises/[^/]+/(yours/.*|(?!README)[^/]+\\.md)";
 
   /** Texts of others, and texts whose subject is what is refused here. */
   private static final Set<String> NOT_CHECKED = Set.of(
@@ -74,7 +74,7 @@ class TidyTest {
       only("modules/.*/src/main/(java|server)/.*\\.java");
   private static final Map<String, String> TEST_SOURCES =
       only("modules/.*/src/test/java/.*\\.java");
-  private static final Map<String, String> DOCUMENTS = only(".*\\.md");
+  static final Map<String, String> DOCUMENTS = only(".*\\.md");
 
   // --- sources
   // ------------------------------------------------------------------------------------
@@ -307,38 +307,6 @@ class TidyTest {
         .toList();
   }
 
-  @Test
-  @DisplayName("What a document points to is there")
-  void links() {
-    assertThat(brokenLinks(Set.of("docs/B.md"), "docs/A.md", "[b](B.md) ![c](../x/c.svg)"))
-        .containsExactly("docs/A.md:1 points to ../x/c.svg, which is not there");
-    assertThat(brokenLinks(Set.of("docs/B.md"), "A.md", "[b](docs/B.md#part) [c](https://c.org)"))
-        .isEmpty();
-    assertThat(brokenLinks(Set.of(), "A.md", "`[an example](B.md)` and [`C`](C.md)"))
-        .containsExactly("A.md:1 points to C.md, which is not there");
-    assertTidy(DOCUMENTS, (path, text) -> brokenLinks(FILES.keySet(), path, text));
-  }
-
-  private static List<String> brokenLinks(Set<String> files, String path, String text) {
-    Path folder = Path.of("/" + path).getParent();
-    return lines(
-        path,
-        text,
-        line -> matches("\\]\\(([^)#:]+)(#[^)]*)?\\)", line.replaceAll("`[^`]*`", ""))
-            .map(match -> match.group(1))
-            .filter(target -> {
-              String file = folder
-                  .resolve(target)
-                  .normalize()
-                  .toString()
-                  .replace('\\', '/')
-                  .substring(1);
-              return files.stream().noneMatch(f -> f.equals(file) || f.startsWith(file + "/"));
-            })
-            .map(target -> "points to " + target + ", which is not there")
-            .findFirst());
-  }
-
   /** Names of classes of others that documents may use. */
   private static final Set<String> FOREIGN =
       Set.of("JsonAlias", "JsonInclude", "JsonProperty", "JsonValue", "Vertx", "Future", "Origin");
@@ -483,8 +451,6 @@ class TidyTest {
             files.put(
                 name,
                 new String(Files.readAllBytes(file), StandardCharsets.UTF_8).replace("\r\n", "\n"));
-          } else if (name.endsWith(".png")) {
-            files.put(name, ""); // so that documents can point to it
           }
           return FileVisitResult.CONTINUE;
         }

@@ -2,6 +2,7 @@ package dev.understudy.coach.instructor;
 
 import dev.understudy.coach.Exercise;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -34,7 +35,7 @@ public final class StudentEdition {
       "exercises",
       "lab",
       "lab.cmd",
-      "lib", // in an archive, which has no sources
+      "lib", // in an archive
       "modules",
       "mvnw",
       "mvnw.cmd",
@@ -81,6 +82,16 @@ public final class StudentEdition {
     Files.writeString(file, text);
   }
 
+  /** The page that replaces the notes has none of their sections. */
+  private static void dropAnchorsOfNotes(Path page) throws IOException {
+    String text = Files.readString(page, StandardCharsets.ISO_8859_1); // keeps any bytes
+    String changed = text.replaceAll("(INSTRUCTOR\\.md)#[\\w-]+\\)", "$1)");
+    if (!changed.equals(text)) {
+      Files.delete(page); // it may be read-only
+      Files.writeString(page, changed, StandardCharsets.ISO_8859_1);
+    }
+  }
+
   /** Copies the files for students. A symbolic link is copied as a link. */
   private static final class Copier extends SimpleFileVisitor<Path> {
     private final Path root;
@@ -109,11 +120,11 @@ public final class StudentEdition {
     @Override
     public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
       if (!isLeftOut(file)) {
-        Files.copy(
-            file,
-            target.resolve(root.relativize(file)),
-            StandardCopyOption.COPY_ATTRIBUTES,
-            LinkOption.NOFOLLOW_LINKS);
+        Path copy = target.resolve(root.relativize(file));
+        Files.copy(file, copy, StandardCopyOption.COPY_ATTRIBUTES, LinkOption.NOFOLLOW_LINKS);
+        if (attributes.isRegularFile() && file.toString().endsWith(".md")) {
+          dropAnchorsOfNotes(copy);
+        }
       }
       return FileVisitResult.CONTINUE;
     }

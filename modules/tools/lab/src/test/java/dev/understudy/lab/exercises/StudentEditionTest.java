@@ -86,6 +86,15 @@ class StudentEditionTest {
   }
 
   @Test
+  @DisplayName("A link to a section of the instructor's notes leads to the page that replaces them")
+  void linksToNotes() throws IOException {
+    Files.writeString(project.resolve("docs/A.md"), "[µ](INSTRUCTOR.md#two-days) [b](B.md#c)");
+    write(course);
+    assertThat(Files.readString(course.resolve("docs/A.md")))
+        .isEqualTo("[µ](INSTRUCTOR.md) [b](B.md#c)");
+  }
+
+  @Test
   @Tag("thorough")
   @DisplayName("Students can do in it all that learners do, but see no solution")
   void works() throws IOException {
