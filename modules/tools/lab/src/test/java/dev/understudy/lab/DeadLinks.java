@@ -48,6 +48,7 @@ final class DeadLinks {
       return in(files
           .filter(DeadLinks::isPage)
           .map(file -> root.relativize(file).toString().replace('\\', '/'))
+          .filter(name -> !name.contains("/src/test/")) // some are broken on purpose
           .sorted()
           .toList());
     }

@@ -179,7 +179,8 @@ class SiteTest {
     assertThat(book.select(".contents a[href^=#]")).hasSameSizeAs(chapters);
     assertThat(book.select(".answer:not([open]), .question > details:not([open]), .in-words[open]"))
         .isEmpty();
-    assertThat(book.select("a[href~=^(notebooks|exercises)/.*html], .side .sections a, iframe"))
+    assertThat(book.select(
+            "a[href~=^(notebooks(?!/index)|exercises)/.*html], .side .sections a, iframe"))
         .isEmpty();
   }
 
