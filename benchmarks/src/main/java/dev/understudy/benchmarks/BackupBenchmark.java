@@ -3,6 +3,8 @@ package dev.understudy.benchmarks;
 import dev.understudy.backup.Backups;
 import dev.understudy.backup.DirectoryTarget;
 import dev.understudy.backup.Restore;
+import dev.understudy.benchmarks.harness.Loops;
+import dev.understudy.benchmarks.harness.Scratch;
 import dev.understudy.storage.Command;
 import dev.understudy.storage.DurableStore;
 import dev.understudy.storage.RealDisk;

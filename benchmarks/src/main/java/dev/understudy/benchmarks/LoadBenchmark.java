@@ -1,6 +1,10 @@
 package dev.understudy.benchmarks;
 
 import dev.understudy.benchmarks.ReplicationBenchmark.Measured;
+import dev.understudy.benchmarks.harness.Kind;
+import dev.understudy.benchmarks.harness.OpenLoop;
+import dev.understudy.benchmarks.harness.Replicas;
+import dev.understudy.benchmarks.statistics.Forks;
 import dev.understudy.replication.Mode;
 import java.util.EnumMap;
 import java.util.List;
@@ -34,9 +38,9 @@ import org.openjdk.jmh.annotations.Warmup;
 @State(Scope.Thread)
 public class LoadBenchmark {
   /** A mode at a rate. */
-  record Step(Mode mode, int rate) {
+  public record Step(Mode mode, int rate) {
     /** All modes at rising rates. */
-    static List<Step> all() {
+    public static List<Step> all() {
       return Stream.of(1, 2, 4, 8, 16, 24, 32, 48, 64, 96, 128, 192)
           .flatMap(
               thousands -> Stream.of(Mode.values()).map(mode -> new Step(mode, thousands * 1000)))

@@ -1,5 +1,8 @@
 package dev.understudy.benchmarks;
 
+import dev.understudy.benchmarks.harness.Kind;
+import dev.understudy.benchmarks.harness.Load;
+import dev.understudy.benchmarks.harness.Replicas;
 import dev.understudy.replication.Status;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;

@@ -1,5 +1,9 @@
 package dev.understudy.benchmarks;
 
+import dev.understudy.benchmarks.harness.Floor;
+import dev.understudy.benchmarks.harness.Kind;
+import dev.understudy.benchmarks.harness.Replicas;
+import dev.understudy.benchmarks.statistics.Forks;
 import dev.understudy.cluster.Node;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Replica;
@@ -43,11 +47,11 @@ import org.openjdk.jmh.annotations.Warmup;
 @Warmup(iterations = 10, time = 1)
 @Measurement(iterations = 10, time = 500, timeUnit = TimeUnit.MILLISECONDS)
 public class ModesBenchmark {
-  static final int BYTES = 1024;
-  static final Duration ROUND_TRIP = Duration.ofMillis(10);
+  public static final int BYTES = 1024;
+  public static final Duration ROUND_TRIP = Duration.ofMillis(10);
 
   /** The system property with the folder in which a learner's node was saved. */
-  static final String NODE = "understudy.node";
+  public static final String NODE = "understudy.node";
 
   private static final int FIRST_WRITES = 3; // not measured, because they start threads
 
@@ -60,11 +64,11 @@ public class ModesBenchmark {
   }
 
   /** What an iteration measures. A learner's store has no mode. */
-  record Subject(Setting setting, String implementation, Mode mode) {
-    static final Subject HOP = new Subject(null, "hop", null);
+  public record Subject(Setting setting, String implementation, Mode mode) {
+    public static final Subject HOP = new Subject(null, "hop", null);
 
     /** A round of turns. Rows in memory have two, because placement changes them most. */
-    static List<Subject> round() {
+    public static List<Subject> round() {
       List<Subject> all = new ArrayList<>(List.of(HOP));
       for (Setting setting :
           List.of(Setting.MEMORY, Setting.DISK, Setting.MEMORY, Setting.DISTANT)) {
@@ -74,7 +78,8 @@ public class ModesBenchmark {
           }
         }
         if (System.getProperty(NODE) != null) {
-          all.add(new Subject(setting, own().protocol().replace("node ", ""), null));
+          Class<?> node = own().rewritten(unchanged -> unchanged);
+          all.add(new Subject(setting, node.getSimpleName(), null));
         }
       }
       return all;

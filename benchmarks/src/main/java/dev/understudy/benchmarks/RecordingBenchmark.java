@@ -1,6 +1,7 @@
 package dev.understudy.benchmarks;
 
 import com.sun.management.OperatingSystemMXBean;
+import dev.understudy.benchmarks.harness.Talker;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.trace.Recorder;

@@ -1,5 +1,10 @@
 package dev.understudy.benchmarks;
 
+import dev.understudy.benchmarks.harness.Cell;
+import dev.understudy.benchmarks.harness.Kind;
+import dev.understudy.benchmarks.harness.Load;
+import dev.understudy.benchmarks.harness.Replicated;
+import dev.understudy.benchmarks.statistics.Forks;
 import dev.understudy.replication.Mode;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +28,7 @@ import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.BenchmarkParams;
 
 /**
- * Measures the cost of a replicated write in real time, compared with the {@link Floor} and with
+ * Measures the cost of a replicated write in real time, compared with the {@code Floor} and with
  * MicroRaft. One operation is one acknowledged write. A {@link Load} keeps a number of them under
  * way, and measures their latency. All iterations use the same system, so its snapshots and the
  * collection of its garbage are part of the result.

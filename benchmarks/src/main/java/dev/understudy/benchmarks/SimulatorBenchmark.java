@@ -1,5 +1,6 @@
 package dev.understudy.benchmarks;
 
+import dev.understudy.benchmarks.harness.Talker;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.trace.Recorder;
 import java.time.Duration;

@@ -1,5 +1,9 @@
 package dev.understudy.benchmarks;
 
+import dev.understudy.benchmarks.harness.Load;
+import dev.understudy.benchmarks.harness.Loops;
+import dev.understudy.benchmarks.harness.Scratch;
+import dev.understudy.benchmarks.harness.Writers;
 import dev.understudy.storage.Command;
 import dev.understudy.storage.DurableStore;
 import dev.understudy.storage.RealDisk;

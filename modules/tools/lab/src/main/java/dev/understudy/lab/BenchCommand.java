@@ -156,7 +156,7 @@ final class BenchCommand implements Callable<Integer> {
     }
     if (fetch) {
       // If this fails, the report says what is missing.
-      run(Program.java(BENCHMARKS + "DiamondTypes").with(peers()));
+      run(Program.java(BENCHMARKS + "crdt.DiamondTypes").with(peers()));
     }
     Path scratch = Files.createTempDirectory(project.privateFolder("tmp"), "bench");
     scratch.toFile().setExecutable(true, false); // root runs PostgreSQL as another user
@@ -227,7 +227,7 @@ final class BenchCommand implements Callable<Integer> {
         .with("-Djava.io.tmpdir=" + scratch, "-Djmh.ignoreLock=true")
         .with("-Dunderstudy.earlier=" + (out == null ? project.benchmarkResults() : out))
         .with(node == null ? List.of() : List.of(compileNode(scratch.resolve("node"))))
-        .with("-cp", System.getProperty("java.class.path"), BENCHMARKS + "BenchMain")
+        .with("-cp", System.getProperty("java.class.path"), BENCHMARKS + "reports.BenchMain")
         .with(quick ? "quick" : "full", results.toString(), project.histories().toString(), peers())
         .with(parts.stream().distinct().toList());
     if (!run(benchmarks)) {

@@ -1,0 +1,115 @@
+package dev.understudy.benchmarks.reports;
+
+import static dev.understudy.benchmarks.reports.PostgresReport.ALONE;
+import static dev.understudy.benchmarks.reports.PostgresReport.MANY;
+
+import dev.understudy.benchmarks.processes.Contender;
+import dev.understudy.benchmarks.processes.Contender.Round;
+import dev.understudy.benchmarks.processes.LibraryCluster;
+import dev.understudy.benchmarks.reports.PostgresReport.Row;
+import dev.understudy.benchmarks.statistics.Figure;
+import java.io.File;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** {@code EmbeddedMember} next to SOFAJRaft. Each value of a figure is from a new start of both. */
+record LibraryReport(
+    String schema,
+    boolean quick,
+    Machine machine,
+    List<Row> rows,
+    Figure ourStartSeconds,
+    Figure peerStartSeconds,
+    List<Ratio> ratios) {
+  private static final String OURS = "EmbeddedMember";
+  private static final String PEER = "SOFAJRaft";
+  private static final Duration ROUND = Duration.ofSeconds(10);
+  private static final int WARM_WRITES = 300_000; // the JIT counts calls, not seconds
+
+  /** The values of all starts of one system. */
+  record Starts(List<Double> seconds, List<Round> alone, List<Round> many) {
+    Starts() {
+      this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    }
+  }
+
+  /** Takes the folder into which {@code benchmarks/sofajraft} was built. */
+  static LibraryReport measure(Effort effort, Path built, Consumer<String> progress)
+      throws IOException, InterruptedException, ReflectiveOperationException {
+    String classPath = built.resolve("classes")
+        + File.pathSeparator
+        + Files.readString(built.resolve("class-path"));
+    List<URL> entries = new ArrayList<>();
+    for (String entry : classPath.split(File.pathSeparator)) {
+      entries.add(Path.of(entry).toUri().toURL());
+    }
+    ClassLoader loader =
+        new URLClassLoader(entries.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+    Thread.currentThread().setContextClassLoader(loader);
+    System.setProperty("logging.path", System.getProperty("java.io.tmpdir")); // or it logs at home
+    Starts ours = new Starts();
+    Starts peer = new Starts();
+    for (int start = 1; start <= effort.forks(); start++) {
+      progress.accept("library: start " + start + " of " + effort.forks());
+      // Each runs alone, because an idle cluster takes up to a tenth of the machine.
+      for (boolean isOurs : List.of(start % 2 == 1, start % 2 == 0)) {
+        try (LibraryCluster cluster =
+            isOurs ? LibraryCluster.ours() : LibraryCluster.sofaJRaft(classPath, loader)) {
+          measure(effort, cluster, isOurs ? ours : peer);
+        }
+      }
+    }
+    return of(effort, ours, peer);
+  }
+
+  private static void measure(Effort effort, LibraryCluster cluster, Starts starts)
+      throws InterruptedException {
+    starts.seconds().add(cluster.awaitFirstWrite());
+    Contender contender = Contender.of(cluster);
+    List<String> values = Contender.values(PostgresRun.BYTES);
+    for (long written = 0; written < (effort.isQuick() ? 1 : WARM_WRITES); ) {
+      contender.write(1, values, Duration.ofSeconds(1));
+      written += contender.write(Contender.CLIENTS, values, ROUND).micros().getTotalCount();
+    }
+    starts.many().add(contender.write(Contender.CLIENTS, values, ROUND));
+    starts.alone().add(contender.write(1, values, ROUND.dividedBy(2)));
+  }
+
+  static LibraryReport of(Effort effort, Starts ours, Starts peer) {
+    Row we = Row.of(OURS, PEER, MANY, ours.many());
+    Row they = Row.of(PEER, OURS, MANY, peer.many());
+    Figure ourStart = Figure.of(ours.seconds());
+    Figure peerStart = Figure.of(peer.seconds());
+    return new LibraryReport(
+        "understudy-bench-library-1",
+        effort.isQuick(),
+        Machine.here(),
+        List.of(
+            Row.of(OURS, PEER, ALONE, ours.alone()),
+            Row.of(PEER, OURS, ALONE, peer.alone()),
+            we,
+            they),
+        ourStart,
+        peerStart,
+        List.of(
+            Ratio.atLeast(
+                MANY + ", writes/s / " + PEER,
+                3,
+                we.writesPerSecond().over(they.writesPerSecond()),
+                1.2),
+            Ratio.atMost(MANY + ", p99 / " + PEER, 3, we.p99Millis().over(they.p99Millis()), 1.3),
+            Ratio.atMost("time to the first write / " + PEER, 3, ourStart.over(peerStart), 1)));
+  }
+
+  String conditions() {
+    return machine + "; seconds from the start to the first write: " + OURS + " "
+        + ourStartSeconds.text() + ", " + PEER + " " + peerStartSeconds.text();
+  }
+}

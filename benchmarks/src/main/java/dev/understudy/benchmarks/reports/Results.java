@@ -1,0 +1,121 @@
+package dev.understudy.benchmarks.reports;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.understudy.display.Rendered;
+import dev.understudy.display.Table;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Writes the reports of a run into a folder: {@code PART.json} and the charts, which are kept, and
+ * {@code answer/text} and {@code answer/json}, which the command line prints.
+ */
+final class Results {
+  private static final String QUICK = """
+      A quick run gives no verdict, and its figures differ from the published ones. It warms up for seconds,
+      while new Java processes need a minute under load to compile their code; PostgreSQL and etcd do not.
+      Brackets show only the spread within this run.""";
+
+  private final Path folder;
+  private final Effort effort;
+  private final List<Object> reports = new ArrayList<>();
+  private final List<String> paragraphs = new ArrayList<>();
+
+  Results(Path folder, Effort effort) {
+    this.folder = folder;
+    this.effort = effort;
+  }
+
+  void add(String part, Object report) throws IOException {
+    JsonNode json = new ObjectMapper().valueToTree(report);
+    if (effort.isQuick()) {
+      json.findParents("verdict")
+          .forEach(ratio -> ((ObjectNode) ratio).put("reached", false).put("verdict", ""));
+    }
+    reports.add(json);
+    Files.writeString(folder.resolve(part + ".json"), BenchMain.json(json));
+    if (report instanceof ReplicationReport replication) {
+      describe(replication.machine(), replication.table());
+      replication.memoryTable().ifPresent(memory -> paragraphs.add(memory.text()));
+      paragraphs.add(table(replication.ratios()).text());
+      if (part.equals("replication")) {
+        draw(replication);
+      }
+    } else if (report instanceof ModesReport modes) {
+      describe(modes.machine(), modes.table());
+      Files.writeString(folder.resolve("modes.svg"), ModesChart.svg(modes));
+      paragraphs.addAll(modes.checks());
+    } else if (report instanceof LoadReport load) {
+      describe(load.machine(), load.table());
+      Files.writeString(folder.resolve("load.svg"), load.svg());
+    } else if (report instanceof EtcdReport etcd) {
+      describe(
+          etcd.machine() + "; " + etcd.etcd(),
+          etcd.throughputTable(),
+          etcd.failoverTable(),
+          table(etcd.ratios()));
+    } else if (report instanceof PostgresReport postgres) {
+      describe(
+          postgres.conditions(), PostgresReport.table(postgres.rows()), table(postgres.ratios()));
+      Files.writeString(folder.resolve("postgres.svg"), postgres.svg());
+    } else if (report instanceof LibraryReport library) {
+      describe(library.conditions(), PostgresReport.table(library.rows()), table(library.ratios()));
+    } else if (report instanceof SimulatorReport simulator) {
+      describe(simulator.machine(), simulator.table(), table(simulator.ratios()));
+    } else if (report instanceof CheckerReport checker) {
+      describe(checker.machine() + "; before: " + checker.warmUp(), checker.table());
+    } else if (report instanceof CrdtReport crdt) {
+      describe(crdt.machine(), crdt.table(), table(crdt.ratios()));
+    } else if (report instanceof SnapshotReport snapshot) {
+      describe(snapshot.machine(), snapshot.table());
+    } else if (report instanceof FailoverReport failover) {
+      describe(failover.machine(), failover.table(), table(failover.ratios()));
+    } else if (report instanceof EnduranceReport endurance) {
+      describe(endurance.machine(), endurance.table());
+    } else {
+      StorageReport storage = (StorageReport) report;
+      describe(storage.machine(), storage.table(), table(storage.ratios()));
+    }
+  }
+
+  void writeAnswer() throws IOException {
+    Path answer = Files.createDirectories(folder.resolve("answer"));
+    paragraphs.add(
+        effort.isQuick()
+            ? QUICK
+            : "In brackets: the interval from five starts. A ratio is unclear if that includes its aim.\n"
+                + "In crdt, checker and snapshot there is one start: brackets show only its spread.");
+    Files.writeString(answer.resolve("text"), String.join("\n\n", paragraphs));
+    Map<String, Object> all =
+        new TreeMap<>(Map.of("schema", "understudy-bench-1", "reports", reports));
+    Files.writeString(answer.resolve("json"), BenchMain.json(all).strip());
+  }
+
+  private Table table(List<Ratio> ratios) {
+    return Ratio.table(
+        effort.isQuick() ? ratios.stream().map(Ratio::withoutVerdict).toList() : ratios);
+  }
+
+  private void describe(Object conditions, Rendered... tables) {
+    paragraphs.add(conditions.toString());
+    for (Rendered table : tables) {
+      paragraphs.add(table.text());
+    }
+  }
+
+  private void draw(ReplicationReport report) throws IOException {
+    Files.writeString(folder.resolve("latency.svg"), report.latency());
+    Files.writeString(folder.resolve("throughput.svg"), report.throughput());
+    var onDisk = report.throughputOnDisk();
+    if (onDisk.isPresent()) {
+      Files.writeString(folder.resolve("throughput-on-disk.svg"), onDisk.get());
+    }
+  }
+}

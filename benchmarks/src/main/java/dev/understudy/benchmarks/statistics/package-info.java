@@ -1,0 +1,2 @@
+/** Medians, percentiles and intervals over forks. */
+package dev.understudy.benchmarks.statistics;
