@@ -1,0 +1,117 @@
+package dev.understudy.raft;
+
+import static dev.understudy.raft.Shelves.VOTERS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.understudy.cluster.TypeRules;
+import dev.understudy.cluster.ValueCodec;
+import dev.understudy.cluster.internal.forms.Doubts;
+import dev.understudy.cluster.internal.forms.FormCatalog;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** Plays the example in the description of {@code dev.understudy.cluster.internal.forms}. */
+@SuppressWarnings({"SameNameButDifferent", "UnusedVariable"}) // rules are found by their type
+class FormsExampleScenarioTest {
+  /** Answers with the command as it has read it. */
+  private abstract static class Echo<T> implements StateMachine<T, String, String> {
+    private String last = "";
+
+    @Override
+    public String apply(T order) {
+      last = order.toString();
+      return last;
+    }
+
+    @Override
+    public String snapshot() {
+      return last;
+    }
+
+    @Override
+    public void restore(String state) {
+      last = state;
+    }
+  }
+
+  private static final class A extends Echo<A.Order> {
+    sealed interface Order {}
+
+    record Add(int books) implements Order {}
+
+    record Lend(int books) implements Order {}
+  }
+
+  private static final class B extends Echo<B.Order> {
+    sealed interface Order {}
+
+    record Add(int books) implements Order {}
+
+    record Borrow(int books, int days) implements Order {}
+  }
+
+  private static final class C extends Echo<B.Order> {
+    record OldLend(int books) {}
+
+    static final TypeRules TYPES = TypeRules.defaults()
+        .upgrade(OldLend.class, B.Borrow.class, old -> new B.Borrow(old.books(), 14));
+  }
+
+  private static final class D extends Echo<B.Order> {
+    record LendV1(int books) {}
+
+    static final TypeRules TYPES = TypeRules.defaults()
+        .upgrade(LendV1.class, B.Borrow.class, old -> new B.Borrow(old.books(), 14));
+  }
+
+  private static final String NO_CASE = "Order has no case Lend";
+
+  @AutoClose
+  private final Shelves shop = new Shelves(1, 1000, A::new);
+
+  @Test
+  @DisplayName("A new upgrade must take a type of the release before; a renamed copy is not new")
+  void doubts() {
+    assertThat(between(A.class, B.class)).singleElement().asString().startsWith(NO_CASE);
+    assertThat(between(A.class, C.class)).isEmpty();
+    assertThat(between(B.class, C.class))
+        .singleElement()
+        .asString()
+        .contains("is new, and is for no type of the last release");
+    assertThat(between(C.class, D.class)).isEmpty();
+  }
+
+  @Test
+  @DisplayName("A late rule answers the open doubt, and converts only the case that it is for")
+  void lateRule() {
+    shop.pass(1000);
+    shop.roll(B::new, VOTERS);
+    assertThat(shop.warnings("athens")).contains("this release: " + NO_CASE);
+    shop.roll(C::new, VOTERS);
+    assertThat(shop.warnings("athens")).isEmpty();
+    assertThat(submit(new A.Lend(2))).isEqualTo(new B.Borrow(2, 14).toString());
+    assertThat(submit(new A.Add(2))).isEqualTo(new B.Add(2).toString());
+  }
+
+  @Test
+  @DisplayName("After a rollback the doubt of the newer release stays open")
+  void rollback() {
+    shop.pass(1000);
+    shop.roll(B::new, VOTERS);
+    shop.roll(A::new, VOTERS);
+    assertThat(shop.warnings("athens")).contains("the newer release had this doubt: " + NO_CASE);
+  }
+
+  private String submit(A.Order order) {
+    return shop.cluster.await(RaftClient.of(A.class, shop.client()).submit(order));
+  }
+
+  private static List<String> between(Class<?> earlier, Class<?> later) {
+    List<String> was =
+        List.of(ValueCodec.ofArgument(earlier, StateMachine.class, 0).form());
+    ValueCodec<?> is = ValueCodec.ofArgument(later, StateMachine.class, 0);
+    return new Doubts(new FormCatalog(List.of(is), was), was, List.of(is.form())).find();
+  }
+}
