@@ -1,5 +1,6 @@
 package dev.understudy.coach;
 
+import dev.understudy.chaos.internal.PromiseWords;
 import dev.understudy.coach.TwoWayCheck.Case;
 import dev.understudy.coach.TwoWayCheck.Kind;
 import java.util.ArrayList;
@@ -20,7 +21,8 @@ import java.util.stream.Collectors;
 public record SeedSweep(Case source, int seeds, List<String> failures, String promise) {
   private static final int SEEDS_OF_SOLUTION = 20;
   private static final int SEEDS_OF_MUTANT = 10;
-  private static final Pattern PROMISE = Pattern.compile("We promised (\".*?\"), but");
+  private static final Pattern PROMISE = Pattern.compile(
+      Pattern.quote(PromiseWords.WE_PROMISED) + "(\".*?\")" + Pattern.quote(PromiseWords.BUT));
   private static final int MIN_FAILURES = 9;
 
   /** Copies the list. */

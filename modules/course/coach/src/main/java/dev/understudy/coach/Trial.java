@@ -10,7 +10,9 @@ import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.TracedDisk;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.cluster.trace.Trace;
+import dev.understudy.coach.internal.FailureText;
 import dev.understudy.sim.SimulationFailure;
+import dev.understudy.sim.internal.WorldWords;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -184,8 +186,8 @@ public final class Trial {
     if (wrong instanceof SimulationFailure) { // already has seed and time
       return wrong
           .getMessage()
-          .replace("a verticle failed: " + InvariantBroken.class.getName() + ": ", "")
-          .replace("a verticle failed: ", "a node threw an exception: ");
+          .replace(WorldWords.VERTICLE_FAILED + InvariantBroken.class.getName() + ": ", "")
+          .replace(WorldWords.VERTICLE_FAILED, FailureText.NODE_THREW + " an exception: ");
     }
     boolean isInWords = wrong instanceof InvariantBroken || wrong instanceof AssertionError;
     return String.format(

@@ -1,5 +1,6 @@
 package dev.understudy.notebook;
 
+import dev.understudy.launch.internal.OutputWords;
 import dev.understudy.notebook.CellProblem.Kind;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -131,7 +132,7 @@ public record NotebookRunner(RunMode mode, Duration cellLimit) {
         String said = result instanceof CellResult.Value value
             ? value.content().getOrDefault("text/plain", "")
             : String.valueOf(result);
-        if (!said.startsWith("right")) {
+        if (!said.startsWith(OutputWords.RIGHT)) {
           String text = "does not accept the answer in " + Answers.FILE + ": it says " + said;
           problems.add(new CellProblem(cell.number(), Kind.WRONG_ANSWER, text));
         }

@@ -9,6 +9,7 @@ import dev.understudy.cluster.SessionMessage.Forgotten;
 import dev.understudy.cluster.SessionMessage.Roster;
 import dev.understudy.cluster.SessionMessage.Stamp;
 import dev.understudy.cluster.SessionMessage.Stamped;
+import dev.understudy.cluster.internal.ClusterWords;
 import dev.understudy.storage.Command;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -407,7 +408,8 @@ public final class Client extends Node {
 
     private void giveUp() {
       List<String> troubles = setting.world().troubles();
-      String silence = "no answer within " + limit()
+      String silence = ClusterWords.NO_ANSWER
+          + limit()
           + (troubles.isEmpty() ? "" : ": " + String.join("; ", troubles));
       List<Call> hopeless = isConcurrent()
           ? List.of()

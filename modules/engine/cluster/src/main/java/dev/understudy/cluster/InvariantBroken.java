@@ -1,5 +1,6 @@
 package dev.understudy.cluster;
 
+import dev.understudy.cluster.internal.ClusterWords;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -26,7 +27,7 @@ public final class InvariantBroken extends RuntimeException {
    * @param found what was found instead
    */
   public InvariantBroken(String invariant, String found) {
-    super(invariant + " — but " + found);
+    super(invariant + ClusterWords.BUT + found);
     this.invariant = invariant;
   }
 

@@ -5,6 +5,7 @@ import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.trace.TraceEvent.FaultKind;
 import dev.understudy.sim.Network;
 import dev.understudy.sim.RandomStream;
+import dev.understudy.sim.internal.WorldWords;
 import dev.understudy.storage.UnsyncedLoss;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -544,7 +545,7 @@ final class LocalWorld implements ClusterWorld {
     if (running.containsKey(nodeOf(envelope.from()))) {
       deliver(envelope);
     } else {
-      dropListener.dropped(envelope, "crashed");
+      dropListener.dropped(envelope, WorldWords.CRASHED);
     }
   }
 
@@ -576,7 +577,7 @@ final class LocalWorld implements ClusterWorld {
     String to = envelope.to();
     Node node = running.get(nodeOf(to));
     if (node == null || !(to.equals(node.self()) || to.startsWith(node.sessionName()))) {
-      dropListener.dropped(envelope, "crashed");
+      dropListener.dropped(envelope, WorldWords.CRASHED);
     } else if (placement != null && node.life.hasStarted()) {
       node.arrive(envelope);
     } else {

@@ -1,5 +1,7 @@
 package dev.understudy.cluster;
 
+import dev.understudy.cluster.internal.ClusterWords;
+
 /**
  * What a client knows about an operation: it happened, it did not happen, or neither is certain.
  * The third case is normal in a distributed system: the request or its answer was lost, and the
@@ -13,7 +15,7 @@ public sealed interface Outcome<T> {
   record Ok<T>(T value) implements Outcome<T> {
     @Override
     public String toString() {
-      return "ok(" + value + ")";
+      return ClusterWords.OK + value + ")";
     }
   }
 
@@ -29,7 +31,7 @@ public sealed interface Outcome<T> {
   record Unknown<T>(String reason) implements Outcome<T> {
     @Override
     public String toString() {
-      return "unknown(" + reason + ")";
+      return ClusterWords.UNKNOWN + "(" + reason + ")";
     }
   }
 

@@ -5,6 +5,7 @@ import dev.understudy.cluster.ClientMessage.Done;
 import dev.understudy.cluster.ClientMessage.NotLeader;
 import dev.understudy.cluster.ClientMessage.Rejected;
 import dev.understudy.cluster.ClientMessage.Request;
+import dev.understudy.cluster.internal.ClusterWords;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.storage.Command;
 import io.vertx.core.Future;
@@ -96,7 +97,7 @@ public final class Resident {
   private void giveUp() {
     while (!asked.isEmpty() && asked.peek().number() <= overdue) {
       Asked call = asked.poll();
-      String silence = "no answer within " + Client.DEADLINE.toSeconds() + " s";
+      String silence = ClusterWords.NO_ANSWER + Client.DEADLINE.toSeconds() + " s";
       complete(
           call, call.command().isReadOnly() ? Outcome.fail(silence) : Outcome.unknown(silence));
     }

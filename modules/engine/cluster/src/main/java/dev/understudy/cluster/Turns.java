@@ -1,6 +1,7 @@
 package dev.understudy.cluster;
 
 import dev.understudy.cluster.fault.Fault.Point;
+import dev.understudy.cluster.internal.ClusterWords;
 import dev.understudy.storage.DiskFullException;
 import dev.understudy.storage.SyncFailedException;
 import io.vertx.core.Context;
@@ -193,7 +194,7 @@ final class Turns {
    */
   private boolean stop(Throwable reason) {
     node.life.fail(reason);
-    node.trace("stops: " + reason.getMessage());
+    node.trace(ClusterWords.STOPS + reason.getMessage());
     return node.failStart(reason);
   }
 

@@ -12,6 +12,7 @@ final class UnfitFolderException extends IllegalArgumentException {
 
   private final String problem;
   private final String command;
+  private final boolean isReplaced;
 
   UnfitFolderException(Path folder, String member, Admission.Unfit cause) {
     super(problem(folder, member, cause) + REBUILD + "call replace at a running member,"
@@ -19,6 +20,7 @@ final class UnfitFolderException extends IllegalArgumentException {
     problem = problem(folder, member, cause);
     String arguments =
         member + " --data " + Program.quoted(folder.toAbsolutePath().getParent());
+    isReplaced = cause.getMessage().equals(Admission.REPLACED);
     command = switch (cause.getMessage()) {
       case Admission.REMOVED -> "To bring it back, run: ./lab cluster add " + arguments;
       case Admission.REPLACED ->
@@ -35,6 +37,11 @@ final class UnfitFolderException extends IllegalArgumentException {
   /** The cause without the repair. */
   String problem() {
     return problem;
+  }
+
+  /** True if the member has another folder now. Then the repair is to start it. */
+  boolean isReplaced() {
+    return isReplaced;
   }
 
   /** The message for users of the command line. */

@@ -1,6 +1,7 @@
 package dev.understudy.sim;
 
 import dev.understudy.sim.Network.Fate;
+import dev.understudy.sim.internal.WorldWords;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryContext;
 import io.vertx.core.eventbus.DeliveryOptions;
@@ -104,7 +105,7 @@ final class NetworkInterceptor {
     String name = sender == null ? "" : sender.name;
     if (!delivery.send()) {
       for (TurnedLoop crashed : addresses.silenced(delivery.message().address())) {
-        dropped(name, crashed.name, delivery.body(), "crashed");
+        dropped(name, crashed.name, delivery.body(), WorldWords.CRASHED);
       }
     }
     pass(delivery, (listener, loop, handling) -> {
@@ -199,7 +200,7 @@ final class NetworkInterceptor {
     }
     for (List<Flight> link : byLink.values()) {
       int onTheWire = random.nextInt(link.size() + 1);
-      link.subList(onTheWire, link.size()).forEach(flight -> flight.lose("crashed"));
+      link.subList(onTheWire, link.size()).forEach(flight -> flight.lose(WorldWords.CRASHED));
     }
     flights.removeIf(Flight::hasArrived);
   }
@@ -210,9 +211,9 @@ final class NetworkInterceptor {
     TurnedLoop crashed = addresses.silent(address);
     TurnedLoop receiver = flight.receiver();
     if (crashed != null) {
-      dropped(flight.sender, crashed.name, flight.delivery.body(), "crashed");
+      dropped(flight.sender, crashed.name, flight.delivery.body(), WorldWords.CRASHED);
     } else if (receiver != null && receiver.isDead() && addresses.at(address).isEmpty()) {
-      flight.lose("crashed");
+      flight.lose(WorldWords.CRASHED);
     } else {
       pass(flight.delivery, flight);
     }

@@ -1,5 +1,6 @@
 package dev.understudy.sim;
 
+import dev.understudy.sim.internal.WorldWords;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.AbstractScheduledEventExecutor;
@@ -127,7 +128,7 @@ final class TurnedLoop extends AbstractScheduledEventExecutor
     dead = true;
     for (Runnable task : tasks) {
       if (task instanceof Flight flight) {
-        flight.lose("crashed");
+        flight.lose(WorldWords.CRASHED);
       }
     }
     die();
@@ -136,7 +137,7 @@ final class TurnedLoop extends AbstractScheduledEventExecutor
   /** Queues a message that has arrived. */
   void receive(Flight flight) {
     if (dead) {
-      flight.lose("crashed");
+      flight.lose(WorldWords.CRASHED);
     } else {
       tasks.add(flight);
     }

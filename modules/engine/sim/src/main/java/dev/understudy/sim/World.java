@@ -1,5 +1,6 @@
 package dev.understudy.sim;
 
+import dev.understudy.sim.internal.WorldWords;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.math.BigDecimal;
@@ -538,7 +539,7 @@ public final class World implements AutoCloseable {
       failure = null;
       String where =
           thrown instanceof IllegalStateException ? "" : thrown.getClass().getName() + ": ";
-      throw turning.failure("a verticle failed: " + where + thrown.getMessage(), thrown);
+      throw turning.failure(WorldWords.VERTICLE_FAILED + where + thrown.getMessage(), thrown);
     }
   }
 }

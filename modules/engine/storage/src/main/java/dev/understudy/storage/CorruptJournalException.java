@@ -25,7 +25,7 @@ public final class CorruptJournalException extends RuntimeException {
     String why = "%s; but %s proves that all records up to %d were durable, "
             .formatted(found, witness, durableMark)
         + "so record %d cannot be given up".formatted(lsn);
-    return witness.equals("a backup")
+    return witness.equals(JournalScan.BACKUP)
         ? refused(file, offset, why, ", or open the store knowingly without it: " + ACCEPT_LOSS)
         : refused(file, offset, why, "");
   }

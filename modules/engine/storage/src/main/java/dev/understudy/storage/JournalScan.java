@@ -8,6 +8,8 @@ import java.util.List;
  * and the highest durable mark that is readable anywhere. It keeps one segment in memory at a time.
  */
 final class JournalScan {
+  /** The {@link #witness()} that an operator may overrule. */
+  static final String BACKUP = "a backup";
 
   /** An open segment file. */
   record Segment(long firstLsn, DiskFile file) {}
@@ -116,7 +118,7 @@ final class JournalScan {
   /** The source of {@link #highestMark()}. */
   String witness() {
     boolean isOfSnapshot = SnapshotNames.newestLsn(disk) == promised || base.lsn() == promised;
-    return highestMark != promised ? "a later record" : isOfSnapshot ? "a snapshot" : "a backup";
+    return highestMark != promised ? "a later record" : isOfSnapshot ? "a snapshot" : BACKUP;
   }
 
   /** The highest record of which it is known that it and all earlier ones were durable. */

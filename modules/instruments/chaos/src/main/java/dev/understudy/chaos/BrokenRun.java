@@ -1,5 +1,6 @@
 package dev.understudy.chaos;
 
+import dev.understudy.chaos.internal.PromiseWords;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.ClusterView;
 import dev.understudy.cluster.InvariantBroken;
@@ -49,7 +50,8 @@ record BrokenRun(
   String text() {
     return violation.found().isEmpty()
         ? steps
-        : steps + "\nWe promised \"" + violation.promise() + "\", but " + violation.found();
+        : steps + "\n" + PromiseWords.WE_PROMISED + "\"" + violation.promise() + "\""
+            + PromiseWords.BUT + violation.found();
   }
 
   /** If a message broke the promise, its arrow is highlighted. */

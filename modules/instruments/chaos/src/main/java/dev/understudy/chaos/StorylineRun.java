@@ -1,5 +1,6 @@
 package dev.understudy.chaos;
 
+import dev.understudy.chaos.internal.PromiseWords;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.ClusterView;
 import dev.understudy.cluster.trace.Recorder.Keep;
@@ -34,8 +35,8 @@ public final class StorylineRun<M> {
     /** The story, the promise, and what was found instead. */
     public String text() {
       String faults = story.isEmpty() ? "This fails without any fault.\n" : "What happened:\n";
-      return faults + String.join("\n", story).indent(2) + "We promised \"" + violation.promise()
-          + "\", but " + violation.found();
+      return faults + String.join("\n", story).indent(2) + PromiseWords.WE_PROMISED + "\""
+          + violation.promise() + "\"" + PromiseWords.BUT + violation.found();
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.understudy.chaos;
 
 import dev.understudy.cluster.InvariantBroken;
+import dev.understudy.cluster.internal.ClusterWords;
 import java.time.Duration;
 import java.util.regex.Pattern;
 
@@ -17,7 +18,6 @@ public record Violation(String invariant, String words, Duration at) {
   public static final String CRASHED = "X";
 
   static final String NO_EXCEPTION = "nothing throws an exception";
-  private static final String BUT = " — but ";
 
   /** Capital letters and digits, or a single letter that is not a word. */
   private static final Pattern NUMBER = Pattern.compile("([A-Z]+[0-9]+|[B-HJ-Z])(-[A-Z])?");
@@ -44,7 +44,7 @@ public record Violation(String invariant, String words, Duration at) {
     }
     return new Violation(
         CRASHED + " " + root.getClass().getSimpleName(),
-        "X no node throws an exception" + BUT + root,
+        "X no node throws an exception" + ClusterWords.BUT + root,
         at);
   }
 
@@ -58,12 +58,12 @@ public record Violation(String invariant, String words, Duration at) {
   String promise() {
     return invariant.startsWith(CRASHED + " ")
         ? NO_EXCEPTION
-        : words.substring(0, words.indexOf(BUT));
+        : words.substring(0, words.indexOf(ClusterWords.BUT));
   }
 
   /** What was found instead. */
   String found() {
-    return words.substring(words.indexOf(BUT) + BUT.length());
+    return words.substring(words.indexOf(ClusterWords.BUT) + ClusterWords.BUT.length());
   }
 
   /** True if both break the same promise. */

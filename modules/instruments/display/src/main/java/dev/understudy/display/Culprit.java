@@ -1,5 +1,6 @@
 package dev.understudy.display;
 
+import dev.understudy.cluster.internal.ClusterWords;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.cluster.trace.TraceEvent.Delivered;
 import dev.understudy.cluster.trace.TraceEvent.FaultBegan;
@@ -24,8 +25,8 @@ record Culprit(Optional<Duration> moment, Highlight arrow, Optional<Long> faultA
   static Culprit of(List<TraceEvent> events, String failure, Duration noticed) {
     Optional<TraceEvent> caught = events.stream()
         .filter(e -> e instanceof Noted note
-            && note.remark().startsWith("stops: ")
-            && failure.contains(note.remark().substring("stops: ".length())))
+            && note.remark().startsWith(ClusterWords.STOPS)
+            && failure.contains(note.remark().substring(ClusterWords.STOPS.length())))
         .findFirst()
         .or(() ->
             last(events, e -> noticed != null && e.atNanos() == noticed.toNanos() && !isTick(e)));

@@ -1,5 +1,7 @@
 package dev.understudy.display;
 
+import dev.understudy.cluster.internal.ClusterWords;
+import dev.understudy.cluster.internal.FaultWords;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.cluster.trace.TraceEvent.FaultBegan;
@@ -17,9 +19,10 @@ import java.util.regex.Pattern;
 
 /** Reads the notes "lease for 250 ms" and "lease ends" as bands. */
 final class Leases {
-  private static final Pattern NOTE =
-      Pattern.compile("lease (?:ends|for (\\d+(?:\\.\\d+)?) (m?s))");
-  private static final Pattern RATE = Pattern.compile(".* (\\d+\\.\\d+) times as fast");
+  private static final Pattern NOTE = Pattern.compile(
+      "lease ends|" + Pattern.quote(ClusterWords.LEASE_FOR) + "(\\d+(?:\\.\\d+)?) (m?s)");
+  private static final Pattern RATE =
+      Pattern.compile(".* (\\d+\\.\\d+)" + Pattern.quote(FaultWords.TIMES_AS_FAST));
 
   private final List<Band> bands = new ArrayList<>();
   private final Map<String, Band> latest = new TreeMap<>();

@@ -4,6 +4,7 @@ import dev.understudy.display.Labels.Spot;
 import dev.understudy.display.Labels.Wish;
 import dev.understudy.display.Scene.Fate;
 import dev.understudy.display.Scene.Message;
+import dev.understudy.sim.internal.WorldWords;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -121,7 +122,9 @@ final class MessagePainter {
       case DELIVERED, AGAIN -> 0;
       case IN_FLIGHT -> 0.5;
       case DROPPED ->
-        m.reason().startsWith("crash") || m.reason().equals(Message.RECEIVER_DOWN) ? 0.1 : 0.38;
+        m.reason().startsWith(WorldWords.CRASHED) || m.reason().equals(Message.RECEIVER_DOWN)
+            ? 0.1
+            : 0.38;
     };
     return 1 - missing / Math.abs(stage.layout().index(m.to()) - stage.layout().index(m.from()));
   }

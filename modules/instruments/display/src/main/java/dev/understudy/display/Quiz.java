@@ -3,6 +3,7 @@ package dev.understudy.display;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.launch.internal.EditedText;
+import dev.understudy.launch.internal.OutputWords;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -55,7 +56,7 @@ public final class Quiz {
     Iterable<JsonNode> accepted = right.isArray() ? right : List.of(right);
     for (JsonNode one : accepted) {
       if (matches(given, plain(one.asText()), question.path("within").decimalValue())) {
-        return "right: " + question.path("because").asText();
+        return OutputWords.RIGHT + ": " + question.path("because").asText();
       }
     }
     return "not yet: " + question.path("hint").asText();

@@ -1,5 +1,6 @@
 package dev.understudy.display;
 
+import dev.understudy.cluster.internal.ClusterWords;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.cluster.trace.TraceEvent.ClientCalled;
@@ -24,6 +25,7 @@ import dev.understudy.display.Scene.Mark;
 import dev.understudy.display.Scene.Message;
 import dev.understudy.display.Scene.Result;
 import dev.understudy.display.Scene.Role;
+import dev.understudy.sim.internal.WorldWords;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -114,10 +116,10 @@ final class SceneReader {
 
   /** The trace says "crashed" whichever end it was. */
   private String reason(Dropped lost) {
-    if (lost.reason().equals("crashed") && isDown(lost.to())) {
+    if (lost.reason().equals(WorldWords.CRASHED) && isDown(lost.to())) {
       return Message.RECEIVER_DOWN;
     }
-    return lost.reason().equals("crashed") && isDown(lost.from())
+    return lost.reason().equals(WorldWords.CRASHED) && isDown(lost.from())
         ? "sender crashed"
         : lost.reason();
   }
@@ -153,7 +155,7 @@ final class SceneReader {
       return Result.OK;
     }
     String outcome = String.valueOf(returned.outcome()).toLowerCase(Locale.ROOT);
-    boolean unknown = outcome.startsWith("unknown");
+    boolean unknown = outcome.startsWith(ClusterWords.UNKNOWN);
     return unknown ? Result.UNKNOWN : Result.FAIL;
   }
 

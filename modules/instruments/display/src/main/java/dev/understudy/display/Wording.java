@@ -1,5 +1,7 @@
 package dev.understudy.display;
 
+import dev.understudy.cluster.internal.ClusterWords;
+import dev.understudy.cluster.internal.FaultWords;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.cluster.trace.TraceEvent.ClientCalled;
@@ -90,13 +92,13 @@ final class Wording {
 
   /** The result of a write is the previous value, which would be taken for what was written. */
   static String outcome(String operation, String outcome) {
-    if (!outcome.startsWith("ok(") || !outcome.endsWith(")")) {
+    if (!outcome.startsWith(ClusterWords.OK) || !outcome.endsWith(")")) {
       return outcome;
     } else if (isWrite(operation)) {
       return "acknowledged";
     }
     boolean isRead = operation.startsWith("Get[");
-    String value = outcome.substring(3, outcome.length() - 1);
+    String value = outcome.substring(ClusterWords.OK.length(), outcome.length() - 1);
     return value.equals("null") ? (isRead ? "nothing found" : "ok") : isRead ? value : outcome;
   }
 
@@ -106,15 +108,18 @@ final class Wording {
 
   /** Shortens "loss: 100 % of all messages (of type Ack from a to b)" and the like. */
   static String fault(String words) {
+    String all = "100 %" + FaultWords.OF_ALL_MESSAGES;
+    String type = FaultWords.OF_TYPE + "(\\w+)";
+    String link = FaultWords.FROM + "(\\S+) " + FaultWords.TO + "(\\S+)";
     return words
-        .replaceFirst("\\b(\\d+ [mu]s) to \\1 longer", "$1")
-        .replaceFirst("100 % of all messages \\(of type (\\w+) ?", "every $1 (")
-        .replace("100 % of all messages", "every message")
-        .replaceFirst("\\(from (\\S+) to (\\S+)\\)", "($1 → $2)")
-        .replaceFirst("\\(of type (\\w+) from (\\S+) to (\\S+)\\)", "($1, $2 → $3)")
-        .replace("(of type ", "(")
+        .replaceFirst("\\b(\\d+ [mu]s) " + FaultWords.TO + "\\1" + FaultWords.LONGER, "$1")
+        .replaceFirst(all + " \\(" + type + " ?", "every $1 (")
+        .replace(all, "every message")
+        .replaceFirst("\\(" + link + "\\)", "($1 → $2)")
+        .replaceFirst("\\(" + type + " " + link + "\\)", "($1, $2 → $3)")
+        .replace("(" + FaultWords.OF_TYPE, "(")
         .replace(" ()", "")
-        .replaceFirst(" \\(((?:from|to) \\S+)\\)", " $1")
+        .replaceFirst(" \\(((?:" + FaultWords.FROM + "|" + FaultWords.TO + ")\\S+)\\)", " $1")
         .replaceFirst(" \\(([^()]* → \\S+)\\)", ", $1");
   }
 
@@ -130,7 +135,7 @@ final class Wording {
 
   private String reworded(TraceEvent event, String line) {
     if (event instanceof RoleChanged e) {
-      return line.replace(" of epoch ", " of " + epoch(e.node()) + " ");
+      return line.replace(ClusterWords.OF_EPOCH, " of " + epoch(e.node()) + " ");
     } else if (event instanceof ClientReturned e) {
       String operation = operations.getOrDefault(e.client() + " " + e.call(), "");
       String outcome = String.valueOf(e.outcome());

@@ -14,6 +14,9 @@ import java.util.List;
  * removal of its predecessor cannot take it for the old voter.
  */
 final class Admission {
+  /** Begins the note of a member that was admitted. */
+  static final String ADMITTED = "is admitted by ";
+
   /**
    * How this disk came into the cluster.
    *
@@ -56,7 +59,7 @@ final class Admission {
       origin = new Origin(List.of(), welcome.position());
       raft.observeTerm(welcome.position().epoch()); // earlier leaders may count it as the old voter
       raft.host.save(origin);
-      raft.host.trace("is admitted by " + leader);
+      raft.host.trace(ADMITTED + leader);
     }
   }
 

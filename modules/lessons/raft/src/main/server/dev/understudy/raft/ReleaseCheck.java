@@ -5,6 +5,7 @@ import dev.understudy.cluster.internal.forms.Doubts;
 import dev.understudy.cluster.internal.forms.Narrowing;
 import dev.understudy.raft.EncodedMachine.Unreadable;
 import dev.understudy.raft.Releases.Forms;
+import dev.understudy.raft.internal.ReleaseWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -106,7 +107,7 @@ final class ReleaseCheck {
       List<String> narrower = Narrowing.of(own.catalog, own.own.state(), previous.state());
       refuseIf(
           !narrower.isEmpty(),
-          "this rollback is refused, because " + String.join(". And: ", narrower));
+          ReleaseWords.ROLLBACK_REFUSED + ", because " + String.join(". And: ", narrower));
     }
   }
 

@@ -2,6 +2,7 @@ package dev.understudy.raft;
 
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.ValueCodec;
+import dev.understudy.cluster.internal.forms.Advice;
 import dev.understudy.raft.ServerMessage.Release;
 import dev.understudy.raft.ServerMessage.ReleaseReply;
 import dev.understudy.storage.Command;
@@ -204,7 +205,7 @@ final class Releases {
     return reasons.values().stream()
         .findFirst()
         .map(why -> String.join(", ", reasons.keySet()) + " cannot read it ("
-            + why.replaceFirst("\\. (Write|If the \\w+ is).*", "") // for the author of that release
+            + Advice.withoutRule(why)
             + "): if it is new, upgrade every voter first");
   }
 

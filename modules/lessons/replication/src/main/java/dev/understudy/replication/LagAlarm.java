@@ -1,5 +1,6 @@
 package dev.understudy.replication;
 
+import dev.understudy.replication.internal.ReplicaWords;
 import java.time.Duration;
 import java.util.Locale;
 
@@ -26,12 +27,12 @@ public record LagAlarm(
   /** The same in words, without the leader. */
   public String text() {
     if (isLeaderGone) {
-      return "lag alarm over: another leader watches " + follower;
+      return ReplicaWords.LAG_ALARM + " over: another leader watches " + follower;
     }
     return isRinging
-        ? "lag alarm: " + follower + " is " + seconds(behind) + " behind, more than "
-            + seconds(limit)
-        : "lag alarm over: " + follower + " is " + seconds(behind) + " behind";
+        ? ReplicaWords.LAG_ALARM + ": " + follower + " is " + seconds(behind)
+            + " behind, more than " + seconds(limit)
+        : ReplicaWords.LAG_ALARM + " over: " + follower + " is " + seconds(behind) + " behind";
   }
 
   private static String seconds(Duration duration) {

@@ -13,6 +13,7 @@ import dev.understudy.raft.RaftOptions;
 import dev.understudy.raft.RaftServer;
 import dev.understudy.raft.RefusedException;
 import dev.understudy.raft.StateMachine;
+import dev.understudy.raft.internal.ReleaseWords;
 import dev.understudy.sim.RandomStream;
 import dev.understudy.sim.SimulationFailure;
 import io.vertx.core.Future;
@@ -202,7 +203,7 @@ final class MachineSubject<C, R, S> implements Subject {
         Future<Long> snapshot = servers.get(member).snapshot();
         cluster.waitFor(snapshot::isComplete, Duration.ofSeconds(1));
       } catch (SimulationFailure failure) {
-        if (!failure.getMessage().contains("this rollback is refused")) {
+        if (!failure.getMessage().contains(ReleaseWords.ROLLBACK_REFUSED)) {
           throw failure;
         }
       }

@@ -37,6 +37,7 @@ final class Installation {
   static final String OUTSIDE = "clients outside";
 
   static final String ORCHESTRATOR = "orchestrator";
+  private static final String COPY = "copy"; // with a number, the name of a node
   private static final Duration POWER_DELAY = Duration.ofMillis(500);
 
   /** An operator who has stopped the failed part, and therefore needs no majority. */
@@ -67,7 +68,7 @@ final class Installation {
     boolean asksVoters = layout.dropsDeadCopies() && !layout.isDecidedBy(Decider.PAIR);
     List<String> voters = placeEach("voter", asksVoters ? layout.voters() : List.of());
     voters.forEach(voter -> cluster.attach(Voter::new, voter));
-    for (String node : placeEach("copy", layout.copies())) {
+    for (String node : placeEach(COPY, layout.copies())) {
       databases.put(node, new Database(layout, leaseServers, voters));
     }
     cluster.startEach(databases::get, databases.keySet().toArray(String[]::new));
@@ -242,7 +243,7 @@ final class Installation {
 
   /** A remark of a node, with the names of machines in place of those of copies. */
   String translated(String remark) {
-    return Pattern.compile("copy \\d+")
+    return Pattern.compile(COPY + " \\d+")
         .matcher(remark)
         .replaceAll(node -> Matcher.quoteReplacement(machine(node.group())));
   }

@@ -6,6 +6,7 @@ import dev.understudy.choosing.Run.Step;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.trace.Recorder;
 import dev.understudy.cluster.trace.TraceEvent;
+import dev.understudy.replication.internal.ReplicaWords;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -200,8 +201,8 @@ final class Rehearsal {
       }
     } else if (event instanceof TraceEvent.Noted noted
         && cluster.members().contains(noted.node())
-        && !noted.remark().startsWith("lag alarm")
-        && !noted.remark().startsWith("in sync are")) {
+        && !noted.remark().startsWith(ReplicaWords.LAG_ALARM)
+        && !noted.remark().startsWith(ReplicaWords.IN_SYNC)) {
       note(installation.machine(noted.node()) + ": " + installation.translated(noted.remark()));
     }
   }

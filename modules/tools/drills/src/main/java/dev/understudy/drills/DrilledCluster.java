@@ -6,6 +6,7 @@ import dev.understudy.checker.Operation;
 import dev.understudy.checker.Verdict;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.internal.ClusterWords;
 import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.DistributedCluster;
 import dev.understudy.distributed.JoinOptions;
@@ -289,7 +290,7 @@ final class DrilledCluster implements Subject {
       Outcome<String> outcome = call(reader, new Command.Get(key));
       if (outcome instanceof Outcome.Ok<String> ok) {
         return ok.value();
-      } else if (attempt == MAX_READS || !outcome.toString().contains("no answer within")) {
+      } else if (attempt == MAX_READS || !outcome.toString().contains(ClusterWords.NO_ANSWER)) {
         throw new IllegalStateException("nobody answers a read: " + outcome);
       }
       repeats.add("read of " + key + ": " + outcome);

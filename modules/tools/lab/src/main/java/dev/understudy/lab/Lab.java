@@ -8,6 +8,7 @@ import dev.understudy.lab.cli.Project;
 import dev.understudy.lab.cli.WindowsArguments;
 import dev.understudy.lab.notebooks.OpenNotebooks;
 import dev.understudy.lab.notebooks.OpenOptions;
+import dev.understudy.launch.internal.OutputWords;
 import dev.understudy.zoo.Lessons;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -73,7 +74,8 @@ public final class Lab implements Callable<Integer> {
     goodbye.join(); // if nobody reads the output any more, it ends the process
     interruption.disarm();
     if (!isAnswered) {
-      console.tell("lab: the answer could not be written completely; is the disk full?");
+      console.tell(
+          OutputWords.LAB + "the answer could not be written completely; is the disk full?");
     }
     System.exit(isAnswered ? status : Exit.WRONG_INPUT);
   }

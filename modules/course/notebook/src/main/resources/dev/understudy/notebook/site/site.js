@@ -66,8 +66,9 @@ document.querySelectorAll('main :is(pre, table)').forEach((block) => blocks.obse
 const answers = [...document.querySelectorAll('.answer, .cell .question > details')];
 if (answers.some((answer) => !answer.open)) {
   const button = Object.assign(document.createElement('button'), { textContent: 'Open all answers' });
+  let opens = false;
   button.onclick = () => {
-    const opens = button.textContent.startsWith('Open');
+    opens = !opens;
     answers.forEach((answer) => (answer.open = opens));
     button.textContent = `${opens ? 'Close' : 'Open'} all answers`;
   };

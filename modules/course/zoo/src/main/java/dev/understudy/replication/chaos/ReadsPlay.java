@@ -14,6 +14,7 @@ import dev.understudy.replication.chaos.Person.Look;
 import dev.understudy.replication.chaos.ReadsAct.Append;
 import dev.understudy.replication.chaos.ReadsAct.Promote;
 import dev.understudy.replication.chaos.ReadsAct.ReadHere;
+import dev.understudy.replication.reads.internal.ReadWords;
 import dev.understudy.storage.Command;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -97,7 +98,7 @@ final class ReadsPlay implements Subject.Play {
       }
       if (isPromise) {
         unless(
-            person.refusals().stream().noneMatch(reason -> reason.startsWith("lost")),
+            person.refusals().stream().noneMatch(reason -> reason.startsWith(ReadWords.LOST)),
             COMMITTED,
             () -> person.name + " was told " + person.refusals());
       }
@@ -152,8 +153,8 @@ final class ReadsPlay implements Subject.Play {
         sometimes.saw(ReadsSubject.STALE, isStale ? 1 : 0);
       }
       for (String reason : person.refusals()) {
-        sometimes.saw(ReadsSubject.REFUSED, reason.startsWith("too stale") ? 1 : 0);
-        sometimes.saw(ReadsSubject.LOST, reason.startsWith("lost") ? 1 : 0);
+        sometimes.saw(ReadsSubject.REFUSED, reason.startsWith(ReadWords.TOO_STALE) ? 1 : 0);
+        sometimes.saw(ReadsSubject.LOST, reason.startsWith(ReadWords.LOST) ? 1 : 0);
       }
     }
   }

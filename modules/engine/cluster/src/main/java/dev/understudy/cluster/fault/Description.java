@@ -1,6 +1,7 @@
 package dev.understudy.cluster.fault;
 
 import dev.understudy.cluster.fault.Fault.Traffic;
+import dev.understudy.cluster.internal.FaultWords;
 import dev.understudy.cluster.trace.TraceEvent.FaultKind;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ record Description(FaultKind kind, List<String> nodes, String text, boolean ofNe
     if (fault instanceof Fault.Skew f) {
       return node(FaultKind.SKEW, f.node(), f.node() + " by " + words(f.by()));
     } else if (fault instanceof Fault.Drift f) {
-      return node(FaultKind.DRIFT, f.node(), f.node() + " " + f.rate() + " times as fast");
+      return node(FaultKind.DRIFT, f.node(), f.node() + " " + f.rate() + FaultWords.TIMES_AS_FAST);
     } else if (fault instanceof Fault.Step f) {
       return node(FaultKind.STEP, f.node(), f.node() + " by " + words(f.by()));
     }
@@ -112,7 +113,8 @@ record Description(FaultKind kind, List<String> nodes, String text, boolean ofNe
 
   private static Description ofMessages(Fault fault) {
     if (fault instanceof Fault.Loss f) {
-      return messages(FaultKind.LOSS, f.of(), percent(f.probability()) + " of all messages");
+      return messages(
+          FaultKind.LOSS, f.of(), percent(f.probability()) + FaultWords.OF_ALL_MESSAGES);
     } else if (fault instanceof Fault.Duplication f) {
       return messages(FaultKind.DUPLICATION, f.of(), percent(f.probability()) + " arrive twice");
     } else if (fault instanceof Fault.Reordering f) {
@@ -120,7 +122,7 @@ record Description(FaultKind kind, List<String> nodes, String text, boolean ofNe
     } else if (fault instanceof Fault.Delay f) {
       String tail =
           f.heavyTail() == 0 ? "" : ", a hundred times that for " + percent(f.heavyTail());
-      String range = words(f.least()) + " to " + words(f.most()) + " longer";
+      String range = words(f.least()) + " " + FaultWords.TO + words(f.most()) + FaultWords.LONGER;
       return messages(FaultKind.DELAY, f.of(), range + tail);
     }
     return null;
@@ -149,13 +151,13 @@ record Description(FaultKind kind, List<String> nodes, String text, boolean ofNe
   private static String words(Traffic of) {
     List<String> words = new ArrayList<>();
     if (!of.type().isEmpty()) {
-      words.add("of type " + of.type());
+      words.add(FaultWords.OF_TYPE + of.type());
     }
     if (!of.from().isEmpty()) {
-      words.add("from " + of.from());
+      words.add(FaultWords.FROM + of.from());
     }
     if (!of.to().isEmpty()) {
-      words.add("to " + of.to());
+      words.add(FaultWords.TO + of.to());
     }
     return words.isEmpty() ? "" : " (" + String.join(" ", words) + ")";
   }

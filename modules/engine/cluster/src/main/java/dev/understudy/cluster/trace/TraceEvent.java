@@ -1,5 +1,6 @@
 package dev.understudy.cluster.trace;
 
+import dev.understudy.cluster.internal.ClusterWords;
 import java.util.List;
 import java.util.Locale;
 
@@ -86,7 +87,7 @@ public sealed interface TraceEvent {
 
     @Override
     public String text() {
-      return "x  " + from + "  #" + id + " " + message + " dropped: " + reason;
+      return "x  " + from + "  #" + id + " " + message + ClusterWords.DROPPED + reason;
     }
   }
 
@@ -138,7 +139,7 @@ public sealed interface TraceEvent {
 
     @Override
     public String text() {
-      return "becomes " + role + " of epoch " + epoch;
+      return "becomes " + role + ClusterWords.OF_EPOCH + epoch;
     }
   }
 

@@ -2,6 +2,7 @@ package dev.understudy.chaos.internal;
 
 import dev.understudy.chaos.StorylineRun;
 import dev.understudy.cluster.Topic;
+import dev.understudy.cluster.internal.ClusterWords;
 import dev.understudy.cluster.internal.Traces;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
@@ -42,7 +43,7 @@ final class Happening {
   private Happening(TraceEvent event, String text) {
     this.event = event;
     beganNanos = event.atNanos();
-    kind = text.replaceAll("^\\S+ +\\S+  #\\d+ | dropped: .*|\\w{20,}", "")
+    kind = text.replaceAll("^\\S+ +\\S+  #\\d+ |" + ClusterWords.DROPPED + ".*|\\w{20,}", "")
         .replaceAll("(?s)(\\[[^\\[]*).*", "$1")
         .replaceAll("=(?!true|false)[^,]*|\\P{Alpha}", "");
   }

@@ -16,6 +16,7 @@ import dev.understudy.replication.reads.ReadMessage.Full;
 import dev.understudy.replication.reads.ReadMessage.Lost;
 import dev.understudy.replication.reads.ReadMessage.Read;
 import dev.understudy.replication.reads.ReadMessage.TooStale;
+import dev.understudy.replication.reads.internal.ReadWords;
 import dev.understudy.storage.Command;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -165,7 +166,7 @@ public final class Reader extends Node {
     tooStale.put(
         from, answer.age() == null ? "of no known age" : answer.age().toMillis() + " ms old");
     if (tooStale.keySet().containsAll(targets())) {
-      finish(Outcome.fail("too stale: " + tooStale));
+      finish(Outcome.fail(ReadWords.TOO_STALE + tooStale));
     } else if (from.equals(targets().get(target))) {
       int leader = targets().indexOf(answer.leader());
       if (leader >= 0 && !tooStale.containsKey(answer.leader())) {
@@ -193,8 +194,9 @@ public final class Reader extends Node {
     if (isCurrent(lost.number())) {
       forget(lost.lost());
       boolean isSure = lost.instead().index() <= lost.lost().index();
-      finish(Outcome.fail("lost: what was seen at " + lost.lost() + (isSure ? " is" : " may be")
-          + " gone, since " + from + " holds " + lost.instead()));
+      finish(Outcome.fail(ReadWords.LOST + "what was seen at " + lost.lost()
+          + (isSure ? " is gone" : ReadWords.MAY_BE_GONE) + ", since " + from + " holds "
+          + lost.instead()));
     }
   }
 

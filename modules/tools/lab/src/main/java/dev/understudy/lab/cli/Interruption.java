@@ -1,5 +1,6 @@
 package dev.understudy.lab.cli;
 
+import dev.understudy.launch.internal.OutputWords;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CountDownLatch;
@@ -63,7 +64,7 @@ public final class Interruption {
       try {
         end.run();
       } catch (RuntimeException failure) {
-        console.tell("lab: " + failure.getMessage()); // the others must still be ended
+        console.tell(OutputWords.LAB + failure.getMessage()); // the others must still be ended
       }
     }
   }

@@ -26,7 +26,7 @@ record DrillTask(
       case PAUSE -> "pauses";
       case PARTITION -> "is cut off";
     };
-    String failover = takeover.contains("automatic") ? ", an orchestrator replaces it" : "";
+    String failover = takeover.contains(Takeover.AUTOMATIC) ? ", an orchestrator replaces it" : "";
     return typedMode + " replication, " + (victim == Victim.LEADER ? "the leader " : "a follower ")
         + happens + failover;
   }

@@ -18,6 +18,9 @@ import picocli.CommandLine.Option;
 
 /** The options of a drill about the replacement of a failed leader. */
 final class Takeover {
+  /** The value of {@code --failover} that asks for an orchestrator. */
+  static final String AUTOMATIC = "automatic";
+
   static final String RAFT = "raft";
 
   private static final Map<String, Detection> DETECTORS = new TreeMap<>(Map.of(
@@ -54,7 +57,7 @@ final class Takeover {
   /** The protocol that replaces its leader itself; empty if a scripted operator does this. */
   Optional<FailoverDrill.Protocol> protocol(String mode) {
     boolean isRaft = mode.equals(RAFT);
-    boolean isAutomatic = "automatic".equals(failover);
+    boolean isAutomatic = AUTOMATIC.equals(failover);
     if (failover != null && !isAutomatic && !failover.equals("operator")) {
       throw new WrongInput("there is no failover '" + failover + "', only automatic, operator");
     }

@@ -233,7 +233,8 @@ public final class ClusterCommand {
             .orElse(process.isPresent() ? "silent, or paused" : silent);
         new ClusterFolder(data)
             .lastWords(name)
-            .filter(words -> process.isEmpty() && words.matches(".*( ends: |OutOfMemory).*"))
+            .filter(words -> process.isEmpty()
+                && (words.contains(NodeCommand.ENDS) || words.contains("OutOfMemory")))
             .ifPresent(words -> console.tell("the log of " + name + " says: " + words));
         if (condition.isPresent()) {
           OperatorClient.warnings(data, name)

@@ -14,6 +14,7 @@ import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Interruption;
 import dev.understudy.lab.cli.PathConverter;
 import dev.understudy.lab.cli.WrongInput;
+import dev.understudy.launch.internal.OutputWords;
 import dev.understudy.service.LocalCluster;
 import dev.understudy.service.ProcessProtocol;
 import dev.understudy.service.StoreMember;
@@ -50,6 +51,9 @@ import picocli.CommandLine.Parameters;
       "Exit code: 0 it was told to end, 1 it cannot go on, 2 refused, 3 its heap is full, 130 interrupted."
     })
 public final class NodeCommand implements Callable<Integer> {
+  /** Separates a member's name from the reason for its end, in the last line of its log. */
+  static final String ENDS = " ends: ";
+
   @Parameters(index = "0", paramLabel = "NAME", description = "which member")
   private String name;
 
@@ -186,7 +190,7 @@ public final class NodeCommand implements Callable<Integer> {
         console.answer(ProcessCluster.READY + ": " + name + " runs " + cluster.protocol() + " at "
             + cluster.members().get(name) + ", and answers at " + store.http().url()));
     duty.done();
-    console.tell("lab: " + name + " ends: " + end);
+    console.tell(OutputWords.LAB + name + ENDS + end);
     return Exit.of(!member.hasFailed());
   }
 
@@ -203,7 +207,8 @@ public final class NodeCommand implements Callable<Integer> {
               new ClusterFile(runs, timeout, new TreeMap<>(members), new TreeMap<>(clients)));
     }
     if (!clients.isEmpty()) {
-      console.tell("lab: --clients has no effect without --members: the stored list is used");
+      console.tell(
+          OutputWords.LAB + "--clients has no effect without --members: the stored list is used");
     }
     ClusterFile stored = ClusterFile.last(data)
         .filter(last -> !last.isLocal()) // cluster start cannot bring it back after a stop

@@ -1,5 +1,6 @@
 package dev.understudy.lab.processes;
 
+import dev.understudy.cluster.internal.ClusterWords;
 import dev.understudy.distributed.ClusterFolder;
 import dev.understudy.distributed.RunningMember;
 import dev.understudy.lab.cli.BrokenPromise;
@@ -81,7 +82,7 @@ public final class OwnStoreTour {
             + " answers " + answer.statusCode() + " " + answer.body().strip());
         if (answer.statusCode() < 500) {
           return answer.body();
-        } else if (!answer.body().contains("no answer within")) {
+        } else if (!answer.body().contains(ClusterWords.NO_ANSWER)) {
           break;
         }
       }

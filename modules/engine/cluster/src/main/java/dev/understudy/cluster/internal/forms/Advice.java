@@ -1,10 +1,22 @@
 package dev.understudy.cluster.internal.forms;
 
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The sentences in which refusals and doubts name a change, and the rule to write for it. */
-final class Advice {
+public final class Advice {
+  private static final String WRITE = ". Write ";
+  private static final String IF_THE = ". If the ";
+  private static final String IS_TO_GO = " is meant to go, write ";
+  private static final Pattern RULE = Pattern.compile("(" + Pattern.quote(WRITE) + "|"
+      + Pattern.quote(IF_THE) + "\\w+" + Pattern.quote(IS_TO_GO) + ").*");
+
   private Advice() {}
+
+  /** A refusal without the rule to write, which helps only the author of the release that reads. */
+  public static String withoutRule(String refusal) {
+    return RULE.matcher(refusal).replaceFirst("");
+  }
 
   static String describe(FormPart part) {
     return part.isRecord() ? part.name() + part.names() : part.words();
@@ -41,13 +53,13 @@ final class Advice {
 
   private static String rule(String from, String to) {
     String old = from.equals(to) ? "Old" + from : from;
-    return ". Write TypeRules.upgrade(" + old + ".class, " + to + ".class, old -> …)"
+    return WRITE + "TypeRules.upgrade(" + old + ".class, " + to + ".class, old -> …)"
         + (from.equals(to) ? ", where " + old + " is a copy of the earlier type" : "");
   }
 
   static String dropping(FormPart to, String name) {
-    return ". If the "
+    return IF_THE
         + (to.isRecord() ? "field" : to.kind() == TypeForm.Kind.ENUM ? "constant" : "case")
-        + " is meant to go, write TypeRules.dropping(" + to.name() + ".class, \"" + name + "\")";
+        + IS_TO_GO + "TypeRules.dropping(" + to.name() + ".class, \"" + name + "\")";
   }
 }

@@ -1,0 +1,30 @@
+package dev.understudy.cluster.internal;
+
+/** Words of outcomes, failures and events that other code looks for. Stored traces have them too. */
+public final class ClusterWords {
+  /** Precedes the time after which a client gave up. */
+  public static final String NO_ANSWER = "no answer within ";
+
+  /** Begins the text of a successful outcome. */
+  public static final String OK = "ok(";
+
+  /** Begins the text of an unknown outcome, in lower case. */
+  public static final String UNKNOWN = "unknown";
+
+  /** Separates an invariant from what was found instead. The playground's script repeats it. */
+  public static final String BUT = " — but ";
+
+  /** Begins the note of a node that an exception has stopped. */
+  public static final String STOPS = "stops: ";
+
+  /** Begins a note that a diagram draws as a lease. */
+  public static final String LEASE_FOR = "lease for ";
+
+  /** Precedes the reason why a message was dropped. */
+  public static final String DROPPED = " dropped: ";
+
+  /** Separates a role from its epoch. */
+  public static final String OF_EPOCH = " of epoch ";
+
+  private ClusterWords() {}
+}
