@@ -4,6 +4,7 @@ import dev.understudy.cluster.ClientMessage.Done;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.RecordCodec;
 import dev.understudy.cluster.ValueCodec;
+import dev.understudy.raft.internal.ReleaseWords;
 import dev.understudy.storage.Command;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
@@ -156,7 +157,7 @@ final class EncodedMachine<C, R, S> {
   private Unreadable unreadable(String what, boolean isNewer, Throwable cause) {
     return new Unreadable(
         name + " cannot read " + what
-            + (isNewer ? " of the newer release, so this rollback is refused" : ""),
+            + (isNewer ? " of the newer release, so " + ReleaseWords.ROLLBACK_REFUSED : ""),
         cause instanceof IllegalArgumentException ? cause.getMessage() : describe(cause));
   }
 

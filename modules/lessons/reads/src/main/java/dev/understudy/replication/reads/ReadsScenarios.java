@@ -5,6 +5,7 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
+import dev.understudy.replication.reads.internal.ReadWords;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
@@ -76,7 +77,7 @@ public final class ReadsScenarios {
     String first = value(cluster.await(reader.read("toy")));
     String then = value(cluster.await(reader.read("toy")));
     return new Verdict(
-        first.startsWith("lost") && then.equals("left paw"),
+        first.startsWith(ReadWords.LOST) && then.equals("left paw"),
         "the reader heard \"" + first + "\", and then read " + then);
   }
 
@@ -93,7 +94,7 @@ public final class ReadsScenarios {
     String bounded = value(cluster.await(near.read("toy", FRESH)));
     String elsewhere = value(cluster.await(far.read("toy", FRESH)));
     return new Verdict(
-        bounded.startsWith("too stale") && elsewhere.equals("right paw"),
+        bounded.startsWith(ReadWords.TOO_STALE) && elsewhere.equals("right paw"),
         "the old leader showed " + any + " when its age did not matter, and else \"" + bounded
             + "\"; the others showed " + elsewhere);
   }
