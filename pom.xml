@@ -19,6 +19,7 @@
 
   <!-- A module uses only modules that stand before it in this list. -->
   <modules>
+    <module>modules/test-log</module>
     <module>modules/engine/launch</module>
     <module>modules/engine/sim</module>
     <module>modules/engine/sim-junit</module>
@@ -335,6 +336,7 @@
             <!-- What would change the output of a process that a test starts. Only thorough tests read our other variables. -->
             <excludedEnvironmentVariables>UNDERSTUDY_SEEDS,JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS,CLICOLOR_FORCE,JPY_PARENT_PID,TAR_OPTIONS</excludedEnvironmentVariables>
             <properties>
+              <listener>testlog.TestLog</listener>
               <!-- Several classes at once; within a class one test after the other. -->
               <configurationParameters>
                 junit.jupiter.execution.parallel.enabled = ${test.classes.at.once}
@@ -551,6 +553,23 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Surefire's listener, for every module with tests. Its own are in another package, or it would depend on itself. -->
+      <id>test-log</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/test/java/dev/understudy</exists>
+        </file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.understudy</groupId>
+          <artifactId>understudy-test-log</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <id>later-jdk</id>
       <activation>

@@ -90,7 +90,6 @@
       <outputDirectory>repository</outputDirectory>
       <excludes>
         <exclude>%regex[dev.understudy.understudy(-(lesson|lab|benchmarks|exercises|dist))?([/\\].*)?]</exclude>
-        <exclude>%regex[.*understudy-(?!cluster|storage|editor).*-tests\.jar.*]</exclude> <!-- these three have helpers for other tests -->
       </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

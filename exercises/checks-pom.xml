@@ -29,6 +29,15 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <!-- This module has only tests, and Maven warns of an empty jar. -->
+        <directory>.</directory>
+        <includes>
+          <include>README.md</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <!-- For the profile one-trial, and for Error Prone. -->

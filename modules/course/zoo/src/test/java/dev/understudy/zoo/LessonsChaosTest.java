@@ -22,7 +22,8 @@ class LessonsChaosTest {
   static Stream<Lesson> chosenLessons() {
     String name = System.getProperty("lesson");
     String entry = "reads".equals(name) ? "replication" : name; // the two share an entry
-    return Lessons.all().stream().filter(lesson -> entry == null || lesson.name().equals(entry));
+    return Lessons.all().stream()
+        .filter(lesson -> entry == null || lesson.name().equals(entry));
   }
 
   static Stream<Arguments> subjects() {

@@ -72,7 +72,7 @@ class StoriesRealTimeTest {
         if (stall == null || !message.startsWith(stall) || attempt == MAX_ATTEMPTS) {
           throw new AssertionError(story.name() + " failed in attempt " + attempt, failed);
         }
-        System.out.println("REPEATED " + story.name() + ": " + message);
+        System.out.println("REPEATED " + story.name() + ": " + stall);
       }
     }
   }

@@ -20,6 +20,20 @@ class IncidentScenarioTest {
     return Incident.all();
   }
 
+  static List<Incident> shortIncidents() {
+    return incidents().stream()
+        .filter(incident -> !LONG.contains(incident.name()))
+        .toList();
+  }
+
+  @ParameterizedTest
+  @MethodSource("shortIncidents")
+  @DisplayName("The damage occurs, and the repair prevents it")
+  void isRepaired(Incident incident) {
+    assertThat(harms(incident.asItHappened(), 1)).noneMatch(Harm::isNone);
+    assertThat(harms(incident.repaired(), 1)).allMatch(Harm::isNone);
+  }
+
   @ParameterizedTest
   @Tag("thorough")
   @MethodSource("incidents")

@@ -28,6 +28,10 @@ class ReadmeRealTimeTest {
     var read = cluster.await(alice.get("toy"));
     cluster.close();
     System.out.println(written + ", " + read); // true, ok(bear)
-    return written && read.isOk() ? Optional.of(read) : Optional.empty();
+    if (written && read.isOk()) {
+      return Optional.of(read);
+    }
+    System.out.println("REPEATED the README's failover, because its client gave up");
+    return Optional.empty();
   }
 }

@@ -82,6 +82,7 @@ class LabScriptTest extends ScriptOnTrial {
   void finderNeedsNoLibrary() {
     String sources = "../../course/notebook/src/main/java";
     String[] arguments = {
+      "-proc:none",
       "-cp",
       sources + ":../../engine/launch/src/main/java",
       "-d",

@@ -2,6 +2,7 @@ package dev.understudy.lab;
 
 import dev.understudy.lab.CommandLineOnTrial.Result;
 import dev.understudy.lab.cli.Exit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -20,10 +21,14 @@ public final class Stalls {
 
   /** The first result of a command that is no timeout, or else the last one. */
   public static Result repeatCommand(String what, Supplier<Result> command) {
+    return repeatCommand(what, command, System.out::println);
+  }
+
+  static Result repeatCommand(String what, Supplier<Result> command, Consumer<String> log) {
     for (int attempt = 1; ; attempt++) {
       Result result = command.get();
       boolean gaveUp = result.status() == Exit.DOES_NOT_HOLD || result.status() == Exit.UNKNOWN;
-      if (!gaveUp || !shouldRepeat(what, attempt, result.err())) {
+      if (!gaveUp || !shouldRepeat(what, attempt, result.err(), log)) {
         return result;
       }
     }
@@ -33,17 +38,18 @@ public final class Stalls {
   public static <T> T repeat(String what, Supplier<T> action) {
     for (int attempt = 1; ; attempt++) {
       T result = action.get();
-      if (!shouldRepeat(what, attempt, String.valueOf(result))) {
+      if (!shouldRepeat(what, attempt, String.valueOf(result), System.out::println)) {
         return result;
       }
     }
   }
 
-  private static boolean shouldRepeat(String what, int attempt, String complaint) {
+  private static boolean shouldRepeat(
+      String what, int attempt, String complaint, Consumer<String> log) {
     if (attempt == MAX_ATTEMPTS || !TIMEOUT.matcher(complaint).find()) {
       return false;
     }
-    System.out.printf("REPEATED %.100s: %s%n", what, complaint.strip());
+    log.accept("REPEATED %.100s: %s".formatted(what, complaint.strip()));
     return true;
   }
 }

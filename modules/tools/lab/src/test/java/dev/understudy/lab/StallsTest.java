@@ -3,6 +3,8 @@ package dev.understudy.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.lab.CommandLineOnTrial.Result;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,10 +22,15 @@ class StallsTest {
   @DisplayName("A test repeats a command only after a timeout, and not without end")
   void onlyTimeouts(int status, String complaint, int expected) {
     AtomicInteger attempts = new AtomicInteger();
-    Result last = Stalls.repeatCommand("an example of StallsTest", () -> {
-      attempts.incrementAndGet();
-      return new Result(status, "", complaint);
-    });
+    List<String> repeats = new ArrayList<>();
+    Result last = Stalls.repeatCommand(
+        "an example of StallsTest",
+        () -> {
+          attempts.incrementAndGet();
+          return new Result(status, "", complaint);
+        },
+        repeats::add);
+    assertThat(repeats).hasSize(expected - 1).allMatch(line -> line.startsWith("REPEATED"));
     assertThat(last.status()).isEqualTo(status);
     assertThat(attempts).hasValue(expected);
   }

@@ -81,8 +81,7 @@ class SiteTest {
   @Test
   @DisplayName("The course's table has the subjects and the exercises that the front page shows")
   void table() {
-    List<Element> rows =
-        Page.read(new Course(ROOT), Course.LESSONS).body().select("td:eq(1)");
+    List<Element> rows = Page.read(new Course(ROOT), Course.LESSONS).body().select("td:eq(1)");
     List<Element> lessons = pages.get("index.html").select(".lessons li");
     assertThat(lessons).hasSameSizeAs(rows).hasSizeGreaterThan(10);
     for (int i = 0; i < rows.size(); i++) {
