@@ -249,6 +249,7 @@
       <id>checks</id>
       <properties>
         <groups>checks</groups>
+        <excludedGroups/>
       </properties>
       <build>
         <plugins>

@@ -89,6 +89,7 @@ class SmokeTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("Every benchmark of storage runs; the writers of a journal share its syncs")
   void storage() throws RunnerException {
     assertThat(run("(Storage|Backup)Benchmark"))

@@ -54,6 +54,7 @@ class ExercisesTest {
   }
 
   @TestFactory
+  @Tag("thorough")
   @DisplayName("Every stub compiles and fails, and the first solution passes")
   Stream<DynamicTest> stubs() {
     Question firstSeed = new Question(List.of(1L), true);

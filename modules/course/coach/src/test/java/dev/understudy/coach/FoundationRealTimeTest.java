@@ -43,6 +43,8 @@ class FoundationRealTimeTest {
   }
 
   @Test
+  @Tag("thorough")
+  @Tag("later-jdk")
   void theLearnersEarlierFileIsCompiledOnlyIfItIsExtended() {
     write(tiny.learnersFile(), TinyExercise.with("return nothing;"));
     assertThat(problems(more, MORE).get(0)).startsWith("exercises/01-tiny/yours/Tiny.java:3:");

@@ -323,6 +323,8 @@ class JudgeRealTimeTest {
   }
 
   @Test
+  @Tag("thorough")
+  @Tag("later-jdk")
   @DisplayName("The prints that are shown are those of the run that failed")
   void printsOfTheFailure() throws InterruptedException {
     String threeRuns = "int[] run = {0}; dev.understudy.coach.Trial.withSeeds(3, cluster -> {"

@@ -29,6 +29,8 @@ class ProjectRealTimeTest {
   }
 
   @Test
+  @Tag("thorough")
+  @Tag("later-jdk")
   void eachLevelEarnsItsPointsAndAFailureIsShrunkToOneMove() throws InterruptedException {
     Exercise project = TinyProject.in(folder);
     assertThat(Report.of(project, judge(project, WRONG_WHEN_LARGE)))

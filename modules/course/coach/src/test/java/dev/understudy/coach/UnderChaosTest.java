@@ -92,6 +92,8 @@ class UnderChaosTest {
   }
 
   @Test
+  @Tag("thorough")
+  @Tag("later-jdk")
   @DisplayName("A replay plays the shrunk schedule and no other, also after a repair")
   void replayed() {
     int[] calls = {0};

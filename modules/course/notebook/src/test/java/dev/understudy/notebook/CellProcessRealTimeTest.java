@@ -23,6 +23,8 @@ class CellProcessRealTimeTest {
   private int number;
 
   @Test
+  @Tag("thorough")
+  @Tag("later-jdk")
   @DisplayName(
       "A page is told why a subclass is gone, at the edit of its base class and at its use")
   void brokenSubclass() throws IOException {

@@ -66,6 +66,8 @@ class JmhRunRealTimeTest {
   }
 
   @Test
+  @Tag("thorough")
+  @Tag("later-jdk")
   @DisplayName("A mistake in the source is shown in the words of the compiler or of JMH")
   void mistakes() {
     assertThatIllegalArgumentException()

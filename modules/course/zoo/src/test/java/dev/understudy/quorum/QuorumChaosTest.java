@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,6 +29,7 @@ class QuorumChaosTest {
   }
 
   @ParameterizedTest
+  @Tag("thorough")
   @MethodSource("subjects")
   @DisplayName("Through all faults no promise is broken, and afterwards everybody is answered")
   void promisesHold(Subject subject) {

@@ -2,6 +2,7 @@ package dev.understudy.distributed;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -45,10 +46,11 @@ final class Certificates {
             store.toString(),
             "-storepass",
             WORD)
-        .inheritIO()
+        .redirectErrorStream(true)
         .start();
+    String said = new String(keytool.getInputStream().readAllBytes(), Charset.defaultCharset());
     if (keytool.waitFor() != 0) {
-      throw new IllegalStateException("keytool failed");
+      throw new IllegalStateException("keytool failed: " + said);
     }
     write(folder, read(store));
     return folder;

@@ -107,6 +107,7 @@ class StoriesRealTimeTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("The stories of Raft and replication end well on the event loops of this process")
   void onEventLoops() {
     assertAllEndWell(story -> Cluster.local());

@@ -19,6 +19,7 @@ import dev.understudy.sim.RandomStream;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ChaosRunScenarioTest {
@@ -90,6 +91,7 @@ class ChaosRunScenarioTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("Any subset of the steps can be played, and the same subset gives the same run")
   void playsAnyPart() {
     for (long seed = 1; seed <= 60; seed++) {

@@ -19,7 +19,9 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import net.jqwik.api.statistics.Statistics;
+import net.jqwik.api.statistics.StatisticsReport;
 
+@StatisticsReport(onFailureOnly = true)
 class LinearizabilityLawsTest {
   private static final List<String> RESULTS = Arrays.asList(null, "", "a", "b", "ab", "aa");
 

@@ -16,8 +16,10 @@ import net.jqwik.api.Label;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.statistics.Statistics;
+import net.jqwik.api.statistics.StatisticsReport;
 
 /** Compares each model, and the search, with trying every order on a real object. */
+@StatisticsReport(onFailureOnly = true)
 class ModelLawsTest {
   private static String any(Random random, String... of) {
     return of[random.nextInt(of.length)];

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -41,6 +42,7 @@ class OneScreenTest {
   }
 
   @ParameterizedTest(name = "seed {0}")
+  @Tag("thorough")
   @MethodSource("seeds")
   @DisplayName(
       "Any trace fits on a screen, with whole names and the label of the highlighted arrow")

@@ -64,6 +64,8 @@ class LoopbackRealTimeTest {
 
   /** The loopback runs mostly wait, so they all begin now and overlap with the worlds. */
   @TestFactory
+  @Tag("thorough")
+  @Tag("later-jdk")
   List<DynamicTest> aWorldBehavesAsLoopbackDoes() {
     Agent.attach(); // a method reference that is linked before this keeps the machine's clock
     List<DynamicTest> tests = new ArrayList<>();

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A shop stores an order and publishes its event. Also the examples of a service with a database. */
@@ -125,6 +126,8 @@ class OrdersChaosTest {
   }
 
   @Test
+  @Tag("thorough")
+  @Tag("later-jdk")
   @DisplayName("With an outbox the same seeds pass, and the report counts what they tried")
   void outbox() {
     Findings findings = search(true, 30);
@@ -136,6 +139,8 @@ class OrdersChaosTest {
   }
 
   @Test
+  @Tag("thorough")
+  @Tag("later-jdk")
   @DisplayName("With H2 a fault can come between the blocking write and the event")
   void withH2() {
     record Shop(String url, Set<String> events) {}

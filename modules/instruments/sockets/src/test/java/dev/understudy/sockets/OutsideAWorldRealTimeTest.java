@@ -41,6 +41,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mockito.Answers;
@@ -110,6 +111,8 @@ class OutsideAWorldRealTimeTest {
   }
 
   @Test
+  @Tag("thorough")
+  @Tag("later-jdk")
   @DisplayName("Mocks see the same calls from a rewritten class as from the original")
   void mocks() throws Exception {
     assertThat(seenByMocks(EveryCall.class))

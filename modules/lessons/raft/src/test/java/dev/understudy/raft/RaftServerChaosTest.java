@@ -31,6 +31,7 @@ class RaftServerChaosTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("Whatever breaks while members and leaders change, no command is lost or repeated")
   void changing() {
     assertThat(Batch.of(new ServerSubject(false), 1, SEEDS).problems()).isEmpty();

@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +39,7 @@ class ReleaseLawsTest {
   private final Map<String, Integer> seen = new TreeMap<>();
 
   @Test
+  @Tag("thorough")
   @DisplayName(
       "With numbers a release gives the model's values or a refusal; without, a wrong value has a warning")
   void modelOrRefusal(@TempDir Path folder) throws IOException {

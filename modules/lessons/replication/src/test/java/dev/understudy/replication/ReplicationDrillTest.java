@@ -141,6 +141,7 @@ class ReplicationDrillTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName(
       "The log that is rebuilt from a trace equals that of the replica, also after it was truncated")
   void logFromTrace() {

@@ -88,6 +88,7 @@ class EmbeddedMemberRealTimeTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("Each change of members is one call, and the lag of each follower is a gauge")
   void changes() throws InterruptedException {
     EmbeddedMember<Integer, Integer> athens = start(member("athens"));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.understudy.choosing.Design.Loss;
 import dev.understudy.choosing.LossDrill.Cost;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +36,7 @@ class LossDrillTest {
   }
 
   @ParameterizedTest(name = "{0}")
+  @Tag("thorough")
   @DisplayName("The RPO is never below the worst case of arithmetic")
   @CsvSource(delimiter = '|', textBlock = """
       the backup interval | ANALYTICS | 12h -> 24h | lose:machine:athens | 86400000

@@ -159,6 +159,7 @@ class ProductsScenarioTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A missed objective is blamed only on the runs that miss it")
   void blames() {
     Design unfenced = Layouts.design("P S", "in-sync pair none", "machine");

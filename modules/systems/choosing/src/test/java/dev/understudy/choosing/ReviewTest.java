@@ -9,6 +9,7 @@ import dev.understudy.choosing.Review.Finding;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -116,6 +117,7 @@ class ReviewTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A reason that several losses share is in one finding and one worst run")
   void sharedReason() {
     Design design = Changed.design(

@@ -7,6 +7,7 @@ import dev.understudy.cluster.trace.TraceEvent.RoleChanged;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StuffedAnimalsScenarioTest extends WithCluster {
@@ -69,6 +70,7 @@ class StuffedAnimalsScenarioTest extends WithCluster {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("In a tie the observer that has run longest promotes the replica")
   void longestUptime() {
     for (long seed = 1; seed <= 10; seed++) {

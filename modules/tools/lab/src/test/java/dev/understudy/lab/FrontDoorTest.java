@@ -82,6 +82,7 @@ class FrontDoorTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("The lesson of Raft can be read without its server: it compiles alone")
   void raftStandsAlone() throws IOException {
     String others = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))

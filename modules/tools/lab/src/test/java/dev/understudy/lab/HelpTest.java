@@ -6,6 +6,7 @@ import dev.understudy.lab.cli.Exit;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -17,6 +18,7 @@ class HelpTest extends InEmptyProject {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("Every command and subcommand answers --help with its own usage and a description")
   void everyCommand() {
     List<CommandSpec> all = walk(lab.commands(List.of()).line("help", "all"))

@@ -65,6 +65,7 @@ class ReleasedApiTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A version without SNAPSHOT has listed all its classes, members, commands and flags")
   void releaseIsListed(@TempDir Path project) throws IOException {
     assumeFalse(

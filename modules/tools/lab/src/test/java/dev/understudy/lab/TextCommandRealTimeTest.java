@@ -21,6 +21,7 @@ import org.junit.jupiter.api.condition.OS;
 @Timeout(600)
 class TextCommandRealTimeTest extends InEmptyProject {
   @Test
+  @Tag("thorough")
   @DisplayName("It prints where the page is, serves it, and ends at Ctrl-C")
   @DisabledOnOs(OS.WINDOWS)
   void servesUntilInterrupted() throws Exception {

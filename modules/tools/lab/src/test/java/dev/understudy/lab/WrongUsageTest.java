@@ -1,11 +1,13 @@
 package dev.understudy.lab;
 
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class WrongUsageTest extends InEmptyProject {
   @ParameterizedTest(name = "lab {0}: {1}")
+  @Tag("thorough")
   @DisplayName("Wrong usage is told in one line, which says what to do, and exits with 2")
   @CsvSource(
       delimiter = '|',

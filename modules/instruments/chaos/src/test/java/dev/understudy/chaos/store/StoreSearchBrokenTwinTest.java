@@ -84,6 +84,7 @@ class StoreSearchBrokenTwinTest {
   }
 
   @ParameterizedTest(name = "timeout {0} ms, no-op {1}, {2} entries in a message, {3}")
+  @Tag("thorough")
   @CsvSource({
     "150, false, 9999, PARTITIONS",
     "1000, true, 1, PARTITIONS",
@@ -166,6 +167,7 @@ class StoreSearchBrokenTwinTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName(
       "A store without snapshots fails the long run, and the report abbreviates its values")
   void marathonNeedsSnapshots() {

@@ -167,6 +167,7 @@ class DrillCommandTest extends InEmptyProject {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A seed alone is that one run, with the figures it has among others")
   void oneSeed() {
     String one = lab.call("drill", "--mode", "async", "--seed", "-7").out();
@@ -180,6 +181,7 @@ class DrillCommandTest extends InEmptyProject {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A picture shows the time around the failure")
   void picture() throws IOException {
     Path picture = folder.resolve("drill.svg");
@@ -189,6 +191,7 @@ class DrillCommandTest extends InEmptyProject {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("However much happens until the cluster recovers: the failure is in the picture")
   void pictureOfMuch() throws IOException {
     Path picture = folder.resolve("drill.svg");

@@ -39,6 +39,7 @@ class FailoverDrillCommandTest extends InEmptyProject {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName(
       "The phases are in the text, in JSON and in the picture, and they are the whole outage")
   void phases() throws IOException {

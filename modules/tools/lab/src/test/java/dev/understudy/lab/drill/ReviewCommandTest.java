@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ReviewCommandTest extends InEmptyProject {
@@ -46,6 +47,7 @@ class ReviewCommandTest extends InEmptyProject {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("Every answer names who votes, and what it could not express")
   void namesVoters() throws IOException {
     Files.writeString(file, lab.call("review", "--example", "payments").out());

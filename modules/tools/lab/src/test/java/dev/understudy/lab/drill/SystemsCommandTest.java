@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class SystemsCommandTest extends InEmptyProject {
   @Test
+  @Tag("thorough")
   @DisplayName("A system stands next to the known figures, and a difference has a reason")
   void text() throws IOException {
     Path svg = folder.resolve("systems.svg");

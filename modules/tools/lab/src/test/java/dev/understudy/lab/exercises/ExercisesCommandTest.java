@@ -46,6 +46,7 @@ class ExercisesCommandTest extends InEmptyProject {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("The list tells how far one is, with and without its name")
   void progress() throws IOException {
     assertThat(exercises().out()).contains("01-tiny").contains(" 5 min  not begun");
@@ -182,6 +183,7 @@ class ExercisesCommandTest extends InEmptyProject {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A project gives the hints of the level that the learner is at, each from its first")
   void hintsOfLevels() {
     TinyExercise project = TinyExercise.projectIn(folder).learnerWrites("return 6;");

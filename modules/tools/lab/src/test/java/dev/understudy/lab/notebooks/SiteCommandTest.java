@@ -14,6 +14,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -95,6 +96,7 @@ class SiteCommandTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("The Javadoc begins with the API, has protected methods, and nothing internal")
   void api() throws IOException {
     Path jar = Files.createDirectory(project.resolve("lib")).resolve("understudy-toy-1.jar");

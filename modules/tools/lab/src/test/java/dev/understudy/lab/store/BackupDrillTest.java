@@ -40,6 +40,7 @@ class BackupDrillTest extends InEmptyProject {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A restore drill prints its five steps and draws them, the same for the same seed")
   void restore() throws IOException {
     Path svg = folder.resolve("outage.svg");
