@@ -105,6 +105,7 @@
     <!-- It leaves loops as they are, and takes only methods that are four times as hot as usual. -->
     <test.jvm.optimizing>-XX:TieredStopAtLevel=4 -XX:MaxInlineLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=600 -XX:Tier3DelayOn=1 -XX:Tier3DelayOff=0 -XX:-OmitStackTraceInFastThrow -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0 -XX:-PartialPeelLoop -XX:-LoopUnswitching -XX:Tier4InvocationThreshold=20000 -XX:Tier4MinInvocationThreshold=2400 -XX:Tier4CompileThreshold=60000</test.jvm.optimizing>
     <test.jvm.compiler/>
+    <test.jvm.sharing/>
     <!-- true in a module whose tests start many members that end before the optimizing compiler pays. -->
     <test.short.lives>false</test.short.lives>
     <!-- false in a module whose tests share what a JVM has only one of. -->
@@ -331,7 +332,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${test.jvm.flags} ${test.jvm.compiler}</argLine>
+            <argLine>${test.jvm.flags} ${test.jvm.compiler} ${test.jvm.sharing}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <!-- What would change the output of a process that a test starts. Only thorough tests read our other variables. -->
             <excludedEnvironmentVariables>UNDERSTUDY_SEEDS,JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS,CLICOLOR_FORCE,JPY_PARENT_PID,TAR_OPTIONS</excludedEnvironmentVariables>

@@ -15,6 +15,8 @@
 
   <properties>
     <byte-buddy.version>1.17.7</byte-buddy.version>
+    <!-- Or the JVM warns when an agent adds to the boot class path. -->
+    <test.jvm.sharing>-Xshare:off</test.jvm.sharing>
   </properties>
 
   <dependencies>

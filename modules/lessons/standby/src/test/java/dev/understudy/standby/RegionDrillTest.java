@@ -11,11 +11,13 @@ import java.util.EnumMap;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("thorough")
 class RegionDrillTest {
   private static final int SEEDS = 6;
   private static final Map<Disaster, StandbyReport> REPORTS = new EnumMap<>(Disaster.class);

@@ -11,8 +11,10 @@ import dev.understudy.zoo.Lessons;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("thorough")
 class FaultsCommandTest {
   private static FaultTable table; // made once: it plays many scenarios
 
