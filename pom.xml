@@ -119,10 +119,8 @@
     <test.helpers.phase>none</test.helpers.phase>
     <!-- Which tests run, by tag: all but those of the profiles below. -->
     <excludedGroups>browser,thorough</excludedGroups>
-    <!-- A module in which no test runs fails, unless the command sets one of these to false. -->
     <surefire.failIfNoSpecifiedTests>true</surefire.failIfNoSpecifiedTests>
-    <failIfNoTests>${surefire.failIfNoSpecifiedTests}</failIfNoTests>
-    <!-- A profile whose tests are in few modules allows that, and names their folders. One must be in the build. -->
+    <!-- A profile whose tests are in few modules names their folders here. One of them must be in the build. -->
     <test.folders>.*</test.folders>
   </properties>
 
@@ -337,7 +335,6 @@
             <!-- What would change the output of a process that a test starts. Only thorough tests read our other variables. -->
             <excludedEnvironmentVariables>UNDERSTUDY_SEEDS,JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS,CLICOLOR_FORCE,JPY_PARENT_PID,TAR_OPTIONS</excludedEnvironmentVariables>
             <properties>
-              <listener>testlog.TestLog</listener>
               <!-- Several classes at once; within a class one test after the other. -->
               <configurationParameters>
                 junit.jupiter.execution.parallel.enabled = ${test.classes.at.once}
@@ -555,13 +552,17 @@
 
   <profiles>
     <profile>
-      <!-- Surefire's listener, for every module with tests. Its own are in another package, or it would depend on itself. -->
-      <id>test-log</id>
+      <!-- For every module with tests. Those of test-log are in another package, or it would depend on itself. -->
+      <id>has-tests</id>
       <activation>
         <file>
           <exists>${basedir}/src/test/java/dev/understudy</exists>
         </file>
       </activation>
+      <properties>
+        <!-- It fails if none of them runs, unless the command sets one of these two to false. -->
+        <failIfNoTests>${surefire.failIfNoSpecifiedTests}</failIfNoTests>
+      </properties>
       <dependencies>
         <dependency>
           <groupId>dev.understudy</groupId>
@@ -570,6 +571,20 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <properties>
+                  <listener>testlog.TestLog</listener>
+                </properties>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
     <profile>
       <id>later-jdk</id>
