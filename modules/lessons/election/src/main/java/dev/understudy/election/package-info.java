@@ -13,8 +13,8 @@
  * <p><b>Promises.</b>
  *
  * <ul>
- *   <li>E1 If nodes only crash, and every message arrives within the timeout, there are never two
- *       coordinators.
+ *   <li>E1 If nodes only crash and stay down, and every message arrives within the timeout, there
+ *       are never two coordinators.
  *   <li>E2 When the faults end, all nodes soon follow one coordinator; without terms it is the
  *       highest node that is alive.
  *   <li>E3 If messages are lost or late, E1 breaks. With terms there may still be two coordinators,

@@ -10,7 +10,16 @@
  * leader has every committed entry.
  *
  * <p><b>Promises.</b> The five safety properties of Figure 3 of the paper; and a leader soon after a
- * majority of nodes is connected, whatever other links are broken.
+ * majority of nodes is connected, whatever other links are broken. The five assume that a {@link
+ * RaftNode} keeps its disk:
+ *
+ * <ol>
+ *   <li>Election safety: no term has two leaders.
+ *   <li>Leader append-only: while a node leads, its log only grows.
+ *   <li>Log matching: two logs with the same term at an index are equal up to there.
+ *   <li>Leader completeness: each leader has all that earlier terms have committed.
+ *   <li>State machine safety: no two nodes apply different entries at one index.
+ * </ol>
  *
  * <p><b>Source.</b> Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm"
  * (extended version), 2014.

@@ -31,7 +31,8 @@ public interface StateMachine<C, R, S> {
   /**
    * True if nothing ever changes what {@link #snapshot} has returned: it is immutable, or a copy of a
    * collection of immutable values. It is then encoded on another thread while commands continue,
-   * which a state of more than a few megabytes needs. The answer must always be the same.
+   * which a state of more than a few megabytes needs. Its codecs and constructors must then be
+   * thread-safe. The answer must always be the same.
    */
   default boolean isSnapshotImmutable() {
     return false;
