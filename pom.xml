@@ -751,6 +751,7 @@
       </activation>
       <properties>
         <surefire.includes>dev/understudy/**/${lesson}/**/*Test,LessonsChaosTest,LessonsBrokenTwinTest</surefire.includes>
+        <groups/>
         <excludedGroups>browser</excludedGroups>
         <failIfNoTests>false</failIfNoTests>
         <test.folders>(lessons|systems|engine(?=.storage)).\Q${lesson}\E</test.folders>
@@ -777,6 +778,18 @@
       </activation>
       <properties>
         <excludedGroups>exhaustive</excludedGroups>
+        <failIfNoTests>${surefire.failIfNoSpecifiedTests}</failIfNoTests>
+      </properties>
+    </profile>
+    <profile>
+      <!-- -Dgroups must select a test, also together with a profile above. -->
+      <id>named-tags</id>
+      <activation>
+        <property>
+          <name>groups</name>
+        </property>
+      </activation>
+      <properties>
         <failIfNoTests>${surefire.failIfNoSpecifiedTests}</failIfNoTests>
       </properties>
     </profile>
