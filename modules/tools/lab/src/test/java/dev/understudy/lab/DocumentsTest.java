@@ -58,6 +58,7 @@ class DocumentsTest {
   }
 
   @Test
+  @Tag("thorough") // verify also runs in a clone that has a learner's notes
   @DisplayName("The documents in the root and in docs itself have at most 50,000 words")
   void manual() {
     assertThat(wordsIn("(docs/)?[^/]+")).as("wc -w *.md docs/*.md").isBetween(1L, 50_000L);
