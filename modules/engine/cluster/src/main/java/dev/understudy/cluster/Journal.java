@@ -11,7 +11,12 @@ interface Journal {
   /** What a node finds on its disk when it starts. */
   interface Recovered {
     /** The record of this type that was saved last. */
-    <R> Optional<R> state(Class<R> type);
+    default <R> Optional<R> state(Class<R> type) {
+      return state("", type);
+    }
+
+    /** The record of this type that was saved last with this label. */
+    <R> Optional<R> state(String label, Class<R> type);
 
     /** The index before the first entry of the log: 0 unless a snapshot replaces the front. */
     long start();
@@ -35,7 +40,15 @@ interface Journal {
   }
 
   /** Writes a record in place of the previous one of its type. */
-  void save(Object state);
+  default void save(Object state) {
+    save("", state);
+  }
+
+  /**
+   * Writes a record in place of the previous one with its type and label. A label is empty or ends
+   * with a space, so that it cannot be taken for a part of the type's name.
+   */
+  void save(String label, Object state);
 
   /** Writes the next entry of the log. */
   void append(Object entry);

@@ -179,6 +179,10 @@ final class Members {
 
   private Node incarnate(Member member) {
     Node node = member.factory.get();
+    if (node.asGuest != null) {
+      throw new IllegalArgumentException("'" + member.name + "' was given " + node.asGuest + " of '"
+          + node.self() + "': create a new node for each member and each start");
+    }
     Member owner = node.setting == null ? null : find(node.self());
     if (owner != null && !owner.name.equals(member.name) && owner.node == node) {
       throw new IllegalArgumentException("'" + member.name + "' was given the node of '"

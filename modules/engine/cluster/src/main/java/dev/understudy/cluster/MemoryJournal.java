@@ -22,8 +22,10 @@ final class MemoryJournal implements Journal {
 
   private record Compaction(Front front, Promise<Void> durable) {}
 
-  private final Map<Class<?>, Object> states = new LinkedHashMap<>(); // durable
-  private final Map<Class<?>, Object> savedSince = new LinkedHashMap<>(); // volatile: not flushed
+  private record Key(String label, Class<?> type) {}
+
+  private final Map<Key, Object> states = new LinkedHashMap<>(); // durable
+  private final Map<Key, Object> savedSince = new LinkedHashMap<>(); // volatile: not flushed
   private final List<Object> entries = new ArrayList<>(); // durable up to the flushed length
   private final List<Object> cutSince = new ArrayList<>(); // durable: no flush has taken them yet
   private final List<SetAside> asideSince = new ArrayList<>(); // volatile: not flushed
@@ -43,8 +45,8 @@ final class MemoryJournal implements Journal {
   }
 
   @Override
-  public void save(Object state) {
-    savedSince.put(state.getClass(), RecordWalk.copyOf(state));
+  public void save(String label, Object state) {
+    savedSince.put(new Key(label, state.getClass()), RecordWalk.copyOf(state));
   }
 
   @Override
@@ -184,11 +186,11 @@ final class MemoryJournal implements Journal {
   }
 
   private record Found(
-      Map<Class<?>, Object> states, Front front, List<Object> entries, List<Object> parts)
+      Map<Key, Object> states, Front front, List<Object> entries, List<Object> parts)
       implements Recovered {
     @Override
-    public <R> Optional<R> state(Class<R> type) {
-      return Optional.ofNullable(type.cast(RecordWalk.copyOf(states.get(type))));
+    public <R> Optional<R> state(String label, Class<R> type) {
+      return Optional.ofNullable(type.cast(RecordWalk.copyOf(states.get(new Key(label, type)))));
     }
 
     @Override

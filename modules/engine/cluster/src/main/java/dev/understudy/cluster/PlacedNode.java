@@ -17,7 +17,7 @@ public final class PlacedNode {
 
   /** As {@link Node#mayRejoinEmpty}. */
   public boolean mayRejoinEmpty() {
-    return node.mayRejoinEmpty();
+    return node.mayRejoinEmpty() && (node.guest == null || node.guest.node().mayRejoinEmpty());
   }
 
   /** As {@link Node#decidingMembers}. */
