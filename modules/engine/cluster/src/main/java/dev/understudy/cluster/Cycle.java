@@ -21,21 +21,21 @@ final class Cycle {
     this.away = away;
   }
 
-  synchronized void come() {
+  void come() {
     if (!over) {
       number = faults.start(fault);
-      world.after(there, this::go);
+      world.after(there, () -> world.atomically(this::go));
     }
   }
 
-  private synchronized void go() {
+  private void go() {
     if (!over) {
       faults.end(number);
-      world.after(away, this::come);
+      world.after(away, () -> world.atomically(this::come));
     }
   }
 
-  synchronized void stop() {
+  void stop() {
     over = true;
     faults.end(number);
   }

@@ -91,7 +91,8 @@ final class Effects {
   private Runnable crash(Member member, Fault.Crash fault, long number) {
     member.crash = number;
     world.crash(member.name, member.node);
-    member.journal.crash(fault.unsynced());
+    Journal journal = member.journal; // it may lose this disk before its last turn ends
+    world.afterLastTurn(member.name, () -> journal.crash(fault.unsynced()));
     return () -> {
       member.crash = Member.WITHOUT_POWER;
       startIfPowered(member);
@@ -111,8 +112,7 @@ final class Effects {
   /** Starts a node whose crash has ended, unless it has no power. */
   private void startIfPowered(Member member) {
     if (member.powerOffs == 0 && member.crash == Member.WITHOUT_POWER) {
-      faults.forgetCrash(member);
-      members.relaunch(member);
+      faults.revive(member, () -> members.relaunch(member));
     }
   }
 

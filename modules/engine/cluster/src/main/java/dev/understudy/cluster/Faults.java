@@ -12,7 +12,7 @@ import java.util.function.Predicate;
  * The faults that are in effect in a cluster, by their numbers in the trace. Each begins and ends
  * independently, and several faults of one node or message add up.
  *
- * <p>A timer's thread may end a fault, too: the thread that removes it from the list ends it.
+ * <p>Nodes and timers begin and end faults, too, so each is one {@link ClusterWorld#change}.
  */
 final class Faults {
   private record Running(Fault fault, Runnable undo) {}
@@ -42,39 +42,59 @@ final class Faults {
 
   /** Ends the fault with this number, if it is in effect. */
   void end(long number) {
-    Running ending = take(number);
-    if (ending != null) {
-      world.enter();
-      ending.undo().run();
-    }
+    world.atomically(() -> {
+      Running ending = take(number);
+      if (ending != null) {
+        world.enter();
+        ending.undo().run();
+      }
+    });
   }
 
   /** Ends all network faults. */
   void heal() {
-    world.network().heal();
-    numbers(Fault::endsByHealing).forEach(this::end);
+    world.atomically(() -> {
+      world.network().heal();
+      numbers(Fault::endsByHealing).forEach(this::end);
+    });
   }
 
   /** Begins a fault for a method of {@link Cluster}, in place of the one with the same name. */
   long replace(String name, Fault fault) {
-    end(name);
-    long number = begin(fault);
-    named.put(name, number);
-    return number;
+    return world.change(() -> {
+      end(name);
+      long number = begin(fault);
+      named.put(name, number);
+      return number;
+    });
   }
 
   /** Ends the fault that began under this name. */
   void end(String name) {
-    Long number = named.remove(name);
-    if (number != null) {
-      end(number);
-    }
+    world.atomically(() -> {
+      Long number = named.remove(name);
+      if (number != null) {
+        end(number);
+      }
+    });
   }
 
-  /** Ends the crash of this member in the trace. The caller starts its next incarnation. */
-  void endCrash(Member member) {
-    take(member.crash);
-    forgetCrash(member);
+  /** Ends the crash of a node, whichever fault has caused it, and starts its next incarnation. */
+  void restart(String name) {
+    world.atomically(() -> {
+      Member member = members.crashed(name);
+      if (member.client) {
+        throw new IllegalStateException(
+            "'" + name + "' is not a member and cannot restart: join a new one");
+      }
+      if (member.powerOffs > 0) {
+        throw new IllegalStateException("'" + name
+            + "' has no power and does not restart: end that fault, with the number that begin"
+            + " returned");
+      }
+      take(member.crash);
+      revive(member, () -> members.launch(List.of(member)));
+    });
   }
 
   /** The faults in effect in words, except crashes and pauses. */
@@ -113,6 +133,10 @@ final class Faults {
    * effect.
    */
   long start(Fault fault) {
+    return world.change(() -> putIntoEffect(fault));
+  }
+
+  private long putIntoEffect(Fault fault) {
     if (isInVain(fault)) {
       return 0;
     }
@@ -154,9 +178,17 @@ final class Faults {
   }
 
   /** The node restarts, so it is no longer crashed, and a loss of its disk has ended, too. */
-  void forgetCrash(Member member) {
+  void revive(Member member, Runnable launch) {
     member.crash = 0;
     forget(member, fault -> fault instanceof Fault.DiskLost);
+    Node crashed = member.node;
+    launch.run();
+    if (member.node == crashed && !crashed.life.failure().isComplete()) {
+      String why = "'" + member.name + "' stays down, because its factory returned the node that"
+          + " has crashed: create a new node for each start, as in start(() -> new MyNode(), …)";
+      crashed.life.fail(new IllegalStateException(why));
+      System.getLogger(Node.class.getName()).log(System.Logger.Level.WARNING, why);
+    }
   }
 
   /** Ends the faults of a disk that was lost. */

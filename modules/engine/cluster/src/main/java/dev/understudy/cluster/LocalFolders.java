@@ -40,7 +40,8 @@ final class LocalFolders {
   private static IllegalArgumentException notEmpty(Path folder, Path file) {
     return new IllegalArgumentException("the folder " + folder + " is not empty, '"
         + file.getFileName() + "' is in it: choose an empty one, because a cluster cannot continue"
-        + " the work of another one");
+        + " the work of another one. To keep data from one run of a program to the next, use"
+        + " DistributedCluster");
   }
 
   private static IllegalArgumentException unusable(Path folder, String why, IOException cause) {
@@ -50,25 +51,24 @@ final class LocalFolders {
         cause);
   }
 
-  /** Empties the folder of a node, and returns it. */
-  static Path emptied(Path cluster, String node) {
+  /** The folder of a node. */
+  static Path ofNode(Path cluster, String node) {
     if (!node.matches("[\\w.-]*\\w[\\w.-]*")) {
       throw new IllegalArgumentException("'" + node
           + "' cannot be the name of a folder: the name of a node with a disk may contain letters,"
           + " digits, '.', '-' and '_'");
     }
-    return empty(cluster.resolve(node));
+    return cluster.resolve(node);
   }
 
   /** Removes what a node has in its folder, if that is there. */
-  static Path empty(Path folder) {
+  static void empty(Path folder) {
     try {
       if (Files.isDirectory(folder)) {
         for (Path file : filesIn(folder)) {
           Files.delete(file);
         }
       }
-      return folder;
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }

@@ -130,7 +130,8 @@ class LocalDiskRealTimeTest {
   void oneCluster() {
     String message =
         "the folder " + folder + " is not empty, 'claimed by a cluster' is in it: choose"
-            + " an empty one, because a cluster cannot continue the work of another one";
+            + " an empty one, because a cluster cannot continue the work of another one. To keep"
+            + " data from one run of a program to the next, use DistributedCluster";
     try (Cluster cluster = Cluster.local(folder)) {
       assertThatThrownBy(() -> Cluster.local(folder)).hasMessage(message);
       cluster.start(Probe::new, "athens");
@@ -167,6 +168,7 @@ class LocalDiskRealTimeTest {
     assertThatThrownBy(() -> Cluster.local(taken))
         .hasMessage(
             "the folder " + taken + " is not empty, 'x' is in it: choose an empty one, because"
-                + " a cluster cannot continue the work of another one");
+                + " a cluster cannot continue the work of another one. To keep data from one run"
+                + " of a program to the next, use DistributedCluster");
   }
 }

@@ -1,0 +1,8 @@
+package dev.understudy.cluster;
+
+class PowerScenarioTest extends PowerContract {
+  @Override
+  Cluster newCluster() {
+    return Cluster.simulated(1);
+  }
+}
