@@ -104,7 +104,7 @@ final class Members {
     for (Member member : starting) {
       deployed.add(startedOrDown(member));
     }
-    world.await(Future.all(deployed));
+    world.awaitStarts(deployed);
   }
 
   /** In a simulated world, the deployment of a node that dies in its first turn never ends. */

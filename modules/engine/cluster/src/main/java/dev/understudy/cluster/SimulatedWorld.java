@@ -4,6 +4,7 @@ import dev.understudy.cluster.fault.Fault;
 import dev.understudy.sim.Network;
 import dev.understudy.sim.RandomStream;
 import dev.understudy.sim.World;
+import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -31,6 +32,7 @@ final class SimulatedWorld implements ClusterWorld {
   private static final RecordCodec CODEC = new RecordCodec();
 
   final World world;
+  private final Context outside; // of no node
   final Map<String, NodeDisk> disks = new TreeMap<>();
   private final Map<String, String> addresses = new LinkedHashMap<>(); // by node; saves time
   private final List<Runnable> checks = new ArrayList<>();
@@ -44,6 +46,7 @@ final class SimulatedWorld implements ClusterWorld {
         .vertx()
         .eventBus()
         .registerDefaultCodec(Envelope.class, new EnvelopeCodec("understudy-envelope"));
+    outside = world.vertx().getOrCreateContext();
   }
 
   @Override
@@ -212,6 +215,24 @@ final class SimulatedWorld implements ClusterWorld {
   @Override
   public void after(Duration delay, Runnable action) {
     world.vertx().setTimer(Math.max(1, delay.toMillis()), id -> action.run());
+  }
+
+  @Override
+  public void afterDetached(Duration delay, Runnable action) {
+    outside.runOnContext(v -> after(delay, action));
+  }
+
+  @Override
+  public void awaitStarts(List<Future<?>> starts) {
+    Context caller = Vertx.currentContext();
+    if (caller == null || !caller.owner().equals(outside.owner())) {
+      await(Future.all(starts));
+    } else {
+      Future.all(starts)
+          .onFailure(cause -> outside.runOnContext(v -> {
+            throw new IllegalStateException("a node does not start: " + cause.getMessage(), cause);
+          }));
+    }
   }
 
   @Override
