@@ -140,6 +140,7 @@ abstract class GuestContract {
     assertThat(cluster.trace().events()).noneMatch(TraceEvent.RoleChanged.class::isInstance);
     assertThat(cluster.view().toString()).contains("leader, epoch 3");
     assertThat(cluster.read(Inner.class, Node::self)).containsOnlyKeys("athens", "byzantium");
+    assertThat(cluster.state("athens", Inner.State.class).role()).isEqualTo("LEADER");
 
     inTurnOf(Inner.class, inner -> inner.shown = "PRE_CANDIDATE");
     assertThat(heard(Outer.class)).containsExactly("leader", "pre-candidate");
