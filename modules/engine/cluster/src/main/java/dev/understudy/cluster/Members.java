@@ -2,6 +2,7 @@ package dev.understudy.cluster;
 
 import dev.understudy.cluster.trace.Recorder;
 import dev.understudy.cluster.trace.TraceEvent;
+import dev.understudy.sim.internal.WorldWords;
 import dev.understudy.storage.CorruptJournalException;
 import dev.understudy.storage.DiskFullException;
 import dev.understudy.storage.SyncFailedException;
@@ -20,6 +21,7 @@ final class Members {
   private final MessageIds ids;
   final MessageLimit limit;
   private final Map<String, Member> byName = new LinkedHashMap<>();
+  private final Warnings warnings = new Warnings();
   private long unnamed;
 
   Members(ClusterWorld world, Recorder recorder) {
@@ -38,6 +40,11 @@ final class Members {
       throw new IllegalArgumentException("there is a '" + name + "' already");
     }
     Member member = new Member(name, part, factory, world.newJournal(name), ids);
+    if (member.isMember && world.members().isEmpty()) {
+      byName.values().stream()
+          .filter(earlier -> earlier.isMember && earlier.isRunning())
+          .forEach(earlier -> earlier.node.setting.peers().lack(name));
+    }
     byName.put(name, member);
     limit.setNodes(byName.size());
     recorder.add(new TraceEvent.Joined(world.nowNanos(), name, member.client));
@@ -95,6 +102,24 @@ final class Members {
       return world.members();
     }
     return byName.values().stream().filter(m -> m.isMember).map(m -> m.name).toList();
+  }
+
+  /** Traces a lost message. A local world takes every absent receiver for a crashed one. */
+  void onDropped(Envelope envelope, String reason) {
+    boolean isLocal = !world.isStrict() && world.placement().isEmpty();
+    boolean isEarly = isLocal && reason.equals(WorldWords.CRASHED) && isYetToStart(envelope.to());
+    recorder.add(new TraceEvent.Dropped(
+        world.nowNanos(),
+        envelope.id(),
+        envelope.from(),
+        envelope.to(),
+        envelope.message(),
+        isEarly ? WorldWords.NOT_STARTED : reason));
+  }
+
+  private boolean isYetToStart(String name) {
+    Member member = find(name);
+    return member == null || member.node == null || !member.lastStarted().life.hasStarted();
   }
 
   /** Starts their next incarnations, and waits until each has started or is down again. */
@@ -204,7 +229,7 @@ final class Members {
         Math.max(member.disk, world.placement().map(it -> it.disk(member.name)).orElse(1)),
         world.placement(),
         member.client,
-        peers,
+        new Peers(member.name, peers, warnings),
         world.nanosOf(member.name),
         world.wallClockOf(member.name),
         world.randomOf("node " + member.name + " " + member.incarnation),
@@ -216,6 +241,7 @@ final class Members {
         member.pausepoints,
         world.isStrict(),
         limit,
+        warnings,
         world);
   }
 }

@@ -4,6 +4,7 @@ import dev.understudy.cluster.fault.Fault;
 import dev.understudy.sim.Network;
 import dev.understudy.sim.RandomStream;
 import dev.understudy.sim.World;
+import dev.understudy.sim.internal.WorldWords;
 import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -100,7 +101,7 @@ final class SimulatedWorld implements ClusterWorld {
 
   @Override
   public String address(String node) {
-    return addresses.computeIfAbsent(node, Node::address);
+    return addresses.computeIfAbsent(node, WorldWords.NODE_ADDRESS::concat);
   }
 
   @Override

@@ -93,6 +93,7 @@ final class NetworkInterceptor {
     if (sender == null) {
       new Flight(this, delivery, "", receiver).arrive();
     } else if (receiver == null || receiver == sender || !world.isNode(receiver)) {
+      reportIfNotStarted(sender.name, delivery);
       delivery.next();
     } else {
       VertxInternals.keepAsSent(delivery.message());
@@ -215,7 +216,17 @@ final class NetworkInterceptor {
     } else if (receiver != null && receiver.isDead() && addresses.at(address).isEmpty()) {
       flight.lose(WorldWords.CRASHED);
     } else {
+      reportIfNotStarted(flight.sender, flight.delivery);
       pass(flight.delivery, flight);
+    }
+  }
+
+  /** Only the address of a cluster's node names a receiver before that listens. */
+  private void reportIfNotStarted(String sender, DeliveryContext<Object> delivery) {
+    String address = delivery.message().address();
+    if (addresses.at(address).isEmpty() && address.startsWith(WorldWords.NODE_ADDRESS)) {
+      String receiver = address.substring(WorldWords.NODE_ADDRESS.length());
+      dropped(sender, receiver, delivery.body(), WorldWords.NOT_STARTED);
     }
   }
 

@@ -1,0 +1,37 @@
+package dev.understudy.cluster;
+
+import java.util.List;
+
+/** The other members when a node started. Missing a later one matters only if the node reads them. */
+final class Peers {
+  private final String node;
+  private final List<String> names;
+  private final Warnings warnings;
+  private volatile boolean isRead;
+  private volatile String lacking; // null while the names are complete
+
+  Peers(String node, List<String> names, Warnings warnings) {
+    this.node = node;
+    this.names = names;
+    this.warnings = warnings;
+  }
+
+  List<String> read() {
+    if (!isRead) {
+      isRead = true;
+      check();
+    }
+    return names;
+  }
+
+  void lack(String laterMember) {
+    lacking = laterMember;
+    check();
+  }
+
+  private void check() {
+    if (isRead && lacking != null) {
+      warnings.unknownPeer(node, names, lacking);
+    }
+  }
+}

@@ -1,0 +1,35 @@
+package dev.understudy.cluster;
+
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** Logs the mistakes with which a cluster still runs, each once. Any thread may call it. */
+final class Warnings {
+  private final AtomicBoolean hasWarnedOfPeers = new AtomicBoolean();
+  private final Set<Class<?>> unhandled = ConcurrentHashMap.newKeySet();
+
+  void unknownPeer(String node, List<String> peers, String later) {
+    if (!hasWarnedOfPeers.getAndSet(true)) {
+      warn("'" + node + "' does not know '" + later + "', which a later call started: its peers()"
+          + " are " + peers + ". Start all members in one call, start(factory, names) or"
+          + " startEach(name -> node, names). Start a node that is no member with attach.");
+    }
+  }
+
+  void noHandler(Node node, Envelope envelope) {
+    Class<?> type = envelope.message().getClass();
+    boolean isOptional = envelope.message() instanceof SessionMessage;
+    if (!isOptional && unhandled.add(type)) {
+      warn(("'%s' (%s) has no handler for the %s from '%s', and drops such messages. Send what this"
+              + " node handles, or add on(%3$s.class, ...) to its handlers(); answers(%3$s.class)"
+              + " ignores late answers.")
+          .formatted(node.self(), node.getClass().getName(), type.getSimpleName(), envelope.from()));
+    }
+  }
+
+  private static void warn(String text) {
+    System.getLogger(Cluster.class.getName()).log(System.Logger.Level.WARNING, text);
+  }
+}

@@ -1,0 +1,8 @@
+package dev.understudy.cluster;
+
+class FirstMistakesScenarioTest extends FirstMistakesContract {
+  @Override
+  Cluster newCluster() {
+    return Cluster.simulated(1);
+  }
+}
