@@ -11,8 +11,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Mistakes with which a cluster still runs are named, in every world. */
+@Isolated("it reads the log, which all clusters share")
 abstract class FirstMistakesContract {
   record Hello() {}
 

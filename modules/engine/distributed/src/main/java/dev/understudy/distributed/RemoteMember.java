@@ -74,7 +74,7 @@ public final class RemoteMember {
 
     @Override
     protected Handlers handlers() {
-      return Handlers.of();
+      return Handlers.of().answers(Condition.class);
     }
 
     @Override
