@@ -2,6 +2,7 @@ package dev.understudy.cluster;
 
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.sim.SimulationFailure;
+import java.util.Optional;
 
 /**
  * A story about a cluster that can be played with any seed.
@@ -14,7 +15,7 @@ public record Scenario(String name, String moral, Story story) {
   /** Lets things happen in a cluster, and checks the promise that the scenario is about. */
   @FunctionalInterface
   public interface Story {
-    /** Plays the story in a fresh simulated cluster. */
+    /** Plays the story in a fresh cluster. */
     Verdict play(Cluster cluster);
   }
 
@@ -33,6 +34,23 @@ public record Scenario(String name, String moral, Story story) {
    * @param trace everything that happened
    */
   public record Run(Verdict verdict, Trace trace) {}
+
+  private record Virtual(Story story, String reason) implements Story {
+    @Override
+    public Verdict play(Cluster cluster) {
+      return story.play(cluster);
+    }
+  }
+
+  /** This scenario, marked as one that real time cannot show. The reason follows "because". */
+  public Scenario onlyInVirtualTime(String reason) {
+    return new Scenario(name, moral, new Virtual(story, Require.given("reason", reason)));
+  }
+
+  /** Why this scenario needs virtual time; empty if it also plays on {@link Cluster#local()}. */
+  public Optional<String> whyVirtualTime() {
+    return story instanceof Virtual virtual ? Optional.of(virtual.reason()) : Optional.empty();
+  }
 
   /** Plays this scenario in virtual time; the same seed gives the same run. */
   public Run run(long seed) {

@@ -12,7 +12,6 @@ import dev.understudy.replication.ReplicationScenarios;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -34,22 +33,6 @@ class StoriesRealTimeTest {
   private static final List<String> CITIES =
       List.of("athens", "byzantium", "cyrene", "delphi", "ephesus", "faiyum", "gortyn");
 
-  /**
-   * Stories whose verdict depends on a short time, and which time that is. Only virtual time promises
-   * that it is enough, so only the scenario tests of their lessons tell them.
-   */
-  private static final Map<String, String> ONLY_IN_VIRTUAL_TIME = Map.of(
-      "raft-broken-links", "a leader must not pause for 150 ms in 20 election timeouts",
-      "raft-figure-8", "a leader is stopped between two steps that are 5 ms apart",
-      "sync-without-a-follower", "looks one millisecond before an operator acts");
-
-  /** Stories that may end without a verdict on a busy machine, and the message of that stall. */
-  private static final Map<String, String> STALLS = Map.of(
-      "raft-failover", "there is no '' here", // a follower has not heard of the leader yet
-      "raft-figure-7", "Waited 3000 ms until");
-
-  private static final int MAX_ATTEMPTS = 5;
-
   @TempDir
   private Path data;
 
@@ -60,20 +43,11 @@ class StoriesRealTimeTest {
     return story.name().equals("raft-figure-7") ? 7 : 3;
   }
 
-  /** What was seen instead of a good end; "" if it ended well. A verdict is final. */
+  /** What was seen instead of a good end; "" if it ended well. */
   private static String tell(Scenario story, Function<Scenario, Cluster> world) {
-    String stall = STALLS.get(story.name());
-    for (int attempt = 1; ; attempt++) {
-      try (Cluster cluster = world.apply(story)) {
-        Verdict verdict = story.story().play(cluster);
-        return verdict.holds() ? "" : story.name() + ": " + verdict.seen();
-      } catch (IllegalStateException | IllegalArgumentException failed) {
-        String message = String.valueOf(failed.getMessage());
-        if (stall == null || !message.startsWith(stall) || attempt == MAX_ATTEMPTS) {
-          throw new AssertionError(story.name() + " failed in attempt " + attempt, failed);
-        }
-        System.out.println("REPEATED " + story.name() + ": " + stall);
-      }
+    try (Cluster cluster = world.apply(story)) {
+      Verdict verdict = story.story().play(cluster);
+      return verdict.holds() ? "" : story.name() + ": " + verdict.seen();
     }
   }
 
@@ -83,7 +57,7 @@ class StoriesRealTimeTest {
     try {
       List<CompletableFuture<String>> told = Stream.concat(
               RaftScenarios.all().stream(), ReplicationScenarios.all().stream())
-          .filter(story -> !ONLY_IN_VIRTUAL_TIME.containsKey(story.name()))
+          .filter(story -> story.whyVirtualTime().isEmpty())
           .map(story -> CompletableFuture.supplyAsync(() -> tell(story, world), threads))
           .toList();
       assertThat(told).hasSizeGreaterThanOrEqualTo(8);

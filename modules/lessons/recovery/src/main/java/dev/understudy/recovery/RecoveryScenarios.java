@@ -18,17 +18,20 @@ public final class RecoveryScenarios {
   public static List<Scenario> all() {
     return List.of(
         new Scenario(
-            "five-backups",
-            "Five ways to restore a database, none ever tried: only a copy made by chance is left",
-            RecoveryScenarios::asItWas),
+                "five-backups",
+                "Five ways to restore a database, none ever tried: only a copy made by chance is left",
+                RecoveryScenarios::asItWas)
+            .onlyInVirtualTime("it takes three weeks"),
         new Scenario(
-            "five-backups-verified",
-            "The same night with one archive that is restored every day: minutes are lost, not hours",
-            RecoveryScenarios::withVerifiedBackups),
+                "five-backups-verified",
+                "The same night with one archive that is restored every day: minutes are lost, not hours",
+                RecoveryScenarios::withVerifiedBackups)
+            .onlyInVirtualTime("it takes three weeks"),
         new Scenario(
-            "restore-in-five-steps",
-            "An outage is detect, provision, restore, verify and switch; one of them grows with the data",
-            RecoveryScenarios::restore));
+                "restore-in-five-steps",
+                "An outage is detect, provision, restore, verify and switch; one of them grows with the data",
+                RecoveryScenarios::restore)
+            .onlyInVirtualTime("its steps must add up to the outage to the nanosecond"));
   }
 
   private static Verdict asItWas(Cluster cluster) {

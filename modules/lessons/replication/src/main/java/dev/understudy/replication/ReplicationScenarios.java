@@ -48,9 +48,10 @@ public final class ReplicationScenarios {
             "Synchronous: every follower has every acknowledged write",
             cluster -> failover(cluster, Mode.SYNC)),
         new Scenario(
-            "sync-without-a-follower",
-            "Synchronous: all writes wait until a silent follower is removed from the in-sync set",
-            ReplicationScenarios::removal),
+                "sync-without-a-follower",
+                "Synchronous: all writes wait until a silent follower is removed from the in-sync set",
+                ReplicationScenarios::removal)
+            .onlyInVirtualTime("it looks one millisecond before an operator acts"),
         new Scenario(
             "zombie-leader",
             "An isolated leader believes that it still leads, until it hears of a later epoch",

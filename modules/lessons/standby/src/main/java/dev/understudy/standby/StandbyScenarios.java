@@ -27,9 +27,10 @@ public final class StandbyScenarios {
             "The leader's disk is lost: an in-sync member at home takes over without loss",
             cluster -> drill(cluster, Disaster.DISK)),
         new Scenario(
-            "lost-everything",
-            "Both regions are lost: only the last backup is left, to be restored in a third place",
-            cluster -> drill(cluster, Disaster.EVERYTHING)),
+                "lost-everything",
+                "Both regions are lost: only the last backup is left, to be restored in a third place",
+                cluster -> drill(cluster, Disaster.EVERYTHING))
+            .onlyInVirtualTime("it takes over ten minutes"),
         new Scenario(
             "lost-region",
             "The home region is lost: the standby abroad lacks only what was still on the WAN",

@@ -75,7 +75,9 @@ record Commands(
         new Entry("hint", "short for exercises hint", () -> ofExercises("hint")),
         new Entry("jshell", "try the library in the JDK's shell", () -> new JshellCommand(project)),
         new Entry(
-            "sim", "play a scenario in virtual time", () -> new SimCommand(console, scenarios)),
+            "sim",
+            "play a scenario in virtual or real time",
+            () -> new SimCommand(console, scenarios)),
         new Entry(
             "view",
             "step through a run on a page",

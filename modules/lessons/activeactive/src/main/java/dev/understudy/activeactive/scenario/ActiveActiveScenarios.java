@@ -22,6 +22,7 @@ public final class ActiveActiveScenarios {
   private static final Duration CONVERGED = Duration.ofSeconds(1);
   private static final Duration AHEAD = Duration.ofSeconds(5);
   private static final Duration MAX_OFFSET = Duration.ofSeconds(10);
+  private static final Duration LIMIT = Duration.ofMinutes(1); // for a busy machine
   private static final String CART = "cart";
 
   private ActiveActiveScenarios() {}
@@ -65,6 +66,7 @@ public final class ActiveActiveScenarios {
 
   /** The carts that a client reads in the end. */
   private static List<String> carts(Cluster cluster, ConflictStrategy strategy) {
+    cluster.runUntil(() -> cluster.state("cyrene", State.class).versions().containsKey(CART), LIMIT);
     return strategy.read(cluster.state("cyrene", State.class).versions().get(CART));
   }
 

@@ -12,7 +12,7 @@ import java.util.function.Function;
 
 /** Stories about a lock that changes hands, and about an orchestrator without a person. */
 public final class CoordinationScenarios {
-  private static final Duration SOON = Duration.ofSeconds(10);
+  private static final Duration LIMIT = Duration.ofMinutes(1); // for a busy machine
   private static final Duration PATIENCE = Duration.ofMillis(500);
   private static final Duration TIME_TO_LIVE = Duration.ofMillis(600);
 
@@ -50,10 +50,10 @@ public final class CoordinationScenarios {
         () -> new CoordinationNode(Duration.ofMillis(150)), "athens", "byzantium", "cyrene");
     cluster.attach(FencedStorage::new, "storage");
     cluster.join("alice", new Writer(0, 2, TIME_TO_LIVE));
-    cluster.runUntil(() -> writer(cluster, "alice").holdsLock(), SOON);
+    cluster.runUntil(() -> writer(cluster, "alice").holdsLock(), LIMIT);
     cluster.join("bob", new Writer(1, 2, TIME_TO_LIVE));
     cluster.pause("alice");
-    cluster.runUntil(() -> writer(cluster, "bob").holdsLock(), SOON);
+    cluster.runUntil(() -> writer(cluster, "bob").holdsLock(), LIMIT);
     cluster.runFor(Duration.ofMillis(50));
     cluster.resume("alice");
     cluster.runFor(Duration.ofMillis(50));
@@ -75,11 +75,14 @@ public final class CoordinationScenarios {
   private static Verdict fail(Cluster cluster, Function<Site, String> choice) {
     Site site = new Site(
         cluster, (session, replace) -> new Orchestrator(session, replace, PATIENCE).start());
-    cluster.runUntil(site::isComplete, SOON);
-    String victim = choice.apply(site);
+    String victim = null;
+    while (victim == null) { // in real time the leader may just have lost its lock
+      cluster.runUntil(site::isComplete, LIMIT);
+      victim = choice.apply(site);
+    }
     Duration failed = cluster.now();
     site.crash(victim);
-    cluster.runUntil(site::isComplete, SOON);
+    cluster.runUntil(site::isComplete, LIMIT);
     long millis = cluster.now().minus(failed).toMillis();
     cluster.runFor(Duration.ofSeconds(3));
     return new Verdict(

@@ -8,8 +8,9 @@ import dev.understudy.coordination.Session;
 import dev.understudy.raft.RaftNode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.SortedMap;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -49,8 +50,10 @@ public final class Site {
   }
 
   private final Cluster cluster;
-  private final SortedMap<String, Long> crashes = new TreeMap<>(); // number of the fault, by node
-  private final List<String> replaced = new ArrayList<>();
+
+  // In real time the workers change these on their own threads. A crash has the number of its fault.
+  private final Map<String, Long> crashes = Collections.synchronizedMap(new TreeMap<>());
+  private final List<String> replaced = Collections.synchronizedList(new ArrayList<>());
 
   /**
    * Starts all nodes.

@@ -20,6 +20,7 @@ import java.util.function.Supplier;
 /** Stories about values that several replicas change at the same time. */
 public final class CrdtScenarios {
   private static final Duration A_WHILE = Duration.ofSeconds(2);
+  private static final Duration LIMIT = Duration.ofMinutes(1); // for a busy machine
   private static final String[] TWO = {"athens", "byzantium"};
   private static final String[] FIVE = {"athens", "byzantium", "cyrene", "delphi", "ephesus"};
 
@@ -59,19 +60,27 @@ public final class CrdtScenarios {
     return started;
   }
 
+  /** Runs for a while, and further if the replicas still differ. */
+  private static void converge(Cluster cluster, Class<? extends Record> type) {
+    cluster.runFor(A_WHILE);
+    List<String> names = cluster.members();
+    cluster.waitFor(
+        () -> names.stream().map(name -> cluster.state(name, type)).distinct().count() == 1, LIMIT);
+  }
+
   private static Verdict basket(Cluster cluster) {
     var nodes = start(cluster, () -> new CrdtNode<>(OrSet.EMPTY), TWO);
     var athens = nodes.get("athens");
     var byzantium = nodes.get("byzantium");
     cluster.await(athens.update((basket, replica) -> basket.add(replica, "milk")));
     cluster.await(athens.update((basket, replica) -> basket.add(replica, "bread")));
-    cluster.runFor(A_WHILE);
+    converge(cluster, OrSet.class);
     cluster.partition("athens", "byzantium");
     cluster.await(athens.update((basket, replica) -> basket.add(replica, "eggs")));
     cluster.await(byzantium.update((basket, replica) -> basket.remove("milk")));
     cluster.await(byzantium.update((basket, replica) -> basket.add(replica, "jam")));
     cluster.heal();
-    cluster.runFor(A_WHILE);
+    converge(cluster, OrSet.class);
     Set<String> left = cluster.state("athens", OrSet.class).elements();
     Set<String> right = cluster.state("byzantium", OrSet.class).elements();
     return new Verdict(
@@ -86,7 +95,7 @@ public final class CrdtScenarios {
     cluster.await(nodes.get("athens").update((basket, r) -> basket.write(r, 1, "milk, eggs")));
     cluster.await(nodes.get("byzantium").update((basket, r) -> basket.write(r, 2, "milk, jam")));
     cluster.heal();
-    cluster.runFor(A_WHILE);
+    converge(cluster, LwwRegister.class);
     String left = cluster.state("athens", LwwRegister.class).value();
     String right = cluster.state("byzantium", LwwRegister.class).value();
     return new Verdict(
@@ -109,7 +118,7 @@ public final class CrdtScenarios {
     }
     long alone = cluster.state("athens", GCounter.class).value();
     cluster.heal();
-    cluster.runFor(A_WHILE);
+    converge(cluster, GCounter.class);
     boolean isComplete = cluster.members().stream()
         .allMatch(
             child -> cluster.state(child, GCounter.class).value() == (long) hugs * FIVE.length);

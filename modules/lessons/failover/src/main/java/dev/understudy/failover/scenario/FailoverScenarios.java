@@ -19,7 +19,7 @@ import java.util.List;
 
 /** Stories about replacing a leader. */
 public final class FailoverScenarios {
-  private static final Duration LIMIT = Duration.ofSeconds(10);
+  private static final Duration LIMIT = Duration.ofMinutes(1); // for a busy machine
 
   private FailoverScenarios() {}
 
@@ -51,6 +51,7 @@ public final class FailoverScenarios {
     cluster.runUntil(next::isComplete, LIMIT);
     Duration outage = cluster.now().minus(crashed);
     boolean isKept = cluster.await(alice.get("toy")).equals(Outcome.ok("right paw"));
+    cluster.runUntil(() -> !deployment.orchestrator().failovers().isEmpty(), LIMIT);
     List<Failover> failovers = deployment.orchestrator().failovers();
     Duration ready = failovers.get(0).ended().minus(crashed);
     return new Verdict(

@@ -18,6 +18,7 @@ public final class FencingScenarios {
   private static final Duration LENGTH = Duration.ofMillis(500); // of a lease
   private static final Duration A_WHILE = Duration.ofMillis(200);
   private static final Duration LONG = Duration.ofSeconds(3);
+  private static final Duration LIMIT = Duration.ofMinutes(1); // for a busy machine
   private static final List<String> STORAGES = List.of("open", "checked");
 
   private FencingScenarios() {}
@@ -46,7 +47,7 @@ public final class FencingScenarios {
     cluster.start(() -> leader(List.of("lock"), STORAGES), "athens", "byzantium");
     Operator operator = cluster.join("operator", new Operator(List.of("lock"), 1));
     operator.replaceBy("athens");
-    cluster.runUntil(() -> mayAct(cluster, "athens"), LONG);
+    cluster.runUntil(() -> mayAct(cluster, "athens"), LIMIT);
     STORAGES.forEach(storage ->
         cluster.begin(new Fault.Delay(new Traffic("athens", storage, ""), LONG, LONG, 0)));
     cluster.runFor(A_WHILE);
@@ -66,9 +67,11 @@ public final class FencingScenarios {
     Operator operator = cluster.join("operator", new Operator(List.of("power"), 1));
     operator.replaceBy("athens");
     cluster.runFor(A_WHILE);
+    cluster.runUntil(() -> mayAct(cluster, "athens"), LIMIT);
     cluster.partition("athens", "operator byzantium");
     operator.replaceBy("byzantium");
     cluster.runFor(A_WHILE.multipliedBy(3));
+    cluster.waitFor(() -> damage(cluster).holds(), LIMIT);
     return damage(cluster);
   }
 
@@ -108,7 +111,7 @@ public final class FencingScenarios {
     Operator pairWithWitness = cluster.join("operator-2", new Operator(three, 2));
     pair.replaceBy("athens");
     pairWithWitness.replaceBy("cyrene");
-    cluster.runUntil(() -> mayAct(cluster, "athens") && mayAct(cluster, "cyrene"), LONG);
+    cluster.runUntil(() -> mayAct(cluster, "athens") && mayAct(cluster, "cyrene"), LIMIT);
     cluster.partition(
         "athens vote-athens cyrene vote-cyrene",
         "byzantium vote-byzantium delphi vote-delphi witness operator operator-2");

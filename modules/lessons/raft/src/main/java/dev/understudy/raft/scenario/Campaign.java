@@ -12,12 +12,18 @@ final class Campaign {
 
   /** Waits until this node leads. */
   static void elect(Cluster cluster, String candidate) {
+    elect(cluster, candidate, () -> {});
+  }
+
+  /** The same, with a step that comes when the others can no longer be elected. */
+  static void elect(Cluster cluster, String candidate, Runnable first) {
     List<Long> losses = cluster.members().stream()
         .filter(node -> !node.equals(candidate))
         .map(node -> lose(cluster, node, "", "PreVote"))
         .toList();
+    first.run();
     cluster.runUntil(
-        () -> RaftScenarios.state(cluster, candidate).role() == Role.LEADER, RaftScenarios.SOON);
+        () -> RaftScenarios.state(cluster, candidate).role() == Role.LEADER, RaftScenarios.LIMIT);
     losses.forEach(cluster::end);
   }
 

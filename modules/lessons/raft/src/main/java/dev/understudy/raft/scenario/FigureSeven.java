@@ -66,13 +66,20 @@ final class FigureSeven {
 
   static Verdict play(Cluster cluster) {
     List<String> nodes = ROWS.stream().map(Row::node).toList();
+    // In real time an election could otherwise come before the logs are written.
+    nodes.forEach(from -> nodes.forEach(to -> cluster.network().cut(from, to)));
     cluster.start(() -> new RaftNode(RaftScenarios.ELECTION_TIMEOUT), nodes.toArray(String[]::new));
     Past past = cluster.join("past", new Past());
     ROWS.forEach(row -> cluster.await(past.write(row)));
-    Campaign.elect(cluster, LEADER);
+    Campaign.elect(cluster, LEADER, () -> {
+      cluster.runUntil(
+          () -> nodes.stream().noneMatch(node -> log(cluster, node).isEmpty()),
+          RaftScenarios.LIMIT);
+      nodes.forEach(from -> nodes.forEach(to -> cluster.network().mend(from, to)));
+    });
     cluster.runUntil(
         () -> nodes.stream().map(node -> log(cluster, node)).distinct().count() == 1,
-        RaftScenarios.SOON);
+        RaftScenarios.LIMIT);
     List<Entry> log = log(cluster, LEADER);
     List<String> changes = new ArrayList<>();
     for (Row row : ROWS.subList(1, ROWS.size())) {

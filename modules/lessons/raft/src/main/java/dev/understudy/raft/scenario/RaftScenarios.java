@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 public final class RaftScenarios {
   static final Duration ELECTION_TIMEOUT = Duration.ofMillis(150);
   static final Duration SOON = ELECTION_TIMEOUT.multipliedBy(20);
+  static final Duration LIMIT = Duration.ofMinutes(1); // for a busy machine
 
   private RaftScenarios() {}
 
@@ -23,9 +24,10 @@ public final class RaftScenarios {
   public static List<Scenario> all() {
     return List.of(
         new Scenario(
-            "raft-broken-links",
-            "If only one node reaches a majority, it becomes the leader and stays the leader",
-            RaftScenarios::brokenLinks),
+                "raft-broken-links",
+                "If only one node reaches a majority, it becomes the leader and stays the leader",
+                RaftScenarios::brokenLinks)
+            .onlyInVirtualTime("its leader must never stall for 150 ms"),
         new Scenario(
             "raft-failover",
             "A leader crashes, another one is elected, and every acknowledged write is there",
@@ -40,16 +42,17 @@ public final class RaftScenarios {
   /** Figure 8 with other nodes, which must replicate one entry at a time. */
   public static Scenario figureEight(Supplier<? extends RaftNode> nodes) {
     return new Scenario(
-        "raft-figure-8",
-        "An entry of an earlier term is stored by a majority, and is overwritten all the same",
-        cluster -> FigureEight.play(cluster, nodes));
+            "raft-figure-8",
+            "An entry of an earlier term is stored by a majority, and is overwritten all the same",
+            cluster -> FigureEight.play(cluster, nodes))
+        .onlyInVirtualTime("it stops a leader between two steps that are 5 ms apart");
   }
 
   private static Verdict failover(Cluster cluster) {
     cluster.start(() -> new RaftNode(ELECTION_TIMEOUT), "athens", "byzantium", "cyrene");
     Client alice = cluster.client("alice");
     cluster.await(alice.put("toy", "ball"));
-    String first = leader(cluster, cluster.members());
+    String first = cluster.awaitLeader();
     cluster.crash(first);
     Duration crashed = cluster.now();
     Outcome<String> read = cluster.await(alice.get("toy"));

@@ -8,6 +8,7 @@ import dev.understudy.cluster.Scenario.Verdict;
 import dev.understudy.text.SimpleText;
 import dev.understudy.text.TextMessage.Delta;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Scenarios about a text that several people edit. */
@@ -25,19 +26,31 @@ public final class TextScenarios {
   private static Verdict samePlace(Cluster cluster) {
     cluster.startEach(
         name -> new Typist(name.equals("athens") ? "bear" : "rabbit"), "athens", "cyrene");
-    cluster.runFor(Duration.ofSeconds(1));
-    String here = cluster.state("athens", Typist.State.class).text();
-    String there = cluster.state("cyrene", Typist.State.class).text();
+    cluster.members().forEach(name -> cluster.tell(name, name, new Typist.Connected()));
+    cluster.waitFor(
+        () -> cluster.members().stream()
+            .allMatch(name -> textOf(cluster, name).length() == "bearrabbit".length()),
+        Duration.ofMinutes(1));
+    String here = textOf(cluster, "athens");
+    String there = textOf(cluster, "cyrene");
     return new Verdict(
         here.equals(there) && List.of("bearrabbit", "rabbitbear").contains(here),
         "athens shows " + here + ", and cyrene " + there);
+  }
+
+  private static String textOf(Cluster cluster, String name) {
+    return cluster.state(name, Typist.State.class).text();
   }
 
   /** Types a word, and sends each letter. It needs links that keep the order and lose nothing. */
   private static final class Typist extends Node {
     record State(String text) {}
 
+    /** Both have started, so no letter is lost. */
+    record Connected() {}
+
     private final String word;
+    private final List<Delta> letters = new ArrayList<>(); // volatile
     private SimpleText text; // volatile
 
     Typist(String word) {
@@ -46,20 +59,21 @@ public final class TextScenarios {
 
     @Override
     protected Handlers handlers() {
-      return Handlers.of().on(Delta.class, (peer, delta) -> text.merge(delta.operations()));
+      return Handlers.of()
+          .on(Connected.class, (from, connected) -> sendLetters())
+          .on(Delta.class, (peer, delta) -> text.merge(delta.operations()));
     }
 
     @Override
     protected void onStart() {
       text = new SimpleText(self());
-      setTimer("type", Duration.ofMillis(100), this::type); // by then the peer has started
+      for (int i = 0; i < word.length(); i++) {
+        letters.add(new Delta(text.version(), text.insert(i, word.substring(i, i + 1))));
+      }
     }
 
-    private void type() {
-      for (int i = 0; i < word.length(); i++) {
-        Delta letter = new Delta(text.version(), text.insert(i, word.substring(i, i + 1)));
-        peers().forEach(peer -> send(peer, letter));
-      }
+    private void sendLetters() {
+      letters.forEach(letter -> peers().forEach(peer -> send(peer, letter)));
     }
 
     @Override

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.checker.History;
 import dev.understudy.checker.file.JsonLines;
 import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.trace.Trace;
@@ -19,23 +20,27 @@ import dev.understudy.lab.cli.Seed;
 import dev.understudy.lab.cli.WrongInput;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArraySet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
-/** Plays a scenario with a seed. The same seed prints the same bytes on every JDK. */
+/** Plays a scenario. In virtual time the same seed prints the same bytes on every JDK. */
 @Command(
     name = "sim",
-    description = "Plays a scenario in virtual time and says whether its promise holds.",
+    description = "Plays a scenario in virtual or real time and says whether its promise holds.",
     footer = {"", "Exit code: 0 the promise holds, 1 it does not, 2 wrong usage."})
 public final class SimCommand implements Callable<Integer> {
   private static final String SCHEMA = "understudy-sim-1";
+  private static final String BUSY =
+      "\nA busy machine can upset the timing of a story: compare it with a run without --local.";
 
   @Parameters(arity = "0..1", paramLabel = "NAME", description = "the scenario; see --list")
   private String name;
@@ -45,6 +50,12 @@ public final class SimCommand implements Callable<Integer> {
 
   @Mixin
   private Seed seed;
+
+  @Option(names = "--local", description = "play in real time, on event loops of this process")
+  private boolean local;
+
+  @Spec
+  private CommandSpec spec;
 
   @Option(names = "--trace", description = "print everything that happened, one event per line")
   private boolean trace;
@@ -62,7 +73,7 @@ public final class SimCommand implements Callable<Integer> {
   private Path history;
 
   private final Choices<Scenario> scenarios;
-  private final Set<String> classes = new LinkedHashSet<>(); // of the nodes that ran, not clients
+  private final Set<String> classes = new CopyOnWriteArraySet<>(); // of the nodes, not clients
 
   public SimCommand(Console console, List<Scenario> scenarios) {
     this.output = new Output(console);
@@ -78,14 +89,16 @@ public final class SimCommand implements Callable<Integer> {
       throw new WrongInput("--list plays nothing: leave out --svg, --history and --trace");
     }
     if (list) {
-      output.answer(this::listJson, () -> scenarios.table(Scenario::moral));
+      output.answer(this::listJson, () -> scenarios.table(SimCommand::markedMoral));
       return Exit.HOLDS;
     }
     Scenario scenario = scenarios.find(name);
     AtomicFile.checkPlace(svg);
     AtomicFile.checkPlace(history);
-    Scenario.Run run = new Scenario(name, "", cluster -> play(scenario, cluster)).run(seed.value());
-    String title = scenario.name() + ", seed " + seed.value();
+    Scenario.Run run = local
+        ? runLocally(scenario)
+        : new Scenario(name, "", cluster -> play(scenario, cluster)).run(seed.value());
+    String title = scenario.name() + (local ? ", in real time" : ", seed " + seed.value());
     output.write(svg, () -> Display.diagram(run.trace(), title).inFull().svg());
     output.write(history, () -> JsonLines.text(History.of(run.trace())));
     output.answer(
@@ -94,9 +107,33 @@ public final class SimCommand implements Callable<Integer> {
     return Exit.of(run.verdict().holds());
   }
 
+  private static String markedMoral(Scenario scenario) {
+    return scenario.moral() + (scenario.whyVirtualTime().isPresent() ? " [virtual time only]" : "");
+  }
+
+  private Scenario.Run runLocally(Scenario scenario) {
+    if (spec.commandLine().getParseResult().hasMatchedOption("--seed")) {
+      throw new WrongInput("no seed repeats a run in real time: leave out --seed or --local");
+    }
+    scenario.whyVirtualTime().ifPresent(reason -> {
+      throw new WrongInput(name + " needs virtual time, because " + reason + ": leave out --local");
+    });
+    try (Cluster cluster = Cluster.local()) {
+      Scenario.Verdict verdict;
+      try {
+        verdict = play(scenario, cluster);
+      } catch (InvariantBroken | IllegalStateException broken) { // a node or a wait has failed
+        verdict = new Scenario.Verdict(false, broken.getMessage());
+      }
+      return new Scenario.Run(verdict, cluster.trace());
+    }
+  }
+
   private Scenario.Verdict play(Scenario scenario, Cluster cluster) {
     cluster.listen(event -> {
-      if (event instanceof TraceEvent.Started started && !started.client()) {
+      if (event instanceof TraceEvent.Started started
+          && !started.client()
+          && started.incarnation() == 1) {
         Class<?> type = cluster.read(started.node(), Node.class, Node::getClass);
         while (!Modifier.isPublic(type.getModifiers()) && type.getSuperclass() != Node.class) {
           type = type.getSuperclass(); // a scenario's own variant is named after what it extends
@@ -110,22 +147,27 @@ public final class SimCommand implements Callable<Integer> {
   private ObjectNode listJson() {
     ObjectNode object = Output.object(SCHEMA);
     ArrayNode entries = object.putArray("scenarios");
-    scenarios.all().forEach(s -> entries.addObject().put("name", s.name()).put("moral", s.moral()));
+    for (Scenario scenario : scenarios.all()) {
+      ObjectNode entry =
+          entries.addObject().put("name", scenario.name()).put("moral", scenario.moral());
+      scenario.whyVirtualTime().ifPresent(reason -> entry.put("whyVirtualTime", reason));
+    }
     return object;
   }
 
   private String verdict(Scenario scenario, Scenario.Run run) {
     return String.format(
         Locale.ROOT,
-        "%s %s: %s (seed %d, trace %s, %.3f virtual seconds, %d events); classes: %s",
+        "%s %s: %s (%s, %.3f %s seconds, %d events); classes: %s%s",
         scenario.name(),
         run.verdict().holds() ? "holds" : "DOES NOT HOLD",
         run.verdict().seen(),
-        seed.value(),
-        hash(run.trace()),
-        virtualSeconds(run.trace()),
+        local ? "local event loops" : "seed " + seed.value() + ", trace " + hash(run.trace()),
+        seconds(run.trace()),
+        local ? "real" : "virtual",
         run.trace().events().size(),
-        classes.isEmpty() ? "none" : String.join(", ", classes));
+        classes.isEmpty() ? "none" : String.join(", ", classes),
+        local && !run.verdict().holds() ? BUSY : "");
   }
 
   private ObjectNode json(Scenario scenario, Scenario.Run run) {
@@ -136,8 +178,11 @@ public final class SimCommand implements Callable<Integer> {
         .put("holds", run.verdict().holds())
         .put("seen", run.verdict().seen())
         .put("traceHash", hash(run.trace()))
-        .put("virtualSeconds", virtualSeconds(run.trace()))
+        .put(local ? "realSeconds" : "virtualSeconds", seconds(run.trace()))
         .put("events", run.trace().events().size());
+    if (local) {
+      object.remove(List.of("seed", "traceHash")); // the run does not repeat
+    }
     classes.forEach(object.putArray("classes")::add);
     if (trace) {
       addEvents(object.putArray("trace"), run.trace());
@@ -161,7 +206,7 @@ public final class SimCommand implements Callable<Integer> {
   }
 
   /** The time of the last event, in seconds. */
-  private static double virtualSeconds(Trace trace) {
+  private static double seconds(Trace trace) {
     List<TraceEvent> events = trace.events();
     return events.isEmpty() ? 0 : events.get(events.size() - 1).atNanos() / 1e9;
   }

@@ -96,6 +96,24 @@ class SimCommandTest extends InEmptyProject {
   }
 
   @Test
+  @DisplayName("What needs virtual time is marked in the list, and refused before it starts")
+  void onlyInVirtualTime() throws IOException {
+    Scenario plain = new Scenario("plain", "-", cluster -> new Verdict(true, "played"));
+    var both =
+        List.of(plain, new Scenario("long", "-", plain.story()).onlyInVirtualTime("it takes days"));
+    assertThat(lab.call(both, "sim", "--list").out().lines())
+        .map(line -> line.endsWith("[virtual time only]"))
+        .containsExactly(false, true);
+    assertThat(lab.call(both, "sim", "--list", "--json").json().findValuesAsText("whyVirtualTime"))
+        .containsExactly("it takes days");
+    var refused = lab.call(both, "sim", "long", "--local");
+    assertThat(refused.out()).isEmpty();
+    assertThat(refused.err()).contains("because it takes days: leave out --local");
+    assertThat(lab.call(both, "sim", "plain", "--local", "--seed", "1").err())
+        .contains("leave out --seed or --local");
+  }
+
+  @Test
   @DisplayName("A picture is written whole and leaves nothing beside it")
   void drawsPicture() throws IOException {
     Path picture = folder.resolve("zombie.svg");
