@@ -71,7 +71,11 @@ public final class FailoverScenarios {
     String second = deployment.orchestrator().leader();
     cluster.restart(Deployment.LEADER);
     Future<Outcome<String>> during = alice.put("toy", "both paws");
-    cluster.await(operator.to(Deployment.LEADER));
+    Future<?> switchover = operator.to(Deployment.LEADER);
+    cluster.await(switchover.otherwiseEmpty());
+    if (switchover.failed()) { // on a busy machine the leader may not hand over in time
+      return new Verdict(false, switchover.cause().getMessage());
+    }
     cluster.await(during);
     boolean isKept = cluster.await(alice.get("toy")).equals(Outcome.ok("both paws"));
     String last = deployment.orchestrator().leader();
