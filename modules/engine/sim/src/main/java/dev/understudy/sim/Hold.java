@@ -21,7 +21,8 @@ import java.util.List;
  * }</pre>
  *
  * <p>Latencies and faults of the {@link Network} have no effect. A node that crashes loses none of
- * the messages that it had sent; use {@link Message#lose} for that.
+ * the messages that it had sent; use {@link Message#lose} for that. A node that wakes handles its
+ * messages first; for the other order, give it a turn before you hand them over.
  */
 public final class Hold {
   /** A message that was sent and has not arrived. */
@@ -82,6 +83,7 @@ public final class Hold {
   public static Hold of(World world) {
     Hold hold = new Hold(world);
     world.interceptor.hold(flight -> hold.messages.add(hold.new Message(flight)));
+    world.wakeOrder(WakeOrder.MESSAGES_FIRST);
     return hold;
   }
 

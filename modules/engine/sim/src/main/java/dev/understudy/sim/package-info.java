@@ -20,7 +20,8 @@
  *       task of another node.
  *   <li>A crashed node runs no code. Other nodes get no answer from it, and no error either.
  *   <li>A paused node runs nothing until it is resumed; then it handles everything that was
- *       waiting.
+ *       waiting. The seed decides whether its overdue timers run before, among or after the
+ *       messages: see {@link WakeOrder}.
  *   <li>Code that needs what a world does not have gets an exception that says what to do
  *       instead.
  * </ol>

@@ -37,7 +37,8 @@ final class Fewer {
         schedule.forGood().stream()
             .filter(fault -> !fault.nodes().contains(node))
             .toList(),
-        steps);
+        steps,
+        schedule.wakeOrder());
   }
 
   private static Optional<Fault> without(String node, Fault fault) {

@@ -5,6 +5,7 @@ import dev.understudy.cluster.fault.Fault.BitRot;
 import dev.understudy.cluster.fault.Fault.Crash;
 import dev.understudy.cluster.fault.Fault.Isolate;
 import dev.understudy.cluster.fault.Fault.Pause;
+import dev.understudy.sim.WakeOrder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
  * @param length how long faults may happen; then they end
  * @param forGood the permanent faults afterwards: crashes, pauses and isolations of a minority
  * @param steps what happens before that, earliest first
+ * @param wakeOrder what a node runs first after a pause or an overload
  */
 public record Schedule(
     String subject,
@@ -31,7 +33,8 @@ public record Schedule(
     List<String> nodes,
     Duration length,
     List<Fault> forGood,
-    List<Step> steps) {
+    List<Step> steps,
+    WakeOrder wakeOrder) {
 
   /** The longest time during which faults may happen. */
   public static final Duration LONGEST = Duration.ofHours(1);
@@ -64,6 +67,17 @@ public record Schedule(
           step.at().isNegative() || step.at().compareTo(length) > 0,
           () -> "a step is at " + step.at() + ", which is not between 0 and the end at " + length);
     }
+  }
+
+  /** Creates a schedule with the {@linkplain WakeOrder#byDefault default wake order}. */
+  public Schedule(
+      String subject,
+      long seed,
+      List<String> nodes,
+      Duration length,
+      List<Fault> forGood,
+      List<Step> steps) {
+    this(subject, seed, nodes, length, forGood, steps, WakeOrder.byDefault());
   }
 
   private static void refuse(boolean isWrong, Supplier<String> why) {
@@ -105,12 +119,12 @@ public record Schedule(
 
   /** A copy with other steps. */
   public Schedule withSteps(List<Step> others) {
-    return new Schedule(subject, seed, nodes, length, forGood, others);
+    return new Schedule(subject, seed, nodes, length, forGood, others, wakeOrder);
   }
 
   /** A copy with another seed. */
   public Schedule withSeed(long other) {
-    return new Schedule(subject, other, nodes, length, forGood, steps);
+    return new Schedule(subject, other, nodes, length, forGood, steps, wakeOrder);
   }
 
   /** A copy with another length. Steps after the new end are moved to it. */
@@ -118,11 +132,16 @@ public record Schedule(
     List<Step> within = steps.stream()
         .map(step -> step.at().compareTo(other) > 0 ? step.at(other) : step)
         .toList();
-    return new Schedule(subject, seed, nodes, other, forGood, within);
+    return new Schedule(subject, seed, nodes, other, forGood, within, wakeOrder);
   }
 
   /** A copy with other permanent faults. */
   public Schedule withForGood(List<Fault> others) {
-    return new Schedule(subject, seed, nodes, length, others, steps);
+    return new Schedule(subject, seed, nodes, length, others, steps, wakeOrder);
+  }
+
+  /** A copy with another wake order. */
+  public Schedule withWakeOrder(WakeOrder other) {
+    return new Schedule(subject, seed, nodes, length, forGood, steps, other);
   }
 }

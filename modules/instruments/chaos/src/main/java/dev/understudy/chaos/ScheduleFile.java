@@ -1,11 +1,15 @@
 package dev.understudy.chaos;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.understudy.cluster.RecordCodec;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.trace.JsonLine;
+import dev.understudy.sim.WakeOrder;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +20,8 @@ import java.util.function.Function;
 
 /**
  * Converts schedules to text and back. Each line is a JSON object: the first one describes the
- * whole, each further one a step. Reading the text gives an equal schedule.
+ * whole, each further one a step. Reading the text gives an equal schedule. A file has the field
+ * {@code wakeOrder} unless its order is {@link WakeOrder#MESSAGES_FIRST}.
  */
 public final class ScheduleFile {
   /** The version of the format, which is in the first line of a file. */
@@ -26,6 +31,7 @@ public final class ScheduleFile {
   public static final int MOST_CHARACTERS = 16 << 20;
 
   private static final int MOST_STEPS = 100_000;
+  private static final WakeOrder UNNAMED_ORDER = WakeOrder.MESSAGES_FIRST;
 
   private record FirstLine(
       String schema,
@@ -33,7 +39,8 @@ public final class ScheduleFile {
       long seed,
       List<String> nodes,
       Duration length,
-      List<Fault> forGood) {}
+      List<Fault> forGood,
+      @JsonInclude(JsonInclude.Include.NON_NULL) String wakeOrder) {}
 
   private record BreakLine(Duration at, Fault fault, Duration lasting) {}
 
@@ -51,7 +58,8 @@ public final class ScheduleFile {
         schedule.seed(),
         schedule.nodes(),
         schedule.length(),
-        schedule.forGood())));
+        schedule.forGood(),
+        schedule.wakeOrder() == UNNAMED_ORDER ? null : schedule.wakeOrder().word())));
     for (Step step : schedule.steps()) {
       lines.append('\n').append(line(subject, step));
     }
@@ -107,7 +115,13 @@ public final class ScheduleFile {
     return at(
         first,
         () -> new Schedule(
-            head.subject(), head.seed(), head.nodes(), head.length(), head.forGood(), steps));
+            head.subject(),
+            head.seed(),
+            head.nodes(),
+            head.length(),
+            head.forGood(),
+            steps,
+            WakeOrder.of(head.wakeOrder())));
   }
 
   private static void checkNodes(List<String> nodes, Subject subject) {
@@ -147,6 +161,7 @@ public final class ScheduleFile {
       throw new IllegalArgumentException(
           "its schema is '" + schema + "', and only " + SCHEMA + " can be read");
     }
+    ((ObjectNode) line).putIfAbsent("wakeOrder", TextNode.valueOf(UNNAMED_ORDER.word()));
     FirstLine head = codec.decode(Buffer.buffer(line.toString()), FirstLine.class);
     present(head.subject(), "subject");
     present(head.length(), "length");

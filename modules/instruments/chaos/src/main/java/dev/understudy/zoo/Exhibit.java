@@ -44,7 +44,8 @@ public record Exhibit(
         schedule.nodes(),
         schedule.length(),
         schedule.forGood(),
-        schedule.steps());
+        schedule.steps(),
+        schedule.wakeOrder());
   }
 
   /** The name of the subject with this twin, for files. */

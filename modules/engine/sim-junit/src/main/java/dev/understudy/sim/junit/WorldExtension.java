@@ -1,7 +1,9 @@
 package dev.understudy.sim.junit;
 
 import dev.understudy.sim.HttpDiagram;
+import dev.understudy.sim.WakeOrder;
 import dev.understudy.sim.World;
+import dev.understudy.sim.internal.ReplaySeed;
 import dev.understudy.sim.internal.StepLog;
 import io.vertx.core.eventbus.DeliveryContext;
 import java.io.IOException;
@@ -39,22 +41,24 @@ final class WorldExtension implements TestTemplateInvocationContextProvider {
   @Override
   public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(
       ExtensionContext context) {
-    List<Long> seeds = seeds(context.getRequiredTestMethod().getAnnotation(WorldTest.class));
-    Fingerprint first = new Fingerprint(seeds.get(0));
+    List<ReplaySeed> seeds = seeds(context.getRequiredTestMethod().getAnnotation(WorldTest.class));
+    Fingerprint first = new Fingerprint(seeds.get(0).number());
     List<TestTemplateInvocationContext> runs = new ArrayList<>();
-    seeds.forEach(seed -> runs.add(new Run(seed, "seed " + seed, first)));
-    runs.add(1, new Run(seeds.get(0), "seed " + seeds.get(0) + " again", first));
+    seeds.forEach(seed -> runs.add(new Run(seed, "seed " + seed.number(), first)));
+    runs.add(1, new Run(seeds.get(0), "seed " + first.repeatedSeed + " again", first));
     return runs.stream();
   }
 
-  private static List<Long> seeds(WorldTest test) {
+  private static List<ReplaySeed> seeds(WorldTest test) {
     String only = System.getProperty(PROPERTY);
     if (only != null) {
       try {
-        return List.of(Long.parseLong(only.split("_", 2)[0])); // a search adds its faults
+        return List.of(ReplaySeed.parse(only.split("_", 2)[0])); // a search adds its faults
       } catch (NumberFormatException wrong) {
         throw new ExtensionConfigurationException(
-            "-D" + PROPERTY + " must be a whole number but is '" + only + "'", wrong);
+            "-D" + PROPERTY + " must be a whole number but is '" + only
+                + "': give a number, or what a failure prints after 'replay:'",
+            wrong);
       }
     }
     if (test.seeds() < 1) {
@@ -62,6 +66,7 @@ final class WorldExtension implements TestTemplateInvocationContextProvider {
     }
     return Stream.iterate(test.firstSeed(), seed -> seed + 1)
         .limit(test.seeds())
+        .map(seed -> new ReplaySeed(seed, WakeOrder.byDefault()))
         .toList();
   }
 
@@ -92,7 +97,7 @@ final class WorldExtension implements TestTemplateInvocationContextProvider {
     }
   }
 
-  private record Run(long seed, String name, Fingerprint fingerprint)
+  private record Run(ReplaySeed seed, String name, Fingerprint fingerprint)
       implements TestTemplateInvocationContext {
     @Override
     public String getDisplayName(int invocationIndex) {
@@ -111,14 +116,16 @@ final class WorldExtension implements TestTemplateInvocationContextProvider {
           AfterEachCallback,
           TestExecutionExceptionHandler {
     private final long seed;
+    private final WakeOrder order;
     private final Fingerprint fingerprint;
     private final Deque<String> lastMessages = new ArrayDeque<>();
     private World world;
     private StepLog steps; // null unless this run is compared with another
     private boolean hasSockets;
 
-    OneWorld(long seed, Fingerprint fingerprint) {
-      this.seed = seed;
+    OneWorld(ReplaySeed seed, Fingerprint fingerprint) {
+      this.seed = seed.number();
+      this.order = seed.order();
       this.fingerprint = fingerprint;
     }
 
@@ -130,7 +137,7 @@ final class WorldExtension implements TestTemplateInvocationContextProvider {
     @Override
     public World resolveParameter(ParameterContext parameter, ExtensionContext context) {
       if (world == null) {
-        world = World.fromSeed(seed);
+        world = World.fromSeed(seed).wakeOrder(order);
         steps = fingerprint.record(world);
         hasSockets = enableSockets(world);
         world.vertx().eventBus().addInboundInterceptor(this::remember);
@@ -187,7 +194,7 @@ final class WorldExtension implements TestTemplateInvocationContextProvider {
       if (failure instanceof TestAbortedException) {
         throw failure; // a failed assumption skips the test
       }
-      String replay = "\nreplay: -D" + PROPERTY + "=" + seed;
+      String replay = "\nreplay: -D" + PROPERTY + "=" + (world == null ? seed : ReplaySeed.of(world));
       if (fingerprint.failedSeed != null && fingerprint.failedSeed == seed) {
         throw new TestAbortedException("the failure of seed " + seed + " is reported already");
       }
