@@ -24,7 +24,8 @@ public enum WakeOrder {
    */
   MESSAGES_FIRST;
 
-  private static final String PROPERTY = "understudy.wakeOrder";
+  /** The system property that sets the default. */
+  public static final String PROPERTY = "understudy.wakeOrder";
 
   /**
    * The order of a new world: that of {@code -Dunderstudy.wakeOrder}, or else {@link #SEEDED}.

@@ -97,14 +97,14 @@ class WorldExtensionTest {
     }
   }
 
-  private static Events run(Class<?> test) {
+  static Events run(Class<?> test) {
     return EngineTestKit.engine("junit-jupiter")
         .selectors(selectClass(test))
         .execute()
         .testEvents();
   }
 
-  private static List<String> failures(Events events) {
+  static List<String> failures(Events events) {
     return events.failed().stream()
         .map(event -> event
             .getRequiredPayload(org.junit.platform.engine.TestExecutionResult.class)

@@ -17,15 +17,18 @@ public record ReplaySeed(long number, WakeOrder order) {
   }
 
   /**
-   * Reads what {@link #toString} wrote.
+   * Reads what {@link #toString} wrote. For a number alone, {@link WakeOrder#PROPERTY} wins.
    *
    * @throws NumberFormatException for any other text
    */
   public static ReplaySeed parse(String text) {
-    return text.endsWith(SEEDED)
-        ? new ReplaySeed(
-            Long.parseLong(text.substring(0, text.length() - SEEDED.length())), WakeOrder.SEEDED)
-        : new ReplaySeed(Long.parseLong(text), WakeOrder.MESSAGES_FIRST);
+    if (text.endsWith(SEEDED)) {
+      String number = text.substring(0, text.length() - SEEDED.length());
+      return new ReplaySeed(Long.parseLong(number), WakeOrder.SEEDED);
+    }
+    boolean isChosen = System.getProperty(WakeOrder.PROPERTY) != null;
+    return new ReplaySeed(
+        Long.parseLong(text), isChosen ? WakeOrder.byDefault() : WakeOrder.MESSAGES_FIRST);
   }
 
   /** A new world with this seed and order. */
