@@ -1,12 +1,17 @@
 package dev.understudy.fencing.zoo;
 
+import dev.understudy.chaos.Schedule;
+import dev.understudy.chaos.Subject;
 import dev.understudy.cluster.Node;
+import dev.understudy.cluster.fault.Fault;
 import dev.understudy.fencing.FencedStorage;
 import dev.understudy.fencing.LeaseServer;
 import dev.understudy.fencing.OpenStorage;
+import dev.understudy.fencing.chaos.LeaseAct;
 import dev.understudy.fencing.chaos.LeaseSubject;
 import dev.understudy.zoo.Entry;
 import dev.understudy.zoo.Exhibit;
+import dev.understudy.zoo.Script;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -42,7 +47,26 @@ public final class FencingExhibits {
                 new HalfIsEnough(),
                 FencedStorage::new)
             .does("takes half of the lease servers for a majority")
-            .needs("a partition", "Elasticsearch, minimum_master_nodes"));
+            .needs("a partition", "Elasticsearch, minimum_master_nodes"),
+        new Entry("fencing-2", new ActsOnOverdueTimer(List.of(), 0, Duration.ZERO), "L2")
+            .subjects(
+                name -> new LeaseSubject(
+                    name, LeaseServer::new, ALL, ActsOnOverdueTimer::new, OpenStorage::new),
+                new LeaseSubject("lease-alone", LeaseServer::new, ALL, OpenStorage::new))
+            .drawnBy(FencingExhibits::pausedAndReplaced)
+            .does("writes when an overdue timer fires, and checks its lease only on a message")
+            .needs("a pause", ""));
+  }
+
+  /** No write is delayed, so a lease that is checked is enough even for an open storage. */
+  private static Schedule pausedAndReplaced(Subject subject, long seed) {
+    return new Script(subject, seed)
+        .pass(400, 600)
+        .breaks(new Fault.Pause("alice"), 1000)
+        .pass(150, 250)
+        .act(new LeaseAct.Replace())
+        .pass(1000, 1100)
+        .of(3);
   }
 
   private static Entry twin(
