@@ -47,7 +47,8 @@ public record Batch(Subject subject, List<Result> results) {
           .with(
               "again",
               "./lab soak " + subject.name() + " --seeds 1 --seed "
-                  + run.schedule().seed())
+                  + run.schedule().seed() + " --wake-order "
+                  + run.schedule().wakeOrder().word())
           .text());
     }
     neverSeen()

@@ -7,6 +7,7 @@ import dev.understudy.chaos.Swarm;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.cluster.trace.TraceEvent;
+import dev.understudy.sim.WakeOrder;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Iterator;
@@ -40,6 +41,7 @@ public final class Soak {
   private final Consumer<String> progress;
   private final SoakFigures figures;
   private final SortedMap<String, Integer> failures = new TreeMap<>(); // by subject and invariant
+  private WakeOrder wakeOrder = WakeOrder.byDefault();
 
   /**
    * Creates a soak.
@@ -57,6 +59,11 @@ public final class Soak {
     this.keep = keep;
     this.progress = progress;
     figures = new SoakFigures(subjects, firstSeed);
+  }
+
+  /** Sets the wake order of the subjects' schedules. A scenario plays as in {@code ./lab sim}. */
+  public void wakeOrder(WakeOrder order) {
+    wakeOrder = order;
   }
 
   /** The figures so far. */
@@ -103,7 +110,8 @@ public final class Soak {
   }
 
   private Runnable run(Subject subject, long seed) {
-    ChaosRun.Result result = ChaosRun.of(subject, Swarm.draw(subject, seed), Keep.NOTHING);
+    ChaosRun.Result result =
+        ChaosRun.of(subject, Swarm.draw(subject, seed).withWakeOrder(wakeOrder), Keep.NOTHING);
     return () -> take(subject, seed, result);
   }
 

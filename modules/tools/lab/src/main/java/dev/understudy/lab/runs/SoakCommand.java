@@ -14,6 +14,7 @@ import dev.understudy.lab.cli.Progress;
 import dev.understudy.lab.cli.Project;
 import dev.understudy.lab.cli.SeedConverter;
 import dev.understudy.lab.cli.Stoppable;
+import dev.understudy.lab.cli.WakeOrderOption;
 import dev.understudy.lab.cli.WrongInput;
 import dev.understudy.zoo.soak.Soak;
 import dev.understudy.zoo.soak.SoakFigures;
@@ -71,6 +72,9 @@ public final class SoakCommand implements Callable<Integer> {
       description = "the first seed; another one each time unless given")
   private Long seed;
 
+  @Mixin
+  private WakeOrderOption wakeOrder;
+
   @Option(
       names = "--out",
       paramLabel = "FOLDER",
@@ -118,6 +122,8 @@ public final class SoakCommand implements Callable<Integer> {
         failure -> keep(failure, folder),
         console::tell,
         first);
+    boolean isReplay = names.size() == 1 && seed != null && seeds != null && seeds == 1;
+    soak.wakeOrder(wakeOrder.value(isReplay && named(scenarios, Scenario::name).isEmpty(), console));
     Duration length =
         Duration.ofMillis((long) ((minutes == null ? MOST_MINUTES : minutes) * 60_000));
     try (Stoppable stoppable = new Stoppable(interruption)) {
