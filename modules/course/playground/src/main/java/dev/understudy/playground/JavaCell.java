@@ -17,12 +17,13 @@ final class JavaCell {
       import dev.understudy.cluster.Cluster;
       import dev.understudy.cluster.ClusterProbe;
       import dev.understudy.cluster.fault.Fault;
+      import dev.understudy.sim.WakeOrder;
       import dev.understudy.zoo.Lessons;
       import dev.understudy.zoo.games.NodeGame;
       import java.time.Duration;
       import java.util.List;
 
-      Cluster cluster = Cluster.simulated(%s);
+      Cluster cluster = Cluster.simulated(%s).wakeOrder(WakeOrder.%s);
       var game = %s;
       var match = game.start(cluster, %s, new Sometimes());
       void until(double millis) {
@@ -49,10 +50,10 @@ final class JavaCell {
   }
 
   /** The whole cell, given the expression that creates the game and the statement that ends the run. */
-  String text(long seed, String game, List<String> nodes, String last) {
+  String text(Link.Setup setup, String game, List<String> nodes, String last) {
     String statements =
         Stream.concat(lines.stream(), Stream.of(last)).collect(Collectors.joining("\n"));
-    return CELL.formatted(seed, game, source(nodes), statements);
+    return CELL.formatted(setup.seed(), setup.order(), game, source(nodes), statements);
   }
 
   /** An expression that creates a fault or a part of one. */

@@ -36,7 +36,7 @@ final class LiveRun {
     }
     this.game = game;
     this.goal = goal;
-    cluster = Cluster.simulated(setup.seed());
+    cluster = Cluster.simulated(setup.seed()).wakeOrder(setup.order());
     match = game.start(cluster, game.names().subList(0, size), new Sometimes());
     player = new Player(cluster, cell);
     camera = new Camera(cluster, Optional.of(match));
@@ -84,7 +84,7 @@ final class LiveRun {
       last = "try { " + last + " } catch (RuntimeException thrown) { System.out.println(thrown); }";
     }
     last += " // cluster.trace().hash() is now " + cluster.trace().hash();
-    return cell.text(reached.setup().seed(), gameSource, cluster.members(), last);
+    return cell.text(reached.setup(), gameSource, cluster.members(), last);
   }
 
   private void make(Move move) {

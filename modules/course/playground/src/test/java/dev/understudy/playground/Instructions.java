@@ -85,7 +85,7 @@ final class Instructions {
   }
 
   private String link(long at, List<String> moves) {
-    return "mission=%s&game=%s&nodes=%s&seed=%s&at=%s&moves=%s"
+    return "mission=%s&game=%s&nodes=%s&seed=%s&order=seeded&at=%s&moves=%s"
         .formatted(
             mission.name(),
             mission.game(),

@@ -27,7 +27,7 @@ class JavaCellTest {
       for (String link : List.of(
           "game=replication&at=2000.25&moves=" + PlaygroundTest.EVERY_MOVE,
           "game=raft-any-vote&nodes=3&at=5000&moves=" + MissionsTest.STALE_LEADER,
-          "game=failover-lease&at=2500&moves=700:write,800:pause:athens,900:automatic,"
+          "game=failover-lease&order=seeded&at=2500&moves=700:write,800:pause:athens,900:automatic,"
               + "950:timeout:observer:check,2300:resume:athens",
           "game=yours&at=700&moves=0:crash:delphi")) {
         String cell = table.playground.asJava(Link.parse(link));

@@ -26,7 +26,7 @@ class MissionsTest {
 
   /** The moves test the repair only if they hit nodes in the same roles. */
   private List<String> leadersBeforeMoves(Mission mission, String game) {
-    String link = "game=%s&nodes=%s&seed=%s&at=%s"
+    String link = "game=%s&nodes=%s&seed=%s&order=seeded&at=%s"
         .formatted(game, mission.nodes(), mission.seed(), mission.solution().split(":")[0]);
     return table.scene(link).actors().stream()
         .filter(Scene.Actor::leads)
@@ -35,7 +35,7 @@ class MissionsTest {
   }
 
   private Scene play(Mission mission, String game, int seed, String moves) {
-    return table.scene("mission=%s&game=%s&nodes=%s&seed=%s&at=6400&moves=%s"
+    return table.scene("mission=%s&game=%s&nodes=%s&seed=%s&order=seeded&at=6400&moves=%s"
         .formatted(mission.name(), game, mission.nodes(), seed, moves));
   }
 
@@ -216,7 +216,7 @@ class MissionsTest {
   }
 
   private static String link(Mission mission, int at, String moves) {
-    return "mission=%s&game=%s&nodes=%s&seed=%s&at=%s&moves=%s"
+    return "mission=%s&game=%s&nodes=%s&seed=%s&order=seeded&at=%s&moves=%s"
         .formatted(mission.name(), mission.game(), mission.nodes(), mission.seed(), at, moves);
   }
 }

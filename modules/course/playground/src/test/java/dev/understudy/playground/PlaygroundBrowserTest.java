@@ -185,6 +185,19 @@ class PlaygroundBrowserTest {
   }
 
   @Test
+  @DisplayName("The link of a new run records the wake order, and one with older moves gains none")
+  void wakeOrder() throws Exception {
+    open("game=bully&at=900&moves=500:pause:athens");
+    assertThat(rememberedLink()).contains("seed=1&at=900");
+    open("game=bully&at=900");
+    assertThat(rememberedLink()).contains("seed=1&order=seeded&at=900");
+  }
+
+  private static String rememberedLink() throws Exception {
+    return (String) browser.evaluate("timeline.onpointerup(), location.hash");
+  }
+
+  @Test
   @DisplayName(
       "A hint comes in three steps and stays after Start over; a lecturer writes and times out")
   void explains() throws Exception {

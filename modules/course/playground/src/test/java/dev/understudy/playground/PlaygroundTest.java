@@ -43,6 +43,15 @@ class PlaygroundTest {
   }
 
   @Test
+  @DisplayName("A link without a wake order plays the run of release 1.2")
+  void wakeOrder() {
+    String link = "game=bully&at=2000&moves=500:pause:athens,1500:resume:athens";
+    assertThat(table.scene(link).hash())
+        .isEqualTo("1967184895631913488")
+        .isNotEqualTo(table.scene(link + "&order=seeded").hash());
+  }
+
+  @Test
   @DisplayName("A move in the past forks the run, and the old future can be had again")
   void forks() {
     Scene first = table.scene("game=bully&at=900");
