@@ -25,6 +25,7 @@ import dev.understudy.cluster.fault.Fault.PauseAt;
 import dev.understudy.cluster.fault.Fault.PowerOff;
 import dev.understudy.cluster.fault.Fault.RegionLoss;
 import dev.understudy.cluster.fault.Fault.Reordering;
+import dev.understudy.sim.WakeOrder;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -63,7 +64,7 @@ class SwarmTest {
   void drawsAsEver() {
     ScheduleFile file = new ScheduleFile();
     String all = SCHEDULES.stream()
-        .map(schedule -> file.write(SUBJECT, schedule))
+        .map(schedule -> file.write(SUBJECT, schedule.withWakeOrder(WakeOrder.MESSAGES_FIRST)))
         .collect(Collectors.joining());
     assertThat(all.hashCode()).isEqualTo(1714947924);
   }
