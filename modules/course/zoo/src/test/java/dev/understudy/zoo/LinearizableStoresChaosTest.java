@@ -1,5 +1,6 @@
 package dev.understudy.zoo;
 
+import static dev.understudy.chaos.store.StoreDemand.SERVICE_WITH_DEAF_LEADER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.chaos.Chaos;
@@ -37,6 +38,32 @@ class LinearizableStoresChaosTest {
     Chaos.linearizableStore(() -> new RaftNode(TIMEOUT), RUNS, "a", "b", "c").assertKept();
     search(() -> new CoordinationNode(TIMEOUT)).assertKept();
     search(() -> new RaftServer(new KeyValueMachine(), options)).assertKept();
+  }
+
+  @Test
+  @DisplayName("Raft serves while its leader is deaf, and so do quorums, which have no leader")
+  void raftAndQuorumsSurviveADeafLeader() {
+    List<Supplier<Node>> stores =
+        List.of(() -> new RaftNode(TIMEOUT), () -> new Keeper(Rules.of(3, 2, 2)));
+    for (Supplier<Node> store : stores) {
+      Chaos.linearizableStore(store, SERVICE_WITH_DEAF_LEADER, 1, "a", "b", "c").assertKept();
+    }
+  }
+
+  @Test
+  @DisplayName("Without CheckQuorum a deaf leader blocks all service, which fails only on demand")
+  void deafLeaderMustStepDownOnlyOnDemand() {
+    Supplier<Node> store = () -> new RaftNode(TIMEOUT) {
+      @Override
+      protected void checkQuorum() {
+        cancelTimer("election");
+      }
+    };
+
+    Chaos.linearizableStore(store, 1, "a", "b", "c").assertKept();
+    assertThat(Chaos.linearizableStore(store, SERVICE_WITH_DEAF_LEADER, 1, "a", "b", "c")
+            .report())
+        .contains(StoreLevel.LIVENESS, "hears no node");
   }
 
   @Test

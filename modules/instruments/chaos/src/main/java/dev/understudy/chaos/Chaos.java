@@ -1,5 +1,6 @@
 package dev.understudy.chaos;
 
+import dev.understudy.chaos.store.StoreDemand;
 import dev.understudy.chaos.store.StoreLevel;
 import dev.understudy.checker.History;
 import dev.understudy.checker.Linearizability;
@@ -19,6 +20,7 @@ import java.util.function.LongFunction;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -217,10 +219,11 @@ public final class Chaos {
    * <p>The store answers each {@link dev.understudy.cluster.ClientMessage.Request} as {@link
    * dev.understudy.storage.KeyValueStore#apply} would, applies a repeated one once, and serves every
    * client within 10 s while a majority is up and connected. A store that rejects an append is
-   * searched with puts and gets only.
+   * searched with puts and gets only. Service during a one-way partition is optional: see {@link
+   * StoreDemand}.
    */
   public static Findings linearizableStore(Supplier<? extends Node> factory) {
-    return StoreSearch.ofAllLevels(factory);
+    return StoreSearch.ofAllLevels(factory, UnaryOperator.identity());
   }
 
   /**
@@ -231,7 +234,19 @@ public final class Chaos {
   public static Findings linearizableStore(
       Supplier<? extends Node> factory, int runs, String... names) {
     checkSeeds(runs);
-    return StoreSearch.of(factory, runs, List.of(names));
+    return StoreSearch.of(factory, UnaryOperator.identity(), runs, List.of(names));
+  }
+
+  /** Like {@link #linearizableStore(Supplier)}, and the store must also meet this demand. */
+  public static Findings linearizableStore(Supplier<? extends Node> factory, StoreDemand demand) {
+    return StoreSearch.ofAllLevels(factory, demand::addTo);
+  }
+
+  /** Like {@link #linearizableStore(Supplier, int, String...)}, with this demand in every run. */
+  public static Findings linearizableStore(
+      Supplier<? extends Node> factory, StoreDemand demand, int runs, String... names) {
+    checkSeeds(runs);
+    return StoreSearch.of(factory, demand::addTo, runs, List.of(names));
   }
 
   private record Failed(long seed, Violation violation, int size) {}

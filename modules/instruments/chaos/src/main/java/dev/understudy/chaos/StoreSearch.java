@@ -14,6 +14,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** Plays the runs of {@link Chaos#linearizableStore} up to the first that fails. */
 final class StoreSearch {
@@ -25,24 +26,32 @@ final class StoreSearch {
       "The store rejects an append, so the clients only put and got, and ignored the result of a put.";
 
   private final Supplier<? extends Node> factory;
+  private final UnaryOperator<Storyline<?>> addDemand;
   private final boolean hasRegisters;
   private final List<StorylineRun<?>> runs = new ArrayList<>();
 
-  private StoreSearch(Supplier<? extends Node> factory, List<String> names) {
+  private StoreSearch(
+      Supplier<? extends Node> factory, UnaryOperator<Storyline<?>> addDemand, List<String> names) {
     this.factory = factory;
+    this.addDemand = addDemand;
     hasRegisters = rejectsAppend(factory, names);
   }
 
-  static Findings ofAllLevels(Supplier<? extends Node> factory) {
-    StoreSearch search = new StoreSearch(factory, StoreLevel.FAILOVER.names());
+  static Findings ofAllLevels(
+      Supplier<? extends Node> factory, UnaryOperator<Storyline<?>> addDemand) {
+    StoreSearch search = new StoreSearch(factory, addDemand, StoreLevel.FAILOVER.names());
     for (StoreLevel level : EnumSet.range(StoreLevel.ONE_NODE, StoreLevel.FIVE_NODES)) {
       search.draw(level, level.names(), level.runs());
     }
     return search.play();
   }
 
-  static Findings of(Supplier<? extends Node> factory, int runs, List<String> names) {
-    StoreSearch search = new StoreSearch(factory, names);
+  static Findings of(
+      Supplier<? extends Node> factory,
+      UnaryOperator<Storyline<?>> addDemand,
+      int runs,
+      List<String> names) {
+    StoreSearch search = new StoreSearch(factory, addDemand, names);
     search.draw(StoreLevel.CLOCKS, names, runs);
     return search.play();
   }
@@ -60,7 +69,7 @@ final class StoreSearch {
     Storyline<?> storyline =
         hasRegisters ? level.storylineOfRegisters(factory, names) : level.storyline(factory, names);
     for (int number = 0; number < count; number++) {
-      runs.add(StorylineRun.draw(storyline, SEED, number));
+      runs.add(StorylineRun.draw(addDemand.apply(storyline), SEED, number));
     }
   }
 

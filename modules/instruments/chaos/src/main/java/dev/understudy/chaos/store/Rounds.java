@@ -31,9 +31,14 @@ import java.util.random.RandomGenerator;
  * and the others must still have every acknowledged write.
  *
  * @param hasRegisters true if the clients only put and get, and ignore the result of a put
+ * @param hasDeafLeader true for {@link StoreDemand#SERVICE_WITH_DEAF_LEADER}
  */
 record Rounds(
-    StoreLevel level, Supplier<? extends Node> store, List<String> names, boolean hasRegisters)
+    StoreLevel level,
+    Supplier<? extends Node> store,
+    List<String> names,
+    boolean hasRegisters,
+    boolean hasDeafLeader)
     implements Storyline<Round> {
   private static final int ROUNDS = 8;
   private static final int MAX_MESSAGES_PER_SECOND = 5_000;
@@ -52,6 +57,15 @@ record Rounds(
       "007",
       "long".repeat(80));
   private static final int MAX_THINK_MILLIS = 100;
+
+  Rounds(
+      StoreLevel level, Supplier<? extends Node> store, List<String> names, boolean hasRegisters) {
+    this(level, store, names, hasRegisters, false);
+  }
+
+  Rounds withDeafLeader() {
+    return new Rounds(level, store, names, hasRegisters, level.includes(Harm.DEAF.level));
+  }
 
   @Override
   public List<Round> draw(RandomGenerator random, int number) {
@@ -136,6 +150,9 @@ record Rounds(
     repeatOldRequests.run();
     workload.expectService();
     workload.audit();
+    if (hasDeafLeader) {
+      expectServiceWithDeafLeader(workload, nemesis);
+    }
     if (level.includes(StoreLevel.FAILOVER)) {
       nemesis.inflict(lastHarm(), workload.serving());
       workload.expectService();
@@ -143,6 +160,14 @@ record Rounds(
       workload.expectService();
       workload.audit();
     }
+  }
+
+  private static void expectServiceWithDeafLeader(Workload workload, Nemesis nemesis) {
+    nemesis.inflict(Harm.DEAF, workload.serving());
+    workload.expectService();
+    workload.audit();
+    nemesis.healAll();
+    workload.expectService();
   }
 
   private Harm lastHarm() {
