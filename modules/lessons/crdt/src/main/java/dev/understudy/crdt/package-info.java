@@ -1,5 +1,6 @@
 /**
- * Start here: {@link Crdt}, {@link GCounter}, {@link OrSet}, {@link DotContext}, {@link CrdtNode}.
+ * Start here: {@link Crdt}, {@link GCounter}, {@link OrSet}, {@link DotContext}, {@link MergingNode},
+ * {@link CrdtNode}.
  *
  * <p><b>Problem.</b> Replicas that accept writes without asking each other end up with different
  * values. Keeping only the last write loses changes, and keeping all versions leaves the conflict

@@ -1,0 +1,59 @@
+package dev.understudy.crdt;
+
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * Keeps the disk of a node that saves its whole value proportional to that value. A journal holds
+ * every saved copy until it is compacted, so this saves once per turn and compacts regularly.
+ */
+final class ValueSaver {
+  private static final int SAVES_PER_COMPACTION = 16;
+
+  private final Consumer<Record> save;
+  private final BooleanSupplier compact; // false while an earlier compaction is running
+  private Record unsaved; // null if the value has not changed in this turn
+  private int saves; // since the last compaction
+  private boolean seesEndOfTurn; // a subclass of the node may override endOfTurn without super
+
+  ValueSaver(Consumer<Record> save, BooleanSupplier compact) {
+    this.save = save;
+    this.compact = compact;
+  }
+
+  /** Makes the next save compact. Otherwise a node that crashes often would never do so. */
+  <S> S onLoaded(S value) {
+    saves = SAVES_PER_COMPACTION;
+    return value;
+  }
+
+  void onChange(Record value) {
+    unsaved = value;
+    if (!seesEndOfTurn) {
+      saveNow();
+    }
+  }
+
+  void endOfTurn() {
+    seesEndOfTurn = true;
+    if (unsaved != null) {
+      saveNow();
+    }
+  }
+
+  private void saveNow() {
+    save.accept(unsaved);
+    unsaved = null;
+    if (++saves >= SAVES_PER_COMPACTION && isCompacted()) {
+      saves = 0;
+    }
+  }
+
+  private boolean isCompacted() {
+    try {
+      return compact.getAsBoolean();
+    } catch (IllegalArgumentException hasSnapshot) {
+      return true; // a subclass compacts a log of its own, which also drops the old values
+    }
+  }
+}

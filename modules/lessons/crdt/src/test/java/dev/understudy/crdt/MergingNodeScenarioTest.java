@@ -1,0 +1,57 @@
+package dev.understudy.crdt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.WithCluster;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+class MergingNodeScenarioTest extends WithCluster {
+  record Scores(long best, GCounter games) {
+    static final Scores NONE = new Scores(0, GCounter.ZERO);
+
+    Scores play(String replica, long points) {
+      return new Scores(points, games.increment(replica, 1));
+    }
+
+    Scores merge(Scores other) {
+      return new Scores(Math.max(best, other.best), games.merge(other.games));
+    }
+  }
+
+  @Test
+  @DisplayName("D1 A record of one's own converges after a partition, and survives a restart")
+  void ownRecord() {
+    convergesAndSurvives(cluster);
+  }
+
+  static void convergesAndSurvives(Cluster cluster) {
+    Map<String, MergingNode<Scores>> nodes = new ConcurrentHashMap<>();
+    cluster.startEach(
+        name -> nodes.compute(name, (key, old) -> new MergingNode<>(Scores.NONE, Scores::merge)),
+        "athens",
+        "cyrene");
+    cluster.partition("athens", "cyrene");
+    cluster.await(nodes.get("athens").update((scores, replica) -> scores.play(replica, 9)));
+    for (int game = 0; game < 40; game++) { // enough for two compactions
+      cluster.await(nodes.get("cyrene").update((scores, replica) -> scores.play(replica, 7)));
+    }
+    cluster.heal();
+    cluster.runUntil(
+        () -> cluster.state("athens", Scores.class).equals(cluster.state("cyrene", Scores.class)),
+        Duration.ofMinutes(1));
+    cluster.await(nodes.get("cyrene").update((scores, replica) -> scores.play(replica, 1)));
+
+    cluster.crash("athens");
+    cluster.crash("cyrene");
+    cluster.restart("cyrene");
+
+    Scores scores = cluster.state("cyrene", Scores.class);
+    assertThat(scores.best()).isEqualTo(9);
+    assertThat(scores.games().value()).isEqualTo(42);
+  }
+}
