@@ -78,8 +78,9 @@ public record DrillReport(List<DrillRun> runs) {
   public String toString() {
     return String.format(
         Locale.ROOT,
-        "%d runs: %d of %d acknowledged writes lost, RPO %s, RTO %s, %d not recovered, %d violations",
+        "%d runs: %s%d of %d acknowledged writes lost, RPO %s, RTO %s, %d not recovered, %d violations",
         runs.size(),
+        notRecovered() > 0 ? "at least " : "",
         lost(),
         acknowledged(),
         rpoMillis(),

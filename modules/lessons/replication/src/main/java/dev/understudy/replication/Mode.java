@@ -11,7 +11,7 @@ public enum Mode {
   /**
    * The disks of the leader and of some followers. If they do not answer in time, the leader
    * continues with its own disk alone, and reports this, until they have caught up. See {@link
-   * SemiSync}.
+   * SemiSync}. A {@link dev.understudy.replication.lesson.LogReplica} never continues alone.
    */
   SEMI_SYNC,
 
@@ -20,7 +20,9 @@ public enum Mode {
 
   /**
    * The disks of all in-sync members according to the {@link Configuration}. If one of them is
-   * down, all writes wait until the operator has removed it.
+   * down, all writes wait until it returns or an {@link Operator} has removed it. Only a {@link
+   * Replica} can be removed: a {@link dev.understudy.replication.lesson.LogReplica} waits for all
+   * members, also after a promotion. The orchestrator of the lesson {@code failover} removes nobody.
    */
   SYNC;
 

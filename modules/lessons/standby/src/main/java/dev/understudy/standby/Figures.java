@@ -41,7 +41,8 @@ public final class Figures {
         seconds(drills.rtoMillis().max()),
         seconds(drills.rpoMillis().p50()),
         seconds(drills.rpoMillis().max()),
-        drills.lost() + " of " + drills.acknowledged(),
+        (drills.notRecovered() > 0 ? "at least " : "") + drills.lost() + " of "
+            + drills.acknowledged(),
         report.machines(),
         text("%.0f", report.mean(Cost::bytes) / 1024),
         text("%.2f", report.mean(Cost::messagesPerWrite)),

@@ -54,7 +54,12 @@ public record AutomaticFailover(Plan plan) implements FailoverDrill.Protocol {
 
   @Override
   public List<Phase> phases() {
-    return PHASES;
+    List<Phase> phases = new ArrayList<>(PHASES);
+    int members = plan.fencing().members();
+    if (plan.mode().copies(members, 1) == members) {
+      phases.add(phases.size() - 1, FailoverDrill.WAIT_FOR_MEMBER);
+    }
+    return List.copyOf(phases);
   }
 
   @Override

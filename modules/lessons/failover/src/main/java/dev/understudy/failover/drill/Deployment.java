@@ -45,7 +45,8 @@ public final class Deployment {
   /**
    * What a deployment consists of.
    *
-   * @param mode how the replicas acknowledge writes; {@link Mode#SEMI_SYNC} is not supported
+   * @param mode how the replicas acknowledge writes. They are {@link LogReplica}s, so {@link
+   *     Mode#SEMI_SYNC} never continues alone, and {@link Mode#SYNC} waits for a failed member
    * @param quietPeriod as in {@link Settings}
    */
   public record Plan(

@@ -14,7 +14,10 @@ import dev.understudy.replication.Victim;
 import dev.understudy.sim.RandomStream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A failover drill for any protocol that replaces its leader automatically. Clients write, a member
@@ -23,6 +26,9 @@ import java.util.List;
 public final class FailoverDrill {
   private static final List<String> CLIENTS = List.of("alice", "bob", "carol");
   private static final Duration SECOND = Duration.ofSeconds(1);
+
+  /** Writes need the failed member. This phase ends with the fault, and not with a role. */
+  static final Phase WAIT_FOR_MEMBER = new Phase("wait for member", "");
 
   /** What the drill needs to know about a protocol. */
   public interface Protocol {
@@ -137,6 +143,20 @@ public final class FailoverDrill {
     }
   }
 
+  /**
+   * True if no failover ended the outage of this run within {@link Protocol#limit}, and writes were
+   * served again only after the drill had brought the failed member back.
+   */
+  public boolean hasWaitedForMember(Played played) {
+    Duration failed = failedAt(played.trace());
+    return played
+        .run()
+        .rto()
+        .flatMap(rto -> endOfFault(played.trace(), failed.plus(rto)))
+        .filter(ended -> ended.minus(failed).compareTo(protocol.limit()) >= 0)
+        .isPresent();
+  }
+
   private void awaitReplacement(Cluster cluster, String leader) {
     Duration deadline = cluster.now().plus(protocol.limit());
     while (victim == Victim.LEADER
@@ -202,20 +222,39 @@ public final class FailoverDrill {
     if (run.rto().isEmpty()) {
       return List.of();
     }
-    Duration failed = trace.events().stream()
-        .filter(TraceEvent.FaultBegan.class::isInstance)
-        .map(event -> Duration.ofNanos(event.atNanos()))
-        .findFirst()
-        .orElseThrow();
+    Duration failed = failedAt(trace);
     Duration served = failed.plus(run.rto().get());
     List<Duration> lengths = new ArrayList<>();
     Duration from = failed;
+    boolean onlyWaits = victim == Victim.FOLLOWER && protocol.phases().contains(WAIT_FOR_MEMBER);
     for (Phase phase : protocol.phases()) {
-      Duration until = firstChange(trace, phase.endsWith(), from, served);
+      Duration until = from;
+      if (phase.equals(WAIT_FOR_MEMBER)) {
+        until = Collections.max(List.of(from, endOfFault(trace, served).orElse(from)));
+      } else if (!onlyWaits || phase.endsWith().isEmpty()) {
+        until = firstChange(trace, phase.endsWith(), from, served);
+      }
       lengths.add(until.minus(from));
       from = until;
     }
     return lengths;
+  }
+
+  private static Duration failedAt(Trace trace) {
+    return timesOf(TraceEvent.FaultBegan.class, trace).findFirst().orElseThrow();
+  }
+
+  /** When the last fault ended before clients were served again; empty if none had ended. */
+  private static Optional<Duration> endOfFault(Trace trace, Duration served) {
+    return timesOf(TraceEvent.FaultEnded.class, trace)
+        .filter(at -> at.compareTo(served) <= 0)
+        .max(Duration::compareTo);
+  }
+
+  private static Stream<Duration> timesOf(Class<? extends TraceEvent> kind, Trace trace) {
+    return trace.events().stream()
+        .filter(kind::isInstance)
+        .map(event -> Duration.ofNanos(event.atNanos()));
   }
 
   /** When a node first took this role after {@code from}, but at most {@code end}. */

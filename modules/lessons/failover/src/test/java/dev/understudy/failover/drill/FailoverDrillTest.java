@@ -26,19 +26,32 @@ class FailoverDrillTest {
 
   @ParameterizedTest
   @Tag("thorough")
-  @EnumSource(value = Mode.class, names = "SEMI_SYNC", mode = EnumSource.Mode.EXCLUDE)
+  @EnumSource(Mode.class)
   @DisplayName("Whatever happens to the leader, the mode keeps its promise, and the phases add up")
   void keepsPromises(Mode mode) {
     for (Failure failure : Failure.values()) {
+      FailoverDrill drill = new FailoverDrill(
+          new AutomaticFailover(new Plan(mode, Fencing.EPOCH)), failure, Victim.LEADER);
       for (int seed = 1; seed <= 3; seed++) {
-        Played played =
-            play(seed, plan(mode, Fencing.EPOCH, Detection.QUICK), failure, Victim.LEADER);
+        Played played = drill.play(seed);
         DrillRun run = played.run();
         assertThat(run.violations()).as(mode + ", " + failure).isEmpty();
         assertThat(played.phases().stream().reduce(Duration.ZERO, Duration::plus))
             .isEqualTo(run.rto().orElseThrow());
+        assertThat(drill.hasWaitedForMember(played)).isEqualTo(mode == Mode.SYNC);
       }
     }
+  }
+
+  @ParameterizedTest
+  @EnumSource(Victim.class)
+  @DisplayName("With sync replication the outage is a wait for the member, and no other phase")
+  void syncWaitsForTheMember(Victim victim) {
+    Plan plan = new Plan(Mode.SYNC, Fencing.EPOCH);
+    Played played = play(1, plan, Failure.CRASH, victim);
+    int wait = new AutomaticFailover(plan).phases().indexOf(FailoverDrill.WAIT_FOR_MEMBER);
+    assertThat(played.phases().get(wait))
+        .isBetween(Duration.ofSeconds(59), played.run().rto().orElseThrow());
   }
 
   @Test

@@ -8,6 +8,7 @@ import dev.understudy.checker.DrillReport.Distribution;
 import dev.understudy.checker.DrillRun;
 import dev.understudy.lab.cli.EnumNames;
 import dev.understudy.lab.cli.Output;
+import dev.understudy.replication.Mode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -67,7 +68,8 @@ record DrillAnswer(
         "drill: %s; %s, %.0f virtual seconds in %.1f s",
         task.title(), seeds(), report.simulated().toMillis() / 1000.0, wall.toMillis() / 1000.0));
     text.append(line(
-        "RPO    %d of %d acknowledged writes lost, in %d of %d runs; in time %s",
+        "RPO    %s%d of %d acknowledged writes lost, in %d of %d runs; in time %s",
+        report.notRecovered() > 0 ? "at least " : "",
         report.lost(),
         report.acknowledged(),
         report.runsWithLoss(),
@@ -79,6 +81,7 @@ record DrillAnswer(
         report.notRecovered() == 0
             ? "every run recovered"
             : report.notRecovered() + " runs did not recover and are not in these figures"));
+    appendWait(text);
     text.append(line(
         "ASIDE  %d %s that replicas gave up %s kept for the operator, in %d of %d runs",
         report.setAside(),
@@ -98,6 +101,18 @@ record DrillAnswer(
     long first = report.runs().get(0).seed();
     int runs = report.runs().size();
     return runs == 1 ? "seed " + first : "seeds " + first + " to " + (first + runs - 1);
+  }
+
+  private void appendWait(StringBuilder text) {
+    if (phases != null && phases.waitedForMember() > 0) {
+      text.append(line(
+          "WAIT   in %d of %d runs, writes waited for the failed member until the drill brought it"
+              + " back: no failover ended the outage",
+          phases.waitedForMember(), report.runs().size()));
+    } else if (phases == null && task.mode() == Mode.SYNC) {
+      text.append(line(
+          "WAIT   writes waited for the failed member until it returned or the operator removed it"));
+    }
   }
 
   private void appendViolations(StringBuilder text) {

@@ -204,7 +204,7 @@ public final class DrillCommand implements Callable<Integer> {
     phases = new OutagePhases(protocol.phases());
     return seed -> {
       FailoverDrill.Played played = drill.play(seed);
-      phases.add(played.phases());
+      phases.add(played.phases(), drill.hasWaitedForMember(played));
       return played.run();
     };
   }

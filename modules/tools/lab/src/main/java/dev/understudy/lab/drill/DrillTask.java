@@ -26,7 +26,8 @@ record DrillTask(
       case PAUSE -> "pauses";
       case PARTITION -> "is cut off";
     };
-    String failover = takeover.contains(Takeover.AUTOMATIC) ? ", an orchestrator replaces it" : "";
+    boolean isReplaced = takeover.contains(Takeover.AUTOMATIC) && victim == Victim.LEADER;
+    String failover = isReplaced ? ", an orchestrator replaces it" : "";
     return typedMode + " replication, " + (victim == Victim.LEADER ? "the leader " : "a follower ")
         + happens + failover;
   }

@@ -43,6 +43,9 @@ final class Objectives {
       missed.add("the longest outage took " + seconds(longest) + ", and --rto allows "
           + seconds((double) rto.toMillis()));
     }
+    if (rpo != null && report.notRecovered() > 0) {
+      missed.add(report.notRecovered() + " runs did not recover, so their loss is unknown");
+    }
     double loss = report.rpoMillis().max().orElse(0);
     if (rpo != null && (loss > rpo.toMillis() || (rpo.isZero() && report.lost() > 0))) {
       missed.add(report.lost() + " acknowledged writes of up to " + seconds(loss)

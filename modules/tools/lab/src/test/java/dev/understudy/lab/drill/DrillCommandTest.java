@@ -154,6 +154,15 @@ class DrillCommandTest extends InEmptyProject {
   }
 
   @Test
+  @DisplayName("A run that was not audited has no known loss, so it cannot meet an RPO")
+  void unknownLoss() {
+    Drills unaudited = task -> seed -> run(seed, List.of(), null);
+    assertThat(call(unaudited, "--mode", "async", "--seeds", "2", "--rpo", "0"))
+        .isEqualTo(Exit.DOES_NOT_HOLD);
+    assertThat(screen.out()).contains("RPO    at least 0 of", "their loss is unknown");
+  }
+
+  @Test
   @DisplayName("A broken promise exits with 1 and says how to see that run again")
   void violation() {
     Drills drills = task -> seed -> seed == 2

@@ -73,6 +73,19 @@ class FailoverDrillCommandTest extends InEmptyProject {
     assertThat(result.status()).isEqualTo(Exit.DOES_NOT_HOLD);
   }
 
+  @Test
+  @Tag("thorough")
+  @DisplayName("The drill of sync replication says that writes waited for the failed member")
+  void syncWaits() throws IOException {
+    String automatic = " --failover automatic --detector quick --seed 1";
+    assertThat(drill("--mode sync" + automatic).out())
+        .contains("in 1 of 1 runs, writes waited for the failed member");
+    assertThat(drill("--mode sync --json" + automatic).json().path("waitedForMember").asInt())
+        .isEqualTo(1);
+    assertThat(drill("--mode sync --seed 1").out()).contains("or the operator removed it");
+    assertThat(drill("--mode quorum" + automatic).out()).doesNotContain("WAIT");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
