@@ -69,8 +69,8 @@ public final class Orchestrator extends Node {
    * @param suspicions how many of them have to suspect it
    * @param fences the nodes that can stop a leader
    * @param confirmations how many of them have to confirm that they did
-   * @param lossBudget how many acknowledged entries a failover may lose, which only happens with
-   *     {@link Mode#ASYNC}
+   * @param lossBudget with {@link Mode#ASYNC} and {@link Mode#SEMI_SYNC}, how many of the entries
+   *     that observers saw on the leader a candidate may lack. Later ones are lost even with 0
    * @param router the node that forwards the requests of clients
    * @param quietPeriod how long after a promotion the next failover needs approval, so that two
    *     members that fail in turn are not promoted in turn; with {@link #MANUAL} each one needs it
@@ -95,21 +95,21 @@ public final class Orchestrator extends Node {
     public static final Duration MANUAL = Duration.ofDays(36_500);
   }
 
-  /**
-   * The latest epoch, the last member that was told to lead, when that was, and whether it is being
-   * replaced.
-   */
+  /** The latest epoch, the last member told to lead, when that was, and if it is being replaced. */
   record Leadership(long epoch, String leader, long promotedMillis, boolean isReplaced) {}
 
   /**
    * A completed failover or switchover.
    *
-   * @param lost the number of acknowledged entries that the new leader lacks, as far as the
-   *     observers knew; with {@link Mode#ASYNC} it may lack more
+   * @param lost 0 if the new leader has all that was acknowledged in the cluster's mode, unless a
+   *     disk was lost; otherwise how many of the leader's entries it lacks at least, or UNKNOWN
    * @param began when each phase first began
    */
   public record Failover(
-      long epoch, String leader, long lost, Map<Phase, Duration> began, Duration ended) {}
+      long epoch, String leader, long lost, Map<Phase, Duration> began, Duration ended) {
+    /** The loss if no entry is known to be missing, but the old leader may have acknowledged more. */
+    public static final long UNKNOWN = -1;
+  }
 
   /** The state as seen by tests and tools. */
   public record State(Phase phase, long epoch, String leader, List<Failover> failovers) {}
@@ -272,9 +272,7 @@ public final class Orchestrator extends Node {
 
   // Promote
 
-  /**
-   * Replaces a working leader. That leader promises the next epoch itself, so no fence is needed.
-   */
+  /** Replaces a working leader. It promises the next epoch itself, so no fence is needed. */
   private void onHandOver(String operator, HandOver request) {
     if (phase == Phase.WATCH && request.epoch() == epoch) {
       handOver(request);
@@ -336,13 +334,15 @@ public final class Orchestrator extends Node {
     Comparator<String> byLog = Comparator.comparing(standings::get, BY_LOG);
     Optional<String> best =
         standings.keySet().stream().max(byLog.thenComparing(member -> member.equals(successor)));
-    lost = best.map(this::lossWith).orElse(Long.MAX_VALUE);
-    if (best.isPresent() && lost <= settings.lossBudget()) {
+    long missing = best.map(this::lossWith).orElse(Long.MAX_VALUE);
+    if (best.isPresent() && missing <= settings.lossBudget()) {
+      LossReport report = new LossReport(standings, peers().size(), best.get());
+      lost = report.lost(missing, successor.isEmpty() ? "" : leader);
       leader = best.get();
       successor = "";
       mode = standings.get(leader).configuration().mode();
       promotedMillis = wallClock().toEpochMilli();
-      trace(leader + " is promoted and lacks " + lost + " acknowledged entries");
+      trace(report.text(lost));
       leaderIndex = standings.get(leader).lastIndex();
       save(new Leadership(
           epoch, leader, promotedMillis, false)); // once it is told to lead, it has to be fenced
@@ -355,17 +355,17 @@ public final class Orchestrator extends Node {
   }
 
   /**
-   * The number of acknowledged entries that this candidate may lack: none, if every set of members
-   * that could acknowledge an entry has a member among those that answered.
+   * The number of acknowledged entries that this candidate may lack. A member of each quorum must
+   * have answered. If the leader may acknowledge alone, only the observers know what it had.
    */
   private long lossWith(String candidate) {
     Mode mode = standings.get(candidate).configuration().mode();
-    if (mode == Mode.ASYNC) {
-      return Math.max(0, leaderIndex - standings.get(candidate).lastIndex());
-    }
     int members = peers().size();
-    boolean isOneOfEachQuorum = standings.size() > members - mode.copies(members, 1);
-    return isOneOfEachQuorum ? 0 : Long.MAX_VALUE;
+    if (mode != Mode.ASYNC && standings.size() <= members - mode.copies(members, 1)) {
+      return Long.MAX_VALUE;
+    }
+    long lag = Math.max(0, leaderIndex - standings.get(candidate).lastIndex());
+    return mode == Mode.ASYNC || mode == Mode.SEMI_SYNC ? lag : 0;
   }
 
   /** If the candidate fails, observers suspect it like a leader, and the next failover begins. */

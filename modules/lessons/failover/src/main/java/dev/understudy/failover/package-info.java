@@ -20,8 +20,9 @@
  *   <li>O2 No member is promoted before the required number of fences has confirmed.
  *   <li>O3 Of the members that answer, the one with the most recent log is promoted.
  *   <li>O4 With quorum replication, no member is promoted unless a majority has answered.
- *   <li>O5 With asynchronous replication, no member is promoted that is known to lack more
- *       acknowledged entries than the loss budget allows.
+ *   <li>O5 With asynchronous or semi-synchronous replication, no member is promoted that is known
+ *       to lack more entries than the loss budget allows. The true loss may be greater, so such a
+ *       failover reports a lower bound or "unknown", and never 0.
  *   <li>O6 Soon after a failover, the next one waits for an operator's approval or for the end of
  *       the quiet period.
  *   <li>O7 Clients are served again once the fences and enough members answer.

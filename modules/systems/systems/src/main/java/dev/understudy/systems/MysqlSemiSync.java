@@ -33,6 +33,7 @@ public final class MysqlSemiSync implements RealSystem {
   private static final Duration PING = Duration.ofSeconds(3);
   private static final Duration POWER_OFF = Duration.ofSeconds(8); // MHA expects 7 to 10 s
   private static final Duration BETWEEN_FAILOVERS = Duration.ofHours(8);
+  private static final long ANY_LAG = Long.MAX_VALUE - 1; // but both replicas have to answer
 
   private final Tuning tuning;
   private final Duration timeout;
@@ -90,7 +91,7 @@ public final class MysqlSemiSync implements RealSystem {
         () -> new Observer(PING, () -> FixedTimeout.afterMissedChecks(PING, PING, 3)), "monitor");
     cluster.attach(() -> new Router(), "catalogue");
     Settings settings = new Settings(
-        List.of("monitor"), 1, fences, fences.size(), 0, "catalogue", BETWEEN_FAILOVERS);
+        List.of("monitor"), 1, fences, fences.size(), ANY_LAG, "catalogue", BETWEEN_FAILOVERS);
     cluster.attach(() -> new Orchestrator(settings), "manager");
   }
 
