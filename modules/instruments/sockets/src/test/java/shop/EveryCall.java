@@ -38,6 +38,7 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -150,6 +151,12 @@ public final class EveryCall implements Callable<List<Callable<?>>> {
         () -> mock(HashedWheelTimer.class).newTimeout(null, 1, TimeUnit.DAYS),
         () -> mock(SubmissionPublisher.class).submit(1),
         () -> mock(CompletableFuture.class).join(),
+        () -> mock(ExecutorService.class).shutdownNow(),
+        () -> mock(CyclicBarrier.class).await(),
+        () -> {
+          new Thread(() -> {}).join();
+          return true;
+        },
         () -> mock(CountDownLatch.class).await(1, TimeUnit.DAYS),
         () -> {
           LockSupport.unpark(null);

@@ -36,6 +36,7 @@ final class Shutdown {
   final Promise<Void> ended = Promise.promise();
   private final TurnedLoop loop;
   private final List<Hook> running = new ArrayList<>();
+  private final List<Throwable> lateChanges = new ArrayList<>(); // of the hooks
   private Runnable exit; // null until it has begun
 
   Shutdown(TurnedLoop loop) {
@@ -56,6 +57,25 @@ final class Shutdown {
 
   boolean hasBegun() {
     return exit != null;
+  }
+
+  void checkHooksMayChange() {
+    if (hasBegun()) {
+      IllegalStateException late = new IllegalStateException("Shutdown in progress");
+      lateChanges.add(late);
+      throw late;
+    }
+  }
+
+  /** A late change of the hooks ends only its hook, which may have done all its work by then. */
+  private void onFailureOfHook(Throwable thrown) {
+    if (lateChanges.contains(thrown) || lateChanges.contains(thrown.getCause())) {
+      loop.world.sockets.observer(it -> it.warn("a shutdown hook of '" + loop.name + "' adds or"
+          + " removes a hook. As in a JVM, that throws 'Shutdown in progress', and the rest of the"
+          + " hook is skipped: catch the IllegalStateException"));
+    } else {
+      loop.world.fail(thrown);
+    }
   }
 
   private void poll() {
@@ -95,7 +115,7 @@ final class Shutdown {
       try {
         code.run();
       } catch (RuntimeException | Error thrown) {
-        loop.world.fail(thrown);
+        onFailureOfHook(thrown);
       } finally {
         isDone = true;
         turnOfWorld.release();

@@ -195,6 +195,11 @@ final class Sockets implements SocketLayer.Platform, Processes {
   }
 
   @Override
+  public void checkHooksMayChange() {
+    RealTimers.running().shutdown.checkHooksMayChange();
+  }
+
+  @Override
   public Error exit(int status) {
     TurnedLoop loop = RealTimers.running();
     if (!world.isNode(loop)) {

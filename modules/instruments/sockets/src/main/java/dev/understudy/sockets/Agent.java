@@ -1,5 +1,6 @@
 package dev.understudy.sockets;
 
+import dev.understudy.sim.SocketLayer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.instrument.ClassFileTransformer;
@@ -9,10 +10,8 @@ import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.security.CodeSource;
 import java.security.ProtectionDomain;
-import java.util.Collections;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -45,7 +44,6 @@ final class Agent implements ClassFileTransformer {
       "jdk/",
       "com/sun/");
 
-  private static final Set<String> WARNINGS = Collections.synchronizedSet(new TreeSet<>());
   private static final Set<String> UNCHANGED = new ConcurrentSkipListSet<>(); // their warnings
 
   /** The first two names of each package that has classes outside a jar, such as "com/acme". */
@@ -106,7 +104,7 @@ final class Agent implements ClassFileTransformer {
       ClassReader reader = file == null ? null : new ClassReader(file);
       boolean applies = reader == null || Redirection.appliesTo(reader);
       if (applies && reader != null && Redirection.storesClock(reader)) {
-        warn(type + " was loaded before the first world. If its initializer has run, its method"
+        Warnings.logOnce(type + " was loaded before the first world. If its initializer has run, its method"
             + " reference to a clock stands still in worlds: call"
             + " World.fromSeed(1).withSockets().close() before the class is used");
       }
@@ -160,13 +158,6 @@ final class Agent implements ClassFileTransformer {
     return true;
   }
 
-  /** Logs a message once, however many seeds have a reason for it. */
-  static void warn(String message) {
-    if (WARNINGS.add(message)) {
-      System.getLogger(Agent.class.getName()).log(System.Logger.Level.WARNING, message);
-    }
-  }
-
   @Override
   public byte[] transform(
       ClassLoader loader, String name, Class<?> redefined, ProtectionDomain domain, byte[] bytes) {
@@ -182,7 +173,7 @@ final class Agent implements ClassFileTransformer {
           && loader != null
           && loader != ClassLoader.getPlatformClassLoader()
           && !isTool(name)
-          && Ambient.running() != null
+          && SocketLayer.running() != null
           && Redirection.appliesTo(new ClassReader(bytes))) {
         giveUp(name, "its class loader does not descend from that of Understudy");
       }

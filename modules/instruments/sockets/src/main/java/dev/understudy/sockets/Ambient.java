@@ -42,7 +42,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -51,19 +50,18 @@ import java.util.random.RandomGenerator;
  * This class is public only because those classes call it. Tests do not.
  */
 public final class Ambient {
-  private static final ThreadLocal<Boolean> IS_OUTSIDE = ThreadLocal.withInitial(() -> false);
   private static final ThreadLocal<Boolean> EXPECTS_CLIENT = ThreadLocal.withInitial(() -> false);
 
   private Ambient() {}
 
   /** The layer whose task this thread runs, or null. */
   static Layer running() {
-    return SocketLayer.running() instanceof Layer layer && !IS_OUTSIDE.get() ? layer : null;
+    return SocketLayer.running() instanceof Layer layer && !SimulatedJvm.isOutside() ? layer : null;
   }
 
   /** The layer whose clock this thread sees, or null. */
   private static Layer timed() {
-    return SocketLayer.shared() instanceof Layer layer && !IS_OUTSIDE.get() ? layer : running();
+    return SocketLayer.shared() instanceof Layer layer && !SimulatedJvm.isOutside() ? layer : running();
   }
 
   /**
@@ -72,17 +70,7 @@ public final class Ambient {
    */
   private static Layer seeded() {
     Layer layer = timed();
-    return layer == null || layer.isInitializingClass() ? null : layer;
-  }
-
-  /** Runs work that the whole JVM shares, and that therefore must not draw from one world's seed. */
-  static <T> T outsideTheWorld(Supplier<T> work) {
-    IS_OUTSIDE.set(true);
-    try {
-      return work.get();
-    } finally {
-      IS_OUTSIDE.remove();
-    }
+    return layer == null || layer.jvm.isInitializingClass() ? null : layer;
   }
 
   // Clocks
@@ -110,12 +98,24 @@ public final class Ambient {
     return layer == null ? Instant.now() : layer.platform.wallTime();
   }
 
-  /** In place of {@link Clock#systemUTC}. */
+  /**
+   * In place of {@link Clock#systemUTC}.
+   *
+   * @deprecated the agent writes no call of it; see {@link #system}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public static Clock systemUTC() {
     return system(ZoneOffset.UTC);
   }
 
-  /** In place of {@link Clock#systemDefaultZone}. */
+  /**
+   * In place of {@link Clock#systemDefaultZone}.
+   *
+   * @deprecated the agent writes no call of it; see {@link #system}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public static Clock systemDefaultZone() {
     return system(ZoneId.systemDefault());
   }
@@ -133,12 +133,12 @@ public final class Ambient {
 
   /** Precedes the reading of a clock. */
   public static InstantSource exchanged(InstantSource clock) {
-    return timed() == null ? clock : NodeTime.insteadOf(clock);
+    return timed() == null ? clock : NodeTime.insteadOf(clock, Ambient::now);
   }
 
   /** Follows a call such as {@code LocalDate.now(zone)}. */
   public static Object corrected(ZoneId zone, Object real) {
-    return timed() == null || real == null ? real : NodeTime.now(real.getClass(), zone);
+    return timed() == null || real == null ? real : NodeTime.now(real.getClass(), system(zone));
   }
 
   /** Follows a call that has taken the machine's time or a seed, and gives the result the node's. */
@@ -259,7 +259,7 @@ public final class Ambient {
   /** Precedes the deployment of a verticle with virtual threads. */
   public static void refuseVirtualThreads(Vertx vertx) {
     if (World.simulates(vertx)) {
-      throw noted(new UnsupportedOperationException("a virtual-thread verticle would have a real"
+      throw SimulatedJvm.noted(new UnsupportedOperationException("a virtual-thread verticle would have a real"
           + " thread and clock in a simulated world: deploy it with ThreadingModel.EVENT_LOOP, or"
           + " test it on an ordinary Vertx"));
     }
@@ -302,63 +302,52 @@ public final class Ambient {
   public static void onRouteFailure(int status, Throwable cause) {
     Layer layer = running();
     if (layer != null && status >= 500 && cause != null) {
-      layer.note("a route fails with " + status + ": " + cause);
+      String topic = "a route fails with " + status + ": " + cause.getClass().getName();
+      String detail = cause.getMessage() == null ? "" : ": " + cause.getMessage();
+      layer.log().note(layer.caller().name, new Event.Remark(topic, detail));
     }
   }
 
   // The real machine
 
-  /** Keeps a refusal among the HTTP events, because a router turns it into a bare status 500. */
-  static <E extends RuntimeException> E noted(E refusal) {
-    Layer layer = running();
-    if (layer != null) {
-      layer.warn(refusal.getMessage());
-    }
-    return refusal;
-  }
-
   /** The running layer, unless its task is blocking code that may reach the real machine. */
   static Layer confined() {
     Layer layer = running();
-    return layer == null || layer.isInBlockingCode() ? null : layer;
+    return layer == null || layer.jvm.isInBlockingCode() ? null : layer;
   }
 
   /** Precedes a call of this class that would open a real socket. */
   public static void refuse(String type) {
     if (confined() != null && type.equals(Vertx.class.getName())) {
-      throw noted(new UnsupportedOperationException("a new Vertx would have real threads and"
+      throw SimulatedJvm.noted(new UnsupportedOperationException("a new Vertx would have real threads and"
           + " sockets in a simulated world: use the Vertx that run(...) gives the process, or the"
           + " builder that boot(...) gives it"));
     } else if (confined() != null) {
-      throw noted(
+      throw SimulatedJvm.noted(
           new UnsupportedOperationException(type + " would open a real socket in a simulated"
               + " world: use a client or server of Vert.x, or call world.allowBlockingCode() and"
               + " move this call into executeBlocking"));
-    }
+    } else if (running() != null) {
+ running().jvm.expectRealThreads();
+}
   }
 
   /** Precedes a call that hands work to another thread, or changes a real file. */
   public static void permit(String call) {
     Layer layer = running();
-    boolean isFile = call.matches("java\\.n?io\\..*");
-    // A class whose initializer has failed is lost for the whole JVM.
-    if (layer == null
-        || (isFile
-            ? Initializers.running().isPresent()
-            : layer.warnsOfInitializer(
-                "calls " + call + ", whose real thread ignores virtual time"))) {
-      return;
-    } else if (!layer.platform.allowsBlockingCode()) {
-      throw noted(new UnsupportedOperationException(call + " would leave the simulated world"
-          + " for a real thread or file: hand the verticle a stand-in, or call"
-          + " world.allowBlockingCode(). No seed decides what another thread does"));
-    } else if (!isFile) {
-      layer.warn(call + " hands work to a real thread. Virtual time does not wait for it, and it"
-          + " cannot reach the nodes: give the library an executor that runs on Vert.x");
+    if (layer != null && call.matches("java\\.n?io\\..*")) {
+      layer.jvm.permitFile(call);
+    } else if (layer != null) {
+      layer.jvm.permitThread(call);
     }
   }
 
-  /** Like {@link #intercept}, for a call that hands work to an executor or starts a thread. */
+  /**
+   * Like {@link #intercept}, for a call that hands work to an executor or starts a thread.
+   *
+   * @deprecated the agent writes no call of it; see {@link #intercept}
+   */
+  @Deprecated
   public static CallSite handOff(MethodHandles.Lookup caller, String name, MethodType type)
       throws ReflectiveOperationException {
     MethodHandle method =
@@ -377,19 +366,15 @@ public final class Ambient {
   public static void onStaticField(String field, MethodHandle getter) {
     Layer layer = running();
     if (layer != null) {
-      layer.caller().staticFields.onUse(field, getter);
+      layer.jvm.onStaticField(field, getter);
     }
   }
 
   /** Precedes a call that waits for some time. */
   public static void await(String call) {
     Layer layer = running();
-    String words = call + " waits in real time, while the clock of a simulated world stands still:"
-        + " use a timer of Vert.x, or the form of this call that does not block";
-    if (layer != null && call.endsWith("sleep")) {
-      layer.warn(words);
-    } else if (layer != null && Initializers.running().isEmpty()) {
-      throw noted(new UnsupportedOperationException(words)); // its caller would loop for ever
+    if (layer != null) {
+      layer.jvm.onRealDelay(call, call.endsWith("sleep"));
     }
   }
 
@@ -405,8 +390,7 @@ public final class Ambient {
   public static InetAddress[] getAllByName(String name) throws UnknownHostException {
     Layer layer = confined();
     if (layer == null && running() != null && running().isNode(name)) {
-      running()
-          .warn("blocking code looks for '" + name + "' in the real network, because the JDK's"
+      running().warnings().warn("blocking code looks for '" + name + "' in the real network, because the JDK's"
               + " sockets cannot reach a node: use a client of Vert.x");
     }
     return layer == null || name == null || name.isEmpty()

@@ -3,6 +3,9 @@ package dev.understudy.sockets;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A call that the agent has intercepted in a task of a world.
@@ -29,14 +32,15 @@ record Call(String name, MethodType type, MethodHandle original, Object[] argume
 
   static Object dispatch(Rule rule, Call site, Object[] arguments) throws Throwable {
     Call call = new Call(site.name, site.type, site.original, arguments);
-    Layer layer = Ambient.running();
-    if (layer == null) {
+    SimulatedJvm jvm = SimulatedJvm.running();
+    if (jvm == null) {
       return call.proceed();
     }
     return switch (rule) {
-      case EXIT -> call.exit(layer);
-      case WAIT -> Waiting.on(layer, call);
-      default -> HandOff.on(layer, call);
+      case EXIT -> jvm.exits.on(call);
+      case WAIT -> jvm.waiting.on(call);
+ case SHUT_DOWN -> HandOff.onShutdown(jvm, call);
+      default -> HandOff.on(jvm, call);
     };
   }
 
@@ -49,19 +53,48 @@ record Call(String name, MethodType type, MethodHandle original, Object[] argume
     return arguments[arguments.length - 1];
   }
 
-  private Object exit(Layer layer) throws Throwable {
-    if (last() instanceof Integer status) {
-      if (name.equals("halt")) {
-        layer.processes.shutdownHooks().clear();
-      }
-      throw layer.processes.exit(status);
-    } else if (name.equals("removeShutdownHook")) {
-      return layer.processes.shutdownHooks().remove(last()) || (boolean) proceed();
-    } else if (layer.warnsOfInitializer("adds a shutdown hook, which no process gets")) {
-      return proceed();
-    } else if (last().getClass().getName().equals("java.lang.VirtualThread")) {
-      layer.warn("a virtual thread does not run as a shutdown hook: use new Thread(...)");
+  /** The first argument, or null if there is none. */
+  Object receiver() {
+    return arguments.length == 0 ? null : arguments[0];
+  }
+
+  /** The timeout of a call that waits; {@code Long.MAX_VALUE} if it has none. */
+  long timeoutNanos() {
+    int span = type.parameterList().indexOf(Duration.class);
+    int amount = type.parameterList().indexOf(long.class);
+    if (span >= 0) {
+      return TimeUnit.NANOSECONDS.convert((Duration) arguments[span]);
+    } else if (amount < 0 || (name.matches("wait|join") && arguments[amount].equals(0L))) {
+      return Long.MAX_VALUE;
     }
-    return layer.processes.shutdownHooks().add((Thread) last());
+    int unit = type.parameterList().indexOf(TimeUnit.class);
+    TimeUnit implied = name.endsWith("Nanos") ? TimeUnit.NANOSECONDS : TimeUnit.MILLISECONDS;
+    return (unit < 0 ? implied : (TimeUnit) arguments[unit]).toNanos((long) arguments[amount]);
+  }
+
+  /** Calls the method with a timeout of 0, so that it reports its outcome at once. */
+  Object proceedAtOnce() throws Throwable {
+    for (int i = 0; i < arguments.length; i++) {
+      if (type.parameterType(i) == long.class) {
+        arguments[i] = 0L;
+      } else if (type.parameterType(i) == Duration.class) {
+        arguments[i] = Duration.ZERO;
+      }
+    }
+    return proceed();
+  }
+
+  /** Where the running task is: in the user's code, or else in that of a library. */
+  static String line() {
+    List<StackWalker.StackFrame> frames = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+        .walk(all -> all.takeWhile(Initializers::isInTask)
+            .filter(frame -> !frame.getClassName().matches("(java|dev\\.understudy)\\..*"))
+            .toList());
+    return frames.stream()
+        .filter(frame -> Agent.isOfUser(frame.getDeclaringClass()))
+        .findFirst()
+        .or(() -> frames.stream().findFirst())
+        .map(Object::toString)
+        .orElse("a method reference");
   }
 }

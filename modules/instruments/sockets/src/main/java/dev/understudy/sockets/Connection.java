@@ -1,6 +1,5 @@
 package dev.understudy.sockets;
 
-import dev.understudy.cluster.trace.TraceEvent.Sent;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -13,9 +12,10 @@ final class Connection {
   }
 
   final int number;
-  final Map<Integer, Sent> openRequests = new TreeMap<>(); // by stream
+  final Map<Integer, HttpLog.Message> openRequests = new TreeMap<>(); // by stream
   Protocol protocol = Protocol.UNKNOWN;
   boolean isClosed; // by the code of either end
+  boolean hasLostAReader; // also by a kill or a crash
 
   Connection(int number) {
     this.number = number;

@@ -10,6 +10,7 @@ import dev.understudy.display.Display;
 import dev.understudy.display.Rendered;
 import dev.understudy.display.SpaceTimeDiagram;
 import dev.understudy.sim.HttpDiagram;
+import dev.understudy.sim.SocketLayer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -18,17 +19,21 @@ import java.util.stream.Collectors;
 
 /** Draws what an {@link HttpLog} had at one moment. */
 final class Drawing implements HttpDiagram, Rendered {
-  final Layer layer;
+  /** The layer that made it. */
+  final SocketLayer layer;
+
+  private final HttpLog log;
   private final Trace trace;
   private final UnaryOperator<SpaceTimeDiagram> choice;
 
-  Drawing(Layer layer) {
-    this(layer, layer.log.trace(), null);
+  Drawing(SocketLayer layer, HttpLog log) {
+    this(layer, log, log.trace(), null);
   }
 
   /** Without a choice, it shows what is near the last event. */
-  private Drawing(Layer layer, Trace trace, UnaryOperator<SpaceTimeDiagram> choice) {
+  private Drawing(SocketLayer layer, HttpLog log, Trace trace, UnaryOperator<SpaceTimeDiagram> choice) {
     this.layer = layer;
+    this.log = log;
     this.trace = trace;
     this.choice = choice;
   }
@@ -44,14 +49,14 @@ final class Drawing implements HttpDiagram, Rendered {
   }
 
   private Drawing then(UnaryOperator<SpaceTimeDiagram> next) {
-    return new Drawing(layer, trace, choice == null ? next : all -> next.apply(choice.apply(all)));
+    return new Drawing(layer, log, trace, choice == null ? next : all -> next.apply(choice.apply(all)));
   }
 
   @Override
   public HttpDiagram without(String text) {
     List<TraceEvent> rest =
         trace.events().stream().filter(event -> !label(event).contains(text)).toList();
-    return new Drawing(layer, new Trace(trace.seed(), rest, trace.hash()), choice);
+    return new Drawing(layer, log, new Trace(trace.seed(), rest, trace.hash()), choice);
   }
 
   private static String label(TraceEvent event) {
@@ -78,7 +83,7 @@ final class Drawing implements HttpDiagram, Rendered {
 
   @Override
   public String report() {
-    return layer.log.story();
+    return log.story();
   }
 
   private SpaceTimeDiagram diagram() {

@@ -20,7 +20,6 @@ import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -32,7 +31,7 @@ import java.util.function.Supplier;
 final class HandOff {
   private HandOff() {}
 
-  static Object on(Layer layer, Call call) throws Throwable {
+  static Object on(SimulatedJvm jvm, Call call) throws Throwable {
     String name = call.name();
     boolean isOfFuture =
         (name.endsWith("Async") && !name.startsWith("schedule")) || name.equals("delayedExecutor");
@@ -41,29 +40,56 @@ final class HandOff {
         !isOfFuture ? call.arguments()[0] : namesExecutor ? call.last() : ForkJoinPool.commonPool();
     if (name.equals("delayedExecutor") && Initializers.running().isEmpty()) {
       Executor then = hasThreads(receiver) ? Runnable::run : (Executor) receiver;
-      return delayed(layer, (long) call.arguments()[0], (TimeUnit) call.arguments()[1], then);
+      return delayed(jvm, (long) call.arguments()[0], (TimeUnit) call.arguments()[1], then);
     } else if (!hasThreads(receiver) || receiver == Thread.currentThread()) {
       return call.proceed();
     }
     String what = receiver.getClass().getName() + (isOfFuture ? ", through " : ".") + name;
     if (name.equals("unpark")) { // a refusal would leave that thread waiting in all later tests
-      layer.warn(receiver.getClass().getName() + " is a real thread, and a node wakes it."
+      jvm.warnings.warn(receiver.getClass().getName() + " is a real thread, and a node wakes it."
           + " Virtual time does not wait for it: give the library an executor that runs on Vert.x");
+ jvm.expectRealThreads();
       return call.proceed();
     } else if (Initializers.running().isEmpty()) {
-      boolean isSimulated = isPool(receiver) && layer.platform.allowsBlockingCode();
-      if (receiver instanceof ScheduledExecutorService pool
+      boolean isSimulated = JobPools.isPool(receiver) && jvm.platform.allowsBlockingCode();
+      if (receiver instanceof ScheduledExecutorService
           && call.type().returnType() == ScheduledFuture.class
           && call.last() instanceof TimeUnit) {
-        return setTimer(layer, pool, call);
+        return setTimer(jvm, jvm.pools.inPlaceOf(receiver), call);
       } else if (isSimulated && isOfFuture) {
-        return withExecutor(call, namesExecutor, layer.inPlaceOf(receiver));
+        return withExecutor(call, namesExecutor, jvm.pools.inPlaceOf(receiver));
       } else if (isSimulated && name.matches("execute|submit|invokeAll") && isPlainWork(call)) {
-        return submit(layer, layer.inPlaceOf(receiver), call);
+        return submit(jvm, jvm.pools.inPlaceOf(receiver), call);
       }
     }
-    Ambient.permit(what);
+    jvm.permitThread(what);
     return call.proceed();
+  }
+
+  /** A call that ends a pool, or asks whether it has ended. */
+  static Object onShutdown(SimulatedJvm jvm, Call call) throws Throwable {
+    if (!JobPools.isPool(call.receiver())) {
+      return call.proceed();
+    }
+    JobPools.Pool pool = jvm.pools.inPlaceOf(call.receiver());
+    return switch (call.name()) {
+      case "isShutdown" -> pool.isShutdown();
+      case "isTerminated" -> {
+        if (pool.isShutdown()) {
+          jvm.pools.runQueued(); // its caller may ask in a loop
+        }
+        yield pool.isShutdown() && (boolean) call.proceed();
+      }
+      case "shutdownNow" -> {
+        List<Object> dropped = new ArrayList<>(pool.shutdownNow());
+        dropped.addAll((List<?>) call.proceed());
+        yield dropped;
+      }
+      default -> {
+        pool.shutdown();
+        yield call.proceed();
+      }
+    };
   }
 
   private static boolean hasThreads(Object receiver) {
@@ -73,21 +99,12 @@ final class HandOff {
         || receiver instanceof HashedWheelTimer
         || receiver instanceof SingleThreadEventExecutor
         || receiver instanceof MultithreadEventExecutorGroup
-        || isPool(receiver)
+        || JobPools.isPool(receiver)
         || (receiver instanceof Executor
             && receiver
                 .getClass()
                 .getName()
                 .matches("java\\..*|kotlinx\\.coroutines\\.scheduling\\..*"));
-  }
-
-  /** A delayed executor is none, because its delay cannot be read. */
-  private static boolean isPool(Object receiver) {
-    return receiver instanceof ThreadPoolExecutor
-        || receiver instanceof ForkJoinPool
-        || (receiver instanceof Executor
-            && receiver.getClass().getClassLoader() == null
-            && !receiver.getClass().getSimpleName().equals("DelayedExecutor"));
   }
 
   private static boolean isPlainWork(Call call) {
@@ -96,8 +113,8 @@ final class HandOff {
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // an executor returns nothing
-  private static Executor delayed(Layer layer, long delay, TimeUnit unit, Executor then) {
-    return work -> (Ambient.running() == null ? layer : Ambient.running())
+  private static Executor delayed(SimulatedJvm jvm, long delay, TimeUnit unit, Executor then) {
+    return work -> (SimulatedJvm.running() == null ? jvm : SimulatedJvm.running())
         .platform
         .caller()
         .schedule(() -> then.execute(work), delay, unit);
@@ -117,7 +134,7 @@ final class HandOff {
         : callOn(type.parameterType(0), call.name(), type, arguments);
   }
 
-  private static Object submit(Layer layer, Executor node, Call call) {
+  private static Object submit(SimulatedJvm jvm, Executor node, Call call) {
     Object work = call.arguments()[1];
     if (call.name().equals("execute")) {
       node.execute((Runnable) work);
@@ -126,7 +143,7 @@ final class HandOff {
       List<FutureTask<?>> tasks = new ArrayList<>();
       ((Collection<?>) work).forEach(each -> tasks.add(new FutureTask<>((Callable<?>) each)));
       tasks.forEach(node::execute);
-      layer.runPooledWork();
+      jvm.pools.runQueued();
       return tasks;
     }
     Callable<?> callable = call.type().parameterType(1) == Callable.class
@@ -139,12 +156,13 @@ final class HandOff {
     return task;
   }
 
-  private static Object setTimer(Layer layer, ScheduledExecutorService pool, Call call)
+  private static Object setTimer(SimulatedJvm jvm, JobPools.Pool pool, Call call)
       throws Throwable {
     Object[] arguments = call.arguments();
     Object work = arguments[1];
-    arguments[0] = pool.isShutdown() ? pool : layer.platform.caller(); // the pool rejects it
-    Supplier<Object> due = () -> unlessShutdown(layer, call.name(), pool, work);
+    pool.checkOpen();
+    arguments[0] = jvm.platform.caller();
+    Supplier<Object> due = () -> unlessShutdown(jvm, call.name(), pool, work);
     arguments[1] = call.type().parameterType(1) == Runnable.class
         ? (Runnable) () -> ((Runnable) due.get()).run()
         : (Callable<?>) () -> ((Callable<?>) due.get()).call();
@@ -160,10 +178,10 @@ final class HandOff {
 
   /** The exception ends a periodic timer, and stays in its future. */
   private static Object unlessShutdown(
-      Layer layer, String method, ScheduledExecutorService pool, Object work) {
+      SimulatedJvm jvm, String method, JobPools.Pool pool, Object work) {
     if (pool.isShutdown()) {
       if (method.equals("schedule")) {
-        layer.warn("a timer of " + pool.getClass().getName() + " is dropped, because the pool is"
+        jvm.warnings.warn("a timer of " + pool + " is dropped, because the pool is"
             + " shut down. After shutdown(), unlike shutdownNow(), a real pool would still run it");
       }
       throw new CancellationException();

@@ -28,7 +28,6 @@ final class Host {
   final InetAddress address;
   final Set<Socket> sockets = new LinkedHashSet<>();
 
-  final StaticFields staticFields = new StaticFields();
 
   /** The senders that hold segments for a retransmission, even of sockets that are closed. */
   final Set<Sender> stalled = new LinkedHashSet<>();

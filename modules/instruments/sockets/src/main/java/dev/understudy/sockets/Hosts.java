@@ -20,7 +20,7 @@ final class Hosts {
   private static final double SPLIT_PROBABILITY = 0.25;
   private static final int MAX_SEGMENT_BYTES = 16 * 1024;
 
-  final Layer layer;
+  final Warnings warnings;
   final HttpLog log;
   final Platform platform;
   private final RandomStream fragments;
@@ -31,11 +31,11 @@ final class Hosts {
 
   private int channels;
 
-  Hosts(Layer layer) {
-    this.layer = layer;
-    platform = layer.platform;
+  Hosts(Platform platform, HttpLog log, Warnings warnings) {
+this.platform = platform;
+this.log = log;
+this.warnings = warnings;
     fragments = platform.world().random("fragments");
-    log = layer.log;
   }
 
   /** The hosts of all nodes. The first node has the address 10.0.0.1, the second 10.0.0.2. */

@@ -13,6 +13,7 @@ import dev.understudy.sim.Disturbance;
 import dev.understudy.sim.Disturbance.Traffic;
 import dev.understudy.sim.SimulatedNode;
 import dev.understudy.sim.SocketLayer.NodeEvent;
+import dev.understudy.sim.SocketLayer.Platform;
 import dev.understudy.sim.World;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** The last messages, connections and faults of a world, as the events of a trace. */
@@ -28,13 +30,21 @@ final class HttpLog {
   private static final int MAX_EVENTS = 20_000; // a message has two
   private static final int MAX_EVENTS_OF_A_FINDING = 1_000_000;
 
-  /** {@code connection} may be null. Diagrams leave a detail out if it belongs to HTTP. */
-  record Entry(TraceEvent event, Connection connection, boolean isDetail) {}
+  /** Only {@code trace} is never null. Diagrams leave a detail out if it belongs to HTTP. */
+  record Entry(TraceEvent trace, Event event, String peer, Connection connection, boolean isDetail) {}
+
+  /** An event that one node has written to another. */
+  public record Message(Sent sent, Event event, Connection connection) {}
 
   /** The requests that have no answer, or whose answer was lost, by id. */
-  final Map<Long, Sent> unanswered = new TreeMap<>();
+  final Map<Long, Message> unanswered = new TreeMap<>();
 
-  Consumer<Step> onStep; // null unless a search listens
+  final Platform platform;
+  Consumer<Step> onStep = step -> {};
+
+  /** Gets the server and the event, for each connect and each final answer that a client reads. */
+  BiConsumer<String, Event> onOutcome = (server, event) -> {};
+
   long requests;
   long answers;
   long otherMessages;
@@ -47,8 +57,9 @@ final class HttpLog {
   private long ids;
   private long fingerprint;
 
-  HttpLog(World world) {
-    this.world = world;
+  HttpLog(Platform platform) {
+    this.platform = platform;
+    world = platform.world();
   }
 
   /** For a run that a report shows: busy traffic must not push its faults out. */
@@ -60,19 +71,36 @@ final class HttpLog {
     return new Connection(++connections);
   }
 
-  void step(String node, String words) {
-    if (onStep != null) {
-      onStep.accept(new Step(node, words));
-    }
+  /** The node whose task is running. */
+  String caller() {
+    return platform.nameOf(platform.caller());
   }
 
-  Sent sent(Connection connection, String from, String to, String label) {
-    step(from, "sent to " + to + ": " + label);
-    return add(new Sent(world.nowNanos(), ++ids, from, to, label), connection, false);
+  void step(Step step) {
+    onStep.accept(step);
   }
 
-  void delivered(Sent sent) {
+  void sentOnBus(String node, String address) {
+    otherMessages++;
+    step(new Step(node, Step.Verb.SENT, null, new Event.BusMessage(address)));
+  }
+
+  Message sent(Connection connection, String from, String to, Event event) {
+    step(new Step(from, Step.Verb.SENT, to, event));
+    Sent sent = new Sent(world.nowNanos(), ++ids, from, to, event.words());
+    keep(new Entry(sent, event, to, connection, false));
+    return new Message(sent, event, connection);
+  }
+
+  void delivered(Message message) {
+    Sent sent = message.sent();
     add(new Delivered(world.nowNanos(), sent.id(), sent.from(), sent.to(), sent.message()));
+    step(new Step(sent.to(), Step.Verb.RECEIVED, sent.from(), message.event()));
+  }
+
+  void answered(Message answer) {
+    answers++;
+    onOutcome.accept(answer.sent().from(), answer.event());
   }
 
   void dropped(Sent sent, String reason) {
@@ -80,16 +108,32 @@ final class HttpLog {
   }
 
   /** A connection gets an arrow only if it fails. */
-  void failedToConnect(long sinceNanos, String from, String to, String reason) {
-    dropped(add(new Sent(sinceNanos, ++ids, from, to, "connect")), reason);
+  void connected(Connection connection, long sinceNanos, String client, Event.Connect event) {
+    onOutcome.accept(event.server(), event);
+    if (event.result() == Event.Connect.Result.ACCEPTED) {
+      note(connection, client, event.server(), event, true);
+    } else {
+      Sent sent = new Sent(sinceNanos, ++ids, client, event.server(), event.words());
+      keep(new Entry(sent, event, event.server(), null, false));
+      dropped(sent, event.result().words);
+    }
   }
 
-  void note(String node, String remark) {
-    add(new Noted(world.nowNanos(), node, remark));
+  void note(String node, Event event) {
+    note(null, node, null, event, false);
   }
 
-  void note(Connection connection, String node, String remark, boolean isDetail) {
-    add(new Noted(world.nowNanos(), node, remark), connection, isDetail);
+  void note(Connection connection, String node, String peer, Event event, boolean isDetail) {
+    Noted noted = new Noted(world.nowNanos(), node, event.words());
+    keep(new Entry(noted, event, peer, connection, isDetail));
+  }
+
+  /** The requests without an answer, but for young ones whose connection still works. */
+  List<Message> overdue() {
+    return unanswered.values().stream()
+        .filter(request -> request.connection().hasLostAReader
+            || world.nowNanos() - request.sent().atNanos() >= Story.LATE_NANOS)
+        .toList();
   }
 
   /** Precedes the event of a kill, and replaces its words. */
@@ -160,30 +204,30 @@ final class HttpLog {
   Trace trace() {
     List<TraceEvent> drawn = byTime().stream()
         .filter(it -> !it.isDetail() || it.connection().protocol != Connection.Protocol.HTTP)
-        .map(Entry::event)
+        .map(Entry::trace)
         .toList();
     return new Trace(world.seed(), drawn, fingerprint);
   }
 
   String story() {
-    return Story.of(byTime(), unanswered, world.nowNanos());
+    return Story.of(byTime(), overdue(), world.nowNanos());
   }
 
   private List<Entry> byTime() {
     return events.stream()
-        .sorted(Comparator.comparingLong(it -> it.event().atNanos()))
+        .sorted(Comparator.comparingLong(it -> it.trace().atNanos()))
         .toList();
   }
 
   private <E extends TraceEvent> E add(E event) {
-    return add(event, null, false);
+    keep(new Entry(event, null, null, null, false));
+    return event;
   }
 
-  private <E extends TraceEvent> E add(E event, Connection connection, boolean isDetail) {
+  private void keep(Entry entry) {
     if (events.size() == maxEvents) {
       events.remove();
     }
-    events.add(new Entry(event, connection, isDetail));
-    return event;
+    events.add(entry);
   }
 }

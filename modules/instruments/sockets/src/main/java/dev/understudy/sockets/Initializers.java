@@ -25,9 +25,14 @@ final class Initializers {
   static Optional<String> running() {
     return StackWalker.getInstance()
         .walk(frames -> frames
-            .takeWhile(frame -> !frame.getClassName().equals("dev.understudy.sim.Turning"))
+            .takeWhile(Initializers::isInTask)
             .filter(frame -> frame.getMethodName().equals("<clinit>"))
             .map(StackWalker.StackFrame::getClassName)
             .findFirst());
+  }
+
+  /** False for the frame that runs a task. Those below it belong to the test. */
+  static boolean isInTask(StackWalker.StackFrame frame) {
+    return !frame.getClassName().equals("dev.understudy.sim.Turning");
   }
 }

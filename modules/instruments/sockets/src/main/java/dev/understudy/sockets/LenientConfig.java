@@ -9,18 +9,18 @@ import io.netty.channel.DefaultChannelConfig;
 class LenientConfig extends DefaultChannelConfig {
   private static final ByteBufAllocator UNPOOLED = new Buffers();
 
-  private final Layer layer;
+  private final Warnings warnings;
 
-  LenientConfig(Channel channel, Layer layer) {
+  LenientConfig(Channel channel, Warnings warnings) {
     super(channel);
-    this.layer = layer;
+    this.warnings = warnings;
   }
 
   @Override
   public <T> boolean setOption(ChannelOption<T> option, T value) {
     super.setOption(option, value);
     if (option.equals(ChannelOption.SO_KEEPALIVE) && Boolean.TRUE.equals(value)) {
-      layer.warn("TCP keep-alive (TCPSSLOptions.setTcpKeepAlive) is not simulated, so a half-open"
+      warnings.warn("TCP keep-alive (TCPSSLOptions.setTcpKeepAlive) is not simulated, so a half-open"
           + " connection stays open: use an idle timeout or a heartbeat");
     }
     return true;

@@ -26,7 +26,7 @@ final class ListeningChannel extends AbstractChannel implements ServerChannel {
   ListeningChannel(Hosts hosts) {
     super(null, hosts.nextChannelId());
     this.hosts = hosts;
-    config = new LenientConfig(this, hosts.layer);
+    config = new LenientConfig(this, hosts.warnings);
   }
 
   @Override

@@ -62,7 +62,7 @@ final class Names {
       Entry entry = records.get(key(name));
       if (entry == null) {
         String words = noNode(name) + ", or point the name at one with world.dns. " + ADVICE;
-        hosts.layer.warn(words);
+        hosts.warnings.warn(words);
         throw new UnknownHostException(words);
       }
       answer = new Answer(entry, hosts.nowNanos());

@@ -3,7 +3,6 @@ package dev.understudy.sockets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,27 +17,27 @@ final class NodeTime {
   private NodeTime() {}
 
   /** The same clock, or one like it if it reads that of the machine. */
-  static InstantSource insteadOf(InstantSource clock) {
+  static InstantSource insteadOf(InstantSource clock, InstantSource node) {
     boolean isOfJdk = clock != null && clock.getClass().getClassLoader() == null;
     return isOfJdk && OF_MACHINE.matcher(clock.toString()).matches()
-        ? like(clock.toString(), clock instanceof Clock zoned ? zoned.getZone() : ZoneOffset.UTC)
+        ? like(clock.toString(), node.withZone(clock instanceof Clock zoned ? zoned.getZone() : ZoneOffset.UTC))
         : clock;
   }
 
-  private static Clock like(String text, ZoneId zone) {
+  private static Clock like(String text, Clock node) {
     Matcher derived = DERIVED.matcher(text);
     if (!derived.matches()) {
-      return Ambient.system(zone);
+      return node;
     }
-    Clock base = like(derived.group(2), zone);
+    Clock base = like(derived.group(2), node);
     Duration amount = Duration.parse(derived.group(3));
     return derived.group(1).equals("Tick") ? Clock.tick(base, amount) : Clock.offset(base, amount);
   }
 
   /** The present as a type of {@code java.time}, such as {@code LocalDate}. */
-  static Object now(Class<?> type, ZoneId zone) {
+  static Object now(Class<?> type, Clock node) {
     try {
-      return type.getMethod("now", Clock.class).invoke(null, Ambient.system(zone));
+      return type.getMethod("now", Clock.class).invoke(null, node);
     } catch (ReflectiveOperationException failed) {
       throw new IllegalStateException(type + " cannot tell the time of a simulated world", failed);
     }

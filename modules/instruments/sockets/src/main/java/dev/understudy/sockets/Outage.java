@@ -18,7 +18,7 @@ import java.util.List;
 record Outage(Mishap mishap, int target, int kind, long count, long lastingMillis) {
   static final int CLOCK = 0;
 
-  private static final Duration GRACE = Duration.ofSeconds(30); // as in Kubernetes
+  static final Duration GRACE = Duration.ofSeconds(30); // as in Kubernetes
 
   /** The reverse of {@link #code}. */
   static Outage parse(String code) {

@@ -97,7 +97,7 @@ final class ReadOnlyFiles {
   }
 
   private static Future<?> refuse(Method method, Object path) {
-    UnsupportedOperationException refusal = Ambient.noted(
+    UnsupportedOperationException refusal = SimulatedJvm.noted(
         new UnsupportedOperationException("a simulated world only reads files, and refuses "
             + method.getName() + " of '" + path + "': hand the verticle a store that the test can"
             + " replace, or test this part on an ordinary Vertx"));

@@ -13,7 +13,7 @@ import org.objectweb.asm.Type;
 
 /** Rewrites the calls of a method that no seed decides, so that they ask {@link Ambient}. */
 final class Redirection extends MethodVisitor {
-  static final String AMBIENT = Type.getInternalName(Ambient.class);
+  static final String AMBIENT = "dev/understudy/sockets/Ambient";
   private static final int METHOD_REFERENCE = 10; // the tag in a constant pool (JVMS §4.4)
 
   private static final String WITH_ZONE = "(Ljava/time/ZoneId;)";
@@ -113,7 +113,7 @@ final class Redirection extends MethodVisitor {
     Rule rule = Rule.of(caller, owner, name, type);
     boolean isSuperCall = code == Opcodes.INVOKESPECIAL && !name.equals("<init>");
     boolean isNamesake = // such as a static start() of the user
-        rule == Rule.HAND_OFF && code == Opcodes.INVOKESTATIC && !owner.startsWith("java/");
+        (rule == Rule.HAND_OFF || rule == Rule.SHUT_DOWN) && code == Opcodes.INVOKESTATIC && !owner.startsWith("java/");
     // What a static initializer gets, the JVM keeps: a refusal would lose its class for all tests.
     if (rule == null || isSuperCall || isNamesake || (isInitializer && rule.confines())) {
       super.visitMethodInsn(code, owner, name, type, onInterface);
@@ -124,7 +124,7 @@ final class Redirection extends MethodVisitor {
           name,
           withReceiver(owner, type),
           new Handle(Opcodes.H_INVOKESTATIC, AMBIENT, "draw", LINKER, false));
-    } else if (List.of(Rule.EXIT, Rule.HAND_OFF, Rule.WAIT).contains(rule) && allowsDynamicCalls) {
+    } else if (List.of(Rule.EXIT, Rule.HAND_OFF, Rule.SHUT_DOWN, Rule.WAIT).contains(rule) && allowsDynamicCalls) {
       boolean isStatic = code == Opcodes.INVOKESTATIC;
       int tag = onInterface ? Opcodes.H_INVOKEINTERFACE : Opcodes.H_INVOKEVIRTUAL;
       String linker = LINKER.replace(")", TEXT_AND_METHOD + ")");
@@ -160,7 +160,7 @@ final class Redirection extends MethodVisitor {
       }
       case CHECK_URL -> ambient("check", "(Ljava/net/URL;)Ljava/net/URL;");
       case HAND_OFF, WAIT, PERMIT -> { // the first two only in a class that is older than Java 7
-        if (owner.startsWith("java/") && (rule != Rule.WAIT || name.matches("sleep|park.*"))) {
+        if (owner.startsWith("java/") && (rule != Rule.WAIT || name.matches("sleep|park.+"))) {
           super.visitLdcInsn(owner.replace('/', '.') + (name.equals("<init>") ? "" : "." + name));
           ambient(rule == Rule.WAIT ? "await" : "permit", "(Ljava/lang/String;)V");
         }

@@ -61,14 +61,20 @@ enum Rule {
       "java/util/concurrent/locks/LockSupport.unpark\\(.*",
       "io/netty/util/(HashedWheel)?Timer.newTimeout\\(.*",
       "kotlinx/coroutines/\\w*Dispatcher.dispatch\\(.*"),
+  /** Ends a pool, or asks whether it has ended. Each process has its own answer. */
+  SHUT_DOWN(".*\\.(shutdown\\(\\)V|shutdownNow\\(\\)Ljava/util/List;|is(Shutdown|Terminated)\\(\\)Z)"),
+
   /** A call that is {@link Waiting}. */
   WAIT(
       "java/util/concurrent/\\w*(Future|Task).(get|join)\\(.*",
       "java/util/concurrent/\\w*(Latch|Semaphore|Queue|Deque|Service|Executor|Pool)"
-          + ".((await\\w*|acquire\\w*|take|close)\\(|(poll|tryAcquire)\\(I?J).*",
+          + ".((await\\w*|acquire\\w*|take\\w*|put\\w*|transfer|close)\\("
+          + "|(poll\\w*|tryAcquire|offer\\w*)\\((I|Ljava/lang/Object;)?J).*",
+      "java/util/concurrent/(CyclicBarrier.await|Phaser.arriveAndAwait|Exchanger.exchange|locks/Condition.await).*",
+      "java/lang/(Object.wait|Thread.join)\\(.*",
       "io/vertx/core/\\w+.await\\(.*",
       "java/(lang/Thread|util/concurrent/TimeUnit).sleep\\(.*",
-      "java/util/concurrent/locks/LockSupport.park(Nanos|Until)\\(.*"),
+      "java/util/concurrent/locks/LockSupport.park(Nanos|Until)?\\(.*"),
   /** Another way to a thread, or a change of a file. */
   PERMIT(
       "java/lang/Thread(\\$Builder.*.start|.startVirtualThread)\\(.*",
@@ -78,7 +84,8 @@ enum Rule {
       "java/io/File(OutputStream|Writer).<init>\\(Ljava/(lang/String|io/File);.*");
 
   private static final Pattern OF_ANY_CLASS =
-      Pattern.compile("start|execute|submit|schedule\\w*|fork|newTimeout|dispatch|await");
+      Pattern.compile("start|execute|submit|schedule\\w*|fork|newTimeout|dispatch|await"
+ + "|shutdown(Now)?|isShutdown|isTerminated");
 
   final List<String> patterns;
   private final Pattern calls;

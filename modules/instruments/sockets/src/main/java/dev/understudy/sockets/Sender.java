@@ -70,7 +70,7 @@ final class Sender {
       Network.Fate fate = hosts.fate(from.host, to.host, unsent.peek());
       if (fate.dropped() != null) {
         if (retries == 0) {
-          from.outgoing().note(fate.dropped() + " stalls the stream");
+          from.outgoing().onStall(fate.dropped());
         }
         stall();
         return;
@@ -92,7 +92,7 @@ final class Sender {
     cancelAckTimeout = null;
     isAckOverdue = hosts.isCut(to.host, from.host);
     if (isAckOverdue && cancelRetransmission == null) {
-      from.outgoing().note("a missing acknowledgement stalls the stream");
+      from.outgoing().onStall("a missing acknowledgement");
       retries = 1;
       stall();
     }

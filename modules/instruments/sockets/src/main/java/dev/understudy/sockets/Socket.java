@@ -29,6 +29,7 @@ final class Socket {
   private boolean open;
   private boolean connected;
   private boolean ended;
+  private boolean refused;
   private IOException failure;
 
   Socket(Host host, InetSocketAddress local, InetSocketAddress remote) {
@@ -50,7 +51,7 @@ final class Socket {
   private void pair(Socket other, Connection connection) {
     peer = other;
     sender = new Sender(this, other);
-    outgoing = new Tap(host, other.host, connection);
+    outgoing = new Tap(host.hosts.log, host.name, other.host.name, connection);
   }
 
   /** Watches what this end writes. */
@@ -63,9 +64,7 @@ final class Socket {
     return peer.outgoing;
   }
 
-  Host peerHost() {
-    return peer.host;
-  }
+  
 
   /** Sets what is called whenever a segment has arrived or the connection has failed. */
   void onChange(Runnable listener) {
@@ -81,6 +80,7 @@ final class Socket {
       }
     } else if (segment == Control.RESET) {
       sender.discard();
+      refused = !connected;
       fail(connected ? "Connection reset" : "Connection refused");
     } else {
       take(segment);
@@ -189,6 +189,10 @@ final class Socket {
 
   boolean isOpen() {
     return open;
+  }
+
+  boolean isRefused() {
+    return refused;
   }
 
   boolean isConnected() {

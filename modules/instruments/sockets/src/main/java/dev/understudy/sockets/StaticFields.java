@@ -75,7 +75,7 @@ final class StaticFields {
     } catch (Throwable impossible) {
       throw new IllegalStateException("a field can be read", impossible);
     }
-    return value == null ? 0 : Ambient.outsideTheWorld(() -> hashOfContent(value));
+    return value == null ? 0 : SimulatedJvm.outsideTheWorld(() -> hashOfContent(value));
   }
 
   private static int hashOfContent(Object root) {

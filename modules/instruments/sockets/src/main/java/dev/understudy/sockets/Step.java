@@ -1,23 +1,41 @@
 package dev.understudy.sockets;
 
 import dev.understudy.sim.RandomStream;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
-/** Something that a node has done in a task, such as "sent to db: POST /orders/17". */
-record Step(String node, String words) {
-  static final String BLOCKING = "ran blocking code";
+/**
+ * Something that a node has done in a task, such as "sent to db: POST /orders/17".
+ *
+ * @param peer the other end of the connection, or null if there is none
+ */
+record Step(String node, Verb verb, String peer, Event event) {
+  /** What the node did with the event. */
+  public enum Verb {
+    SENT,
+    RECEIVED,
+    RAN
+  }
 
-  private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}\\p{N}]+");
-  private static final int MAX_WORDS = 8;
+  /**
+   * What it shares with its repetitions. The peer counts by its place among the nodes, so that names
+   * do not matter. It comes last, so that many clients do not drown one database.
+   */
+  List<String> kind(List<String> nodes) {
+    List<String> kind = new ArrayList<>(List.of(verb.name()));
+    kind.addAll(event.kind());
+    kind.add("peer");
+    kind.add(Integer.toString(peer == null ? -1 : nodes.indexOf(peer)));
+    return kind;
+  }
 
-  /** Steps of one kind differ only in words with digits, which are mostly ids. */
-  List<String> kind() {
-    return BETWEEN_WORDS
-        .splitAsStream(node + " " + words)
-        .filter(word -> word.equals(node) || word.chars().noneMatch(Character::isDigit))
-        .limit(MAX_WORDS)
-        .toList();
+  String words() {
+    String start = switch (verb) {
+      case SENT -> peer == null ? "sent to " : "sent to " + peer + ": ";
+      case RECEIVED -> peer == null ? "received on " : "received from " + peer + ": ";
+      case RAN -> "ran ";
+    };
+    return start + event.words();
   }
 
   /**

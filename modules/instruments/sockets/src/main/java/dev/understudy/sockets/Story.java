@@ -7,6 +7,7 @@ import dev.understudy.cluster.trace.TraceEvent.FaultBegan;
 import dev.understudy.cluster.trace.TraceEvent.FaultEnded;
 import dev.understudy.cluster.trace.TraceEvent.Sent;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -18,30 +19,32 @@ import java.util.TreeMap;
  * each kind, and folds the others.
  */
 final class Story {
-  private static final long LATE_NANOS = 100_000_000;
+  static final long LATE_NANOS = 100_000_000;
   private static final int FIRST_OF_A_KIND = 2;
   private static final int MIN_FOLDED = 3;
   private static final int MAX_LINES = 40; // between two faults
 
   private record Line(String text, Object kind) {}
 
-  private final Map<Long, Sent> unanswered;
+  /** What became of a message. {@code kind} leaves out the time. */
+  private record Fate(String text, String kind) {}
+
+  private final Map<Long, HttpLog.Message> unanswered = new TreeMap<>(); // by id
   private final long nowNanos;
   private final Map<Long, TraceEvent> fates = new TreeMap<>(); // by the id of the message
   private final List<String> told = new ArrayList<>();
 
-  private Story(Map<Long, Sent> unanswered, long nowNanos) {
-    this.unanswered = new TreeMap<>(unanswered);
-    this.unanswered.values().removeIf(young -> nowNanos - young.atNanos() < LATE_NANOS);
+  private Story(List<HttpLog.Message> overdue, long nowNanos) {
+    overdue.forEach(request -> unanswered.put(request.sent().id(), request));
     this.nowNanos = nowNanos;
   }
 
-  static String of(List<HttpLog.Entry> entries, Map<Long, Sent> unanswered, long nowNanos) {
-    Story story = new Story(unanswered, nowNanos);
+  static String of(List<HttpLog.Entry> entries, List<HttpLog.Message> overdue, long nowNanos) {
+    Story story = new Story(overdue, nowNanos);
     for (HttpLog.Entry entry : entries) {
-      if (entry.event() instanceof Delivered read) {
+      if (entry.trace() instanceof Delivered read) {
         story.fates.put(read.id(), read);
-      } else if (entry.event() instanceof Dropped lost) {
+      } else if (entry.trace() instanceof Dropped lost) {
         story.fates.put(lost.id(), lost);
       }
     }
@@ -55,44 +58,50 @@ final class Story {
     List<Line> period = new ArrayList<>();
     int first = 1; // before the first fault, traffic is healthy
     for (HttpLog.Entry entry : entries) {
-      TraceEvent event = entry.event();
+      TraceEvent event = entry.trace();
       if (event instanceof FaultBegan || event instanceof FaultEnded) {
         fold(period, first);
         told.add(text(event, event.text()));
         period.clear();
         first = FIRST_OF_A_KIND;
       } else if (!(event instanceof Delivered || event instanceof Dropped)) {
-        period.add(line(event, entry.connection()));
+        period.add(line(entry));
       }
     }
     fold(period, first);
   }
 
-  private Line line(TraceEvent event, Connection connection) {
-    String number = connection == null ? "" : "[" + connection.number + "] ";
-    if (event instanceof Sent sent) {
-      String words = "-> " + sent.to() + "  " + sent.message();
-      String status = sent.message().toString().replaceFirst("^(\\d{3} )?.*", "$1");
-      List<String> kind = new Step(sent.from(), words).kind();
-      return new Line(
-          text(sent, number + words + fate(sent)),
-          List.of(kind, sent.to(), status, fate(sent).replaceAll("\\d", "")));
+  private Line line(HttpLog.Entry entry) {
+    String number = entry.connection() == null ? "" : "[" + entry.connection().number + "] ";
+    if (entry.trace() instanceof Sent sent) {
+      return line(number, sent, entry.event());
     }
-    String words = event.text().replaceFirst("^note: ", "");
-    return new Line(text(event, number + words), event.where() + words.replaceAll("\\d", ""));
+    return new Line(
+        text(entry.trace(), number + entry.event().words()),
+        Arrays.asList(entry.trace().where(), entry.peer(), entry.event().kind()));
   }
 
-  private String fate(Sent sent) {
+  private Line line(String number, Sent sent, Event event) {
+    Fate fate = fate(sent, event);
+    return new Line(
+        text(sent, number + "-> " + sent.to() + "  " + event.words() + fate.text()),
+        List.of(sent.from(), sent.to(), event.kind(), fate.kind()));
+  }
+
+  private Fate fate(Sent sent, Event event) {
     TraceEvent fate = fates.get(sent.id());
     long delay = (fate == null ? nowNanos : fate.atNanos()) - sent.atNanos();
     String at = " at " + seconds(sent.atNanos() + delay);
+    boolean isOverdue = unanswered.containsKey(sent.id());
     if (fate instanceof Dropped lost) {
-      return (sent.message().equals("connect") ? "  (fails" : "  (lost") + at + ": " + lost.reason()
-          + ")";
+      String verb = event instanceof Event.Connect ? "fails" : "lost";
+      return new Fate("  (" + verb + at + ": " + lost.reason() + ")", lost.reason());
+    } else if (fate == null && (isOverdue || delay >= LATE_NANOS)) {
+      return new Fate("  (never read)", "unread");
     } else if (delay >= LATE_NANOS) {
-      return fate == null ? "  (never read)" : "  (read late," + at + ")";
+      return new Fate("  (read late," + at + ")", "late");
     }
-    return unanswered.containsKey(sent.id()) ? "  (read, but no answer came)" : "";
+    return isOverdue ? new Fate("  (read, but no answer came)", "unanswered") : new Fate("", "");
   }
 
   private void fold(List<Line> period, int first) {
@@ -116,21 +125,21 @@ final class Story {
   }
 
   private void listUnanswered() {
-    Map<Object, List<Sent>> kinds = new LinkedHashMap<>();
-    for (Sent request : unanswered.values()) {
+    Map<Object, List<HttpLog.Message>> kinds = new LinkedHashMap<>();
+    for (HttpLog.Message request : unanswered.values()) {
       kinds
-          .computeIfAbsent(line(request, null).kind(), first -> new ArrayList<>())
+          .computeIfAbsent(line("", request.sent(), request.event()).kind(), first -> new ArrayList<>())
           .add(request);
     }
     if (!kinds.isEmpty()) {
       told.add("Requests that never got an answer:");
     }
     told.addAll(shortened(kinds.values().stream()
-        .map(all -> line(all.get(0), null).text()
+        .map(all -> line("", all.get(0).sent(), all.get(0).event()).text()
             + (all.size() == 1
                 ? ""
                 : ", and " + (all.size() - 1) + " more like it until "
-                    + seconds(all.get(all.size() - 1).atNanos())))
+                    + seconds(all.get(all.size() - 1).sent().atNanos())))
         .toList()));
   }
 

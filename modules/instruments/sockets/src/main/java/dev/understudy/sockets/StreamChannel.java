@@ -41,7 +41,7 @@ final class StreamChannel extends AbstractChannel {
     super(parent, hosts.nextChannelId());
     this.hosts = hosts;
     this.socket = socket;
-    config = new LenientConfig(this, hosts.layer) {
+    config = new LenientConfig(this, hosts.warnings) {
       @Override
       protected void autoReadCleared() {
         wantsToRead = false;
@@ -81,30 +81,35 @@ final class StreamChannel extends AbstractChannel {
     if (socket.isConnected()) {
       ChannelPromise promise = connecting;
       connecting = null;
-      socket
-          .outgoing()
-          .detail("connects to " + socket.peerHost().name + ":" + socket.remote.getPort());
+      logConnect(Event.Connect.Result.ACCEPTED);
       promise.trySuccess();
       pipeline().fireChannelActive();
     } else if (socket.failure() != null) {
-      String hint = socket.remote.getAddress().isLoopbackAddress()
-          ? ". In a simulated world, localhost is the node '" + socket.host.name
-              + "', and no real server. " + Names.ADVICE
-          : "";
-      failConnect(
-          new ConnectException(socket.failure().getMessage() + ": " + socket.remote + hint));
+      logConnect(socket.isRefused() ? Event.Connect.Result.REFUSED : Event.Connect.Result.TIMED_OUT);
+      String words = socket.failure().getMessage() + ": " + socket.remote;
+      if (socket.remote.getAddress().isLoopbackAddress()) {
+        words += ". In a simulated world, localhost is the node '" + socket.host.name
+            + "', and no real server. " + Names.ADVICE;
+        hosts.warnings.warn(words);
+      }
+      failConnect(new ConnectException(words));
+    }
+  }
+
+  private void logConnect(Event.Connect.Result result) {
+    socket.outgoing().onConnect(connectBeganNanos, socket.remote.getPort(), result);
+  }
+
+  private void logClose() {
+    if (socket.isOpen() && !socket.hasEnded()) {
+      socket.outgoing().onClose();
+    } else if (socket.isConnected() && socket.hasEnded()) {
+      String cause = socket.isCutShort() ? socket.failure().getMessage() : "closed by the peer";
+      socket.outgoing().onLoss(cause);
     }
   }
 
   private void failConnect(IOException cause) {
-    if (socket != null) {
-      String reason = cause.getMessage().contains("refused") ? "refused" : "timed out";
-      hosts.log.failedToConnect(
-          connectBeganNanos, socket.host.name, socket.peerHost().name, reason);
-    }
-    if (cause.getMessage().endsWith(Names.ADVICE)) {
-      hosts.layer.warn(cause.getMessage());
-    }
     connecting.tryFailure(cause);
     unsafe().close(voidPromise());
   }
@@ -169,7 +174,7 @@ final class StreamChannel extends AbstractChannel {
     open = false;
     if (socket != null) {
       if (connecting == null && !eventLoop().isShuttingDown()) {
-        socket.outgoing().onClose(socket);
+        logClose();
       }
       socket.shutDownAndClose("connection closed");
     }
@@ -240,6 +245,7 @@ final class StreamChannel extends AbstractChannel {
         socket.onChange(StreamChannel.this::pollSoon);
         limitConnect(config.getConnectTimeoutMillis());
       } catch (IOException unreachable) {
+        hosts.warnings.warn(unreachable.getMessage());
         failConnect(unreachable);
       }
     }
@@ -247,7 +253,10 @@ final class StreamChannel extends AbstractChannel {
     private void limitConnect(int millis) {
       if (millis > 0) {
         String message = "connection timed out after " + millis + " ms: " + socket.remote;
-        Runnable giveUp = () -> failConnect(new ConnectTimeoutException(message));
+        Runnable giveUp = () -> {
+ logConnect(Event.Connect.Result.TIMED_OUT);
+ failConnect(new ConnectTimeoutException(message));
+};
         Future<?> timer = eventLoop().schedule(giveUp, millis, TimeUnit.MILLISECONDS);
         connecting.addListener(done -> timer.cancel(false));
       }

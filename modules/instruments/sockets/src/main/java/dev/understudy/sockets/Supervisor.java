@@ -2,7 +2,7 @@ package dev.understudy.sockets;
 
 import dev.understudy.sim.SimulatedNode;
 import dev.understudy.sim.World;
-import dev.understudy.sockets.WorldChaos.Target;
+import dev.understudy.sockets.SearchPlan.Target;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

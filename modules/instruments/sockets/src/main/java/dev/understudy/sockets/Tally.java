@@ -10,33 +10,35 @@ import java.util.TreeSet;
 final class Tally {
   private final Set<String> idleTargets = new TreeSet<>();
   private final Set<String> warnings = new LinkedHashSet<>();
+  private final RequestTable table = new RequestTable();
   private long faults;
   private long aimedFaults;
   private long requests;
   private long answers;
   private long otherMessages;
 
-  Tally(List<WorldChaos.Target> targets) {
+  Tally(List<SearchPlan.Target> targets) {
     targets.forEach(target -> idleTargets.add(target.node()));
   }
 
   void add(WorldRun<?> run) {
     faults += run.faults.size();
     aimedFaults += run.aimedFaults;
-    requests += run.layer.log.requests;
-    answers += run.layer.log.answers;
-    otherMessages += run.layer.log.otherMessages;
-    addWarnings(run);
-    run.steps.forEach((node, kinds) -> {
-      if (kinds.keySet().stream()
-          .anyMatch(kind -> !kind.equals(new Step(node, Step.BLOCKING).kind()))) {
-        idleTargets.remove(node);
-      }
-    });
+    requests += run.inside.log().requests;
+    answers += run.inside.log().answers;
+    otherMessages += run.inside.log().otherMessages;
+    warnings.addAll(run.inside.warnings().all());
+    idleTargets.removeAll(run.busyTargets);
+    table.add(run.requests);
   }
 
-  void addWarnings(WorldRun<?> run) {
-    warnings.addAll(run.layer.warnings);
+  void addRehearsal(WorldRun<?> run) {
+    warnings.addAll(run.inside.warnings().all());
+    table.addRehearsal(run.requests);
+  }
+
+  List<String> rows() {
+    return table.lines();
   }
 
   String counts() {
@@ -49,17 +51,17 @@ final class Tally {
   /** Also logs them, because a test that passes prints no report. */
   List<String> warnings() {
     List<String> all = new ArrayList<>(warnings);
-    all.addAll(Agent.unchangedClasses());
+    all.addAll(table.warnings());
     for (String node : idleTargets) {
       all.add("'" + node + "' never served or sent anything in the time of the faults, so they"
           + " tested nothing: start a client that calls it, in the set-up");
-      Agent.warn(all.get(all.size() - 1));
     }
     if (idleTargets.isEmpty() && requests + otherMessages == 0) {
       all.add(
           "no node sent anything to another: start a client in the set-up, and add faults(...)");
-      Agent.warn(all.get(all.size() - 1));
     }
+    all.forEach(Warnings::logOnce);
+ all.addAll(Agent.unchangedClasses()); // the agent has printed these
     return all.stream().map(warning -> "Warning: " + warning + ".").toList();
   }
 }

@@ -1,7 +1,7 @@
 package dev.understudy.sockets;
 
-import dev.understudy.cluster.trace.TraceEvent.Sent;
 import dev.understudy.sim.SocketLayer.Platform;
+import dev.understudy.sockets.HttpLog.Message;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.nio.charset.StandardCharsets;
@@ -10,14 +10,18 @@ import java.util.Queue;
 
 /**
  * Watches the plain text of one direction of a connection, and tells the {@link HttpLog} when a
- * message is written, and when it is read or lost. Of HTTP it reports the heads.
+ * message is written, and when it is read or lost. 
  */
 final class Tap {
   private static final int TLS_HANDSHAKE =
       0x1603; // the first bytes of such a record (RFC 8446 §5.1)
 
   /** {@code request} is what it answers, or null. */
-  private record Head(Sent sent, long offset, Sent request) {}
+  private record Unread(Message message, long offset, Message request) {
+    boolean isChunk() {
+      return message.event() instanceof Event.Chunk;
+    }
+  }
 
   private final Platform platform;
   private final HttpLog log;
@@ -25,8 +29,8 @@ final class Tap {
   private final String to;
   private final Connection connection;
   private final HeadReader heads;
-  private final Queue<Head> unread = new ArrayDeque<>();
-  private Object lastRead = ""; // the label of the message to which further bytes belong
+  private final Queue<Unread> unread = new ArrayDeque<>();
+  private Event lastRead = new Event.Remark(""); // the message to which further bytes belong
   private long writtenBytes;
   private long readBytes;
   private boolean isEncrypted;
@@ -34,11 +38,11 @@ final class Tap {
   private String readerGone; // why nothing more is read, or null
 
   /** Both directions share the connection. */
-  Tap(Host from, Host to, Connection connection) {
-    platform = from.hosts.platform;
-    log = from.hosts.log;
-    this.from = from.name;
-    this.to = to.name;
+  Tap(HttpLog log, String from, String to, Connection connection) {
+    platform = log.platform;
+    this.log = log;
+    this.from = from;
+    this.to = to;
     this.connection = connection;
     heads = new HeadReader(connection, this);
   }
@@ -73,87 +77,100 @@ final class Tap {
     }
   }
 
-  void onRequest(int stream, String method, String path) {
+  Message onRequest(int stream, Event.Request event) {
     connection.protocol = Connection.Protocol.HTTP;
-    Sent request = onHead(method + " " + path, null);
+    Message request = onMessage(event, null);
     connection.openRequests.put(stream, request);
-    log.unanswered.put(request.id(), request);
+    log.unanswered.put(request.sent().id(), request);
     log.requests++;
+    return request;
   }
 
-  void onAnswer(int stream, String status) {
-    boolean isInterim = status.startsWith("1") && !status.equals("101");
-    Sent request =
-        isInterim ? connection.openRequests.get(stream) : connection.openRequests.remove(stream);
-    String label = request == null ? " " : request.message().toString();
-    Sent answered = isInterim ? null : request;
-    if (answered != null) {
-      log.unanswered.remove(answered.id());
+  Message onAnswer(int stream, int status) {
+    Message request = connection.openRequests.get(stream);
+    var answer = new Event.Answer(status, request == null ? null : request.event().request());
+    if (request == null || answer.isInterim()) {
+      return onMessage(answer, null);
     }
-    onHead((status + label.substring(label.indexOf(' '))).strip(), answered);
+    connection.openRequests.remove(stream);
+    log.unanswered.remove(request.sent().id());
+    return onMessage(answer, request);
   }
 
-  /** A frame of a WebSocket, or a write of an unknown protocol. */
-  void onOther(String label) {
+  /** A part of a body, a frame of a WebSocket, or a write of an unknown protocol. */
+  void onOther(Event event) {
     log.otherMessages++;
-    onHead(label, null);
+    onMessage(event, null);
   }
 
-  private Sent onHead(String label, Sent request) {
-    Sent sent = log.sent(connection, from, to, label);
-    unread.add(new Head(sent, writtenBytes, request));
+  private Message onMessage(Event event, Message request) {
+    Message message = log.sent(connection, from, to, event);
+    unread.add(new Unread(message, writtenBytes, request));
     if (readerGone != null) {
       abandon(readerGone);
     }
-    return sent;
+    return message;
+  }
+
+  long ageNanos(Message message) {
+    return platform.world().nowNanos() - message.sent().atNanos();
   }
 
   /** The reader has taken this many bytes of plain text. */
   void onRead(int count) {
     readBytes += count;
-    boolean isBody = unread.isEmpty();
-    while (!unread.isEmpty() && unread.peek().offset() <= readBytes) {
-      Head head = unread.remove();
-      log.delivered(head.sent());
-      log.answers += head.request() == null ? 0 : 1;
-      lastRead = head.sent().message();
-      log.step(to, "received from " + from + ": " + lastRead);
+    if (unread.stream().allMatch(Unread::isChunk)) {
+      log.step(new Step(to, Step.Verb.RECEIVED, from, lastRead));
     }
-    if (isBody) {
-      log.step(to, "received from " + from + ": " + lastRead);
+    while (!unread.isEmpty() && unread.peek().offset() <= readBytes) {
+      Unread next = unread.remove();
+      log.delivered(next.message());
+      lastRead = next.isChunk() ? lastRead : next.message().event();
+      if (next.request() != null) {
+        log.answered(next.message());
+      }
     }
   }
 
   /** The reader reads no more. */
   void abandon(String reason) {
     readerGone = readerGone == null ? reason : readerGone;
+    connection.hasLostAReader = true;
     while (!unread.isEmpty()) {
-      Head head = unread.remove();
-      log.dropped(head.sent(), readerGone);
-      if (head.request() != null) {
-        log.unanswered.put(head.request().id(), head.request());
+      Unread next = unread.remove();
+      log.dropped(next.message().sent(), readerGone);
+      if (next.request() != null) {
+        log.unanswered.put(next.request().sent().id(), next.request());
       }
     }
   }
 
-  /** Notes an event of the writer. A diagram of HTTP shows it only while a request is open. */
-  void note(String remark) {
-    log.note(connection, from, remark + " to " + to, connection.openRequests.isEmpty());
+  /** The writer's attempt to connect, which began at that time, has ended. */
+  void onConnect(long sinceNanos, int port, Event.Connect.Result result) {
+    log.connected(connection, sinceNanos, from, new Event.Connect(to, port, result));
   }
 
-  /** The writer closes its end. After a close of the other end, that is no news. */
-  void onClose(Socket socket) {
-    if (socket.isOpen() && !socket.hasEnded()) {
-      note("closes its connection");
-    } else if (socket.isConnected() && socket.hasEnded() && !connection.isClosed) {
-      String cause = socket.isCutShort() ? socket.failure().getMessage() : "closed by the peer";
-      detail("loses its connection to " + to + ": " + cause);
+  /** The writer's bytes do not get through. */
+  void onStall(String cause) {
+    note(new Event.Remark(cause + " stalls the stream to ", to));
+  }
+
+  /** The writer closes a connection that works. */
+  void onClose() {
+    note(new Event.Close(to, null));
+    connection.isClosed = true;
+  }
+
+  /** The writer notices the end of the connection. After a close of the other end, that is no news. */
+  void onLoss(String cause) {
+    if (!connection.isClosed) {
+      log.note(connection, from, to, new Event.Close(to, cause), true);
     }
     connection.isClosed = true;
   }
 
-  /** Notes an event of the writer that no diagram of HTTP shows. */
-  void detail(String remark) {
-    log.note(connection, from, remark, true);
+  /** A diagram of HTTP shows the event only while a request is open. */
+  private void note(Event event) {
+    log.note(connection, from, to, event, connection.openRequests.isEmpty());
   }
 }

@@ -37,7 +37,7 @@ class DebuggingTest {
         })
         .faults("rome")
         .always("no request fails", List::isEmpty)
-        .search(6)
+        .search(12)
         .report();
   }
 
@@ -47,7 +47,7 @@ class DebuggingTest {
     String report = report();
     String run = report.substring(report.indexOf("Seed "));
     String code = report.replaceFirst("(?s).*replay: -Dunderstudy.seed=", "");
-    long seed = Long.parseLong(code.split("_", 2)[0]);
+    long seed = Long.parseLong(code.split("-seeded_", 2)[0]);
 
     System.setProperty("understudy.seed", code);
     assertThat(report()).endsWith(run);

@@ -35,16 +35,16 @@ class SearchTest {
   @DisplayName("A rare kind of step is drawn as often as a path with a hundred names")
   void kinds() {
     List<List<String>> kinds = Stream.concat(
-            Stream.of("POST /pay/17"),
-            IntStream.range(0, 100).mapToObj(length -> "GET /users/a" + "n".repeat(length)))
-        .map(words -> new Step("shop", words).kind())
+            Stream.of("/pay/17"),
+            IntStream.range(0, 100).mapToObj(length -> "/users/a" + "n".repeat(length)))
+        .map(path -> new Event.Request("POST", path).kind())
         .toList();
     RandomStream random = new RandomStream(1, "kinds");
     assertThat(IntStream.range(0, 200)
-            .filter(it -> Step.draw(kinds, random).contains("pay"))
+            .filter(it -> Step.draw(kinds, random).contains("/pay"))
             .count())
         .isBetween(80L, 120L);
-    assertThat(new Step("shop", "POST /pay/18").kind()).isEqualTo(kinds.get(0));
+    assertThat(new Event.Request("POST", "/pay/18").kind()).isEqualTo(kinds.get(0));
   }
 
   @Test

@@ -15,10 +15,16 @@ public interface Processes {
 
     /** Something happens that a report should tell. */
     void onRemark(String node, String remark);
+
+    /** The running task does something that a report should warn of. */
+    void warn(String warning);
   }
 
   /** Its shutdown hooks; this set itself. */
   Set<Thread> shutdownHooks();
+
+  /** Throws what a JVM throws if a hook is added or removed during its shutdown. */
+  void checkHooksMayChange();
 
   /** Ends it after its hooks. The caller must throw the result, because an exit never returns. */
   Error exit(int status);
