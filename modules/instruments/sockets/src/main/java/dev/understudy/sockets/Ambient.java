@@ -2,6 +2,12 @@ package dev.understudy.sockets;
 
 import dev.understudy.sim.SocketLayer;
 import dev.understudy.sim.World;
+import dev.understudy.sockets.internal.agent.Rule;
+import dev.understudy.sockets.internal.process.Call;
+import dev.understudy.sockets.internal.process.NodeTime;
+import dev.understudy.sockets.internal.process.SimulatedJvm;
+import dev.understudy.sockets.internal.tcp.Hosts;
+import dev.understudy.sockets.internal.traffic.Event;
 import io.netty.util.concurrent.Ticker;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;

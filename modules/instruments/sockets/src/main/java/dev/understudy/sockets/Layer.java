@@ -6,6 +6,18 @@ import dev.understudy.sim.SimulatedNode;
 import dev.understudy.sim.SocketLayer;
 import dev.understudy.sim.World;
 import dev.understudy.sim.internal.Processes;
+import dev.understudy.sockets.internal.process.ReadOnlyFiles;
+import dev.understudy.sockets.internal.process.SimulatedJvm;
+import dev.understudy.sockets.internal.search.SearchedWorld;
+import dev.understudy.sockets.internal.tcp.Hosts;
+import dev.understudy.sockets.internal.tcp.ListeningChannel;
+import dev.understudy.sockets.internal.tcp.Names;
+import dev.understudy.sockets.internal.tcp.StreamChannel;
+import dev.understudy.sockets.internal.tcp.TcpHost;
+import dev.understudy.sockets.internal.traffic.Drawing;
+import dev.understudy.sockets.internal.traffic.Event;
+import dev.understudy.sockets.internal.traffic.HttpLog;
+import dev.understudy.sockets.internal.traffic.Warnings;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.channel.ServerChannel;
@@ -46,7 +58,7 @@ final class Layer implements SocketLayer, Processes.Observer, SimulatedJvm.Holde
   }
 
   /** The host of the running task. */
-  Host caller() {
+  TcpHost caller() {
     return hosts.of(platform.caller());
   }
 
@@ -150,7 +162,7 @@ final class Layer implements SocketLayer, Processes.Observer, SimulatedJvm.Holde
 
   @Override
   public void on(SimulatedNode node, NodeEvent event) {
-    Host host = hosts.named(node.name()).orElseThrow();
+    TcpHost host = hosts.named(node.name()).orElseThrow();
     log.on(node.name(), event);
     if (event == NodeEvent.KILLED) {
       warnOfStaticFields(node.name());

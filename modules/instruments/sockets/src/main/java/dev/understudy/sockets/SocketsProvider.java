@@ -1,6 +1,8 @@
 package dev.understudy.sockets;
 
 import dev.understudy.sim.SocketLayer;
+import dev.understudy.sockets.internal.agent.Agent;
+import dev.understudy.sockets.internal.process.ReadOnlyFiles;
 import io.vertx.core.file.FileSystem;
 
 /** The service through which a world finds this module. Tests do not use it. */

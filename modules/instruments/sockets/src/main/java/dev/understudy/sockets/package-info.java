@@ -1,18 +1,18 @@
 /**
- * Start here: {@link Socket}, {@link Sender} and {@link Host}. They are the TCP of a simulated
- * world, on which unchanged Vert.x servers and clients run in virtual time.
+ * Start here: {@link WorldChaos}. It searches for faults under which unchanged Vert.x servers and
+ * clients break a promise, in virtual time.
  *
  * <p>With this module on the class path a {@link dev.understudy.sim.World} has sockets; a test
- * needs no class of this package. {@link WorldChaos} searches for faults that break a promise,
- * and {@link Story} tells the run that it found.
+ * needs no class of this package. The parts are below {@code internal}: {@code traffic}, {@code tcp},
+ * {@code agent}, {@code process} and {@code search}. Each uses only earlier ones.
  *
  * <p><b>Idea.</b> Each node is a host whose kernel keeps working while its process is paused or
  * killed. The network decides the fate of each segment. A lost segment stalls its stream until a
- * retransmission gets through, so a partition delays a request and does not lose it. {@link
+ * retransmission gets through, so a partition delays a request and does not lose it. {@code
  * StreamChannel} presents a socket to Netty, and everything above it is the real Vert.x.
  *
  * <p>Vert.x reads the machine's clock for keep-alive, and draws random numbers for WebSockets.
- * {@link Agent} redirects such calls to {@link Ambient}, which answers for the running node.
+ * {@code Agent} redirects such calls to {@link Ambient}, which answers for the running node.
  *
  * <p><b>Promises.</b>
  *

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import dev.understudy.sim.SimulatedNode;
 import dev.understudy.sim.SimulationFailure;
 import dev.understudy.sim.World;
+import dev.understudy.sockets.internal.agent.Agent;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;

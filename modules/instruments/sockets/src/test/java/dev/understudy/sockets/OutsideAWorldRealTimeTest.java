@@ -7,6 +7,7 @@ import static org.mockito.Mockito.mockStatic;
 import static org.mockito.Mockito.withSettings;
 
 import dev.understudy.sim.World;
+import dev.understudy.sockets.internal.agent.Rule;
 import io.netty.util.concurrent.Ticker;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

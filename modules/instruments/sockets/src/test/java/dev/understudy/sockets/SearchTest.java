@@ -7,6 +7,8 @@ import dev.understudy.sim.RandomStream;
 import dev.understudy.sim.SimulatedNode;
 import dev.understudy.sim.World;
 import dev.understudy.sockets.WorldChaos.Mishap;
+import dev.understudy.sockets.internal.traffic.Event;
+import dev.understudy.sockets.internal.traffic.NodeStep;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -41,7 +43,7 @@ class SearchTest {
         .toList();
     RandomStream random = new RandomStream(1, "kinds");
     assertThat(IntStream.range(0, 200)
-            .filter(it -> Step.draw(kinds, random).contains("/pay"))
+            .filter(it -> NodeStep.draw(kinds, random).contains("/pay"))
             .count())
         .isBetween(80L, 120L);
     assertThat(new Event.Request("POST", "/pay/18").kind()).isEqualTo(kinds.get(0));

@@ -1,0 +1,23 @@
+package dev.understudy.sockets.internal.traffic;
+
+import java.util.Map;
+import java.util.TreeMap;
+
+/** What the two {@link Tap taps} of a connection know of it. */
+public final class Connection {
+  enum Protocol {
+    UNKNOWN,
+    HTTP,
+    WEB_SOCKET
+  }
+
+  final int number;
+  final Map<Integer, HttpLog.Message> openRequests = new TreeMap<>(); // by stream
+  Protocol protocol = Protocol.UNKNOWN;
+  boolean isClosed; // by the code of either end
+  boolean hasLostAReader; // also by a kill or a crash
+
+  Connection(int number) {
+    this.number = number;
+  }
+}
