@@ -67,7 +67,9 @@ public final class Ambient {
 
   /** The layer whose clock this thread sees, or null. */
   private static Layer timed() {
-    return SocketLayer.shared() instanceof Layer layer && !SimulatedJvm.isOutside() ? layer : running();
+    return SocketLayer.shared() instanceof Layer layer && !SimulatedJvm.isOutside()
+        ? layer
+        : running();
   }
 
   /**
@@ -265,9 +267,10 @@ public final class Ambient {
   /** Precedes the deployment of a verticle with virtual threads. */
   public static void refuseVirtualThreads(Vertx vertx) {
     if (World.simulates(vertx)) {
-      throw SimulatedJvm.noted(new UnsupportedOperationException("a virtual-thread verticle would have a real"
-          + " thread and clock in a simulated world: deploy it with ThreadingModel.EVENT_LOOP, or"
-          + " test it on an ordinary Vertx"));
+      throw SimulatedJvm.noted(
+          new UnsupportedOperationException("a virtual-thread verticle would have a real"
+              + " thread and clock in a simulated world: deploy it with ThreadingModel.EVENT_LOOP, or"
+              + " test it on an ordinary Vertx"));
     }
   }
 
@@ -325,17 +328,18 @@ public final class Ambient {
   /** Precedes a call of this class that would open a real socket. */
   public static void refuse(String type) {
     if (confined() != null && type.equals(Vertx.class.getName())) {
-      throw SimulatedJvm.noted(new UnsupportedOperationException("a new Vertx would have real threads and"
-          + " sockets in a simulated world: use the Vertx that run(...) gives the process, or the"
-          + " builder that boot(...) gives it"));
+      throw SimulatedJvm.noted(
+          new UnsupportedOperationException("a new Vertx would have real threads and"
+              + " sockets in a simulated world: use the Vertx that run(...) gives the process, or the"
+              + " builder that boot(...) gives it"));
     } else if (confined() != null) {
       throw SimulatedJvm.noted(
           new UnsupportedOperationException(type + " would open a real socket in a simulated"
               + " world: use a client or server of Vert.x, or call world.allowBlockingCode() and"
               + " move this call into executeBlocking"));
     } else if (running() != null) {
- running().jvm.expectRealThreads();
-}
+      running().jvm.expectRealThreads();
+    }
   }
 
   /** Precedes a call that hands work to another thread, or changes a real file. */
@@ -396,7 +400,9 @@ public final class Ambient {
   public static InetAddress[] getAllByName(String name) throws UnknownHostException {
     Layer layer = confined();
     if (layer == null && running() != null && running().isNode(name)) {
-      running().warnings().warn("blocking code looks for '" + name + "' in the real network, because the JDK's"
+      running()
+          .warnings()
+          .warn("blocking code looks for '" + name + "' in the real network, because the JDK's"
               + " sockets cannot reach a node: use a client of Vert.x");
     }
     return layer == null || name == null || name.isEmpty()

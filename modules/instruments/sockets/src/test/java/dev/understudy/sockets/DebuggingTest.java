@@ -12,6 +12,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Isolated("sets system properties that every search and world reads")
 class DebuggingTest {
@@ -59,6 +61,38 @@ class DebuggingTest {
 
     System.setProperty("understudy.seed", "1_KILL.7.0.1.1");
     assertThatThrownBy(this::report).hasMessageContaining("give a whole number");
+  }
+
+  @Test
+  @DisplayName(
+      "A line of release 1.2 still finds its step, and a fault that finds none is warned of")
+  void released() {
+    System.setProperty("understudy.seed", "1_KILL.0.1udip9k.2.900");
+    assertThat(report())
+        .contains("just after it received from paris: GET /")
+        .endsWith("=" + System.getProperty("understudy.seed"));
+    System.setProperty("understudy.seed", "1_v2_KILL.0.1udip9k.2.900");
+    assertThat(report()).contains("only 0 of the 1 faults");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"_, false", "_v2_, false", "-seeded_v2_, true"})
+  @DisplayName("After a pause, a timer overtakes a message only in a line that names that order")
+  void wakeOrder(String marks, boolean overtakes) {
+    List<World> worlds = new ArrayList<>();
+    WorldChaos<?> search = WorldChaos.of(world -> {
+      worlds.add(world);
+      world
+          .node("rome")
+          .run(vertx ->
+              Stage.answering(vertx, "rome").listen(80).map(it -> vertx.setTimer(50, timer -> {})));
+      return Stage.get(world.vertx(), "rome");
+    });
+    for (int seed = 1; seed <= 10; seed++) {
+      System.setProperty("understudy.seed", seed + marks + "PAUSE.0.0.0.100");
+      search.faults("rome").search(1).assertKept();
+    }
+    assertThat(worlds.stream().anyMatch(World::hasTimerOvertaken)).isEqualTo(overtakes);
   }
 
   @Test

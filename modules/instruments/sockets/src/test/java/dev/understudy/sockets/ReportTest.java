@@ -144,6 +144,17 @@ class ReportTest {
   }
 
   @WorldTest(seeds = 1)
+  @DisplayName("A young request counts as unanswered once its connection has closed")
+  void cutOff(World world) {
+    Stage.serve(world, "rome", request -> {});
+    Stage.get(world.vertx(), "rome");
+    world.runFor(Duration.ofMillis(20));
+    assertThat(world.http().report()).doesNotContain("never got an answer");
+    world.node("rome").kill();
+    assertThat(world.http().report()).contains("never got an answer");
+  }
+
+  @WorldTest(seeds = 1)
   @DisplayName("An address that no node has points to the page on databases")
   void noSuchNode(World world) {
     for (String host : List.of("localhost", "10.0.9.9", "db.example")) {

@@ -15,15 +15,24 @@ class SocketsPackagesTest {
   @Test
   @DisplayName("The five parts of sockets use each other in one direction, and not their front")
   void directions() {
-    var parts = layeredArchitecture().consideringOnlyDependenciesInLayers().layer("front").definedBy(FRONT);
+    var parts = layeredArchitecture()
+        .consideringOnlyDependenciesInLayers()
+        .layer("front")
+        .definedBy(FRONT);
     for (String part : new String[] {"traffic", "tcp", "agent", "process", "search"}) {
       parts = parts.layer(part).definedBy(FRONT + ".internal." + part);
     }
-    parts.whereLayer("traffic").mayNotAccessAnyLayer()
-        .whereLayer("tcp").mayOnlyAccessLayers("traffic")
-        .whereLayer("agent").mayOnlyAccessLayers("traffic")
-        .whereLayer("process").mayOnlyAccessLayers("traffic", "agent")
-        .whereLayer("search").mayOnlyAccessLayers("traffic", "agent")
+    parts
+        .whereLayer("traffic")
+        .mayNotAccessAnyLayer()
+        .whereLayer("tcp")
+        .mayOnlyAccessLayers("traffic")
+        .whereLayer("agent")
+        .mayOnlyAccessLayers("traffic")
+        .whereLayer("process")
+        .mayOnlyAccessLayers("traffic", "agent")
+        .whereLayer("search")
+        .mayOnlyAccessLayers("traffic", "agent")
         // Mishap is released, so it cannot move.
         .ignoreDependency(resideInAPackage("..search"), simpleName("Mishap"))
         .check(ArchitectureTest.MAIN);

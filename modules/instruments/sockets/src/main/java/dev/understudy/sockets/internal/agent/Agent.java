@@ -105,9 +105,10 @@ public final class Agent implements ClassFileTransformer {
       ClassReader reader = file == null ? null : new ClassReader(file);
       boolean applies = reader == null || Redirection.appliesTo(reader);
       if (applies && reader != null && Redirection.storesClock(reader)) {
-        Warnings.logOnce(type + " was loaded before the first world. If its initializer has run, its method"
-            + " reference to a clock stands still in worlds: call"
-            + " World.fromSeed(1).withSockets().close() before the class is used");
+        Warnings.logOnce(
+            type + " was loaded before the first world. If its initializer has run, its method"
+                + " reference to a clock stands still in worlds: call"
+                + " World.fromSeed(1).withSockets().close() before the class is used");
       }
       return applies;
     } catch (IOException | IllegalArgumentException unreadable) {

@@ -113,7 +113,9 @@ final class Redirection extends MethodVisitor {
     Rule rule = Rule.of(caller, owner, name, type);
     boolean isSuperCall = code == Opcodes.INVOKESPECIAL && !name.equals("<init>");
     boolean isNamesake = // such as a static start() of the user
-        (rule == Rule.HAND_OFF || rule == Rule.SHUT_DOWN) && code == Opcodes.INVOKESTATIC && !owner.startsWith("java/");
+        (rule == Rule.HAND_OFF || rule == Rule.SHUT_DOWN)
+            && code == Opcodes.INVOKESTATIC
+            && !owner.startsWith("java/");
     // What a static initializer gets, the JVM keeps: a refusal would lose its class for all tests.
     if (rule == null || isSuperCall || isNamesake || (isInitializer && rule.confines())) {
       super.visitMethodInsn(code, owner, name, type, onInterface);
@@ -124,7 +126,8 @@ final class Redirection extends MethodVisitor {
           name,
           withReceiver(owner, type),
           new Handle(Opcodes.H_INVOKESTATIC, AMBIENT, "draw", LINKER, false));
-    } else if (List.of(Rule.EXIT, Rule.HAND_OFF, Rule.SHUT_DOWN, Rule.WAIT).contains(rule) && allowsDynamicCalls) {
+    } else if (List.of(Rule.EXIT, Rule.HAND_OFF, Rule.SHUT_DOWN, Rule.WAIT).contains(rule)
+        && allowsDynamicCalls) {
       boolean isStatic = code == Opcodes.INVOKESTATIC;
       int tag = onInterface ? Opcodes.H_INVOKEINTERFACE : Opcodes.H_INVOKEVIRTUAL;
       String linker = LINKER.replace(")", TEXT_AND_METHOD + ")");

@@ -62,7 +62,8 @@ public enum Rule {
       "io/netty/util/(HashedWheel)?Timer.newTimeout\\(.*",
       "kotlinx/coroutines/\\w*Dispatcher.dispatch\\(.*"),
   /** Ends a pool, or asks whether it has ended. Each process has its own answer. */
-  SHUT_DOWN(".*\\.(shutdown\\(\\)V|shutdownNow\\(\\)Ljava/util/List;|is(Shutdown|Terminated)\\(\\)Z)"),
+  SHUT_DOWN(
+      ".*\\.(shutdown\\(\\)V|shutdownNow\\(\\)Ljava/util/List;|is(Shutdown|Terminated)\\(\\)Z)"),
 
   /** A call that is {@code Waiting}. */
   WAIT(
@@ -85,7 +86,7 @@ public enum Rule {
 
   private static final Pattern OF_ANY_CLASS =
       Pattern.compile("start|execute|submit|schedule\\w*|fork|newTimeout|dispatch|await"
- + "|shutdown(Now)?|isShutdown|isTerminated");
+          + "|shutdown(Now)?|isShutdown|isTerminated");
 
   public final List<String> patterns;
   private final Pattern calls;

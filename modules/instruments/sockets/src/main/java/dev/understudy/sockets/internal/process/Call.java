@@ -41,7 +41,7 @@ public record Call(String name, MethodType type, MethodHandle original, Object[]
     return switch (rule) {
       case EXIT -> jvm.exits.on(call);
       case WAIT -> jvm.waiting.on(call);
- case SHUT_DOWN -> HandOff.onShutdown(jvm, call);
+      case SHUT_DOWN -> HandOff.onShutdown(jvm, call);
       default -> HandOff.on(jvm, call);
     };
   }
@@ -88,7 +88,8 @@ public record Call(String name, MethodType type, MethodHandle original, Object[]
 
   /** Where the running task is: in the user's code, or else in that of a library. */
   static String line() {
-    List<StackWalker.StackFrame> frames = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+    List<StackWalker.StackFrame> frames = StackWalker.getInstance(
+            StackWalker.Option.RETAIN_CLASS_REFERENCE)
         .walk(all -> all.takeWhile(Initializers::isInTask)
             .filter(frame -> !frame.getClassName().matches("(java|dev\\.understudy)\\..*"))
             .toList());

@@ -58,7 +58,7 @@ final class Exits {
       jvm.processes.waitInHook(() -> false, Long.MAX_VALUE);
     } else if (jvm.isOnEventLoop()) {
       blockedLoops.put(jvm.platform.caller(), Call.line());
- warnOfDeadlock();
+      warnOfDeadlock();
     }
     return jvm.processes.exit(status);
   }

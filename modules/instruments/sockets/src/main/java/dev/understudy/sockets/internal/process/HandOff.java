@@ -48,7 +48,7 @@ final class HandOff {
     if (name.equals("unpark")) { // a refusal would leave that thread waiting in all later tests
       jvm.warnings.warn(receiver.getClass().getName() + " is a real thread, and a node wakes it."
           + " Virtual time does not wait for it: give the library an executor that runs on Vert.x");
- jvm.expectRealThreads();
+      jvm.expectRealThreads();
       return call.proceed();
     } else if (Initializers.running().isEmpty()) {
       boolean isSimulated = JobPools.isPool(receiver) && jvm.platform.allowsBlockingCode();
@@ -156,8 +156,7 @@ final class HandOff {
     return task;
   }
 
-  private static Object setTimer(SimulatedJvm jvm, JobPools.Pool pool, Call call)
-      throws Throwable {
+  private static Object setTimer(SimulatedJvm jvm, JobPools.Pool pool, Call call) throws Throwable {
     Object[] arguments = call.arguments();
     Object work = arguments[1];
     pool.checkOpen();

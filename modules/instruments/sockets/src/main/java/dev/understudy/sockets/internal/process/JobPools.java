@@ -117,7 +117,8 @@ final class JobPools {
 
   /** A pool is full only while its jobs wait, and whoever began those goes on with the queue. */
   private boolean runNext(Queue<Job> queue) {
-    Optional<Job> next = queue.stream().filter(job -> job.pool.freeThreads() > 0).findFirst();
+    Optional<Job> next =
+        queue.stream().filter(job -> job.pool.freeThreads() > 0).findFirst();
     next.ifPresent(job -> {
       queue.remove(job);
       job.pool.occupy(job);
@@ -196,8 +197,9 @@ final class JobPools {
       boolean isLate = busyUntilNanos - sinceNanos > timeoutNanos;
       if (isLate) {
         busyUntilNanos -= timeoutNanos; // so that a loop of such waits ends
-        warnings.warn("awaitTermination at " + Call.line() + " times out, but in a simulated world the"
-            + " jobs have run to their end, which can hide lost work: wait longer than they sleep");
+        warnings.warn(
+            "awaitTermination at " + Call.line() + " times out, but in a simulated world the"
+                + " jobs have run to their end, which can hide lost work: wait longer than they sleep");
       }
       return isLate;
     }
@@ -228,7 +230,9 @@ final class JobPools {
         return pool.getMaximumPoolSize();
       }
       String type = real.getClass().getSimpleName();
-      return type.matches(".+DelegatedExecutorService|DelegatedScheduled.*") ? 1 : Integer.MAX_VALUE;
+      return type.matches(".+DelegatedExecutorService|DelegatedScheduled.*")
+          ? 1
+          : Integer.MAX_VALUE;
     }
 
     @Override

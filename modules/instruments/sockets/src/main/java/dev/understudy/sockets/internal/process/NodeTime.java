@@ -20,7 +20,9 @@ public final class NodeTime {
   public static InstantSource insteadOf(InstantSource clock, InstantSource node) {
     boolean isOfJdk = clock != null && clock.getClass().getClassLoader() == null;
     return isOfJdk && OF_MACHINE.matcher(clock.toString()).matches()
-        ? like(clock.toString(), node.withZone(clock instanceof Clock zoned ? zoned.getZone() : ZoneOffset.UTC))
+        ? like(
+            clock.toString(),
+            node.withZone(clock instanceof Clock zoned ? zoned.getZone() : ZoneOffset.UTC))
         : clock;
   }
 

@@ -49,7 +49,9 @@ enum Readiness {
     } else if (awaited instanceof BlockingQueue<?> queue) {
       return call.name().matches("(put|offer).*")
           ? queue.remainingCapacity() > 0
-          : !queue.isEmpty() && !(queue instanceof DelayQueue<?> due && due.peek().getDelay(TimeUnit.NANOSECONDS) > 0);
+          : !queue.isEmpty()
+              && !(queue instanceof DelayQueue<?> due
+                  && due.peek().getDelay(TimeUnit.NANOSECONDS) > 0);
     }
     return !((awaited instanceof Future<?> future && !future.isDone())
         || (awaited instanceof io.vertx.core.Future<?> ofVertx && !ofVertx.isComplete())

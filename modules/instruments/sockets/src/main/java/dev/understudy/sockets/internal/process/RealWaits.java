@@ -1,7 +1,7 @@
 package dev.understudy.sockets.internal.process;
 
 import java.time.Duration;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -18,8 +18,8 @@ final class RealWaits {
   private static final Duration FOR_A_KNOWN_THREAD = Duration.ofSeconds(30);
   private static final Duration FOR_A_POSSIBLE_THREAD = Duration.ofSeconds(2);
 
-  /** These lines have waited in vain. A search would otherwise spend that time in each run. */
-  private static final Set<String> FUTILE_LINES = ConcurrentHashMap.newKeySet();
+  /** How long each line has waited in vain. A search would otherwise do so in each run. */
+  private static final Map<String, Duration> FUTILE_LINES = new ConcurrentHashMap<>();
 
   boolean knowsOfThreads;
   private final SimulatedJvm jvm;
@@ -81,7 +81,8 @@ final class RealWaits {
   void onFutileWait() {
     noteWaiter();
     if (++futileWaits >= MAX_FUTILE_WAITS) {
-      throw SimulatedJvm.noted(new AssertionError(who() + " has slept " + MAX_FUTILE_WAITS + " times at "
+      throw SimulatedJvm.noted(new AssertionError(who() + " has slept " + MAX_FUTILE_WAITS
+          + " times at "
           + futileLine() + ", but it is a task of its node, and nothing else runs until it ends:"
           + " repeat it with a timer"));
     }
@@ -89,9 +90,12 @@ final class RealWaits {
 
   private RuntimeException refusal(Call call) {
     onFutileWait();
-    String type = call.name().equals("park") ? "LockSupport" : call.type().parameterType(0).getName();
+    String type = call.name().equals("park")
+        ? "LockSupport"
+        : call.type().parameterType(0).getName();
     return SimulatedJvm.noted(new UnsupportedOperationException(who() + " waits in " + type + "."
-        + call.name() + " at " + futileLine() + ", but it is a task of its node, and nothing else runs"
+        + call.name() + " at " + futileLine()
+        + ", but it is a task of its node, and nothing else runs"
         + " meanwhile: continue in a callback"));
   }
 
@@ -101,25 +105,32 @@ final class RealWaits {
 
   private String futileLine() {
     String line = Call.line();
-    if (mayHaveThreads()) {
-      FUTILE_LINES.add(line);
-    }
+    FUTILE_LINES.merge(line, allowance(), (old, now) -> old.compareTo(now) > 0 ? old : now);
     return line;
   }
 
-  private boolean mayHaveThreads() {
-    return !jvm.pools.isInPool() && (jvm.platform.allowsBlockingCode() || Initializers.running().isPresent());
+  private Duration allowance() {
+    if (knowsOfThreads) {
+      return FOR_A_KNOWN_THREAD;
+    }
+    boolean mayBlock = jvm.platform.allowsBlockingCode()
+        || jvm.processes.isInHook()
+        || Initializers.running().isPresent();
+    return mayBlock && !jvm.pools.isInPool() ? FOR_A_POSSIBLE_THREAD : Duration.ZERO;
   }
 
   private long limitNanos(Call call) {
-    if (knowsOfThreads && !(jvm.pools.isInPool() && call.name().equals("sleep"))) {
-      return FOR_A_KNOWN_THREAD.toNanos();
+    if (jvm.pools.isInPool() && call.name().equals("sleep")) {
+      return 0;
     }
-    return mayHaveThreads() && !FUTILE_LINES.contains(Call.line()) ? FOR_A_POSSIBLE_THREAD.toNanos() : 0;
+    Duration allowance = allowance();
+    Duration spent = FUTILE_LINES.getOrDefault(Call.line(), Duration.ZERO);
+    return spent.compareTo(allowance) < 0 ? allowance.toNanos() : 0;
   }
 
   private void noteWaiter() {
-    Object now = jvm.pools.isInBlockingCode() ? jvm.pools.job() : jvm.platform.world().tasks();
+    Object now =
+        jvm.pools.isInBlockingCode() ? jvm.pools.job() : jvm.platform.world().tasks();
     if (!now.equals(waiter)) {
       waiter = now;
       sleptNanos = 0;

@@ -73,11 +73,9 @@ public final class SimulatedJvm {
     // The JDK reads an open file in the application's pool.
     boolean isBlockingCode = !isInternal && !work.getClass().getPackageName().equals("sun.nio.ch");
     if (isBlockingCode && !platform.allowsBlockingCode()) {
-      throw noted(
-          new RejectedExecutionException(
-              "a simulated world runs executeBlocking and worker"
-                  + " verticles only on request, because they can reach the real machine: call"
-                  + " world.allowBlockingCode(), or hand the verticle a stand-in for the blocking part"));
+      throw noted(new RejectedExecutionException("a simulated world runs executeBlocking and worker"
+          + " verticles only on request, because they can reach the real machine: call"
+          + " world.allowBlockingCode(), or hand the verticle a stand-in for the blocking part"));
     }
     pools.executeOfVertx(work, isBlockingCode);
   }
@@ -124,8 +122,9 @@ public final class SimulatedJvm {
 
   /** Warns of a sleep, and refuses to park, whose caller would loop until the clock has moved. */
   public void onRealDelay(String call, boolean isSleep) {
-    String words = call + " waits in real time at " + Call.line() + ", while the clock of a simulated"
-        + " world stands still: use a timer of Vert.x, or the form of this call that does not block";
+    String words =
+        call + " waits in real time at " + Call.line() + ", while the clock of a simulated"
+            + " world stands still: use a timer of Vert.x, or the form of this call that does not block";
     if (isSleep) {
       warnings.warn(words);
     } else if (Initializers.running().isEmpty()) {
@@ -152,9 +151,10 @@ public final class SimulatedJvm {
   /** Names the static fields that have changed in this life of a node. */
   public void warnOfStaticFields(String node) {
     for (String field : staticFieldsOf(node).takeChanged()) {
-      warnings.add("the static field " + field + " changed while '" + node + "' ran. A real kill would"
-          + " have reset it, but here it survives, which can hide a bug: keep it in an object that"
-          + " the process creates");
+      warnings.add(
+          "the static field " + field + " changed while '" + node + "' ran. A real kill would"
+              + " have reset it, but here it survives, which can hide a bug: keep it in an object that"
+              + " the process creates");
     }
   }
 

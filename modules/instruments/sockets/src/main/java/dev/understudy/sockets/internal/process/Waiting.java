@@ -21,9 +21,12 @@ final class Waiting {
     } else if (call.name().equals("parkNanos") || call.name().equals("parkUntil")) {
       jvm.onRealDelay("LockSupport." + call.name(), false);
       return call.proceed();
-    } else if (awaited instanceof io.vertx.core.Future<?> future && !future.isComplete() && jvm.isOnEventLoop()) {
+    } else if (awaited instanceof io.vertx.core.Future<?> future
+        && !future.isComplete()
+        && jvm.isOnEventLoop()) {
       String ofVertx = "Cannot be called on a Vert.x event-loop thread";
-      jvm.warnings.warn("await at " + Call.line() + " fails with '" + ofVertx + "': continue in a callback");
+      jvm.warnings.warn(
+          "await at " + Call.line() + " fails with '" + ofVertx + "': continue in a callback");
       throw new IllegalStateException(ofVertx);
     } else if (JobPools.isPool(awaited) && call.name().matches("awaitTermination|close")) {
       return awaitEnd(jvm.pools.inPlaceOf(awaited), call);
@@ -32,13 +35,17 @@ final class Waiting {
     }
     jvm.pools.runQueued();
     Readiness readiness = Readiness.of(call);
-    if (jvm.processes.isInHook() && readiness != Readiness.UNKNOWN && !(awaited instanceof Thread)) {
+    if (jvm.processes.isInHook()
+        && readiness != Readiness.UNKNOWN
+        && !(awaited instanceof Thread)) {
       if (readiness == Readiness.NOT_YET) {
         jvm.exits.onHookWaits();
       }
       jvm.processes.waitInHook(() -> Readiness.of(call) == Readiness.READY, call.timeoutNanos());
       return call.proceedAtOnce();
-    } else if (readiness == Readiness.READY || call.timeoutNanos() <= 0 || Readiness.mayBeLazy(awaited)) {
+    } else if (readiness == Readiness.READY
+        || call.timeoutNanos() <= 0
+        || Readiness.mayBeLazy(awaited)) {
       return call.proceed();
     } else if (call.name().startsWith("poll") && !jvm.pools.isInPool()) {
       jvm.onRealDelay("BlockingQueue.poll", true); // a queue that stays empty is no failure
@@ -75,6 +82,7 @@ final class Waiting {
       return false;
     }
     return !pool.outlasts(sinceNanos, call.timeoutNanos())
-        && (((ExecutorService) call.receiver()).isTerminated() || (boolean) jvm.realWaits.sleep(call));
+        && (((ExecutorService) call.receiver()).isTerminated()
+            || (boolean) jvm.realWaits.sleep(call));
   }
 }

@@ -75,6 +75,7 @@ record ReplayLine(long seed, Rules rules, List<Outage> outages) {
 
   @Override
   public String toString() {
-    return new ReplaySeed(seed, rules.order()) + "_" + (rules.isTyped() ? TYPED : "") + String.join("_", outages.stream().map(Outage::code).toList());
+    return new ReplaySeed(seed, rules.order()) + "_" + (rules.isTyped() ? TYPED : "")
+        + String.join("_", outages.stream().map(Outage::code).toList());
   }
 }

@@ -22,7 +22,7 @@ final class RequestTable {
   private static final int MAX_ROWS = 14;
   private static final int MAX_WARNINGS = 5;
   private static final int MAX_REQUEST_CHARS = 60;
-  private static final int MAX_NAMES = 8; // at one place of a path; more are taken for ids
+  private static final int MAX_NAMES = 12; // at one place of a path; more are taken for ids
   private static final int MAX_UNFOLDED_KINDS = 20_000;
   private static final int FIRST_ERROR = 400;
 
@@ -46,7 +46,9 @@ final class RequestTable {
     String request() {
       String text = (method + " " + String.join("", parts)).strip();
       int half = MAX_REQUEST_CHARS / 2;
-      return text.length() <= MAX_REQUEST_CHARS ? text : text.substring(0, half) + "…" + text.substring(text.length() - half);
+      return text.length() <= MAX_REQUEST_CHARS
+          ? text
+          : text.substring(0, half) + "…" + text.substring(text.length() - half);
     }
   }
 
@@ -127,22 +129,30 @@ final class RequestTable {
     List<Kind> kinds = shownKinds();
     List<List<String>> cells = new ArrayList<>();
     cells.add(List.of("server", "request", "aimed faults", "outcomes"));
-    kinds.stream().limit(MAX_ROWS).forEach(kind -> cells.add(cells(kind.server(), kind.request(), row(kind))));
+    kinds.stream()
+        .limit(MAX_ROWS)
+        .forEach(kind -> cells.add(cells(kind.server(), kind.request(), row(kind))));
     if (kinds.size() > MAX_ROWS) {
       Row rest = new Row();
       kinds.stream().skip(MAX_ROWS).map(this::row).forEach(rest::add);
       cells.add(cells("…", (kinds.size() - MAX_ROWS) + " more", rest));
     }
-    String format = "  %-" + width(cells, 0) + "s  %-" + width(cells, 1) + "s  %" + width(cells, 2) + "s  %s";
-    return kinds.isEmpty() ? List.of() : cells.stream().map(line -> String.format(Locale.ROOT, format, line.toArray())).toList();
+    String format =
+        "  %-" + width(cells, 0) + "s  %-" + width(cells, 1) + "s  %" + width(cells, 2) + "s  %s";
+    return kinds.isEmpty()
+        ? List.of()
+        : cells.stream()
+            .map(line -> String.format(Locale.ROOT, format, line.toArray()))
+            .toList();
   }
 
   List<String> warnings() {
-    List<Kind> failed = shownKinds().stream().filter(kind -> !row(kind).hasSucceeded).toList();
+    List<Kind> failed =
+        shownKinds().stream().filter(kind -> !row(kind).hasSucceeded).toList();
     List<String> warnings = new ArrayList<>();
     for (Kind kind : failed.subList(0, Math.min(failed.size(), MAX_WARNINGS))) {
-      warnings.add(kind.request() + " at '" + kind.server() + "' never succeeded: " + row(kind).words()
-          + ". If it should, make it work without faults first");
+      warnings.add(kind.request() + " at '" + kind.server() + "' never succeeded: "
+          + row(kind).words() + ". If it should, make it work without faults first");
     }
     if (failed.size() > MAX_WARNINGS) {
       warnings.add("in all, " + failed.size() + " kinds of request never succeeded");
@@ -154,18 +164,22 @@ final class RequestTable {
     foldIds();
     return rows.keySet().stream()
         .filter(kind -> row(kind).isShown)
-        .sorted(Comparator.comparing((Kind kind) -> row(kind).hasSucceeded).thenComparing(Kind::server).thenComparing(Kind::request))
+        .sorted(Comparator.comparing((Kind kind) -> row(kind).hasSucceeded)
+            .thenComparing(Kind::server)
+            .thenComparing(Kind::request))
         .toList();
   }
 
   /** An id without digits, such as a user's name, shows only in the number of its siblings. */
   private void foldIds() {
-    int longest = rows.keySet().stream().mapToInt(kind -> kind.parts().size()).max().orElse(0);
-    IntStream.range(0, longest).forEach(place -> rows.keySet().stream()
-        .filter(kind -> kind.parts().size() > place)
-        .collect(Collectors.groupingBy(kind -> kind.before(place)))
-        .values()
-        .forEach(siblings -> fold(siblings, place)));
+    int longest =
+        rows.keySet().stream().mapToInt(kind -> kind.parts().size()).max().orElse(0);
+    IntStream.range(0, longest)
+        .forEach(place -> rows.keySet().stream()
+            .filter(kind -> kind.parts().size() > place)
+            .collect(Collectors.groupingBy(kind -> kind.before(place)))
+            .values()
+            .forEach(siblings -> fold(siblings, place)));
   }
 
   /** A kind that gets only errors, in most runs, must not hide among siblings that succeed. */
@@ -177,12 +191,18 @@ final class RequestTable {
         .filter(kind -> row(kind).hasSucceeded)
         .map(kind -> kind.withIdAt(place))
         .collect(Collectors.toSet());
+    boolean fewAreBroken =
+        siblings.stream().map(this::row).filter(this::isBroken).count() <= MAX_WARNINGS;
     for (Kind kind : siblings) {
       Row row = rows.remove(kind);
-      boolean isBroken = !row.hasSucceeded && 2 * row.runsWithErrors > runs;
       Kind folded = kind.withIdAt(place);
-      row(isBroken && working.contains(folded) ? kind : folded).add(row);
+      row(isBroken(row) && (fewAreBroken || working.contains(folded)) ? kind : folded)
+          .add(row);
     }
+  }
+
+  private boolean isBroken(Row row) {
+    return !row.hasSucceeded && 2 * row.runsWithErrors > runs;
   }
 
   private Row row(Kind kind) {

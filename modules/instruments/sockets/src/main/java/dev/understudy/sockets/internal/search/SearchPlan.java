@@ -18,7 +18,13 @@ import java.util.function.Supplier;
  * @param length the time in which the faults begin and end
  * @param inside gives access to a new world
  */
-public record SearchPlan<S>(Function<World, S> setUp, List<Promise<S>> promises, Duration length, List<Target> targets, List<Mishap> mishaps, Function<World, SearchedWorld> inside) {
+public record SearchPlan<S>(
+    Function<World, S> setUp,
+    List<Promise<S>> promises,
+    Duration length,
+    List<Target> targets,
+    List<Mishap> mishaps,
+    Function<World, SearchedWorld> inside) {
   /** A safety or liveness promise. */
   public record Promise<S>(String words, boolean isAlways, Predicate<? super S> holds) {}
 
@@ -47,5 +53,4 @@ public record SearchPlan<S>(Function<World, S> setUp, List<Promise<S>> promises,
   boolean restarts() {
     return !List.of(Mishap.PAUSE, Mishap.PARTITION).containsAll(mishaps);
   }
-
-  }
+}

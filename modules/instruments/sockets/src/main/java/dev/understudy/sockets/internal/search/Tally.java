@@ -63,7 +63,7 @@ final class Tally {
           "no node sent anything to another: start a client in the set-up, and add faults(...)");
     }
     all.forEach(Warnings::logOnce);
- all.addAll(Agent.unchangedClasses()); // the agent has printed these
+    all.addAll(Agent.unchangedClasses()); // the agent has printed these
     return all.stream().map(warning -> "Warning: " + warning + ".").toList();
   }
 }

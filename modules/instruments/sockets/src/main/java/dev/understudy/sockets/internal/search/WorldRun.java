@@ -26,7 +26,8 @@ final class WorldRun<S> {
 
   final SearchedWorld inside;
   final RequestTable requests = new RequestTable();
-  final Set<String> busyTargets = new TreeSet<>(); // which sent or received in the time of the faults
+  final Set<String> busyTargets =
+      new TreeSet<>(); // which sent or received in the time of the faults
   final List<String> faults = new ArrayList<>(); // those that came about, in words
   int aimedFaults;
 
@@ -48,38 +49,44 @@ final class WorldRun<S> {
 
   private WorldRun(SearchPlan<S> plan, ReplayLine.Rules rules, World world, List<Outage> outages) {
     this.plan = plan;
- this.rules = rules;
+    this.rules = rules;
     this.world = world;
     this.outages = outages;
     inside = plan.inside().apply(world);
- inside.log().onOutcome = requests::onOutcome;
+    inside.log().onOutcome = requests::onOutcome;
     state = plan.setUp().apply(world);
     nodes = world.nodes().stream().map(SimulatedNode::name).toList();
- faultsEnd = world.now().plus(plan.length());
+    faultsEnd = world.now().plus(plan.length());
     supervisor = new Supervisor(world, plan.targets(), inside::later);
     plan.targets().forEach(target -> watch(target.node()));
     inside.supervise(supervisor::onExit);
     inside.log().onStep = this::onStep;
     world.vertx().eventBus().addInboundInterceptor(delivery -> {
       Event message = new Event.BusMessage(delivery.message().address());
- inside.log().step(new NodeStep(inside.log().caller(), NodeStep.Verb.RECEIVED, null, message));
+      inside.log().step(new NodeStep(inside.log().caller(), NodeStep.Verb.RECEIVED, null, message));
       delivery.next();
     });
   }
 
   /** Plays the outages in a new world. */
   static <S> WorldRun<S> play(
-      SearchPlan<S> plan, ReplayLine.Rules rules, long seed, List<Outage> outages, Consumer<World> observer) {
+      SearchPlan<S> plan,
+      ReplayLine.Rules rules,
+      long seed,
+      List<Outage> outages,
+      Consumer<World> observer) {
     return run(plan, rules, seed, outages, observer, WorldRun::play);
   }
 
   /** Plays only the time of the faults, and without any, to learn the steps of the targets. */
   static <S> WorldRun<S> rehearse(SearchPlan<S> plan, ReplayLine.Rules rules, long seed) {
-    return run(plan, rules, seed, List.of(), world -> {}, run -> run.runUntil(run.faultsEnd, () -> false));
+    return run(
+        plan, rules, seed, List.of(), world -> {}, run -> run.runUntil(run.faultsEnd, () -> false));
   }
 
   private static <S> WorldRun<S> run(
-      SearchPlan<S> plan, ReplayLine.Rules rules,
+      SearchPlan<S> plan,
+      ReplayLine.Rules rules,
       long seed,
       List<Outage> outages,
       Consumer<World> observer,
@@ -99,8 +106,8 @@ final class WorldRun<S> {
         run.steps.keySet().forEach(run.inside::warnOfStaticFields);
       }
       run.inside.log().overdue().forEach(run.requests::onOverdue);
- return run;
-}
+      return run;
+    }
   }
 
   /** The value of {@code -Dunderstudy.seed} that plays this run. */
@@ -111,8 +118,11 @@ final class WorldRun<S> {
   /** For a replay that keeps its promises, perhaps only because the service now takes other steps. */
   void warnOfMissedFaults() {
     if (violation == null && faults.size() < outages.size()) {
-      inside.warnings().add("only " + faults.size() + " of the " + outages.size() + " faults of this"
-          + " replay came about, so it does not show that the bug is gone: search again without -D" + ReplayLine.PROPERTY);
+      inside
+          .warnings()
+          .add("only " + faults.size() + " of the " + outages.size() + " faults of this"
+              + " replay came about, so it does not show that the bug is gone: search again without -D"
+              + ReplayLine.PROPERTY);
     }
   }
 
@@ -148,15 +158,14 @@ final class WorldRun<S> {
   private void onStep(NodeStep step) {
     if (steps.containsKey(step.node()) && world.now().compareTo(faultsEnd) < 0) {
       if (step.verb() != NodeStep.Verb.RAN) {
- busyTargets.add(step.node());
-}
- List<String> kind = rules.kindOf(step, nodes);
+        busyTargets.add(step.node());
+      }
+      List<String> kind = rules.kindOf(step, nodes);
       int count = steps.get(step.node()).merge(kind, 1, Integer::sum);
       outages.stream()
           .filter(outage -> outage.kind() == kind.hashCode() && outage.count() == count)
           .filter(outage -> nodeOf(outage).name().equals(step.node()))
-          .forEach(outage -> inside.afterTask(
-              () -> begin(outage, step)));
+          .forEach(outage -> inside.afterTask(() -> begin(outage, step)));
     }
   }
 
@@ -173,15 +182,15 @@ final class WorldRun<S> {
     long millis = Math.max(1, Math.min(outage.lastingMillis(), left));
     faults.add("  " + StorylineRun.time(world.now()) + "  " + node + " " + outage.words(millis)
         + (occasion == null ? "" : " (just after it " + occasion.words() + ")"));
- if (occasion != null) {
- aimedFaults++;
- requests.onFault(occasion);
-}
- Duration since = world.now();
+    if (occasion != null) {
+      aimedFaults++;
+      requests.onFault(occasion);
+    }
+    Duration since = world.now();
     inForce.put(node.name(), outage.mishap());
     outage
         .begin(world, node)
-.onComplete(begun -> warnIfGraceIsOver(node, since))
+        .onComplete(begun -> warnIfGraceIsOver(node, since))
         .onComplete(begun -> inside.later(millis, () -> {
           inForce.remove(node.name());
           if (outage.end(world, node)) {
@@ -192,8 +201,10 @@ final class WorldRun<S> {
 
   private void warnIfGraceIsOver(SimulatedNode node, Duration since) {
     if (world.now().minus(since).compareTo(Outage.GRACE) >= 0) {
-      inside.warnings().add("'" + node + "' was killed " + Outage.GRACE.toSeconds() + " s after SIGTERM,"
-          + " because a shutdown hook had not ended: look at what the hook waits for");
+      inside
+          .warnings()
+          .add("'" + node + "' was killed " + Outage.GRACE.toSeconds() + " s after SIGTERM,"
+              + " because a shutdown hook had not ended: look at what the hook waits for");
     }
   }
 

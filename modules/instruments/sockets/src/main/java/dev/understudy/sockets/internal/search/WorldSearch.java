@@ -38,10 +38,12 @@ public final class WorldSearch<S> {
   public static Findings of(SearchPlan<?> plan, int seeds) {
     String chosen = System.getProperty(ReplayLine.PROPERTY);
     if (chosen == null) {
-      return new WorldSearch<>(plan, ReplayLine.Rules.current()).search(LongStream.rangeClosed(1, seeds), null);
+      return new WorldSearch<>(plan, ReplayLine.Rules.current())
+          .search(LongStream.rangeClosed(1, seeds), null);
     }
     ReplayLine line = ReplayLine.parse(chosen, plan.targets().size());
-    Findings findings = new WorldSearch<>(plan, line.rules()).search(LongStream.of(line.seed()), line.outages());
+    Findings findings =
+        new WorldSearch<>(plan, line.rules()).search(LongStream.of(line.seed()), line.outages());
     var unused = findings.report(); // plays the shrunk run
     return findings;
   }
@@ -57,8 +59,8 @@ public final class WorldSearch<S> {
       WorldRun<S> run = given == null ? play(seed, outages) : playInFull(seed, outages);
       shown.set(given == null ? null : run);
       if (given != null) {
- run.warnOfMissedFaults();
-}
+        run.warnOfMissedFaults();
+      }
       tally.add(run);
       if (run.violation != null) {
         failed.add(new Failed(seed, outages, run.violation));
@@ -68,7 +70,7 @@ public final class WorldSearch<S> {
     return Findings.of(
         all.length,
         plan.promises().stream().map(SearchPlan.Promise::words).toList(),
-        Stream.of(bounds(tally), tally.rows().stream(), warnings.stream()).flatMap(it -> it).toList(),
+        Stream.concat(bounds(tally), warnings.stream()).toList(),
         failed.stream().map(Failed::violation).toList(),
         () -> {
           Failed first =
@@ -87,7 +89,9 @@ public final class WorldSearch<S> {
     RandomStream random = new RandomStream(seed, "outages");
     List<Outage> outages = new ArrayList<>();
     WorldRun<S> rehearsal = null; // until a fault needs it
-    for (int left = plan.targets().isEmpty() ? 0 : 1 + random.nextInt(MAX_FAULTS); left > 0; left--) {
+    for (int left = plan.targets().isEmpty() ? 0 : 1 + random.nextInt(MAX_FAULTS);
+        left > 0;
+        left--) {
       int target = random.nextInt(plan.targets().size());
       int kind = Outage.CLOCK;
       long count = random.nextLong(plan.length().toMillis());
@@ -104,7 +108,11 @@ public final class WorldSearch<S> {
         }
       }
       outages.add(new Outage(
-          random.pick(plan.mishaps()), target, kind, count, 1 + random.nextLong(Math.max(1, longest))));
+          random.pick(plan.mishaps()),
+          target,
+          kind,
+          count,
+          1 + random.nextLong(Math.max(1, longest))));
     }
     return outages;
   }
@@ -114,7 +122,8 @@ public final class WorldSearch<S> {
   }
 
   private WorldRun<S> playInFull(long seed, List<Outage> outages) {
-    return WorldRun.play(plan, rules, seed, outages, world -> plan.inside().apply(world).log().keepMore());
+    return WorldRun.play(
+        plan, rules, seed, outages, world -> plan.inside().apply(world).log().keepMore());
   }
 
   private WorldRun<S> shrink(Failed failed, List<String> warnings) {
@@ -146,11 +155,16 @@ public final class WorldSearch<S> {
   }
 
   private Stream<String> bounds(Tally tally) {
-    String faults = plan.targets().isEmpty() ? "no faults" : "1 to " + MAX_FAULTS + " faults " + plan.mishaps();
-    return Stream.of(
-        "Each had " + faults + " within " + plan.length().toMillis() + " ms, then as much calm.",
-        tally.counts(),
+    String faults =
+        plan.targets().isEmpty() ? "no faults" : "1 to " + MAX_FAULTS + " faults " + plan.mishaps();
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "Each had " + faults + " within " + plan.length().toMillis() + " ms, then as much calm.");
+    lines.add(tally.counts());
+    lines.addAll(tally.rows());
+    lines.add(
         "To search further, add faults(...), or set during(...) to several times your longest timeout.");
+    return lines.stream();
   }
 
   private IllegalStateException notRepeatable(
@@ -164,5 +178,4 @@ public final class WorldSearch<S> {
         + last.faults + ". Two more runs were compared. " + runs.get(0).comparedTo(runs.get(1))
         + "\n" + String.join("\n", warnings));
   }
-
-  }
+}

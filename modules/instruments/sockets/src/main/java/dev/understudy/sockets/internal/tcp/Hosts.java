@@ -34,9 +34,9 @@ public final class Hosts {
   private int channels;
 
   public Hosts(Platform platform, HttpLog log, Warnings warnings) {
-this.platform = platform;
-this.log = log;
-this.warnings = warnings;
+    this.platform = platform;
+    this.log = log;
+    this.warnings = warnings;
     fragments = platform.world().random("fragments");
   }
 
@@ -45,7 +45,8 @@ this.warnings = warnings;
     List<SimulatedNode> nodes = platform.world().nodes();
     for (int number = ofNodes.size() + 1; number <= nodes.size(); number++) {
       SimulatedNode node = nodes.get(number - 1);
-      TcpHost host = new TcpHost(this, node.name(), literal("10.0." + number / 256 + "." + number % 256));
+      TcpHost host =
+          new TcpHost(this, node.name(), literal("10.0." + number / 256 + "." + number % 256));
       if (platform.isLost(node)) {
         host.powerOff();
       }

@@ -21,8 +21,9 @@ class LenientConfig extends DefaultChannelConfig {
   public <T> boolean setOption(ChannelOption<T> option, T value) {
     super.setOption(option, value);
     if (option.equals(ChannelOption.SO_KEEPALIVE) && Boolean.TRUE.equals(value)) {
-      warnings.warn("TCP keep-alive (TCPSSLOptions.setTcpKeepAlive) is not simulated, so a half-open"
-          + " connection stays open: use an idle timeout or a heartbeat");
+      warnings.warn(
+          "TCP keep-alive (TCPSSLOptions.setTcpKeepAlive) is not simulated, so a half-open"
+              + " connection stays open: use an idle timeout or a heartbeat");
     }
     return true;
   }

@@ -66,8 +66,6 @@ final class Socket {
     return peer.outgoing;
   }
 
-  
-
   /** Sets what is called whenever a segment has arrived or the connection has failed. */
   void onChange(Runnable listener) {
     onChange = listener;

@@ -86,7 +86,8 @@ public final class StreamChannel extends AbstractChannel {
       promise.trySuccess();
       pipeline().fireChannelActive();
     } else if (socket.failure() != null) {
-      logConnect(socket.isRefused() ? Event.Connect.Result.REFUSED : Event.Connect.Result.TIMED_OUT);
+      logConnect(
+          socket.isRefused() ? Event.Connect.Result.REFUSED : Event.Connect.Result.TIMED_OUT);
       String words = socket.failure().getMessage() + ": " + socket.remote;
       if (socket.remote.getAddress().isLoopbackAddress()) {
         words += ". In a simulated world, localhost is the node '" + socket.host.name
@@ -255,9 +256,9 @@ public final class StreamChannel extends AbstractChannel {
       if (millis > 0) {
         String message = "connection timed out after " + millis + " ms: " + socket.remote;
         Runnable giveUp = () -> {
- logConnect(Event.Connect.Result.TIMED_OUT);
- failConnect(new ConnectTimeoutException(message));
-};
+          logConnect(Event.Connect.Result.TIMED_OUT);
+          failConnect(new ConnectTimeoutException(message));
+        };
         Future<?> timer = eventLoop().schedule(giveUp, millis, TimeUnit.MILLISECONDS);
         connecting.addListener(done -> timer.cancel(false));
       }

@@ -28,7 +28,6 @@ public final class TcpHost {
   public final InetAddress address;
   final Set<Socket> sockets = new LinkedHashSet<>();
 
-
   /** The senders that hold segments for a retransmission, even of sockets that are closed. */
   final Set<Sender> stalled = new LinkedHashSet<>();
 

@@ -31,7 +31,8 @@ public final class Drawing implements HttpDiagram, Rendered {
   }
 
   /** Without a choice, it shows what is near the last event. */
-  private Drawing(SocketLayer layer, HttpLog log, Trace trace, UnaryOperator<SpaceTimeDiagram> choice) {
+  private Drawing(
+      SocketLayer layer, HttpLog log, Trace trace, UnaryOperator<SpaceTimeDiagram> choice) {
     this.layer = layer;
     this.log = log;
     this.trace = trace;
@@ -49,7 +50,8 @@ public final class Drawing implements HttpDiagram, Rendered {
   }
 
   private Drawing then(UnaryOperator<SpaceTimeDiagram> next) {
-    return new Drawing(layer, log, trace, choice == null ? next : all -> next.apply(choice.apply(all)));
+    return new Drawing(
+        layer, log, trace, choice == null ? next : all -> next.apply(choice.apply(all)));
   }
 
   @Override

@@ -80,7 +80,8 @@ public sealed interface Event {
 
     static Payload of(ByteBuf bytes) {
       int count = Math.min(bytes.readableBytes(), MAX_BYTES);
-      return new Payload(bytes.toString(bytes.readerIndex(), count, ISO_8859_1), count == MAX_BYTES);
+      return new Payload(
+          bytes.toString(bytes.readerIndex(), count, ISO_8859_1), count == MAX_BYTES);
     }
 
     @Override
@@ -96,7 +97,8 @@ public sealed interface Event {
         char next = start.charAt(i);
         boolean isText = next >= ' ' && next <= '~';
         boolean isBreak = next == '\r' || next == '\n';
-        text.append(isText ? next : isBreak ? ' ' : "\\x" + HexFormat.of().toHexDigits((byte) next));
+        text.append(
+            isText ? next : isBreak ? ' ' : "\\x" + HexFormat.of().toHexDigits((byte) next));
       }
       return "'" + text.toString().strip() + (isCut ? "…'" : "'");
     }

@@ -122,10 +122,13 @@ final class HeadReader {
     }
     ByteBuf rest = Unpooled.wrappedBuffer(start).skipBytes(Math.min(payload, start.length));
     return switch (start[0] & 0xF) {
-      case 8 -> new Event.Remark("WebSocket close", rest.isReadable(2) ? " " + rest.readUnsignedShort() : "");
+      case 8 ->
+        new Event.Remark(
+            "WebSocket close", rest.isReadable(2) ? " " + rest.readUnsignedShort() : "");
       case 9 -> new Event.Remark("WebSocket ping");
       case 10 -> new Event.Remark("WebSocket pong");
-      default -> new Event.Payload(rest.toString(ISO_8859_1), start.length == Event.Payload.MAX_BYTES);
+      default ->
+        new Event.Payload(rest.toString(ISO_8859_1), start.length == Event.Payload.MAX_BYTES);
     };
   }
 

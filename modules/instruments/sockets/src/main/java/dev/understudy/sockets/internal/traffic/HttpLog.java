@@ -31,7 +31,8 @@ public final class HttpLog {
   private static final int MAX_EVENTS_OF_A_FINDING = 1_000_000;
 
   /** Only {@code trace} is never null. Diagrams leave a detail out if it belongs to HTTP. */
-  record Entry(TraceEvent trace, Event event, String peer, Connection connection, boolean isDetail) {}
+  record Entry(
+      TraceEvent trace, Event event, String peer, Connection connection, boolean isDetail) {}
 
   /** An event that one node has written to another. */
   public record Message(Sent sent, Event event, Connection connection) {}

@@ -7,8 +7,9 @@ import java.util.regex.Pattern;
 /** Takes the ids out of what a service sends: UUIDs, and words with digits but for "v2". */
 final class Ids {
   private static final int MAX_PARTS = 32;
-  private static final Pattern ID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){4}\\p{XDigit}{8}"
-      + "|(?<!\\p{Alnum})(?!v\\d/)\\p{Alpha}*+\\d\\p{Alnum}*");
+  private static final Pattern ID =
+      Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){4}\\p{XDigit}{8}"
+          + "|(?<!\\p{Alnum})(?!v\\d/)\\p{Alpha}*+\\d\\p{Alnum}*");
   private static final Pattern BEFORE_A_PART = Pattern.compile("(?=[/?&=])");
   private static final Pattern WORD = Pattern.compile("\\p{Alpha}+");
 
@@ -20,7 +21,11 @@ final class Ids {
   }
 
   static List<String> otherWords(String text) {
-    return WORD.matcher(masked(text)).results().map(MatchResult::group).limit(MAX_PARTS).toList();
+    return WORD.matcher(masked(text))
+        .results()
+        .map(MatchResult::group)
+        .limit(MAX_PARTS)
+        .toList();
   }
 
   private static String masked(String text) {

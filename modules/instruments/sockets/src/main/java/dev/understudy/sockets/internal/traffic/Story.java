@@ -128,7 +128,8 @@ final class Story {
     Map<Object, List<HttpLog.Message>> kinds = new LinkedHashMap<>();
     for (HttpLog.Message request : unanswered.values()) {
       kinds
-          .computeIfAbsent(line("", request.sent(), request.event()).kind(), first -> new ArrayList<>())
+          .computeIfAbsent(
+              line("", request.sent(), request.event()).kind(), first -> new ArrayList<>())
           .add(request);
     }
     if (!kinds.isEmpty()) {

@@ -10,7 +10,7 @@ import java.util.Queue;
 
 /**
  * Watches the plain text of one direction of a connection, and tells the {@link HttpLog} when a
- * message is written, and when it is read or lost. 
+ * message is written, and when it is read or lost.
  */
 public final class Tap {
   private static final int TLS_HANDSHAKE =
@@ -88,7 +88,8 @@ public final class Tap {
 
   Message onAnswer(int stream, int status) {
     Message request = connection.openRequests.get(stream);
-    var answer = new Event.Answer(status, request == null ? null : request.event().request());
+    var answer =
+        new Event.Answer(status, request == null ? null : request.event().request());
     if (request == null || answer.isInterim()) {
       return onMessage(answer, null);
     }

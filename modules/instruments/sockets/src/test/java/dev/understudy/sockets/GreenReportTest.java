@@ -1,0 +1,125 @@
+package dev.understudy.sockets;
+
+import static java.time.Duration.ofMillis;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.understudy.sim.World;
+import dev.understudy.sockets.WorldChaos.Mishap;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpVersion;
+import io.vertx.ext.web.client.WebClient;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a search that passes shows of its traffic. */
+class GreenReportTest {
+  /** The shop has no path with "missing", and listens on port 80. */
+  private static String report(int port, IntFunction<String> paths) {
+    return WorldChaos.of(world -> {
+          world
+              .node("shop")
+              .run(vertx -> vertx
+                  .createHttpServer()
+                  .requestHandler(it -> it.response()
+                      .setStatusCode(it.uri().contains("missing") ? 404 : 200)
+                      .end())
+                  .listen(80));
+          return world.node("alice").run(vertx -> {
+            WebClient web = WebClient.create(vertx);
+            AtomicInteger count = new AtomicInteger();
+            return Future.succeededFuture(vertx.setPeriodic(
+                20,
+                timer ->
+                    web.post(port, "shop", paths.apply(count.incrementAndGet())).send()));
+          });
+        })
+        .faults("shop")
+        .only(Mishap.KILL)
+        .during(ofMillis(500))
+        .search(4)
+        .report();
+  }
+
+  private static String name(int number) {
+    return "" + (char) ('a' + number % 26) + (char) ('a' + number / 26);
+  }
+
+  @Test
+  @DisplayName("A row has the statuses of its kind, and the faults that were aimed at it")
+  void rows() {
+    String report = report(80, number -> "/v1/orders/" + number);
+    String aimed = report.replaceFirst("(?s).*\\(([1-9]\\d*) just after.*", "$1");
+    assertThat(report)
+        .containsPattern("shop +POST /v1/orders/\\* +" + aimed + " +200 \\(\\d+\\)")
+        .containsPattern("connect to port 80 .*accepted .*refused")
+        .doesNotContain("Warning");
+  }
+
+  @Test
+  @DisplayName("A port that refuses every connection gets a warning")
+  void refused() {
+    assertThat(report(81, number -> "/"))
+        .contains("Warning: connect to port 81 at 'shop' never succeeded: refused");
+  }
+
+  @Test
+  @DisplayName("Names in a path share a row, but a request that always fails does not hide in it")
+  void names() {
+    String report = report(80, number -> "/users/" + (number == 45 ? "missing" : name(number)));
+    assertThat(report)
+        .contains("POST /users/* ", "POST /users/missing at 'shop' never succeeded: 404 (4)")
+        .containsOnlyOnce("Warning")
+        .hasLineCount(9);
+  }
+
+  @Test
+  @DisplayName("Many kinds still fit on a screen")
+  void many() {
+    assertThat(report(80, number -> "/missing/" + name(number % 7) + "/" + name(number % 6)))
+        .contains("kinds of request never succeeded")
+        .hasLineCount(26);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"HTTP_1_1, true", "HTTP_1_1, false", "HTTP_2, true", "HTTP_2, false"})
+  @DisplayName("The parts of a streamed body are steps of their server, and a report tells them")
+  void streams(HttpVersion version, boolean isChunked) {
+    List<World> worlds = new ArrayList<>();
+    var options = new HttpClientOptions().setProtocolVersion(version);
+    var search = WorldChaos.of(world -> {
+      world
+          .node("feed")
+          .run(vertx -> vertx
+              .createHttpServer()
+              .requestHandler(it -> {
+                var answer = isChunked
+                    ? it.response().setChunked(true)
+                    : it.response().putHeader("content-length", "9999");
+                answer.write("hello");
+                vertx.setPeriodic(100, timer -> answer.write("data: price\n\n"));
+              })
+              .listen(80));
+      world
+          .node("board")
+          .run(vertx -> vertx
+              .createHttpClient(options)
+              .request(HttpMethod.GET, 80, "feed", "/")
+              .compose(it -> it.send()));
+      world.runFor(ofMillis(50));
+      return worlds.add(world);
+    });
+    assertThat(search.faults("feed").only(Mishap.PAUSE).search(1).report())
+        .doesNotContain("Warning");
+    assertThat(worlds.get(0).http().report())
+        .contains("-> board  'data: price'")
+        .doesNotContain("'d'", "''");
+  }
+}
