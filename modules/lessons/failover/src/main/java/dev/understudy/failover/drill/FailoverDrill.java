@@ -12,6 +12,7 @@ import dev.understudy.replication.Mode;
 import dev.understudy.replication.ReplicationDrill;
 import dev.understudy.replication.Victim;
 import dev.understudy.sim.RandomStream;
+import dev.understudy.sim.WakeOrder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -116,7 +117,12 @@ public final class FailoverDrill {
 
   /** One run; the same seed gives the same run. */
   public Played play(long seed) {
-    try (Cluster cluster = Cluster.simulated(seed)) {
+    return play(seed, WakeOrder.byDefault());
+  }
+
+  /** The same with this order after a pause. */
+  public Played play(long seed, WakeOrder order) {
+    try (Cluster cluster = Cluster.simulated(seed).wakeOrder(order)) {
       RandomStream random = new RandomStream(seed, "failover drill");
       protocol.start(cluster, CLIENTS);
       setDistances(cluster);

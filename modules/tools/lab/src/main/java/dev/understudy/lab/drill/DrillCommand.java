@@ -18,6 +18,7 @@ import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.Progress;
 import dev.understudy.lab.cli.Rounds;
 import dev.understudy.lab.cli.Seeds;
+import dev.understudy.lab.cli.WakeOrderOption;
 import dev.understudy.lab.cli.WrongInput;
 import dev.understudy.lab.processes.PostgresFailovers;
 import dev.understudy.lab.processes.ProcessDrillOptions;
@@ -93,6 +94,9 @@ public final class DrillCommand implements Callable<Integer> {
 
   @Mixin
   private final Seeds seeds = new Seeds(100, 1_000_000);
+
+  @Mixin
+  private WakeOrderOption wakeOrder;
 
   @Mixin
   private final Output output;
@@ -183,7 +187,7 @@ public final class DrillCommand implements Callable<Integer> {
         ? drills.of(task)
         : protocol
             .map(one -> measured(task, one))
-            .orElseGet(() -> new ReplicationDrill(task.mode(), task.failure(), task.victim())::run);
+            .orElseGet(() -> seed -> byOperator(task).run(seed, task.wakeOrder()));
     Progress clock = new Progress(console);
     return new Rounds(console, interruption, "drill", "runs")
         .collect(seeds.list(), drill, runs -> answer(task, new DrillReport(runs), clock.elapsed()));
@@ -203,7 +207,7 @@ public final class DrillCommand implements Callable<Integer> {
     FailoverDrill drill = new FailoverDrill(protocol, task.failure(), task.victim());
     phases = new OutagePhases(protocol.phases());
     return seed -> {
-      FailoverDrill.Played played = drill.play(seed);
+      FailoverDrill.Played played = drill.play(seed, task.wakeOrder());
       phases.add(played.phases(), drill.hasWaitedForMember(played));
       return played.run();
     };
@@ -224,13 +228,19 @@ public final class DrillCommand implements Callable<Integer> {
     if (svg != null && !seeds.isSingle() && protocol.isEmpty()) {
       throw new WrongInput("--svg draws one run: say which with --seed");
     }
+    Failure kind = EnumNames.named("failure", failure, Failure.values());
     return new DrillTask(
         protocol.map(FailoverDrill.Protocol::mode).orElseGet(this::replicationMode),
         mode,
         takeover.typed(),
         protocol.map(DrillCommand::memberClass).orElse("Replica"),
-        EnumNames.named("failure", failure, Failure.values()),
-        EnumNames.named("victim", victim, Victim.values()));
+        kind,
+        EnumNames.named("victim", victim, Victim.values()),
+        wakeOrder.value(seeds.isSingle() && kind == Failure.PAUSE, console));
+  }
+
+  private static ReplicationDrill byOperator(DrillTask task) {
+    return new ReplicationDrill(task.mode(), task.failure(), task.victim());
   }
 
   private static String memberClass(FailoverDrill.Protocol protocol) {
@@ -245,8 +255,7 @@ public final class DrillCommand implements Callable<Integer> {
   }
 
   private static String diagram(DrillTask task, DrillRun run) {
-    Trace trace =
-        new ReplicationDrill(task.mode(), task.failure(), task.victim()).trace(run.seed());
+    Trace trace = byOperator(task).trace(run.seed(), task.wakeOrder());
     Duration failed = trace.events().stream()
         .filter(TraceEvent.FaultBegan.class::isInstance)
         .findFirst()

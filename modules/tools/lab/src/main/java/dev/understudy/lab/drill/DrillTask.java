@@ -4,6 +4,7 @@ import dev.understudy.lab.cli.EnumNames;
 import dev.understudy.replication.Failure;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Victim;
+import dev.understudy.sim.WakeOrder;
 
 /**
  * The task of a drill.
@@ -18,7 +19,8 @@ record DrillTask(
     String takeover,
     String memberClass,
     Failure failure,
-    Victim victim) {
+    Victim victim,
+    WakeOrder wakeOrder) {
   /** The task in words, as the title of a report or a picture. */
   String title() {
     String happens = switch (failure) {
@@ -35,6 +37,7 @@ record DrillTask(
   /** The command that repeats the run with this seed. */
   String replay(long seed) {
     return "./lab drill --mode " + typedMode + takeover + " --failure " + EnumNames.word(failure)
-        + " --victim " + EnumNames.word(victim) + " --seed " + seed;
+        + " --victim " + EnumNames.word(victim) + " --seed " + seed
+        + (failure == Failure.PAUSE ? " --wake-order " + wakeOrder.word() : "");
   }
 }

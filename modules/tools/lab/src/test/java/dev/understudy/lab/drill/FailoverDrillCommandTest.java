@@ -5,15 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.lab.CommandLineOnTrial;
 import dev.understudy.lab.InEmptyProject;
+import dev.understudy.lab.Screen;
+import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
+import dev.understudy.lab.cli.Interruption;
+import dev.understudy.replication.ReplicationDrill;
+import dev.understudy.sim.WakeOrder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 /** Drills in which nobody has to press a button. */
 class FailoverDrillCommandTest extends InEmptyProject {
@@ -84,6 +92,25 @@ class FailoverDrillCommandTest extends InEmptyProject {
         .isEqualTo(1);
     assertThat(drill("--mode sync --seed 1").out()).contains("or the operator removed it");
     assertThat(drill("--mode quorum" + automatic).out()).doesNotContain("WAIT");
+  }
+
+  @Test
+  @DisplayName("The replay line of a pause records the wake order; without one, messages are first")
+  void wakeOrder() {
+    assertThat(task("--seeds 1").replay(7)).endsWith("--seed 7 --wake-order seeded");
+    assertThat(task("--seed 7 --wake-order seeded").wakeOrder()).isEqualTo(WakeOrder.SEEDED);
+    assertThat(task("--seed 7").wakeOrder()).isEqualTo(WakeOrder.MESSAGES_FIRST);
+  }
+
+  private static DrillTask task(String options) {
+    List<DrillTask> tasks = new ArrayList<>();
+    Console console = new Screen().console();
+    DrillCommand command = new DrillCommand(console, new Interruption(console), task -> {
+      tasks.add(task);
+      return new ReplicationDrill(task.mode(), task.failure())::run;
+    });
+    new CommandLine(command).execute(("--mode quorum --failure pause " + options).split(" "));
+    return tasks.get(0);
   }
 
   @ParameterizedTest
