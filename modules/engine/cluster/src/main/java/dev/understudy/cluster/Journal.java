@@ -133,7 +133,8 @@ interface Journal {
 
   /** Refuses a snapshot for an index that is not in the log. */
   static void checkCompaction(long index, long start, long lastIndex) {
-    if (index <= start || index > lastIndex) {
+    boolean keepsAllEntries = index == 0 && start == 0;
+    if (!keepsAllEntries && (index <= start || index > lastIndex)) {
       throw new IllegalArgumentException(
           "a snapshot cannot replace the log up to %d: it has the entries from %d to %d"
               .formatted(index, start + 1, lastIndex));
