@@ -1,0 +1,91 @@
+package dev.understudy.blueprint;
+
+import dev.understudy.checker.History;
+import dev.understudy.checker.Linearizability;
+import dev.understudy.checker.Verdict;
+import dev.understudy.cluster.Client;
+import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.trace.Trace;
+import dev.understudy.cluster.trace.TraceEvent;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import dev.understudy.cluster.InvariantBroken;
+import java.util.Queue;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The clients of a {@link Trial}, which append and read, and remember what they were told. */
+final class Customers {
+  private static final Duration INTERVAL = Duration.ofMillis(70);
+  private static final int CALLS_PER_KEY = 12;
+
+  private final Cluster cluster;
+  private final Queue<Client> idle = new ArrayDeque<>();
+  private final SortedMap<String, List<String>> acknowledged = new TreeMap<>();
+  private final List<TraceEvent> events = new ArrayList<>();
+  private int calls;
+
+  /** Alice and bob ask the members in opposite orders, so they tend to find both of two leaders. */
+  Customers(Cluster cluster) {
+    this.cluster = cluster;
+    cluster.listen(events::add);
+    String[] backwards =
+        cluster.members().stream().sorted(Comparator.reverseOrder()).toArray(String[]::new);
+    idle.add(cluster.client("alice"));
+    idle.add(cluster.join("bob", new Client(backwards)));
+  }
+
+  /** Lets an idle client call, and a little time pass. */
+  void step() {
+    Client client = idle.poll();
+    if (client != null) {
+      String key = "k" + calls / CALLS_PER_KEY;
+      String item = "<" + ++calls + ">";
+      boolean writes = calls % 3 != 0;
+      (writes ? client.append(key, item) : client.get(key)).onSuccess(outcome -> {
+        idle.add(client);
+        if (writes && outcome.isOk()) {
+          acknowledged.computeIfAbsent(key, unused -> new ArrayList<>()).add(item);
+        }
+      });
+    }
+    cluster.runFor(INTERVAL);
+  }
+
+  /** Throws unless a write is acknowledged. */
+  void checkService(String promise) {
+    Outcome<String> outcome = cluster.await(cluster.client("auditor").put("probe", "" + ++calls));
+    InvariantBroken.unless(outcome.isOk(), promise, () -> "a write ends with " + outcome);
+  }
+
+  /** Throws unless every acknowledged write can be read. */
+  void checkDurability(String promise) {
+    for (String key : List.copyOf(acknowledged.keySet())) {
+      List<String> items = List.copyOf(acknowledged.get(key));
+      Outcome<String> read = read(key);
+      String found = read instanceof Outcome.Ok<String> ok ? String.valueOf(ok.value()) : "";
+      for (String item : items) {
+        InvariantBroken.unless(
+            found.contains(item),
+            promise,
+            () -> item + " was appended to " + key + ", which now reads " + read,
+            item);
+      }
+    }
+  }
+
+  /** Reads every key, and throws unless all calls so far are linearizable. */
+  void checkHistory(String promise) {
+    List.copyOf(acknowledged.keySet()).forEach(this::read);
+    Verdict verdict = Linearizability.check(History.of(new Trace(0, events, 0)));
+    InvariantBroken.unless(verdict instanceof Verdict.Linearizable, promise, verdict::text);
+  }
+
+  private Outcome<String> read(String key) {
+    return cluster.await(cluster.client("auditor").get(key));
+  }
+}
