@@ -10,12 +10,15 @@ import jdk.jshell.tool.JavaShellToolBuilder;
 /** The JDK's {@code jshell}, with the class path and the imports of the course. */
 public final class CourseShell {
   private static final String STARTUP = """
+      import dev.understudy.blueprint.*;
       import dev.understudy.checker.*;
       import dev.understudy.cluster.*;
       import dev.understudy.cluster.ClientMessage.*;
       import dev.understudy.cluster.fault.*;
       import dev.understudy.display.*;
+      import dev.understudy.election.BullyNode;
       import dev.understudy.raft.RaftNode;
+      import dev.understudy.replication.Mode;
       import dev.understudy.storage.KeyValueStore;
       import io.vertx.core.Future;
       Duration ms(long millis) { return Duration.ofMillis(millis); }

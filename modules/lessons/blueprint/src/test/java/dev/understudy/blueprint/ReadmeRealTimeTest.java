@@ -1,9 +1,11 @@
-package dev.understudy.raft;
+package dev.understudy.blueprint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
+import dev.understudy.election.BullyNode;
+import dev.understudy.replication.Mode;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -12,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class ReadmeRealTimeTest {
   @Test
-  @DisplayName("The README's value survives the crash of the leader, on real event loops")
+  @DisplayName("The README's value survives the loss of the leader, on real event loops")
   void onEventLoops() {
     Stream<Outcome<String>> reads =
         Stream.generate(ReadmeRealTimeTest::failover).limit(6).flatMap(Optional::stream);
@@ -21,10 +23,12 @@ class ReadmeRealTimeTest {
 
   /** What the client read; empty if it gave up, as it may on a stalled machine. */
   private static Optional<Outcome<String>> failover() {
-    var cluster = Cluster.local().start(() -> new RaftNode(Duration.ofMillis(150)), "a", "b", "c");
+    var design = Blueprint.of(Mode.QUORUM, () -> new BullyNode(Duration.ofMillis(500)));
+var shop = design.fencedBy(FenceKind.STONITH, FenceKind.EPOCH);
+var cluster = shop.start(Cluster.local(), "athens", "byzantium", "cyrene");
     var alice = cluster.client("alice");
     var written = cluster.await(alice.put("toy", "bear")).isOk();
-    cluster.crash(cluster.awaitLeader());
+    cluster.isolate(cluster.awaitLeader());
     var read = cluster.await(alice.get("toy"));
     cluster.close();
     System.out.println(written + ", " + read); // true, ok(bear)

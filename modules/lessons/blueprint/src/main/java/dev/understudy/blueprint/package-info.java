@@ -1,0 +1,19 @@
+/**
+ * Start here: {@link ElectedReplica}, {@link FencedReplica}.
+ *
+ * <p><b>Problem.</b> Replication keeps copies, an election chooses a leader, and a fence stops the
+ * previous one. None of them alone is a highly available database.
+ *
+ * <p><b>Idea.</b> Each member is a replica that hosts an unchanged election. The winner takes over
+ * in the steps of a failover. A {@link Blueprint} names the three parts, and starts the cluster.
+ *
+ * <p><b>Promises.</b> They depend on the parts. {@link Guarantee} states BP1 to BP8 and searches for
+ * runs that break them, and the module's {@code PROMISES.md} has them for each design.
+ *
+ * <p><b>Source.</b> The new leader copies the most recent log of a quorum, as in the view change of
+ * Liskov and Cowling, "Viewstamped Replication Revisited" (2012).
+ *
+ * <p><b>Left out.</b> Compacting the log and the checkpoints, changing the members, replacing a lost
+ * disk, and fences in other processes.
+ */
+package dev.understudy.blueprint;
