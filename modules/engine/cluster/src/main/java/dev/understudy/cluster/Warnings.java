@@ -2,13 +2,14 @@ package dev.understudy.cluster;
 
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Logs the mistakes with which a cluster still runs, each once. Any thread may call it. */
 final class Warnings {
   private final AtomicBoolean hasWarnedOfPeers = new AtomicBoolean();
-  private final Set<Class<?>> unhandled = ConcurrentHashMap.newKeySet();
+  private final Set<Class<?>> unhandled = Collections.synchronizedSet(new LinkedHashSet<>());
 
   void unknownPeer(String node, List<String> peers, String later) {
     if (!hasWarnedOfPeers.getAndSet(true)) {

@@ -58,6 +58,18 @@ class BlueprintScenarioTest {
   }
 
   @Test
+  @DisplayName("An order that is repeated because its answer was lost causes no second reboot")
+  void oneShot() {
+    Blueprint quick = Stage.design(Mode.QUORUM, FenceKind.STONITH).withPowerSwitch(Duration.ZERO, Duration.ofMillis(50));
+    try (Stage stage = new Stage(quick, 1)) {
+      stage.cluster.pause("a");
+      stage.cluster.cut(FenceKind.STONITH.node(), "b");
+      stage.elect("b");
+      assertThat(stage.cluster.trace().text()).contains("no answer from power").containsOnlyOnce("crash begins");
+    }
+  }
+
+  @Test
   @DisplayName("Without its lease server, a leader serves for three quarters of a lease")
   void lease() {
     Blueprint design = Stage.design(Mode.ASYNC, FenceKind.LEASE).withLease(Duration.ofSeconds(8));
