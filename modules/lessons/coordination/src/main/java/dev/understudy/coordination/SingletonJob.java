@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
-import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
@@ -22,6 +21,10 @@ import java.util.logging.Logger;
  * Its holder keeps changing the value with compare-and-set. Another instance takes over when it has
  * seen one value for a whole lease, so no clocks are compared. The holder gives up after four fifths
  * of that time, counted from before it wrote the value.
+ *
+ * <p>An instance runs at most one copy of the job, and competes again only when that has stopped. A job
+ * that ends by itself gives up the lease. One that is still starting is stopped when it has started. If a
+ * job outlasts its lease, a warning is logged.
  *
  * <p>A paused holder notices too late. So each holder gets a higher fencing token, and whatever the
  * job writes to must refuse a token that is lower than one it has seen.
@@ -42,7 +45,8 @@ public final class SingletonJob extends VerticleBase {
   private String seen; // the last value of the key; null if it had none
   private Lease lease = new Lease(0, 0, 0); // the last one that it had
   private Future<Void> expiry = Future.succeededFuture(); // of that lease
-  private Future<String> job; // its deployment; null unless this instance holds the lease
+  private Future<Void> backoff = Future.succeededFuture(); // after a job has ended by itself
+  private JobCopy job; // null unless one is starting, running or stopping here
   private boolean isStopped;
 
   /**
@@ -74,13 +78,16 @@ public final class SingletonJob extends VerticleBase {
   @Override
   public Future<?> stop() {
     isStopped = true;
+    if (job != null) {
+      job.abandon();
+    }
     return Future.succeededFuture();
   }
 
   private void poll() {
-    if (job != null) {
+    if (job != null && job.hasLease()) {
       claim(new Lease(lease.token(), lease.renewal() + 1, millis));
-    } else if (expiry.isComplete()) {
+    } else if (expiry.isComplete() && mayStartJob()) {
       claim(new Lease(lease.token() + 1, 0, millis));
     } else {
       ask(client.get(key), this::observe);
@@ -136,22 +143,27 @@ public final class SingletonJob extends VerticleBase {
     }
   }
 
+  private boolean mayStartJob() {
+    return job == null && backoff.isComplete();
+  }
+
   private void startJob() {
-    if (job == null) {
-      job = Future.succeededFuture(lease.token())
-          .compose(token -> vertx.deployVerticle(jobs.apply(token)));
-      job.onFailure(cause -> {
-        LOG.log(Level.WARNING, "the job '" + key + "' does not start", cause);
-        stopJob();
-        expiry = vertx.timer(2 * millis); // lets the others try first
-      });
+    if (mayStartJob()) {
+      job = new JobCopy(context, key, millis);
+      job.run(() -> jobs.apply(lease.token())).onSuccess(ended -> onJobEnded());
     }
+  }
+
+  private void onJobEnded() {
+    if (job.hasLease() && !isStopped) {
+      backoff = vertx.timer(2 * millis); // lets the others try first
+    }
+    job = null;
   }
 
   private void stopJob() {
     if (job != null) {
-      job.onSuccess(vertx::undeploy);
-      job = null;
+      job.loseLease();
     }
   }
 }
