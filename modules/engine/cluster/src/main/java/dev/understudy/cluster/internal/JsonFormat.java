@@ -45,6 +45,7 @@ public final class JsonFormat {
 
   /** The format, with these limits on what is read. */
   public static JsonMapper.Builder mapper(StreamReadConstraints.Builder limits) {
+    LibraryVersions.IN_USE.check();
     return JsonMapper.builder(JsonFactory.builder()
             .streamReadConstraints(limits.build())
             .streamWriteConstraints(

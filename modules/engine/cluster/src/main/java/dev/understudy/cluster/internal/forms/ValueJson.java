@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Sets up Jackson for the types of an application. */
 final class ValueJson {
@@ -81,7 +82,7 @@ final class ValueJson {
           }
         })
         .disable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
-        .disable(MapperFeature.REQUIRE_HANDLERS_FOR_JAVA8_OPTIONALS)
+        .disable(ifKnown("REQUIRE_HANDLERS_FOR_JAVA8_OPTIONALS"))
         .enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
         .withCoercionConfig(
             LogicalType.Textual,
@@ -91,6 +92,13 @@ final class ValueJson {
                 .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail))
         .addModule(module.addAbstractTypeMapping(Set.class, LinkedHashSet.class))
         .build();
+  }
+
+  /** Jackson before 2.19 lacks some features. */
+  private static MapperFeature[] ifKnown(String name) {
+    return Stream.of(MapperFeature.values())
+        .filter(feature -> feature.name().equals(name))
+        .toArray(MapperFeature[]::new);
   }
 
   /** JSON as maps, lists and scalars, from which the same text is written again. */
