@@ -2,9 +2,11 @@ package dev.understudy.lab.store;
 
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
+import dev.understudy.launch.UserShell;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryUsage;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -17,10 +19,15 @@ final class HeapWatch implements AutoCloseable {
   private static final long INTERVAL_MILLIS = 500;
 
   private final Console console;
+  private final byte[] lastWords; // made while there is memory for them
   private final Thread watcher = new Thread(this::watch, "heap watch");
 
   private HeapWatch(Console console) {
     this.console = console;
+    String line = "lab: the store needs more memory than the "
+        + (Runtime.getRuntime().maxMemory() >> 20)
+        + " MiB that Java has: start it again with more, by JAVA_TOOL_OPTIONS=-Xmx8g";
+    lastWords = (UserShell.here().fitted(line) + "\n").getBytes(StandardCharsets.UTF_8);
   }
 
   /** Starts to watch the heap. */
@@ -42,9 +49,8 @@ final class HeapWatch implements AutoCloseable {
       // the same
     }
     try {
-      console.tell("lab: the store needs more memory than the "
-          + (Runtime.getRuntime().maxMemory() >> 20)
-          + " MiB that Java has: start it again with more, by JAVA_TOOL_OPTIONS=-Xmx8g");
+      console.err().write(lastWords, 0, lastWords.length);
+      console.err().flush();
     } finally {
       Runtime.getRuntime().halt(Exit.WRONG_INPUT); // closing the store would need memory as well
     }
