@@ -1,10 +1,11 @@
 package dev.understudy.distributed;
 
+import dev.understudy.cluster.internal.StopCause;
 import dev.understudy.launch.Program;
 import java.nio.file.Path;
 
 /** The refusal of a member's folder, with its cause and the repair. */
-final class UnfitFolderException extends IllegalArgumentException {
+final class UnfitFolderException extends IllegalArgumentException implements StopCause {
   private static final long serialVersionUID = 1;
 
   private static final String REBUILD =
@@ -13,10 +14,14 @@ final class UnfitFolderException extends IllegalArgumentException {
   private final String problem;
   private final String command;
   private final boolean isReplaced;
+  private final boolean isRemoved;
 
   UnfitFolderException(Path folder, String member, Admission.Unfit cause) {
-    super(problem(folder, member, cause) + REBUILD + "call replace at a running member,"
-        + " and start this one on an empty folder (an EmbeddedMember with joining())");
+    super(problem(folder, member, cause)
+        + (isRemoval(cause) ? "To bring it back, call add" : REBUILD + "call replace")
+        + " at a running member, and start this one on an empty folder (an EmbeddedMember with"
+        + " joining())");
+    isRemoved = isRemoval(cause);
     problem = problem(folder, member, cause);
     String arguments =
         member + " --data " + Program.quoted(folder.toAbsolutePath().getParent());
@@ -32,6 +37,15 @@ final class UnfitFolderException extends IllegalArgumentException {
 
   private static String problem(Path folder, String member, Admission.Unfit cause) {
     return "the folder of " + member + " (" + folder + ") " + cause.getMessage() + ". ";
+  }
+
+  private static boolean isRemoval(Admission.Unfit cause) {
+    return cause.getMessage().equals(Admission.REMOVED);
+  }
+
+  @Override
+  public boolean isIntended() {
+    return isRemoved;
   }
 
   /** The cause without the repair. */

@@ -62,7 +62,7 @@ final class Captures {
   AsyncResult<List<Piece>> takeNow(List<String> readers) {
     try {
       return Future.succeededFuture(
-          capture(readers, raft.machine.snapshot(raft.options.batchBytes())).get());
+          capture(readers, () -> raft.machine.snapshot(raft.options.batchBytes())).get());
     } catch (IllegalStateException failure) {
       return Future.failedFuture(failure);
     }
@@ -73,21 +73,26 @@ final class Captures {
     if (isEncoding || orders.isEmpty() || raft.isSuspended) {
       return;
     }
-    isEncoding = true;
     String purpose = orders.keySet().iterator().next();
-    Order order = orders.get(purpose);
-    Supplier<List<Piece>> encoding =
-        capture(order.readers(), raft.machine.freeze(raft.options.batchBytes()));
-    raft.host.offload(encoding, encoded -> {
+    List<String> readers = orders.get(purpose).readers();
+    if (!raft.machine.canFreeze()) { // it could when the one before began
+      finish(purpose, takeNow(readers));
+      return;
+    }
+    isEncoding = true;
+    raft.host.offload(capture(readers, raft.machine.freeze(raft.options.batchBytes())), encoded -> {
       raft.machine.thaw();
       isEncoding = false;
-      orders.remove(purpose);
       if (encoded.cause() instanceof Error fatal) {
         throw fatal;
       }
-      order.then().accept(encoded);
-      beginNext();
+      finish(purpose, encoded);
     });
+  }
+
+  private void finish(String purpose, AsyncResult<List<Piece>> encoded) {
+    orders.remove(purpose).then().accept(encoded);
+    beginNext();
   }
 
   /**
@@ -102,16 +107,20 @@ final class Captures {
     Function<List<String>, Optional<String>> objection = raft.releases.objectionToState(readers);
     Optional<String> loss = raft.retention.objection(readers.isEmpty());
     return () -> {
-      List<String> state = loss.isEmpty() ? machine.get() : List.of();
-      loss.or(() -> objection.apply(state)).ifPresent(why -> {
-        throw new IllegalStateException("the state is not stored yet, because " + why);
-      });
-      List<String> sessions = TABLES.encodeInParts(table, raft.options.batchBytes());
-      String header = HEADERS.encode(new Header(last, members, sessions.size()));
-      return Stream.of(List.of(header), releases, sessions, state)
-          .flatMap(List::stream)
-          .map(Piece::new)
-          .toList();
+      try {
+        List<String> state = loss.isEmpty() ? machine.get() : List.of();
+        loss.or(() -> objection.apply(state)).ifPresent(why -> {
+          throw new IllegalStateException("the state is not stored yet, because " + why);
+        });
+        List<String> sessions = TABLES.encodeInParts(table, raft.options.batchBytes());
+        String header = HEADERS.encode(new Header(last, members, sessions.size()));
+        return Stream.of(List.of(header), releases, sessions, state)
+            .flatMap(List::stream)
+            .map(Piece::new)
+            .toList();
+      } catch (OutOfMemoryError full) {
+        throw raft.machine.snapshotFailure(full);
+      }
     };
   }
 }

@@ -1,11 +1,10 @@
 package dev.understudy.raft;
 
+import dev.understudy.cluster.internal.StopCause;
 import dev.understudy.raft.RaftNode.Role;
 import dev.understudy.raft.RaftServer.Health;
 import dev.understudy.raft.RaftServer.Status;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -17,10 +16,20 @@ import java.util.logging.Logger;
 
 /** What an application sees of its member from any thread: status, health, changes and the log. */
 final class Monitor {
+  private record Listener(Caller caller, Consumer<Status> code) {
+    void tell(Status now) {
+      caller.run(() -> {
+        if (!caller.hasEnded()) {
+          code.accept(now);
+        }
+      });
+    }
+  }
+
   private static final Logger LOG = Logger.getLogger(RaftServer.class.getName());
 
   private final RaftServer raft;
-  private final List<Consumer<Status>> listeners = new CopyOnWriteArrayList<>();
+  private final List<Listener> listeners = new CopyOnWriteArrayList<>();
   private final SortedMap<String, String> warnings = new TreeMap<>(); // by topic
   private boolean hasEnded;
   private volatile Health health = new Health(Collections.emptySortedMap(), List.of());
@@ -40,11 +49,13 @@ final class Monitor {
   }
 
   void listen(Consumer<Status> listener) {
-    listeners.add(onCallersContext(listener));
+    forgetEnded();
+    listeners.add(new Listener(Caller.current(), listener));
   }
 
   Future<Void> watch(Future<Void> end) {
-    return Future.future(seen -> end.onComplete(onCallersContext(seen::handle)::accept));
+    Caller caller = Caller.current();
+    return Future.future(seen -> end.onComplete(how -> caller.run(() -> seen.handle(how))));
   }
 
   /** Reports a trouble with which the member goes on. It is logged once, until it is cleared. */
@@ -85,7 +96,8 @@ final class Monitor {
         last.committed(),
         false,
         false);
-    if (cause != null && raft.host.servesApplication()) {
+    boolean isIntended = cause instanceof StopCause stop && stop.isIntended();
+    if (cause != null && !isIntended && raft.host.servesApplication()) {
       LOG.log(Level.SEVERE, raft.self() + " has stopped: " + cause.getMessage(), cause);
     }
     List<String> why = cause == null ? List.of() : List.of("stopped: " + cause.getMessage());
@@ -118,7 +130,8 @@ final class Monitor {
           + now.committed().learners());
     }
     if (hasOtherLeader || hasOtherMembers || now.isReady() != before.isReady()) {
-      listeners.forEach(listener -> listener.accept(now));
+      forgetEnded();
+      listeners.forEach(listener -> listener.tell(now));
     }
   }
 
@@ -129,18 +142,7 @@ final class Monitor {
     }
   }
 
-  /** An exception of the application must not stop its member. */
-  static <T> Consumer<T> onCallersContext(Consumer<T> listener) {
-    Context caller = Vertx.currentContext();
-    if (caller != null) {
-      return news -> caller.runOnContext(there -> listener.accept(news));
-    }
-    return news -> {
-      try {
-        listener.accept(news);
-      } catch (RuntimeException thrown) {
-        LOG.log(Level.WARNING, "a listener of a member has failed", thrown);
-      }
-    };
+  private void forgetEnded() {
+    listeners.removeIf(listener -> listener.caller().hasEnded());
   }
 }

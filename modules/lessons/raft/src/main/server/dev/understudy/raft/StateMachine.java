@@ -25,7 +25,13 @@ public interface StateMachine<C, R, S> {
    */
   R apply(C command);
 
-  /** The whole state. It is encoded before the next command, so it need not be a copy. */
+  /**
+   * The whole state. It is encoded before the next command, so it need not be a copy. It replaces the
+   * log only if it reads back as the same value. The class of a collection and the order of a map or a
+   * set do not count. Nor does a field with {@code @JsonIgnore}, whose record needs a {@code
+   * JsonCreator} without that field. {@code @JsonInclude} has no effect, and {@code @JsonAlias} replaces
+   * no upgrade.
+   */
   S snapshot();
 
   /**

@@ -47,7 +47,7 @@ final class Watches {
     hasCaughtUp |= isReady;
     for (Watch watch : all) {
       watch.tell();
-      if (watch.isCancelled || !watch.isAccepted()) {
+      if (!watch.isAccepted() || watch.isOver()) {
         remove(watch);
       } else if (hasCaughtUp && !raft.isSuspended && watch.index < raft.commitIndex) {
         watch.run();
@@ -73,7 +73,8 @@ final class Watches {
     final Promise<Void> accepted = Promise.promise();
     private final Object query;
     private final AtomicReference<Answer> unheard = new AtomicReference<>();
-    private final Consumer<Void> wakeListener;
+    private final Consumer<String> listener;
+    private final Caller caller = Caller.current();
     volatile boolean isCancelled;
     String topic = ""; // of its warning
     long index = -1; // of the state on which it ran last
@@ -83,12 +84,11 @@ final class Watches {
 
     Watch(Object query, Consumer<String> listener) {
       this.query = query;
-      wakeListener = Monitor.onCallersContext(nothing -> {
-        Answer newest = unheard.getAndSet(null);
-        if (!isCancelled) {
-          listener.accept(newest.text());
-        }
-      });
+      this.listener = listener;
+    }
+
+    boolean isOver() {
+      return isCancelled || caller.hasEnded();
     }
 
     /** Asks the machine in a turn, because its methods run only on the member's event loop. */
@@ -98,7 +98,7 @@ final class Watches {
           request = raft.machine.asQuery(query);
           topic = "watch " + request.command();
           accepted.tryComplete();
-        } catch (RuntimeException wrong) {
+        } catch (Throwable wrong) {
           accepted.tryFail(wrong);
         }
       }
@@ -122,8 +122,15 @@ final class Watches {
       if (result != null && !result.equals(told)) {
         told = result;
         if (unheard.getAndSet(result) == null) {
-          wakeListener.accept(null);
+          caller.run(this::hearNewest);
         }
+      }
+    }
+
+    private void hearNewest() {
+      Answer newest = unheard.getAndSet(null);
+      if (!isOver()) {
+        listener.accept(newest.text());
       }
     }
   }

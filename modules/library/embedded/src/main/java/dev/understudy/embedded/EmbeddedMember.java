@@ -3,6 +3,7 @@ package dev.understudy.embedded;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Placement;
+import dev.understudy.cluster.internal.LibraryVersions;
 import dev.understudy.coordination.SingletonJob;
 import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.JoinOptions;
@@ -18,6 +19,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.vertx.core.AsyncResult;
+import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -62,6 +64,7 @@ public final class EmbeddedMember<C, R> implements MeterBinder {
   private final RaftClient<C, R> commands;
   private final Optional<String> secret;
   private final List<String> candidates = new CopyOnWriteArrayList<>(); // deployments, for jobs
+  private final List<RaftMetrics> meters = new CopyOnWriteArrayList<>();
   private final LongAdder done = new LongAdder();
   private final LongAdder refused = new LongAdder();
   private final LongAdder unknown = new LongAdder();
@@ -81,10 +84,13 @@ public final class EmbeddedMember<C, R> implements MeterBinder {
     this.started = started;
     this.commands = commands;
     this.secret = secret;
+    // Here, because the meters outlive the verticle that calls bindTo, and its listeners do not.
+    server.onChange(status -> meters.forEach(RaftMetrics::showFollowers));
   }
 
   /** Begins the settings of a member. Its folder keeps this name of the cluster for good. */
   public static MemberBuilder inCluster(String name) {
+    LibraryVersions.IN_USE.check();
     return new MemberBuilder(name);
   }
 
@@ -104,7 +110,8 @@ public final class EmbeddedMember<C, R> implements MeterBinder {
       String name, Duration lease, LongFunction<? extends Deployable> jobs) {
     return cluster
         .deploy(new Client())
-        .compose(client -> vertx.deployVerticle(new SingletonJob(client, name, lease, jobs)))
+        .compose(client -> vertx.deployVerticle(
+            new Candidate(client, new SingletonJob(client, name, lease, jobs))))
         .map(candidates::add)
         .mapEmpty();
   }
@@ -135,7 +142,8 @@ public final class EmbeddedMember<C, R> implements MeterBinder {
 
   /**
    * Tells a listener the result of a read-only command on this member's own copy, and each later one,
-   * like {@link RaftServer#watch}. The future has an action that ends the watch.
+   * like {@link RaftServer#watch}. The future has an action that ends the watch before the calling
+   * verticle ends.
    */
   public Future<Runnable> watch(C readOnlyCommand, Consumer<? super R> listener) {
     return server.<R>watch(readOnlyCommand, listener::accept);
@@ -163,7 +171,7 @@ public final class EmbeddedMember<C, R> implements MeterBinder {
         .forEach(registry::remove);
     Future<Void> end = stopped();
     RaftMetrics metrics = RaftMetrics.register(registry, tags, server, () -> !end.isComplete());
-    server.onChange(status -> metrics.showFollowers());
+    meters.add(metrics);
     metrics.showFollowers(); // one may have come before the listener
     FunctionCounter.builder(
             "understudy.dropped.messages", cluster.placement().orElseThrow(), Placement::dropped)
@@ -261,5 +269,29 @@ public final class EmbeddedMember<C, R> implements MeterBinder {
   private void count(AsyncResult<R> end) {
     (end.succeeded() ? done : end.cause() instanceof RefusedException ? refused : unknown)
         .increment();
+  }
+
+  /** Ends the client of a job with the job's verticle, and not only with the member. */
+  private final class Candidate implements Deployable {
+    private final Client client;
+    private final SingletonJob job;
+
+    Candidate(Client client, SingletonJob job) {
+      this.client = client;
+      this.job = job;
+    }
+
+    @Override
+    public Future<?> deploy(Context context) throws Exception {
+      return job.deploy(context);
+    }
+
+    @Override
+    public Future<?> undeploy(Context context) throws Exception {
+      candidates.remove(context.deploymentID());
+      return job.undeploy(context)
+          .compose(stopped -> cluster.undeploy(client))
+          .otherwiseEmpty(); // the member may have ended first
+    }
   }
 }

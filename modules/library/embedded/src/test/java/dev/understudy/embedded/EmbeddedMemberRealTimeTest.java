@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.internal.StopCause;
 import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.DistributedCluster;
 import dev.understudy.distributed.JoinOptions;
@@ -120,7 +121,9 @@ class EmbeddedMemberRealTimeTest {
         .hasMessageContaining("no member 'sirene'");
     assertThatThrownBy(() -> athens.remove("athens").await()).hasMessageContaining("ask another");
     assertThat(empty.remove("athens").await().voters()).containsExactly("byzantium", "cyrene");
-    assertThatThrownBy(() -> athens.stopped().await()).hasMessageContaining("was removed");
+    assertThatThrownBy(() -> athens.stopped().await())
+        .hasMessageContainingAll("was removed", "call add")
+        .isInstanceOfSatisfying(StopCause.class, stop -> assertThat(stop.isIntended()).isTrue());
     assertThat(athens.status().isReady()).isFalse();
     until(() -> gauge("up") == 0 && registry.find(LAG).gauges().isEmpty());
     assertThat(empty.submit(1).await()).isEqualTo(7);

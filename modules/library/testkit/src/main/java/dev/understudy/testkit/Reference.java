@@ -8,6 +8,7 @@ import dev.understudy.raft.StateMachine;
 import io.vertx.core.Future;
 import java.util.ConcurrentModificationException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -21,6 +22,7 @@ final class Reference<C, R, S> {
   private static final String REPLACED = "SM5 restore replaces the whole state";
   private static final String COMPLETE = "SM6 a snapshot holds the whole state";
   private static final String IMMUTABLE = "SM10 no command changes an immutable snapshot";
+  static final String READS_BACK = "SM13 what is stored reads back as it was";
   private static final String ADVICE =
       ". Does apply use only its command, and do snapshot and restore cover the whole state?";
 
@@ -48,6 +50,7 @@ final class Reference<C, R, S> {
   /** Applies the next command, and compares with the cluster's result or refusal. */
   void checkAnswer(C command, Future<R> answer) {
     S returned = machine.snapshot();
+    checkReadsBack(returned);
     S before = copy(states, returned);
     Future<R> expected = apply(machine, copy(commands, command));
     unless(
@@ -56,6 +59,7 @@ final class Reference<C, R, S> {
         () -> command + " changed the snapshot " + before + " to " + returned
             + ". Return a copy from snapshot, or false from isSnapshotImmutable");
     S after = machine.snapshot();
+    checkReadsBack(after);
     boolean mayChange = expected.succeeded() && !machine.isReadOnly(command);
     unless(
         mayChange || Codecs.isSame(states, before, after),
@@ -90,6 +94,11 @@ final class Reference<C, R, S> {
 
   boolean isReadOnly(C command) {
     return machine.isReadOnly(command);
+  }
+
+  private void checkReadsBack(S state) {
+    Optional<String> alteration = Codecs.alteration(states, state);
+    unless(alteration.isEmpty(), READS_BACK, () -> "in the state, " + alteration.orElseThrow());
   }
 
   private void checkInvariants(S state) {

@@ -2,6 +2,7 @@ package dev.understudy.testkit;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.understudy.raft.StateMachine;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +50,42 @@ class MachineChaosTest {
   @DisplayName("A correct machine passes, also if it refuses commands")
   void correct() {
     chaos(Numbers::new).run(Integer.getInteger("understudy.chaos.seeds", 3));
+  }
+
+  record User(String name, @JsonProperty(access = JsonProperty.Access.WRITE_ONLY) String hash) {}
+
+  /** No result shows the hash. */
+  static class Account<C> implements StateMachine<C, Integer, User> {
+    private User user;
+
+    @Override
+    public Integer apply(C command) {
+      user = new User("alice", command instanceof String hash ? hash : null);
+      return 0;
+    }
+
+    @Override
+    public User snapshot() {
+      return user;
+    }
+
+    @Override
+    public void restore(User state) {
+      user = state;
+    }
+  }
+
+  static final class ByHash extends Account<String> {}
+
+  static final class ByUser extends Account<User> {}
+
+  @Test
+  @DisplayName("A state or a command that reads back as another value fails")
+  void readsBack() {
+    assertThatThrownBy(() -> MachineChaos.of(ByHash::new, random -> "h4sh").run(1))
+        .hasMessageContainingAll("SM13", "in the state", "User.hash");
+    assertThatThrownBy(() -> MachineChaos.of(ByUser::new, random -> new User("", "h4sh")).run(1))
+        .hasMessageContainingAll("SM13", "in the command", "User.hash");
   }
 
   @Test

@@ -27,6 +27,11 @@ public final class RuleList {
     S store(Object value) {
       return write.apply(type.cast(value));
     }
+
+    @SuppressWarnings("unchecked") // it is a result of store
+    T load(Object value) {
+      return read.apply((S) value);
+    }
   }
 
   public record Upgrade<O>(Class<O> old, Class<?> type, Function<O, ?> convert) {}

@@ -115,6 +115,7 @@ final class TypeForm {
   boolean hasOtherNames;
 
   private final List<JavaType> types = new ArrayList<>();
+  private final Map<Integer, FormCodec<Object>> codecs = new TreeMap<>(); // of upgraded parts
   private final String text;
 
   /** Throws an {@link IllegalArgumentException} that names the field which cannot be read back. */
@@ -185,6 +186,17 @@ final class TypeForm {
     return rules == null ? List.of() : annotationsOf(types.get(part).getRawClass());
   }
 
+  /** The Jackson annotations on today's types, except on those that a codec writes. */
+  List<String> annotations() {
+    return current().stream()
+        .filter(at -> parts.get(at).kind() != Kind.SCALAR && parts.get(at).kind() != Kind.STORED_AS)
+        .<Class<?>>map(at -> types.get(at).getRawClass())
+        .filter(type -> !type.getName().startsWith("java."))
+        .flatMap(type -> JacksonAnnotations.on(type).stream())
+        .distinct()
+        .toList();
+  }
+
   /** The parts that are no mere old types. */
   List<Integer> current() {
     return reachable(0, part -> part.members().values());
@@ -225,12 +237,21 @@ final class TypeForm {
     try {
       Object value = convert(upgrade, ValueJson.text(json));
       type = boxed(upgrade.type()).isInstance(value) ? types.get(part) : null;
-      result = ValueJson.tree(rules.mapper().writerFor(type).writeValueAsString(value));
+      String written = rules.mapper().writerFor(type).writeValueAsString(value);
+      if (type != null) {
+        codecOf(part).checkIfAnnotated(value, written);
+      }
+      result = ValueJson.tree(written);
     } catch (IOException | RuntimeException thrown) {
       throw new IllegalArgumentException(
           "the upgrade to " + parts.get(part).name() + " failed with " + thrown, thrown);
     }
     return type == null && result != null ? ifJson.apply(result) : result;
+  }
+
+  private synchronized FormCodec<Object> codecOf(int part) {
+    return codecs.computeIfAbsent(
+        part, at -> new FormCodec<>(factory -> types.get(at), parts.get(at).name(), rules));
   }
 
   /** The JSON as today's type writes it, or the reason why that cannot read it. */

@@ -11,15 +11,27 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Hashes a value to 64 bits. It adds up the hashes of what has no order, and chains the others. */
 final class ValueDigest {
   private final RuleList rules;
+  private final Function<Class<?>, Map<String, Method>> fields;
   private final Map<Class<?>, Map<String, Method>> accessors = new LinkedHashMap<>();
   private final Map<Object, String> constants = new LinkedHashMap<>();
 
   ValueDigest(RuleList rules) {
+    this(rules, ValueDigest::accessorsOf);
+  }
+
+  /** Hashes only these fields of each record. */
+  ValueDigest(RuleList rules, Function<Class<?>, Map<String, Method>> fields) {
     this.rules = rules;
+    this.fields = fields;
+  }
+
+  static boolean isOrdered(Collection<?> elements) {
+    return elements instanceof List || elements instanceof Deque;
   }
 
   long of(Object value) {
@@ -41,7 +53,7 @@ final class ValueDigest {
         hash += chain(chain(0, of(entry.getKey())), of(entry.getValue()));
       }
     } else if (value instanceof Collection<?> elements) {
-      boolean isOrdered = value instanceof List || value instanceof Deque;
+      boolean isOrdered = isOrdered(elements);
       for (Object element : elements) {
         hash = isOrdered ? chain(hash, of(element)) : hash + of(element);
       }
@@ -67,7 +79,7 @@ final class ValueDigest {
   private long ofRecord(Object value) {
     long hash = 0;
     for (Map.Entry<String, Method> field :
-        accessors.computeIfAbsent(value.getClass(), ValueDigest::accessorsOf).entrySet()) {
+        accessors.computeIfAbsent(value.getClass(), fields).entrySet()) {
       try {
         hash += chain(field.getKey().hashCode(), of(field.getValue().invoke(value)));
       } catch (ReflectiveOperationException thrown) {
