@@ -26,7 +26,16 @@ public class LiveFlags extends VerticleBase {
 
   private void publish(Set<String> enabled) {
     event = "data: " + Json.encode(enabled) + "\n\n";
-    List.copyOf(browsers).forEach(browser -> browser.write(event));
+    List.copyOf(browsers).forEach(this::send);
+  }
+
+  /** A stalled browser skips events, and gets the newest one when it reads again. */
+  private void send(HttpServerResponse browser) {
+    if (browser.writeQueueFull()) {
+      browser.drainHandler(drained -> send(browser));
+    } else {
+      browser.drainHandler(null).write(event);
+    }
   }
 
   private void serve(EmbeddedMember<Flags.Command, Set<String>> member, HttpServerRequest request) {
