@@ -117,12 +117,13 @@ class RollbackScenarioTest {
   }
 
   @Test
-  @DisplayName("A rollback that would lose a value is refused, and names both ways out")
+  @DisplayName("A rollback that would lose a value is refused, and names the way out")
   void refused() {
     donate();
     for (String place : List.of("the command", "a snapshot")) {
       assertThatThrownBy(() -> shop.restart("cyrene", First::new))
-          .hasMessageContainingAll(place, "the newer release", "TypeRules.dropping(", "\"donor\"");
+          .hasMessageContainingAll(place, "donor", "start the member with the newer release")
+          .hasMessageNotContaining("TypeRules");
       shop.cluster.crash("cyrene");
       shop.roll(Second::new, List.of("cyrene"));
       assertThat(shop.state("cyrene")).contains("dora");
