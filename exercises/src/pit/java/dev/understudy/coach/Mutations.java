@@ -113,7 +113,7 @@ final class Mutations {
       for (Map.Entry<String, byte[]> one : classes.entrySet()) {
         Files.write(folder.resolve(one.getKey() + ".class"), one.getValue());
       }
-      return List.of();
+      return new Compilation(List.of(), List.of());
     };
   }
 }

@@ -77,7 +77,7 @@ public record Catalogue(Path folder) {
     }
   }
 
-  private static Exercise read(Path folder) {
+  static Exercise read(Path folder) {
     Path file = folder.resolve("exercise.json");
     try {
       Facts facts = JSON.readValue(file.toFile(), Facts.class);

@@ -20,8 +20,10 @@ import javax.tools.SimpleJavaFileObject;
  * The result of compiling the class under test and the test that passes it to the suite.
  *
  * @param problems the compiler's errors, as javac shows them, or else what the file must not use
+ * @param warnings what may keep a run from repeating; in a project these are problems
  */
-record Compilation(List<String> problems) {
+record Compilation(List<String> problems, List<String> warnings) {
+  private static final int MAX_WARNINGS = 5;
   private static final int MOST_PROBLEMS = 20;
   private static final Pattern MISSING_CLASS =
       Pattern.compile("(?:symbol: +class |symbol: +variable (?=\\p{Lu})|^package )(\\S+)");
@@ -49,7 +51,8 @@ record Compilation(List<String> problems) {
   }
 
   Compilation {
-    problems = List.copyOf(problems);
+    problems = problems.stream().limit(MOST_PROBLEMS).toList();
+    warnings = warnings.stream().limit(MAX_WARNINGS).toList();
   }
 
   /**
@@ -78,12 +81,16 @@ record Compilation(List<String> problems) {
       CompilationTask task = javac.task(sources, classes, collector);
       Borrowing borrowing = Borrowing.in(task, exercise);
       Separation separation = Separation.in(task, exercise);
+      if (!task.call()) {
+        return new Compilation(problems(exercise, learners, trial, collector), List.of());
+      }
+      if (!exercise.isProject()) {
+        return new Compilation(borrowing.problems(), separation.problems());
+      }
       return new Compilation(
-          task.call()
-              ? Stream.concat(borrowing.problems().stream(), separation.problems().stream())
-                  .limit(MOST_PROBLEMS)
-                  .toList()
-              : problems(exercise, learners, trial, collector));
+          Stream.concat(borrowing.problems().stream(), separation.problems().stream())
+              .toList(),
+          List.of());
     } catch (java.io.IOException failure) {
       throw new ExerciseException("cannot write to " + classes, failure);
     }
@@ -129,7 +136,7 @@ record Compilation(List<String> problems) {
               + " get the same points as from your teacher. Later additions, such as List.getLast,"
               + " do not compile.)");
     }
-    return theirs.subList(0, Math.min(MOST_PROBLEMS, theirs.size()));
+    return theirs;
   }
 
   private static boolean isPrivateIn(Foundation earlier, Diagnostic<?> error) {

@@ -92,8 +92,28 @@ public final class Judge implements AutoCloseable {
   /** The class under test and the test that passes it to the suite. */
   @FunctionalInterface
   interface ClassFiles {
-    /** Writes them into this folder. Returns the reasons why they cannot be judged, if any. */
-    List<String> write(Javac javac, Path folder) throws IOException;
+    /** Writes them into this folder, unless there are problems. */
+    Compilation write(Javac javac, Path folder) throws IOException;
+
+    default Origin origin() {
+      return Origin.WITHOUT_SOURCE;
+    }
+  }
+
+  private record Source(Exercise exercise, String text, String shownAs, Origin origin)
+      implements ClassFiles {
+    @Override
+    public Compilation write(Javac javac, Path folder) {
+      return Compilation.of(exercise, text, shownAs, folder, javac);
+    }
+  }
+
+  private enum Purpose {
+    REPORT,
+    /** A failure is neither shrunk nor drawn. */
+    GLANCE,
+    /** A learner's own {@code assert} costs no points, so it does not run. */
+    MARK
   }
 
   /** Starts a JVM for the next call in advance, so that it is ready by then. */
@@ -122,30 +142,32 @@ public final class Judge implements AutoCloseable {
   /** Judges class files, which need not come from a source. */
   Verdict judge(Exercise exercise, ClassFiles files, Question question)
       throws InterruptedException {
-    return run(exercise, files, question, List.of(), Set.of(), true, "");
+    return run(exercise, files, question, List.of(), Set.of(), Purpose.REPORT, "");
   }
 
   /**
    * Plays one run once, with no search and no shrinking before it. The verdict has only its test.
+   * It has a problem if the run holds although nothing was edited since its report.
    *
    * @param run the {@link Verdict.Failure#run} of an earlier verdict
    * @throws ExerciseException if this exercise has no such run
    */
   public Verdict replay(Exercise exercise, String text, String shownAs, String run)
       throws InterruptedException {
-    String name = RunName.parse(run).toString();
+    RunName name = RunName.parse(run);
     ClassFiles files = compiled(exercise, text, shownAs);
-    Verdict verdict = run(exercise, files, Question.FIRST_FAILURE, List.of(), Set.of(), true, name);
+    Verdict verdict = run(
+        exercise, files, Question.FIRST_FAILURE, List.of(), Set.of(), Purpose.REPORT, name.toString());
     if (verdict.tests().isEmpty() && verdict.problems().isEmpty()) {
       throw new ExerciseException(SuiteRun.NO_SUCH_RUN);
     }
-    return verdict;
+    return files.origin().explain(verdict, name.origin());
   }
 
   /** Finds the first test that fails with this seed, and spends no time on explaining it. */
   Verdict glance(Exercise exercise, String text, long seed) throws InterruptedException {
     ClassFiles files = compiled(exercise, text, exercise.className() + ".java");
-    return run(exercise, files, new Question(List.of(seed), true), List.of(), Set.of(), false, "");
+    return run(exercise, files, new Question(List.of(seed), true), List.of(), Set.of(), Purpose.GLANCE, "");
   }
 
   /**
@@ -156,17 +178,16 @@ public final class Judge implements AutoCloseable {
       throws InterruptedException {
     Question all = new Question(List.of(), false);
     ClassFiles files = compiled(exercise, text, shownAs);
-    Verdict verdict = run(exercise, files, all, secretSeeds, Set.of(), true, "");
+    Verdict verdict = run(exercise, files, all, secretSeeds, Set.of(), Purpose.MARK, "");
     for (int runs = 1; runs < exercise.groups().size() && verdict.hasUndecidedGroups(); runs++) {
       verdict = verdict.continuedBy(
-          run(exercise, files, all, secretSeeds, verdict.decidedGroups(), true, ""));
+          run(exercise, files, all, secretSeeds, verdict.decidedGroups(), Purpose.MARK, ""));
     }
     return verdict;
   }
 
   private static ClassFiles compiled(Exercise exercise, String text, String shownAs) {
-    return (javac, folder) ->
-        Compilation.of(exercise, text, shownAs, folder, javac).problems();
+    return new Source(exercise, text, shownAs, Origin.of(exercise, text));
   }
 
   private Verdict run(
@@ -175,7 +196,7 @@ public final class Judge implements AutoCloseable {
       Question question,
       List<Long> secretSeeds,
       Set<String> skippedGroups,
-      boolean explains,
+      Purpose purpose,
       String replay)
       throws InterruptedException {
     Witness witness = take(exercise);
@@ -183,10 +204,10 @@ public final class Judge implements AutoCloseable {
     try {
       Path place = Files.createTempDirectory(witness.folder(), "order");
       Path classes = Files.createDirectory(place.resolve("classes"));
-      List<String> problems = write(files, witness.javac(), classes);
-      if (!problems.isEmpty()) {
+      Compilation compilation = write(files, witness.javac(), classes);
+      if (!compilation.problems().isEmpty()) {
         stays = keepsJvm;
-        return Verdict.problem(problems, "");
+        return Verdict.problem(compilation.problems(), "");
       }
       Duration allowed = exercise.isProject() ? limit.multipliedBy(LIMITS_PER_RUN) : limit;
       Order order = new Order(
@@ -200,14 +221,17 @@ public final class Judge implements AutoCloseable {
           exercise.tags(),
           skippedGroups,
           question.stopsAtFirst(),
-          explains,
+          purpose != Purpose.GLANCE,
+          purpose != Purpose.MARK,
           replay,
+          files.origin(),
           allowed.toMillis(),
           exercise.isProject(),
           !keepsJvm);
       Verdict verdict = witness.hear(order, allowed);
       stays = witness.isFree() && verdict.problems().isEmpty();
-      return verdict;
+      return new Verdict(
+          verdict.tests(), verdict.problems(), verdict.printed(), compilation.warnings());
     } catch (IOException failure) {
       throw new ExerciseException("cannot write to " + witness.folder(), failure);
     } finally {
@@ -216,12 +240,12 @@ public final class Judge implements AutoCloseable {
   }
 
   /** An interrupted compiler cannot read its libraries, and reports errors or throws. */
-  private static List<String> write(ClassFiles files, Javac javac, Path classes)
+  private static Compilation write(ClassFiles files, Javac javac, Path classes)
       throws IOException, InterruptedException {
     try {
-      List<String> problems = files.write(javac, classes);
+      Compilation compilation = files.write(javac, classes);
       if (!Thread.interrupted()) {
-        return problems;
+        return compilation;
       }
     } catch (RuntimeException failure) {
       if (!Thread.interrupted()) {

@@ -75,8 +75,9 @@ public final class JudgeJvm {
   }
 
   private static void run(Launcher launcher, Order order, Testimony testimony) {
-    Search search =
-        Search.open(Optional.of(order.replay()).filter(run -> !run.isEmpty()).map(RunName::parse));
+    Search search = Search.open(
+        Optional.of(order.replay()).filter(run -> !run.isEmpty()).map(RunName::parse),
+        order.origin());
     Thread watch = watch(Thread.currentThread(), order, search, testimony);
     try {
       System.setProperty(Seeds.PROPERTY, Seeds.text(order.seeds()));
@@ -84,6 +85,7 @@ public final class JudgeJvm {
       System.setProperty(Shrinkable.GLANCE_PROPERTY, String.valueOf(!order.explains()));
       System.setProperty(Printed.BY_RUN_PROPERTY, String.valueOf(order.stopsAtFirst()));
       OwnClasses own = OwnClasses.in(order.classes());
+      own.setDefaultAssertionStatus(order.asserts());
       Thread.currentThread().setContextClassLoader(own); // JUnit loads the suite again through it
       Class<?> suite = Class.forName(order.suite(), false, own);
       SuiteRun run = SuiteRun.of(launcher, suite, order.groups());
@@ -120,7 +122,7 @@ public final class JudgeJvm {
     Thread watch = new Thread(
         () -> {
           try {
-            Watchdog watchdog = new Watchdog(judged, order, search);
+            Watchdog watchdog = new Watchdog(judged, order, search, testimony);
             String why = watchdog.awaitLimit();
             String place = Failures.place(judged.getStackTrace(), order.className());
             testimony.broke(

@@ -1,12 +1,16 @@
 package dev.understudy.coach;
 
 import dev.understudy.coach.Verdict.Failure;
+import dev.understudy.coach.Verdict.Result;
+import dev.understudy.coach.Verdict.Test;
 import dev.understudy.coach.internal.FailureText;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
@@ -27,7 +31,8 @@ final class JunitReport implements InvocationInterceptor {
     Assumptions.assumeFalse(
         Boolean.getBoolean("understudy.stops.at.first") && suite.get(TrialFailure.class) != null,
         "an earlier test has failed");
-    try (Search search = Search.open(Optional.empty())) {
+    Origin origin = Workspace.of(context.getRequiredTestClass()).origin();
+    try (Search search = Search.open(Optional.empty(), origin)) {
       search.beginTest(context.getDisplayName());
       try {
         test.proceed();
@@ -38,12 +43,37 @@ final class JunitReport implements InvocationInterceptor {
     }
   }
 
-  static AssertionError of(Throwable thrown, Class<?> suite, String moral, Search search) {
+  /** Plays one run of a suite, and fails if {@link Judge#replay} would. */
+  static void replay(Class<?> suite, RunName name) {
+    Workspace workspace = Workspace.of(suite);
+    Origin origin = workspace.origin();
+    try (Search search = Search.open(Optional.of(name), origin)) {
+      SuiteRun run = SuiteRun.of(SuiteRun.launcher(), suite, Set.of());
+      if (run.size() == 0) {
+        throw new ExerciseException(SuiteRun.NO_SUCH_RUN);
+      }
+      Optional<Throwable> thrown = run.execute(0);
+      Result result = thrown.isPresent() ? Result.FAILED : Result.PASSED;
+      Test test = new Test(run.moral(0), run.group(0), result, Optional.empty());
+      List<String> warnings = thrown.isPresent() ? List.of() : workspace.warnings();
+      Verdict verdict =
+          origin.explain(new Verdict(List.of(test), List.of(), "", warnings), name.origin());
+      if (!verdict.problems().isEmpty()) {
+        throw new AssertionError(Report.warnings(warnings) + verdict.problems().get(0));
+      }
+      System.out.print(Report.warnings(verdict.warnings()));
+      if (thrown.isPresent()) {
+        throw of(thrown.get(), suite, run.moral(0), search);
+      }
+    }
+  }
+
+  private static AssertionError of(Throwable thrown, Class<?> suite, String moral, Search search) {
     String className = suite.getName().replaceFirst("Trial$", "");
     Failure failure = Failures.of(thrown, className, moral, search.running());
     StringBuilder text = new StringBuilder(FailureText.plain(failure.text()));
     text.append(failure.place().isEmpty() ? "" : "\nat " + failure.place()).append("\n\n");
-    text.append(Report.events(failure));
+    text.append(Report.events(failure)).append(Report.warnings(Workspace.of(suite).warnings()));
     if (!failure.picture().isEmpty()) {
       text.append("picture  ").append(save(failure, className + "-" + RunName.digest(moral)));
     }

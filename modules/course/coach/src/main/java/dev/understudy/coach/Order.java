@@ -20,7 +20,9 @@ import java.util.Set;
  * @param skippedGroups the groups whose tests do not run
  * @param stopsAtFirst whether to stop after the first failed test
  * @param explains whether a failing run with random faults is shrunk and drawn
+ * @param asserts whether the {@code assert} statements of the class run
  * @param replay the {@link RunName} of the only run to play; empty for all
+ * @param origin what the names of its runs carry
  * @param limitMillis the time limit, without waits for a free core
  * @param limitsEachRun whether that is for each run, and not for all tests together
  * @param isLast whether no other job follows; otherwise the JVM reports when it has finished this
@@ -38,7 +40,9 @@ record Order(
     Set<String> skippedGroups,
     boolean stopsAtFirst,
     boolean explains,
+    boolean asserts,
     String replay,
+    Origin origin,
     long limitMillis,
     boolean limitsEachRun,
     boolean isLast) {

@@ -16,6 +16,7 @@ final class OwnClasses extends URLClassLoader {
   private OwnClasses(Path folder, URL url) {
     super(new URL[] {url}, OwnClasses.class.getClassLoader());
     this.folder = folder;
+    setDefaultAssertionStatus(true); // as under Maven
   }
 
   static OwnClasses in(Path folder) {

@@ -26,11 +26,13 @@ public final class Report {
   public static String ofReplay(Exercise exercise, Verdict verdict) {
     return section("it printed:", verdict.printed())
         + (verdict.passed()
-            ? exercise.name() + ": this run keeps all promises now. ./lab exercises run "
+            ? warnings(verdict.warnings()) + exercise.name() + ": this run keeps all promises"
+                + (verdict.warnings().isEmpty() ? " now" : ", but see the warning above")
+                + ". ./lab exercises run "
                 + exercise.number() + " plays all runs."
             : verdict
                 .firstFailure()
-                .map(test -> ending(exercise, test, "this run fails:"))
+                .map(test -> ending(exercise, verdict, "this run fails:"))
                 .orElseGet(() -> notPassed(exercise, verdict)));
   }
 
@@ -47,18 +49,21 @@ public final class Report {
         problems += "\n\nBegin with the first, which may cause the others:\n"
             + verdict.problems().get(0);
       }
-      return problems + "\n" + exercise.name() + ": not passed, "
+      return warnings(verdict.warnings()) + problems + "\n" + exercise.name() + ": not passed, "
           + many(verdict.problems().size(), "problem") + ".";
     }
-    Test test = verdict.firstFailure().get();
     return exercise.isProject()
         ? levels(verdict)
-            + ending(exercise, test, earned(exercise, verdict) + " This level failed:")
+            + ending(exercise, verdict, earned(exercise, verdict) + " This level failed:")
         : ending(
             exercise,
-            test,
+            verdict,
             verdict.passes() + " of " + verdict.tests().size()
                 + " tests passed, then this one did not:");
+  }
+
+  static String warnings(List<String> warnings) {
+    return section("warning:", String.join("\n", warnings));
   }
 
   static String events(Failure failure) {
@@ -68,7 +73,9 @@ public final class Report {
   }
 
   /** The events, the story, and then the broken promise. One that is too long is told in full before. */
-  private static String ending(Exercise exercise, Test test, String score) {
+  private static String ending(Exercise exercise, Verdict verdict, String score) {
+    Test test = verdict.firstFailure().orElseThrow();
+    String warnings = warnings(verdict.warnings());
     String events = events(test.failure().orElseThrow());
     String text = FailureText.plain(test.failure().orElseThrow().text());
     String promise = FailureText.promise(text);
@@ -76,10 +83,10 @@ public final class Report {
     String ending = head + indented(failure(exercise, test, promise));
     if (rows(ending) <= MAX_ROWS) {
       String story = text.substring(0, text.length() - promise.length());
-      return events + (story.isEmpty() ? "" : story.strip() + "\n\n") + ending;
+      return events + (story.isEmpty() ? "" : story.strip() + "\n\n") + warnings + ending;
     }
     String headline = Bounded.text(promise.split("\\R", 2)[0].replace('\t', ' '), MAX_HEADLINE);
-    return events + text + "\n\n" + head
+    return events + text + "\n\n" + warnings + head
         + indented(failure(exercise, test, headline + "\n(details above)"));
   }
 

@@ -7,18 +7,23 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
 /**
- * Names one run of a suite in a single word, such as {@code 5c1e.1.1.17.acab.9d04}. The faults of a
- * shrunk run follow from it alone, whatever the class under test does by now.
+ * Names one run of a suite in a single word, such as {@code 5c1e.1.1.17.acab.v1.3.0-7f3a.9d04}.
+ * The faults of a shrunk run follow from it alone, whatever the class under test does by now.
  *
  * @param test the {@link #digest} of the test's moral
  * @param call counts the test's calls of {@link Trial}, from 1
  * @param number counts the runs of a seed, from 0
  * @param kept which tries of the shrinker failed too, as one {@link #step} for each
  */
-record RunName(String test, int call, long seed, int number, String kept) {
+record RunName(String test, int call, long seed, int number, String kept, Origin origin) {
   private static final Pattern WORD = Pattern.compile(
-      "(\\p{XDigit}{4})\\.(\\d{1,9})\\.(-?\\d{1,19})\\.(\\d{1,9})\\.([a-z]*)\\.\\p{XDigit}{4}");
+      "(\\p{XDigit}{4})\\.(\\d{1,9})\\.(-?\\d{1,19})\\.(\\d{1,9})\\.([a-z]*)"
+          + "(?:\\.v([\\d.]+)-(\\p{XDigit}*))?\\.\\p{XDigit}{4}");
   private static final int LETTERS = 25;
+
+  RunName(String test, int call, long seed, int number, String kept) {
+    this(test, call, seed, number, kept, Origin.UNNAMED);
+  }
 
   /** Reads the word, or a command that ends with it. */
   static RunName parse(String line) {
@@ -33,7 +38,8 @@ record RunName(String test, int call, long seed, int number, String kept) {
         Integer.parseInt(parts.group(2)),
         Long.parseLong(parts.group(3)),
         Integer.parseInt(parts.group(4)),
-        parts.group(5));
+        parts.group(5),
+        parts.group(6) == null ? Origin.UNNAMED : new Origin(parts.group(6), parts.group(7)));
   }
 
   static String digest(String text) {
@@ -45,7 +51,7 @@ record RunName(String test, int call, long seed, int number, String kept) {
   /** This name after one more try has failed, which followed so many that passed. */
   RunName step(int passed) {
     String letters = "z".repeat(passed / LETTERS) + (char) ('a' + passed % LETTERS);
-    return new RunName(test, call, seed, number, kept + letters);
+    return new RunName(test, call, seed, number, kept + letters, origin);
   }
 
   /** Without the checksum, a line that was copied in part would play another run. */
@@ -55,6 +61,8 @@ record RunName(String test, int call, long seed, int number, String kept) {
 
   @Override
   public String toString() {
-    return signed(test + "." + call + "." + seed + "." + number + "." + kept);
+    String from =
+        origin.equals(Origin.UNNAMED) ? "" : ".v" + origin.version() + "-" + origin.source();
+    return signed(test + "." + call + "." + seed + "." + number + "." + kept + from);
   }
 }

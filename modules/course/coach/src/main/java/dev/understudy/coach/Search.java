@@ -30,17 +30,19 @@ final class Search implements AutoCloseable {
   final AtomicLong progress = new AtomicLong();
 
   private final Optional<RunName> replayed;
+  private final Origin origin;
   private volatile Optional<RunName> running = Optional.empty();
   private String test = RunName.digest("");
   private int calls;
 
-  private Search(Optional<RunName> replayed) {
+  private Search(Optional<RunName> replayed, Origin origin) {
     this.replayed = replayed;
+    this.origin = origin;
   }
 
   /** Opens the search of this thread. */
-  static Search open(Optional<RunName> replayed) {
-    OPEN.set(new Search(replayed));
+  static Search open(Optional<RunName> replayed, Origin origin) {
+    OPEN.set(new Search(replayed, origin));
     return OPEN.get();
   }
 
@@ -50,7 +52,7 @@ final class Search implements AutoCloseable {
 
   /** The search of this thread, or else one that nobody asks. */
   static Search current() {
-    return isOpen() ? OPEN.get() : new Search(Optional.empty());
+    return isOpen() ? OPEN.get() : new Search(Optional.empty(), Origin.WITHOUT_SOURCE);
   }
 
   /** A cluster whose turns count as progress of this thread. */
@@ -86,13 +88,13 @@ final class Search implements AutoCloseable {
     if (!isReplay()) {
       for (long seed : Seeds.chosenOrFirst(seeds)) {
         int number = 0;
-        while (play(new RunName(test, call, seed, number, ""), runs)) {
+        while (play(new RunName(test, call, seed, number, "", origin), runs)) {
           number++;
         }
       }
     } else if (replayed.orElseThrow().call() == call) {
       RunName run = replayed.orElseThrow();
-      play(new RunName(test, call, run.seed(), run.number(), ""), runs);
+      play(new RunName(test, call, run.seed(), run.number(), "", origin), runs);
       throw new Held();
     }
     running = Optional.empty();

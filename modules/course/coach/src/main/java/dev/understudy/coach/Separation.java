@@ -22,7 +22,7 @@ import javax.tools.JavaCompiler.CompilationTask;
 import javax.tools.JavaFileObject;
 
 /**
- * Finds where a project's class gets around its world. All nodes of a run live in one JVM, where a
+ * Finds where a learner's class gets around its world. All nodes of a run live in one JVM, where a
  * static field is a perfect network and a perfect disk, and the real clock makes a mark depend on
  * the machine. This catches oversights, not somebody who sets out to cheat.
  */
@@ -36,20 +36,18 @@ final class Separation extends TreePathScanner<Void, Void> implements TaskListen
           + "|java\\.util\\.concurrent\\.(Executors|ThreadLocalRandom)\\..*");
 
   private final Trees trees;
-  private final String className;
+  private final String trialName;
   private final Set<String> problems = new LinkedHashSet<>();
 
-  private Separation(JavacTask task, String className) {
+  private Separation(JavacTask task, String trialName) {
     this.trees = Trees.instance(task);
-    this.className = className;
+    this.trialName = trialName;
   }
 
-  /** Watches a compilation that has not started yet. It finds nothing outside a project. */
+  /** Watches a compilation that has not started yet. */
   static Separation in(CompilationTask task, Exercise exercise) {
-    Separation separation = new Separation((JavacTask) task, exercise.className());
-    if (exercise.isProject()) {
-      ((JavacTask) task).addTaskListener(separation);
-    }
+    Separation separation = new Separation((JavacTask) task, exercise.trialName());
+    ((JavacTask) task).addTaskListener(separation);
     return separation;
   }
 
@@ -60,7 +58,7 @@ final class Separation extends TreePathScanner<Void, Void> implements TaskListen
   @Override
   public void finished(TaskEvent event) {
     if (event.getKind() == TaskEvent.Kind.ANALYZE
-        && event.getSourceFile().isNameCompatible(className, JavaFileObject.Kind.SOURCE)) {
+        && !event.getSourceFile().isNameCompatible(trialName, JavaFileObject.Kind.SOURCE)) {
       TreePath analyzed = trees.getPath(event.getTypeElement());
       if (analyzed != null) {
         scan(analyzed, null);
@@ -78,9 +76,12 @@ final class Separation extends TreePathScanner<Void, Void> implements TaskListen
         String name = called.getEnclosingElement().getSimpleName().toString();
         refuse(
             path,
-            name + " reaches outside the node's world, so a run would not repeat: use now(),"
-                + " wallClock(), random(), setTimer, save and append");
-      } else if (tree instanceof VariableTree field && isShared(element, path, field)) {
+            name + " reaches outside the node's world, so a run would not repeat: instead of "
+                + (called.getKind() == ElementKind.CONSTRUCTOR ? "new " : name + ".") + called
+                + " use now(), wallClock(), random(), setTimer, save and append");
+      } else if (tree instanceof VariableTree field
+          && element != null
+          && isShared(element, path, field)) {
         refuse(
             path,
             field.getName() + " is static and can change, so all nodes would share it:"
@@ -121,7 +122,10 @@ final class Separation extends TreePathScanner<Void, Void> implements TaskListen
     if (kind != Tree.Kind.NEW_CLASS) {
       return kind == Tree.Kind.NEW_ARRAY;
     }
-    Element type = trees.getElement(path).getEnclosingElement();
+    if (!(trees.getElement(path) instanceof ExecutableElement constructor)) {
+      return false; // the compiler reports it
+    }
+    Element type = constructor.getEnclosingElement();
     return type.getKind() != ElementKind.RECORD && !type.toString().endsWith(".RecordCodec");
   }
 

@@ -25,6 +25,7 @@ final class Testimony implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final BufferedWriter file;
+  private volatile boolean hasFailure;
 
   private Testimony(BufferedWriter file) {
     this.file = file;
@@ -48,8 +49,15 @@ final class Testimony implements AutoCloseable {
   }
 
   void ended(int test, Optional<Failure> failure) {
+    if (failure.isPresent()) {
+      hasFailure = true;
+    }
     ObjectNode line = line("ended").put("test", test);
     write(failure.map(why -> with(line, why)).orElse(line));
+  }
+
+  boolean hasFailure() {
+    return hasFailure;
   }
 
   /** Reports that the suite itself failed, or that the class is stuck. */

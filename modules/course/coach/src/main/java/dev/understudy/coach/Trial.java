@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.Assumptions;
 
@@ -132,7 +131,7 @@ public final class Trial {
 
   /**
    * Plays the run of a report once, with no search and no shrinking before it, and fails if it still
-   * breaks a promise. Without a line, the calling test is skipped.
+   * breaks a promise, or holds although nothing was edited. Without a line, the calling test is skipped.
    *
    * @param suite the test class of the exercise
    * @param line the line "replay" of the report; the system property {@code replay} replaces it
@@ -140,15 +139,7 @@ public final class Trial {
   public static void replay(Class<?> suite, String line) {
     String chosen = System.getProperty("replay", line);
     Assumptions.assumeFalse(chosen.isBlank(), "paste the line \"replay\" of a report");
-    try (Search search = Search.open(Optional.of(RunName.parse(chosen)))) {
-      SuiteRun run = SuiteRun.of(SuiteRun.launcher(), suite, Set.of());
-      if (run.size() == 0) {
-        throw new ExerciseException(SuiteRun.NO_SUCH_RUN);
-      }
-      run.execute(0).ifPresent(thrown -> {
-        throw JunitReport.of(thrown, suite, run.moral(0), search);
-      });
-    }
+    JunitReport.replay(suite, RunName.parse(chosen));
   }
 
   private static boolean tell(long seed, StoryOfPlaces story, int place) {

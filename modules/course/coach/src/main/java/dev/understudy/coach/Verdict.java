@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The result of a suite for a class. A test has passed only if its success was reported.
@@ -14,8 +15,10 @@ import java.util.stream.Collectors;
  * @param tests all tests of the suite, in order; empty if none could run
  * @param problems why the suite could not judge the class: compiler errors, or the end of the JVM
  * @param printed the beginning of the output of the class
+ * @param warnings why a run may not repeat; they cost no points
  */
-public record Verdict(List<Test> tests, List<String> problems, String printed) {
+public record Verdict(
+    List<Test> tests, List<String> problems, String printed, List<String> warnings) {
   private static final int MAX_TEXT = 8_000;
   private static final int MAX_PROBLEM = 2_000;
   private static final int MAX_PICTURE = 1_000_000;
@@ -98,6 +101,23 @@ public record Verdict(List<Test> tests, List<String> problems, String printed) {
     problems =
         problems.stream().map(problem -> Bounded.text(problem, MAX_PROBLEM)).toList();
     printed = Bounded.text(printed, 2 * MAX_TEXT);
+    warnings =
+        warnings.stream().map(warning -> Bounded.text(warning, MAX_PROBLEM)).toList();
+  }
+
+  /** Creates a verdict without warnings. */
+  public Verdict(List<Test> tests, List<String> problems, String printed) {
+    this(tests, problems, printed, List.of());
+  }
+
+  Verdict withWarning(String warning) {
+    List<String> all = Stream.concat(warnings.stream(), Stream.of(warning)).toList();
+    return new Verdict(tests, problems, printed, all);
+  }
+
+  Verdict withProblem(String problem) {
+    List<String> all = Stream.concat(problems.stream(), Stream.of(problem)).toList();
+    return new Verdict(tests, all, printed, warnings);
   }
 
   /** The verdict for a class that the suite could not judge. */
@@ -133,7 +153,7 @@ public record Verdict(List<Test> tests, List<String> problems, String printed) {
         all.set(i, next.tests.get(i));
       }
     }
-    return new Verdict(all, next.problems, printed);
+    return new Verdict(all, next.problems, printed, warnings);
   }
 
   /** True if all tests of the suite ran and passed. */

@@ -18,7 +18,12 @@ final class Watchdog {
   private static final String ASLEEP = "your code sleeps or waits, but no time passes and no"
       + " message arrives until it returns. Continue in a timer (setTimer) or a callback instead";
   private static final String SLOW = "it makes progress, but too slowly. Look for work that grows"
-      + " with each event, such as copying, sending or saving all data again";
+      + " with each event, such as copying, sending or saving all data again, and for"
+      + " nodes that answer each other without end";
+  private static final String COMPUTING = "your code was computing at this line, in one long call"
+      + " or in many short ones. Look for work that it need not repeat";
+  private static final String AFTER_FAILURE = "an earlier test has failed, and the same mistake may"
+      + " keep this one busy. Correct that first";
 
   /** It stays the same for as long as one call of the learner's code lasts. */
   private record Call(long progress, List<StackTraceElement> callers) {}
@@ -26,12 +31,14 @@ final class Watchdog {
   private final Thread judged;
   private final Order order;
   private final Search search;
+  private final Testimony testimony;
   private int ticksInCall;
 
-  Watchdog(Thread judged, Order order, Search search) {
+  Watchdog(Thread judged, Order order, Search search, Testimony testimony) {
     this.judged = judged;
     this.order = order;
     this.search = search;
+    this.testimony = testimony;
   }
 
   /** Waits until the thread must be stopped, and says why. */
@@ -69,9 +76,17 @@ final class Watchdog {
         return ASLEEP;
       }
     }
-    boolean isStuck = callNanos > 0 && call.progress() == search.progress.get();
+    boolean isComputing = callNanos > 0 && call.progress() == search.progress.get();
     return "it still ran after " + limit.toSeconds() + " s: "
-        + (ticksAsleep > MAX_TICKS_ASLEEP ? ASLEEP : isStuck ? "this call had not returned" : SLOW);
+        + (ticksAsleep > MAX_TICKS_ASLEEP ? ASLEEP : advice(isComputing));
+  }
+
+  private String advice(boolean isComputing) {
+    // Groups are skipped only after a test has ended an earlier JVM.
+    if (testimony.hasFailure() || !order.skippedGroups().isEmpty()) {
+      return AFTER_FAILURE;
+    }
+    return isComputing ? COMPUTING : SLOW;
   }
 
   /** The run that is to blame. Many short sleeps or slow runs add up, and a replay of one would pass. */

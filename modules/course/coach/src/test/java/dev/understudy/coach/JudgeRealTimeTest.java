@@ -139,6 +139,23 @@ class JudgeRealTimeTest {
   }
 
   @Test
+  @Tag("thorough")
+  @DisplayName("At the time limit no call is said to hang, and an earlier failure is named first")
+  void timeLimit() throws InterruptedException {
+    Question all = new Question(List.of(), false);
+    String busy = "while (number == 4) {} return ";
+    Verdict first = judge(TinyExercise.with(busy + "6;"), Duration.ofSeconds(3), all);
+    Verdict second = judge(TinyExercise.with(busy + "0;"), Duration.ofSeconds(3), all);
+
+    assertThat(first.tests().get(1).failure().orElseThrow().text())
+        .contains("still ran after 3 s")
+        .doesNotContain("not returned", "earlier test");
+    assertThat(second.tests().get(1).failure().orElseThrow().text())
+        .contains("an earlier test has failed")
+        .doesNotContain("work that grows");
+  }
+
+  @Test
   void aMergeConflictIsTheOnlyProblem() throws InterruptedException {
     Verdict verdict =
         judge(TinyExercise.with("\n<<<<<<< ours\nreturn 1;\n=======\n>>>>>>> theirs\n"));

@@ -52,8 +52,8 @@ class JunitReportTest {
   @DisplayName("The run of another test is refused, and so is one that its test does not have")
   void noSuchRun() {
     for (RunName run : List.of(
-        new RunName(RunName.digest("other"), 1, 1, 0, ""),
-        new RunName(RunName.digest("keepsTheToy()"), 2, 1, 0, ""))) {
+        new RunName(RunName.digest("other"), 1, 1, 0, "", Origin.WITHOUT_SOURCE),
+        new RunName(RunName.digest("keepsTheToy()"), 2, 1, 0, "", Origin.WITHOUT_SOURCE))) {
       assertThatThrownBy(() -> Trial.replay(ToyTrial.class, run.toString()))
           .hasMessageContaining("no such run");
     }

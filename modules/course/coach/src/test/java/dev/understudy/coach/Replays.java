@@ -18,7 +18,7 @@ final class Replays {
   }
 
   private static Optional<Failure> run(Optional<RunName> replayed, Runnable test) {
-    try (Search search = Search.open(replayed)) {
+    try (Search search = Search.open(replayed, Origin.WITHOUT_SOURCE)) {
       return Optional.of(catchThrowable(test::run))
           .filter(thrown -> !(thrown instanceof Search.Held))
           .map(thrown -> Failures.of(thrown, "Yours", "E00", search.running()));
