@@ -110,6 +110,9 @@ public abstract class RaftReplicationSuite {
             "had confirmed two entries, and crashed while it got them again");
       });
     }
+    for (int last : List.of(3, 4)) {
+      rehearse(new Shipment(log(1, 1, 4), 3, last)::expectTakenAfterRestart);
+    }
   }
 
   @Test

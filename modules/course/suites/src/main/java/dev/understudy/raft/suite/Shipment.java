@@ -68,6 +68,17 @@ record Shipment(List<Entry> own, int previous, int last) {
   /** The message comes three times, and the last one is the oldest. */
   void expectTaken(Rehearsal stage) {
     prepare(stage, 0);
+    deliverThrice(stage);
+  }
+
+  /** The same for a follower that knows its log only from its disk. */
+  void expectTakenAfterRestart(Rehearsal stage) {
+    prepare(stage, 0);
+    stage.restartAthens();
+    deliverThrice(stage);
+  }
+
+  private void deliverThrice(Rehearsal stage) {
     List<Entry> expected = last <= common(own) ? own : LEADERS.subList(0, last);
     int committed = 0;
     for (int leaderCommit : List.of(1, LEADERS.size(), 0)) {

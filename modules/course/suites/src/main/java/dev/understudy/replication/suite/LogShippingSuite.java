@@ -483,6 +483,29 @@ public abstract class LogShippingSuite {
   }
 
   @Test
+  @Order(30)
+  @Tag("catches-up")
+  @DisplayName("Shipping continues after the leader and a follower have both restarted")
+  void bothRestart() {
+    for (int missed : List.of(0, 5)) {
+      Trial.withSeeds(1, cluster -> {
+        cluster.start(this::replica, MEMBERS);
+        write(cluster, limits().underWay() + 2 * limits().perMessage()); // more than one window
+        cluster.runFor(A_WHILE);
+        cluster.crash("byzantium");
+        if (missed > 0) {
+          write(cluster, missed);
+        }
+        cluster.crash("athens");
+        cluster.restart("byzantium");
+        cluster.restart("athens");
+        write(cluster, 10);
+        expectEqual(cluster, Duration.ofSeconds(2));
+      });
+    }
+  }
+
+  @Test
   @Order(31)
   @Tag("survives-chaos")
   @DisplayName("Through lost, doubled and late messages, pauses and crashes no promise is broken")
