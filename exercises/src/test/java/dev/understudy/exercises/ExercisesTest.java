@@ -125,6 +125,7 @@ class ExercisesTest {
     return exercises().stream()
         .map(exercise -> dynamicTest(exercise.id(), () -> {
           Path suite = exercise.folder().resolve("suite");
+          assertThat(exercise.folder().resolve("tests")).isDirectory();
           assertThat(Path.of("pom.xml")).content().contains("<module>" + exercise.id() + "<");
           assertThat(exercise.folder().resolve("pom.xml"))
               .content()

@@ -8,6 +8,7 @@ import java.util.Set;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.reporting.ReportEntry;
+import org.junit.platform.launcher.EngineFilter;
 import org.junit.platform.launcher.Launcher;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
@@ -22,6 +23,9 @@ import org.junit.platform.launcher.core.LauncherFactory;
 final class SuiteRun {
   static final String NO_SUCH_RUN = "this exercise has no such run: expected the line \"replay\" of"
       + " one of its own reports, from this version of the course";
+
+  /** Without it jqwik would start for each test, and leave its database in the current folder. */
+  private static final EngineFilter JUPITER = EngineFilter.includeEngines("junit-jupiter");
 
   private final Search search = Search.current();
   private final Launcher launcher;
@@ -43,6 +47,7 @@ final class SuiteRun {
     SuiteRun run = new SuiteRun(launcher);
     TestPlan plan = launcher.discover(LauncherDiscoveryRequestBuilder.request()
         .selectors(DiscoverySelectors.selectClass(suite))
+        .filters(JUPITER)
         .build());
     plan.getRoots().forEach(root -> run.collect(plan, root));
     run.tests.removeIf(test ->
@@ -85,6 +90,7 @@ final class SuiteRun {
     launcher.execute(
         LauncherDiscoveryRequestBuilder.request()
             .selectors(DiscoverySelectors.selectUniqueId(chosen.getUniqueIdObject()))
+            .filters(JUPITER)
             .configurationParameter("junit.jupiter.execution.parallel.enabled", "false")
             .build(),
         new TestExecutionListener() {

@@ -48,7 +48,7 @@ class TidyTest {
 
   /** What a learner writes: notebooks, classes, and notes next to an exercise. */
   private static final String LEARNERS =
-      "notebooks(?!/README\\.md).*|exercises/[^/]+/(yours/.*|(?!README)[^/]+\\.md)";
+      "notebooks(?!/README\\.md).*|exercises/[^/]+/((yours|tests)/.*|(?!README)[^/]+\\.md)";
 
   /** Texts of others, and texts whose subject is what is refused here. */
   private static final Set<String> NOT_CHECKED = Set.of(

@@ -39,6 +39,7 @@ class UpdatingTest {
   void twoUpdates() throws Exception {
     List<String> work = List.of(
         "exercises/01-a/yours/A.java",
+        "exercises/01-a/tests/ATest.java",
         "exercises/p1-b/yours/my notes.txt",
         ".lab/exercises/01-a/A.passed.java");
     List<String> corrected = List.of(
@@ -48,6 +49,7 @@ class UpdatingTest {
     }
     for (String edition : List.of("second", "third")) {
       write("new course/exercises/01-a/yours/A.java", "stub");
+      write("new course/exercises/01-a/tests/.gitkeep", "");
       write("new course/exercises/p1-b/yours/B.java", "stub");
       for (String file : corrected) {
         write("new course/" + file, edition);
