@@ -96,6 +96,8 @@
                 <source>20-two-crdts/suite</source>
                 <source>21-capstone/yours</source>
                 <source>21-capstone/suite</source>
+                <source>22-test-a-basket/yours</source>
+                <source>22-test-a-basket/suite</source>
                 <source>p1-store/yours</source>
                 <source>p1-store/suite</source>
                 <source>p2-backups/yours</source>

@@ -54,6 +54,7 @@ class MutationTest {
         .all().stream()
             .filter(exercise -> chosen.stream().anyMatch(exercise.id()::startsWith))
             .filter(exercise -> !exercise.isProject()) // sweeps check their judges
+            .filter(exercise -> !exercise.number().equals("22")) // its tests overlap on purpose
             .map(Exercise::onOurSolution)
             .toList();
     assertThat(exercises).as("the exercises that begin with %s", chosen).isNotEmpty();

@@ -6,6 +6,7 @@ import dev.understudy.launch.internal.EditedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -25,6 +26,9 @@ public record Catalogue(Path folder) {
 
   /**
    * The content of {@code exercise.json}. Unknown fields are refused, and missing ones are named.
+   *
+   * @param after the folder that it follows in the course, if its number does not say so
+   * @param optional whether it counts only when it is named
    */
   private record Facts(
       String title,
@@ -32,10 +36,13 @@ public record Catalogue(Path folder) {
       String className,
       List<Exercise.Group> groups,
       List<String> lessonClasses,
-      String buildsOn) {}
+      String buildsOn,
+      String after,
+      boolean optional) {}
 
   /**
-   * All exercises, by number. Having none is an error, because a check of nothing proves nothing.
+   * All exercises, in the order of the course. Having none is an error, because
+   * a check of nothing proves nothing.
    */
   public List<Exercise> all() {
     List<Exercise> exercises = list();
@@ -50,6 +57,11 @@ public record Catalogue(Path folder) {
    */
   public Optional<Exercise> find(String name) {
     return all().stream().filter(exercise -> answersTo(exercise, name)).findFirst();
+  }
+
+  /** The exercises that count for a total if none is named. */
+  public List<Exercise> required() {
+    return all().stream().filter(exercise -> !facts(exercise.folder()).optional()).toList();
   }
 
   private static boolean answersTo(Exercise exercise, String name) {
@@ -69,8 +81,8 @@ public record Catalogue(Path folder) {
     try (Stream<Path> folders = Files.list(folder)) {
       return folders
           .filter(path -> path.getFileName().toString().matches(Exercise.FOLDER_NAME))
-          .sorted()
           .map(Catalogue::read)
+          .sorted(Comparator.comparing(Catalogue::place))
           .toList();
     } catch (IOException unreadable) {
       throw new ExerciseException("cannot read " + folder, unreadable);
@@ -79,34 +91,49 @@ public record Catalogue(Path folder) {
 
   static Exercise read(Path folder) {
     Path file = folder.resolve("exercise.json");
+    Facts facts = facts(folder);
+    require(file, "title, a text", facts.title() != null && !facts.title().isBlank());
+    require(file, "minutes, more than 0", facts.minutes() != null && facts.minutes() > 0);
+    require(file, "className, a Java name", isName(facts.className()));
+    require(
+        file,
+        "groups, at least one",
+        facts.groups() != null && !facts.groups().isEmpty());
+    int minPoints = folder.getFileName().toString().startsWith("00") ? 0 : 1; // the warm-up
+    for (Exercise.Group group : facts.groups()) {
+      boolean isWhole =
+          group.name() != null && group.title() != null && group.points() >= minPoints;
+      require(file, "for each group a name, a title and points, more than 0", isWhole);
+    }
+    Optional<Path> earlier = Optional.ofNullable(facts.buildsOn()).map(folder::resolveSibling);
+    require(
+        file,
+        "as buildsOn the folder of an earlier exercise",
+        earlier.stream().allMatch(one -> one.compareTo(folder) < 0 && Files.isDirectory(one)));
+    require(
+        file,
+        "as after the folder of another exercise",
+        facts.after() == null || Files.isDirectory(folder.resolveSibling(facts.after())));
+    return new Exercise(
+        folder,
+        facts.title(),
+        facts.minutes(),
+        facts.className(),
+        facts.groups(),
+        Objects.requireNonNullElse(facts.lessonClasses(), List.of()),
+        earlier.map(Catalogue::read).map(Foundation::learners));
+  }
+
+  /** A text that sorts directly after that of the exercise before it. */
+  private static String place(Exercise exercise) {
+    String after = facts(exercise.folder()).after();
+    return after == null ? exercise.id() : after + " " + exercise.id();
+  }
+
+  private static Facts facts(Path folder) {
+    Path file = folder.resolve("exercise.json");
     try {
-      Facts facts = JSON.readValue(file.toFile(), Facts.class);
-      require(file, "title, a text", facts.title() != null && !facts.title().isBlank());
-      require(file, "minutes, more than 0", facts.minutes() != null && facts.minutes() > 0);
-      require(file, "className, a Java name", isName(facts.className()));
-      require(
-          file,
-          "groups, at least one",
-          facts.groups() != null && !facts.groups().isEmpty());
-      int minPoints = folder.getFileName().toString().startsWith("00") ? 0 : 1; // the warm-up
-      for (Exercise.Group group : facts.groups()) {
-        boolean isWhole =
-            group.name() != null && group.title() != null && group.points() >= minPoints;
-        require(file, "for each group a name, a title and points, more than 0", isWhole);
-      }
-      Optional<Path> earlier = Optional.ofNullable(facts.buildsOn()).map(folder::resolveSibling);
-      require(
-          file,
-          "as buildsOn the folder of an earlier exercise",
-          earlier.stream().allMatch(one -> one.compareTo(folder) < 0 && Files.isDirectory(one)));
-      return new Exercise(
-          folder,
-          facts.title(),
-          facts.minutes(),
-          facts.className(),
-          facts.groups(),
-          Objects.requireNonNullElse(facts.lessonClasses(), List.of()),
-          earlier.map(Catalogue::read).map(Foundation::learners));
+      return JSON.readValue(file.toFile(), Facts.class);
     } catch (JsonProcessingException problem) {
       throw new ExerciseException(
           file + ": " + EditedText.jsonProblem(problem.getOriginalMessage()), problem);

@@ -1,6 +1,7 @@
 package dev.understudy.lab.exercises;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.understudy.coach.Catalogue;
 import dev.understudy.coach.Exercise;
 import dev.understudy.coach.ExerciseException;
 import dev.understudy.coach.Seeds;
@@ -47,7 +48,7 @@ final class GradeCommand implements Callable<Integer> {
   private static final String SCHEMA = "understudy-grade-1";
   private static final String SUBMISSIONS_SCHEMA = "understudy-submissions-1";
 
-  @Parameters(paramLabel = "NN", description = "which exercises; all unless given")
+  @Parameters(paramLabel = "NN", description = "which exercises; all but E22 unless given")
   private List<String> names = List.of();
 
   @Mixin
@@ -86,8 +87,9 @@ final class GradeCommand implements Callable<Integer> {
     }
     String secret = desk.environment().getOrDefault(SECRET_SEEDS, "");
     List<Long> seeds = secret.isBlank() ? List.of() : Seeds.parse(SECRET_SEEDS, secret);
-    List<Exercise> chosen =
-        desk.named(names).stream().filter(one -> one.points() > 0).toList();
+    List<Exercise> meant =
+        names.isEmpty() ? new Catalogue(desk.project().exercises()).required() : desk.named(names);
+    List<Exercise> chosen = meant.stream().filter(one -> one.points() > 0).toList();
     if (chosen.isEmpty()) {
       throw new WrongInput("the warm-up earns no points; ./lab exercises run 00 judges it");
     }

@@ -1,0 +1,139 @@
+package dev.understudy.coach;
+
+import dev.understudy.cluster.InvariantBroken;
+import dev.understudy.cluster.trace.Trace;
+import dev.understudy.coach.internal.JudgedProperties;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.LauncherDiscoveryRequest;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+
+/** The JUnit tests and jqwik properties of a learner, for a suite that judges tests. */
+public final class LearnersTests {
+  private static final int MAX_LINE = 400;
+
+  private final Class<?> type;
+  private final long seed;
+
+  private LearnersTests(Class<?> type, long seed) {
+    this.type = type;
+    this.seed = seed;
+  }
+
+  /**
+   * Like {@link Trial#withSeeds}, for a story that runs the tests of this class and its nested
+   * classes. Their class files must be in a folder.
+   *
+   * @throws TrialFailure for the first seed with which the story throws {@link InvariantBroken}
+   */
+  public static void withSeeds(int many, Class<?> type, Consumer<LearnersTests> story) {
+    Search.current().play(many, (seed, number) -> {
+      try {
+        story.accept(new LearnersTests(type, seed));
+        return false;
+      } catch (InvariantBroken broken) {
+        throw TrialFailure.showing(
+            broken.getMessage() + " [seed " + seed + "]", new Trace(seed, List.of(), 0));
+      }
+    });
+  }
+
+  /** The seed of every property. */
+  public long seed() {
+    return seed;
+  }
+
+  /**
+   * Loads the tests again, so that no static field remembers an earlier call, and runs them with
+   * {@code assert} enabled.
+   *
+   * @return the name, message and shrunk sample of the first one that fails; empty if none does
+   */
+  public Optional<String> firstFailure() {
+    ClassLoader before = Thread.currentThread().getContextClassLoader();
+    try (OwnClasses fresh = OwnClasses.in(
+        Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()))) {
+      Thread.currentThread().setContextClassLoader(fresh);
+      LauncherDiscoveryRequest request = request(fresh.loadClass(type.getName()));
+      Listener listener = new Listener();
+      JudgedProperties.during(listener, () -> SuiteRun.launcher().execute(request, listener));
+      return listener.failure;
+    } catch (IOException | URISyntaxException | ClassNotFoundException failure) {
+      throw new ExerciseException("cannot load " + type.getName() + " again", failure);
+    } finally {
+      Thread.currentThread().setContextClassLoader(before);
+    }
+  }
+
+  private static LauncherDiscoveryRequest request(Class<?> tests) {
+    return LauncherDiscoveryRequestBuilder.request()
+        .selectors(Stream.of(tests.getNestMembers())
+            .sorted(Comparator.comparing(Class::getName))
+            .map(DiscoverySelectors::selectClass)
+            .toList())
+        .enableImplicitConfigurationParameters(false) // the same under Maven as under the judge
+        .configurationParameter("jqwik.database", "")
+        .configurationParameter("jqwik.reporting.usejunitplatform", "true") // and not System.out
+        .build();
+  }
+
+  private final class Listener implements TestExecutionListener, JudgedProperties.Observer {
+    private final Search search = Search.current();
+    private List<Object> sample = List.of();
+    private Optional<String> failure = Optional.empty();
+
+    @Override
+    public long seed() {
+      return seed;
+    }
+
+    @Override
+    public boolean isDecided() {
+      return failure.isPresent();
+    }
+
+    @Override
+    public void onTry() {
+      search.progress.incrementAndGet(); // or the watchdog would take many tries for one call
+    }
+
+    @Override
+    public void onFalsified(List<Object> shrunk) {
+      sample = shrunk;
+    }
+
+    @Override
+    public void executionStarted(TestIdentifier test) {
+      sample = List.of();
+      onTry();
+    }
+
+    @Override
+    public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+      if (result.getStatus() == TestExecutionResult.Status.FAILED && failure.isEmpty()) {
+        failure = Optional.of(describe(test, result.getThrowable().orElseThrow()));
+      }
+    }
+
+    private String describe(TestIdentifier test, Throwable thrown) {
+      String place = Failures.place(thrown, type.getName());
+      boolean isInWords = thrown instanceof AssertionError && thrown.getMessage() != null;
+      String inBrackets = Arrays.deepToString(sample.toArray());
+      String parameters = inBrackets.substring(1, inBrackets.length() - 1);
+      return test.getDisplayName() + (place.isEmpty() ? "" : " at " + place) + "\n"
+          + Bounded.text(isInWords ? thrown.getMessage().strip() : thrown.toString(), MAX_LINE)
+          + (sample.isEmpty() ? "" : "\nshrunk sample: " + Bounded.text(parameters, MAX_LINE));
+    }
+  }
+}
