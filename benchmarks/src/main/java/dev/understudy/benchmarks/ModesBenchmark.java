@@ -7,8 +7,10 @@ import dev.understudy.benchmarks.statistics.Forks;
 import dev.understudy.cluster.Node;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Replica;
+import dev.understudy.replication.SemiSync;
 import dev.understudy.replication.lesson.LogReplica;
 import dev.understudy.service.OwnNode;
+import java.lang.reflect.Constructor;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,6 +55,12 @@ public class ModesBenchmark {
   /** The system property with the folder in which a learner's node was saved. */
   public static final String NODE = "understudy.node";
 
+  /** The system property that is true if that node is a replica of E06, and no store. */
+  public static final String HAS_MODES = "understudy.node.has.modes";
+
+  /** The implementation that stands for such a replica. */
+  public static final String YOURS = "yours";
+
   private static final int FIRST_WRITES = 3; // not measured, because they start threads
 
   /** Where the copies are. */
@@ -69,6 +77,9 @@ public class ModesBenchmark {
 
     /** A round of turns. Rows in memory have two, because placement changes them most. */
     public static List<Subject> round() {
+      if (Boolean.getBoolean(HAS_MODES)) {
+        return yoursAndOurs();
+      }
       List<Subject> all = new ArrayList<>(List.of(HOP));
       for (Setting setting :
           List.of(Setting.MEMORY, Setting.DISK, Setting.MEMORY, Setting.DISTANT)) {
@@ -80,6 +91,17 @@ public class ModesBenchmark {
         if (System.getProperty(NODE) != null) {
           Class<?> node = own().rewritten(unchanged -> unchanged);
           all.add(new Subject(setting, node.getSimpleName(), null));
+        }
+      }
+      return all;
+    }
+
+    private static List<Subject> yoursAndOurs() {
+      List<Subject> all = new ArrayList<>(List.of(HOP));
+      for (Setting setting : List.of(Setting.DISK, Setting.DISTANT)) {
+        for (Mode mode : List.of(Mode.ASYNC, Mode.SEMI_SYNC, Mode.SYNC)) {
+          all.add(new Subject(setting, YOURS, mode));
+          all.add(new Subject(setting, "Replica", mode));
         }
       }
       return all;
@@ -103,6 +125,7 @@ public class ModesBenchmark {
 
     private final Map<Setting, Replicas> stores = new EnumMap<>(Setting.class);
     private List<Subject> subjects;
+    private Class<?> yours; // loaded once, so that its compiled code outlives an iteration
     private int iteration;
     private Runnable write;
     private Runnable stop;
@@ -113,6 +136,9 @@ public class ModesBenchmark {
       subjects = implementation.equals("all")
           ? Subject.round()
           : List.of(new Subject(setting, implementation, mode));
+      if (Boolean.getBoolean(HAS_MODES)) {
+        yours = own().rewritten(unchanged -> unchanged);
+      }
       for (Subject subject : subjects) {
         if (subject.mode() == null && subject.setting() != null) {
           OwnNode node = own();
@@ -134,7 +160,7 @@ public class ModesBenchmark {
         write = stores.get(subject.setting())::put;
         stop = () -> {};
       } else {
-        Replicas replicas = start(() -> replica(subject), subject.setting());
+        Replicas replicas = start(() -> replica(subject, yours), subject.setting());
         write = replicas::put;
         stop = replicas::close;
       }
@@ -197,15 +223,29 @@ public class ModesBenchmark {
     return replicas;
   }
 
-  private static Node replica(Subject subject) {
+  private static Node replica(Subject subject, Class<?> yours) {
     return switch (subject.implementation()) {
       case "Replica" -> new Replica(subject.mode());
       case "LogReplica" -> new LogReplica(subject.mode());
+      case YOURS -> create(yours, subject.mode());
       default ->
         throw new IllegalArgumentException(
             "expected the implementation Replica or LogReplica, but got "
                 + subject.implementation());
     };
+  }
+
+  /** JMH demands a package, and code in a package cannot name a class that has none. */
+  private static Node create(Class<?> replica, Mode mode) {
+    try {
+      Constructor<?> constructor = replica.getDeclaredConstructor(Mode.class, SemiSync.class);
+      constructor.setAccessible(true);
+      return (Node) constructor.newInstance(mode, SemiSync.DEFAULT);
+    } catch (ReflectiveOperationException failed) {
+      throw new IllegalArgumentException(
+          "cannot create " + replica.getName() + " in the mode " + mode + ": " + failed.getCause(),
+          failed);
+    }
   }
 
   private static OwnNode own() {

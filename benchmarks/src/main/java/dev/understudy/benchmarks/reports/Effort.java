@@ -40,7 +40,7 @@ enum Effort {
         .measurementIterations(3)
         .measurementTime(TimeValue.milliseconds(millis))
         .warmupTime(TimeValue.milliseconds(warmUpMillis))
-        .jvmArgsAppend(Stream.of("java.io.tmpdir", ModesBenchmark.NODE)
+        .jvmArgsAppend(Stream.of("java.io.tmpdir", ModesBenchmark.NODE, ModesBenchmark.HAS_MODES)
             .filter(name -> System.getProperty(name) != null)
             .map(name -> "-D" + name + "=" + System.getProperty(name))
             .toArray(String[]::new))

@@ -38,13 +38,13 @@ final class ModesChart {
     drawing.text(RIGHT + 60, y, "end", "bold", "● p50");
     drawing.text(Drawing.WIDTH - 12, y, "end", "bold", "○ p99");
     row(report.hop(), "to a loop and back", "#546e7a");
-    for (Setting setting : Setting.values()) {
+    for (Setting setting : report.rows().stream().map(Row::setting).distinct().toList()) {
       y += LINE + 8;
       drawing.text(12, y, "start", "bold", ModesReport.words(setting));
       report.rows().stream()
           .filter(row -> row.setting() == setting)
           .forEach(row ->
-              row(row, ModesReport.words(row.mode()), row.mode() == null ? "#d55e00" : "#0072b2"));
+              row(row, ModesReport.words(row.mode()), row.isLearners() ? "#d55e00" : "#0072b2"));
     }
     for (int power = highest - 1; power >= lowest; power -= 2) {
       double micros = Math.pow(10, power);

@@ -44,12 +44,14 @@ record ModesReport(
     List<String> checks) {
   private static final double TOLERANCE = 1.15;
   private static final Duration TIME_LIMIT = Duration.ofSeconds(260);
+  private static final Duration TIME_LIMIT_OF_EXERCISE = Duration.ofSeconds(80);
 
   /**
    * The latency of a write, over the samples of all forks.
    *
    * @param mode null for a learner's store
-   * @param overQuorum p50 divided by that of a quorum of the same class; for a store, of Replica
+   * @param overQuorum p50 divided by that of a quorum of the same class; for a store, of Replica;
+   *     null if no quorum was measured
    */
   record Row(
       Setting setting,
@@ -60,6 +62,10 @@ record ModesReport(
       Figure p50,
       Figure p99,
       Figure overQuorum) {
+    boolean isLearners() {
+      return mode == null || implementation.equals(ModesBenchmark.YOURS);
+    }
+
     String name() {
       return implementation + ", " + words(mode) + ", " + words(setting);
     }
@@ -67,6 +73,8 @@ record ModesReport(
 
   static ModesReport measure(Effort effort, Consumer<String> progress) throws RunnerException {
     Forks<Subject> forks = new Forks<>();
+    boolean isExercise = Boolean.getBoolean(ModesBenchmark.HAS_MODES);
+    Duration limit = isExercise ? TIME_LIMIT_OF_EXERCISE : TIME_LIMIT;
     long began = System.nanoTime();
     int count = effort.isQuick() ? 3 : effort.forks();
     for (int fork = 1; fork <= count; fork++) {
@@ -77,7 +85,7 @@ record ModesReport(
           .param("setting", "MEMORY")
           .param("mode", "QUORUM");
       forks.runInTurns(options, Subject.round(), 1, effort.isQuick() ? 2 : 6);
-      if (fork >= 3 && (System.nanoTime() - began) / fork * (fork + 1) > TIME_LIMIT.toNanos()) {
+      if (fork >= 3 && (System.nanoTime() - began) / fork * (fork + 1) > limit.toNanos()) {
         break; // on a slow machine
       }
     }
@@ -92,7 +100,7 @@ record ModesReport(
         ModesBenchmark.ROUND_TRIP.toMillis(),
         row(forks, Subject.HOP),
         rows,
-        checks(effort, rows, earlier));
+        isExercise ? List.of() : checks(effort, rows, earlier));
   }
 
   /** A quick run gives no verdict. */
@@ -109,7 +117,7 @@ record ModesReport(
         subject.setting(),
         subject.mode() == null ? "Replica" : subject.implementation(),
         Mode.QUORUM);
-    Figure ratio = subject.equals(Subject.HOP) ? null : p50.over(percentile(forks, quorum, 50));
+    Figure ratio = forks.rows().contains(quorum) ? p50.over(percentile(forks, quorum, 50)) : null;
     return new Row(
         subject.setting(),
         subject.implementation(),
@@ -191,6 +199,7 @@ record ModesReport(
   }
 
   Table table() {
+    boolean hasQuorum = rows.stream().allMatch(row -> row.overQuorum() != null);
     List<List<Object>> lines = new ArrayList<>();
     lines.add(
         Display.row("none", "", "the bare hop", hop.p50().text(), hop.p99().text(), ""));
@@ -200,9 +209,19 @@ record ModesReport(
         words(row.mode()),
         row.p50().text(),
         row.p99().text(),
-        row.overQuorum().text())));
+        (hasQuorum ? row.overQuorum() : overOurs(row)).text())));
+    String ratio = hasQuorum ? "p50 / quorum" : "p50 / Replica";
     return Display.table(
-        List.of("copies", "class", "mode", "p50 µs", "p99 µs", "p50 / quorum"), lines);
+        List.of("copies", "class", "mode", "p50 µs", "p99 µs", ratio), lines);
+  }
+
+  private Figure overOurs(Row row) {
+    Row ours = rows.stream()
+        .filter(one -> !one.isLearners() && one.setting() == row.setting())
+        .filter(one -> one.mode() == row.mode())
+        .findFirst()
+        .orElseThrow();
+    return row.p50().over(ours.p50());
   }
 
   static String words(Setting setting) {

@@ -9,6 +9,7 @@ import dev.understudy.lab.cli.NearMisses;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.Project;
 import dev.understudy.lab.cli.WrongInput;
+import dev.understudy.lab.exercises.ExerciseDesk;
 import dev.understudy.launch.Program;
 import dev.understudy.launch.TemporaryFiles;
 import dev.understudy.launch.internal.UserOptions;
@@ -56,7 +57,7 @@ import picocli.CommandLine.Parameters;
       "A full run writes its figures and charts into benchmarks/results when it is complete; a quick"
           + " one writes nothing unless --out names a folder. Each figure has an interval from its forks or rounds."
     },
-    footer = {"", "Exit code: 0 measured, 1 a benchmark failed, 2 wrong usage, 130 interrupted."})
+    footer = {"", "Exit code: 0 measured, 1 a benchmark or a test failed, 2 wrong usage, 130 interrupted."})
 final class BenchCommand implements Callable<Integer> {
   private static final Duration LIMIT = Duration.ofHours(2);
 
@@ -106,7 +107,7 @@ final class BenchCommand implements Callable<Integer> {
   @Option(
       names = "--node",
       paramLabel = "FILE.java",
-      description = "with modes: measure your own store too, and write into .lab/bench")
+      description = "with modes: measure your own store, or your class of E06, next to ours, and write into .lab/bench")
   private Path node;
 
   @Option(
@@ -114,15 +115,17 @@ final class BenchCommand implements Callable<Integer> {
       description = "first get diamond-types from npm into .lab/peers; needs Node.js")
   private boolean fetch;
 
+  private final ExerciseDesk desk;
   private final Project project;
   private final Console console;
   private final Interruption interruption;
 
-  BenchCommand(Project project, Console console, Interruption interruption) {
-    this.project = project;
-    this.console = console;
+  BenchCommand(ExerciseDesk desk) {
+    this.desk = desk;
+    this.project = desk.project();
+    this.console = desk.console();
     this.output = new Output(console);
-    this.interruption = interruption;
+    this.interruption = desk.interruption();
   }
 
   @Override
@@ -204,19 +207,29 @@ final class BenchCommand implements Callable<Integer> {
     }
   }
 
-  /** Compiles the learner's store once for all forks, and returns the flag that names its folder. */
-  private String compileNode(Path folder) {
+  /** Compiles the learner's node once for all forks. Returns true if it is a replica of E06. */
+  private boolean compileNode(Path folder) {
     try {
       OwnNode own = OwnNode.compile(node, console::tell);
-      own.create(Duration.ofSeconds(1)); // fails before anything is measured
+      boolean hasModes = own.rewritten(unchanged -> unchanged).getName().equals("SemiSyncAndSync");
+      if (!hasModes) {
+        own.create(Duration.ofSeconds(1)); // fails before anything is measured
+      }
       own.saveIn(folder);
-      return "-Dunderstudy.node=" + folder;
+      return hasModes;
     } catch (IllegalArgumentException wrong) {
       throw new WrongInput(wrong.getMessage());
     }
   }
 
   private int measure(Path scratch) throws InterruptedException, IOException {
+    Path classes = scratch.resolve("node");
+    boolean hasModes = node != null && compileNode(classes);
+    if (hasModes && !desk.passes("06", OwnNode.sources(node))) {
+      console.tell("lab: nothing was measured, because " + node + " fails its tests."
+          + " Correct it first: a class that does not wait as it must may look fast");
+      return Exit.DOES_NOT_HOLD;
+    }
     Path results = Files.createDirectory(scratch.resolve("results"));
     boolean isLoad = OF_PROCESSES.containsAll(parts);
     // Without the flags for a quick start, which would switch the better compiler off.
@@ -226,7 +239,8 @@ final class BenchCommand implements Callable<Integer> {
         .with(isLoad ? UserOptions.unlessSet("-Xms256m", "-Xmn64m") : new String[0])
         .with("-Djava.io.tmpdir=" + scratch, "-Djmh.ignoreLock=true")
         .with("-Dunderstudy.earlier=" + (out == null ? project.benchmarkResults() : out))
-        .with(node == null ? List.of() : List.of(compileNode(scratch.resolve("node"))))
+        .with(node == null ? List.of() : List.of("-Dunderstudy.node=" + classes))
+        .with("-Dunderstudy.node.has.modes=" + hasModes)
         .with("-cp", System.getProperty("java.class.path"), BENCHMARKS + "reports.BenchMain")
         .with(quick ? "quick" : "full", results.toString(), project.histories().toString(), peers())
         .with(parts.stream().distinct().toList());

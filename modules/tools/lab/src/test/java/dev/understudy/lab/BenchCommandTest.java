@@ -3,6 +3,7 @@ package dev.understudy.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.postgres.Installation;
 import java.io.IOException;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Tag("real-time")
 @Isolated("it counts the children of the JVM")
 class BenchCommandTest {
+  private static final String SEMI_SYNC = "return heldBy(semiSync.followers());";
+
   @TempDir
   private Path folder;
 
@@ -61,5 +64,50 @@ class BenchCommandTest {
         .content()
         .contains("UNDERSTUDY_SYSTEMS is 'raft,postgress'", "postgres-any-1")
         .doesNotContain("Exception");
+  }
+
+  /** Measures our solution of E06, with this in place of its rule for SEMI_SYNC. */
+  private CommandLineOnTrial.Result benchExercise(String rule) throws IOException {
+    for (String name : List.of("05-log-shipping", "06-semi-sync-and-sync")) {
+      Path ours = Path.of("../../../exercises", name);
+      Path copy = Files.createDirectories(folder.resolve("exercises")).resolve(name);
+      assumeTrue(Files.exists(ours.resolve("solution")), "a student edition has no solutions");
+      try (Stream<Path> files = Files.walk(ours)) {
+        for (Path file : files.toList()) {
+          Files.copy(file, copy.resolve(ours.relativize(file)));
+        }
+      }
+    }
+    Path file = folder.resolve("exercises/06-semi-sync-and-sync/solution/SemiSyncAndSync.java");
+    Files.writeString(file, Files.readString(file).replace(SEMI_SYNC, rule));
+    return new CommandLineOnTrial(folder).call("bench", "--quick", "--json", "--node", "" + file);
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("A class of E06 that fails its tests is told so, and is not measured")
+  void failingExercise() throws IOException {
+    CommandLineOnTrial.Result result = benchExercise("return log.size();");
+
+    assertThat(result.status()).isEqualTo(Exit.DOES_NOT_HOLD);
+    assertThat(result.err()).contains("We promised", "fails its tests").doesNotContain("fork 1");
+  }
+
+  @Test
+  @Tag("thorough")
+  @Timeout(900)
+  @DisplayName("A class of E06 is measured in its own modes, and drawn next to ours")
+  void exercise() throws IOException {
+    CommandLineOnTrial.Result result = benchExercise(SEMI_SYNC);
+
+    assertThat(result.status()).as(result.err()).isEqualTo(Exit.HOLDS);
+    assertThat(new ObjectMapper().readTree(result.out()).at("/reports/0/rows"))
+        .hasSize(12)
+        .filteredOn(row -> row.get("setting").asText().equals("DISTANT"))
+        .filteredOn(row -> row.get("mode").asText().equals("SYNC"))
+        .allMatch(row -> row.get("p50Micros").asDouble() > 10_000)
+        .map(row -> row.get("implementation").asText())
+        .containsExactly("yours", "Replica");
+    assertThat(folder.resolve(".lab/bench/modes.svg")).content().contains("yours", "Replica");
   }
 }

@@ -12,6 +12,7 @@ import dev.understudy.coach.Verdict;
 import dev.understudy.lab.cli.AtomicFile;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Interruption;
+import dev.understudy.lab.cli.Jobs;
 import dev.understudy.lab.cli.NearMisses;
 import dev.understudy.lab.cli.Project;
 import dev.understudy.lab.cli.WrongInput;
@@ -90,6 +91,27 @@ public record ExerciseDesk(
           + " is empty; ./lab exercises reset " + exercise.number() + " restores the initial file");
     }
     return judge.judge(exercise, text, shown(exercise.learnersFile()), question);
+  }
+
+  /**
+   * Judges a solution that may be in any folder, tells the verdict, and records no progress.
+   *
+   * @param sources its file, and then that of its foundation if it has one
+   */
+  public boolean passes(String name, List<Path> sources) throws InterruptedException {
+    Exercise exercise = sources.size() == 1
+        ? named(name)
+        : named(name).on(Exercise.textOf(sources.get(1)), shown(sources.get(1)));
+    Path file = sources.get(0);
+    try (Judge judge = new Judge(Judge.DEFAULT_LIMIT)) {
+      Verdict verdict = new Jobs(interruption)
+          .run(() -> judge.judge(exercise, Exercise.textOf(file), shown(file), Question.FIRST_FAILURE));
+      console.tell(Report.of(exercise, verdict));
+      if (!verdict.passed()) {
+        warnOfFoundation(file);
+      }
+      return verdict.passed();
+    }
   }
 
   /** Prints a verdict, saves the picture of a failure, and records the progress. */
