@@ -32,7 +32,10 @@ class TestABasketTest {
 
   private List<String> earned(String text) throws InterruptedException {
     Verdict verdict = grade(text, List.of());
-    return exercise.groups().stream().filter(verdict::hasEarned).map(Exercise.Group::name).toList();
+    return exercise.groups().stream()
+        .filter(verdict::hasEarned)
+        .map(Exercise.Group::name)
+        .toList();
   }
 
   /** The solution in which only the tests with such a name run. */
@@ -48,13 +51,16 @@ class TestABasketTest {
   @DisplayName("It follows E20, and is the only exercise that counts only when it is named")
   void place() {
     assertThat(catalogue.all()).map(Exercise::label).containsSequence("E20", "E22", "E21");
-    assertThat(catalogue.required()).doesNotContain(exercise).hasSize(catalogue.all().size() - 1);
+    assertThat(catalogue.required())
+        .doesNotContain(exercise)
+        .hasSize(catalogue.all().size() - 1);
   }
 
   @Test
   @DisplayName("A test that fails a right basket costs all points")
   void falseAlarm() throws InterruptedException {
-    assertThat(earned(with(solution, "@Test void wrong() { assertEquals(1, 2); }"))).isEmpty();
+    assertThat(earned(with(solution, "@Test void wrong() { assertEquals(1, 2); }")))
+        .isEmpty();
   }
 
   @Test

@@ -211,8 +211,7 @@ record ModesReport(
         row.p99().text(),
         (hasQuorum ? row.overQuorum() : overOurs(row)).text())));
     String ratio = hasQuorum ? "p50 / quorum" : "p50 / Replica";
-    return Display.table(
-        List.of("copies", "class", "mode", "p50 µs", "p99 µs", ratio), lines);
+    return Display.table(List.of("copies", "class", "mode", "p50 µs", "p99 µs", ratio), lines);
   }
 
   private Figure overOurs(Row row) {

@@ -61,7 +61,9 @@ public record Catalogue(Path folder) {
 
   /** The exercises that count for a total if none is named. */
   public List<Exercise> required() {
-    return all().stream().filter(exercise -> !facts(exercise.folder()).optional()).toList();
+    return all().stream()
+        .filter(exercise -> !facts(exercise.folder()).optional())
+        .toList();
   }
 
   private static boolean answersTo(Exercise exercise, String name) {
@@ -96,9 +98,7 @@ public record Catalogue(Path folder) {
     require(file, "minutes, more than 0", facts.minutes() != null && facts.minutes() > 0);
     require(file, "className, a Java name", isName(facts.className()));
     require(
-        file,
-        "groups, at least one",
-        facts.groups() != null && !facts.groups().isEmpty());
+        file, "groups, at least one", facts.groups() != null && !facts.groups().isEmpty());
     int minPoints = folder.getFileName().toString().startsWith("00") ? 0 : 1; // the warm-up
     for (Exercise.Group group : facts.groups()) {
       boolean isWhole =

@@ -157,7 +157,13 @@ public final class Judge implements AutoCloseable {
     RunName name = RunName.parse(run);
     ClassFiles files = compiled(exercise, text, shownAs);
     Verdict verdict = run(
-        exercise, files, Question.FIRST_FAILURE, List.of(), Set.of(), Purpose.REPORT, name.toString());
+        exercise,
+        files,
+        Question.FIRST_FAILURE,
+        List.of(),
+        Set.of(),
+        Purpose.REPORT,
+        name.toString());
     if (verdict.tests().isEmpty() && verdict.problems().isEmpty()) {
       throw new ExerciseException(SuiteRun.NO_SUCH_RUN);
     }
@@ -167,7 +173,14 @@ public final class Judge implements AutoCloseable {
   /** Finds the first test that fails with this seed, and spends no time on explaining it. */
   Verdict glance(Exercise exercise, String text, long seed) throws InterruptedException {
     ClassFiles files = compiled(exercise, text, exercise.className() + ".java");
-    return run(exercise, files, new Question(List.of(seed), true), List.of(), Set.of(), Purpose.GLANCE, "");
+    return run(
+        exercise,
+        files,
+        new Question(List.of(seed), true),
+        List.of(),
+        Set.of(),
+        Purpose.GLANCE,
+        "");
   }
 
   /**

@@ -73,7 +73,8 @@ final class JunitReport implements InvocationInterceptor {
     Failure failure = Failures.of(thrown, className, moral, search.running());
     StringBuilder text = new StringBuilder(FailureText.plain(failure.text()));
     text.append(failure.place().isEmpty() ? "" : "\nat " + failure.place()).append("\n\n");
-    text.append(Report.events(failure)).append(Report.warnings(Workspace.of(suite).warnings()));
+    text.append(Report.events(failure))
+        .append(Report.warnings(Workspace.of(suite).warnings()));
     if (!failure.picture().isEmpty()) {
       text.append("picture  ").append(save(failure, className + "-" + RunName.digest(moral)));
     }

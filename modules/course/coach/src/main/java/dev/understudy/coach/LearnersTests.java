@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.EngineFilter;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
@@ -65,10 +66,8 @@ public final class LearnersTests {
     try (OwnClasses fresh = OwnClasses.in(
         Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()))) {
       Thread.currentThread().setContextClassLoader(fresh);
-      LauncherDiscoveryRequest request = request(fresh.loadClass(type.getName()));
-      Listener listener = new Listener();
-      JudgedProperties.during(listener, () -> SuiteRun.launcher().execute(request, listener));
-      return listener.failure;
+      Class<?> tests = fresh.loadClass(type.getName());
+      return run(request(tests, "junit-jupiter")).or(() -> run(request(tests, "jqwik")));
     } catch (IOException | URISyntaxException | ClassNotFoundException failure) {
       throw new ExerciseException("cannot load " + type.getName() + " again", failure);
     } finally {
@@ -76,12 +75,20 @@ public final class LearnersTests {
     }
   }
 
-  private static LauncherDiscoveryRequest request(Class<?> tests) {
+  private Optional<String> run(LauncherDiscoveryRequest request) {
+    Listener listener = new Listener();
+    JudgedProperties.during(listener, () -> SuiteRun.launcher().execute(request, listener));
+    return listener.failure;
+  }
+
+  /** For one engine, or the class path would decide which test fails first. */
+  private static LauncherDiscoveryRequest request(Class<?> tests, String engine) {
     return LauncherDiscoveryRequestBuilder.request()
         .selectors(Stream.of(tests.getNestMembers())
             .sorted(Comparator.comparing(Class::getName))
             .map(DiscoverySelectors::selectClass)
             .toList())
+        .filters(EngineFilter.includeEngines(engine))
         .enableImplicitConfigurationParameters(false) // the same under Maven as under the judge
         .configurationParameter("jqwik.database", "")
         .configurationParameter("jqwik.reporting.usejunitplatform", "true") // and not System.out

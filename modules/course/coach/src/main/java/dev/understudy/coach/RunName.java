@@ -16,8 +16,8 @@ import java.util.zip.CRC32;
  * @param kept which tries of the shrinker failed too, as one {@link #step} for each
  */
 record RunName(String test, int call, long seed, int number, String kept, Origin origin) {
-  private static final Pattern WORD = Pattern.compile(
-      "(\\p{XDigit}{4})\\.(\\d{1,9})\\.(-?\\d{1,19})\\.(\\d{1,9})\\.([a-z]*)"
+  private static final Pattern WORD =
+      Pattern.compile("(\\p{XDigit}{4})\\.(\\d{1,9})\\.(-?\\d{1,19})\\.(\\d{1,9})\\.([a-z]*)"
           + "(?:\\.v([\\d.]+)-(\\p{XDigit}*))?\\.\\p{XDigit}{4}");
   private static final int LETTERS = 25;
 

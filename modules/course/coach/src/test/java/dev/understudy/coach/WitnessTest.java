@@ -35,8 +35,23 @@ class WitnessTest {
   private Order lastOrder() {
     String answer = folder.resolve("answer").toString();
     return new Order(
-        "", answer, "", "", "", List.of(), List.of(), Set.of(), Set.of(), true, true, true, "",
-        Origin.WITHOUT_SOURCE, 1, false, true);
+        "",
+        answer,
+        "",
+        "",
+        "",
+        List.of(),
+        List.of(),
+        Set.of(),
+        Set.of(),
+        true,
+        true,
+        true,
+        "",
+        Origin.WITHOUT_SOURCE,
+        1,
+        false,
+        true);
   }
 
   /** Output that arrives only when the thread that has created it waits, as on a busy machine. */

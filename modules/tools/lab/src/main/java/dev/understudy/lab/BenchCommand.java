@@ -57,7 +57,10 @@ import picocli.CommandLine.Parameters;
       "A full run writes its figures and charts into benchmarks/results when it is complete; a quick"
           + " one writes nothing unless --out names a folder. Each figure has an interval from its forks or rounds."
     },
-    footer = {"", "Exit code: 0 measured, 1 a benchmark or a test failed, 2 wrong usage, 130 interrupted."})
+    footer = {
+      "",
+      "Exit code: 0 measured, 1 a benchmark or a test failed, 2 wrong usage, 130 interrupted."
+    })
 final class BenchCommand implements Callable<Integer> {
   private static final Duration LIMIT = Duration.ofHours(2);
 
@@ -107,7 +110,8 @@ final class BenchCommand implements Callable<Integer> {
   @Option(
       names = "--node",
       paramLabel = "FILE.java",
-      description = "with modes: measure your own store, or your class of E06, next to ours, and write into .lab/bench")
+      description =
+          "with modes: measure your own store, or your class of E06, next to ours, and write into .lab/bench")
   private Path node;
 
   @Option(

@@ -122,8 +122,7 @@ record Commands(
 
   private List<Entry> toMeasure() {
     return List.of(
-        new Entry(
-            "bench", "run the benchmarks", () -> new BenchCommand(desk())),
+        new Entry("bench", "run the benchmarks", () -> new BenchCommand(desk())),
         new Entry(
             "drill", "RPO and RTO of a failover", () -> new DrillCommand(console, interruption)),
         new Entry(

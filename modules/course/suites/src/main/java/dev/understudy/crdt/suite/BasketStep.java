@@ -48,12 +48,11 @@ public record BasketStep(Kind kind, int at, String item, int from) {
 
   /** The three baskets after this step. */
   public List<ToyBasket> applyTo(List<ToyBasket> baskets) {
-    ToyBasket changed =
-        switch (kind) {
-          case ADD -> baskets.get(at).add("r" + at, item);
-          case REMOVE -> baskets.get(at).remove(item);
-          case MERGE -> baskets.get(at).merge(baskets.get(from));
-        };
+    ToyBasket changed = switch (kind) {
+      case ADD -> baskets.get(at).add("r" + at, item);
+      case REMOVE -> baskets.get(at).remove(item);
+      case MERGE -> baskets.get(at).merge(baskets.get(from));
+    };
     List<ToyBasket> after = new ArrayList<>(baskets);
     after.set(at, changed);
     return List.copyOf(after);

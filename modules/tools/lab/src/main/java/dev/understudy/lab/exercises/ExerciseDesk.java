@@ -105,7 +105,8 @@ public record ExerciseDesk(
     Path file = sources.get(0);
     try (Judge judge = new Judge(Judge.DEFAULT_LIMIT)) {
       Verdict verdict = new Jobs(interruption)
-          .run(() -> judge.judge(exercise, Exercise.textOf(file), shown(file), Question.FIRST_FAILURE));
+          .run(() ->
+              judge.judge(exercise, Exercise.textOf(file), shown(file), Question.FIRST_FAILURE));
       console.tell(Report.of(exercise, verdict));
       if (!verdict.passed()) {
         warnOfFoundation(file);
