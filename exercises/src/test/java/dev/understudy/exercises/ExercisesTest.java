@@ -61,10 +61,11 @@ class ExercisesTest {
     return cases()
         .filter(one -> one.kind() == Kind.STUB
             || (one.kind() == Kind.SOLUTION && one.exercise().number().equals("01")))
-        .map(one -> dynamicTest(
-            one.name(),
-            () -> assertThat(TwoWayCheck.problem(one, CHECK.verdict(one, firstSeed)))
-                .isEmpty()));
+        .map(one -> dynamicTest(one.name(), () -> {
+          Verdict verdict = CHECK.verdict(one, firstSeed);
+          assertThat(TwoWayCheck.problem(one, verdict)).isEmpty();
+          assertThat(verdict.warnings()).isEmpty();
+        }));
   }
 
   @TestFactory

@@ -11,6 +11,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
@@ -23,6 +25,10 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 /** The JUnit tests and jqwik properties of a learner, for a suite that judges tests. */
 public final class LearnersTests {
   private static final int MAX_LINE = 400;
+
+  /** Held, because a logger that is collected forgets its level. */
+  private static final Logger JQWIK =
+      Logger.getLogger("net.jqwik.engine.DefaultJqwikConfiguration");
 
   private final Class<?> type;
   private final long seed;
@@ -39,6 +45,7 @@ public final class LearnersTests {
    * @throws TrialFailure for the first seed with which the story throws {@link InvariantBroken}
    */
   public static void withSeeds(int many, Class<?> type, Consumer<LearnersTests> story) {
+    JQWIK.setLevel(Level.WARNING); // it says before each run that it has no database
     Search.current().play(many, (seed, number) -> {
       try {
         story.accept(new LearnersTests(type, seed));
