@@ -90,7 +90,8 @@ final class Results {
     paragraphs.add(
         effort.isQuick()
             ? QUICK
-            : "In brackets: the interval from five starts. A ratio is unclear if that includes its aim.\n"
+            : "In brackets: the interval from five starts; modes takes three or four on a slow machine.\n"
+                + "A ratio is unclear if its interval includes its aim.\n"
                 + "In crdt, checker and snapshot there is one start: brackets show only its spread.");
     Files.writeString(answer.resolve("text"), String.join("\n\n", paragraphs));
     Map<String, Object> all =
