@@ -208,8 +208,9 @@ public abstract class FeedingSuite {
       cluster.restart(Branch.ON_TRIAL);
       branch.wait(ofMillis(200));
       unless(branch.length() == 5, Tree.POSITION, () -> "it said 5, and has " + branch.length());
-      Branch.expectFed(branch.feeds(ABOVE, label(8, 0), 5, 0), 5, 5);
-      Branch.expectFed(branch.feeds(ABOVE, label(9, 0), 4, 2), 6, 6);
+      // Much fresher labels, because a standby may have saved its own ahead of time.
+      Branch.expectFed(branch.feeds(ABOVE, label(1000, 0), 5, 0), 5, 5);
+      Branch.expectFed(branch.feeds(ABOVE, label(1001, 0), 4, 2), 6, 6);
     });
   }
 
