@@ -43,6 +43,9 @@ final class Releases {
 
   private static final ValueCodec<History> HISTORIES = ValueCodec.of(History.class);
 
+  /** The hash in a {@link ReleaseReply} of a leader that does not know the release. */
+  private static final int NOT_HEARD = 0;
+
   // Fields next to a History or a ReleaseTable, which 1.1.0 of this library ignores.
   private static final String NUMBER = "number";
   private static final String LATER = "later";
@@ -220,6 +223,8 @@ final class Releases {
   void onReply(String leader, ReleaseReply reply) {
     if (own != null && reply.hash() == announcement.hashCode()) {
       toldTerm = Math.max(toldTerm, reply.term());
+    } else if (reply.hash() == NOT_HEARD) {
+      toldTerm = 0;
     }
   }
 
@@ -248,6 +253,13 @@ final class Releases {
   void followConfiguration() {
     heard.retainAll(raft.others);
     haveVotersChanged = true;
+  }
+
+  /** A member that was removed and added in one term believes that its leader still knows it. */
+  void askUnlessHeard(String follower) {
+    if (!heard.contains(follower)) {
+      raft.host.send(follower, new ReleaseReply(raft.currentTerm, NOT_HEARD));
+    }
   }
 
   /** The last voter of an old release may have been removed, or the first of a new one added. */

@@ -33,6 +33,6 @@ public sealed interface ServerMessage {
   /** The hash of the sender's state after this entry, and that of the form of its state. */
   record Digest(long index, int form, long hash, boolean isAnswer) implements ServerMessage {}
 
-  /** Confirms the {@link Release} whose forms have this hash code. */
+  /** Confirms the {@link Release} whose forms have this hash code; 0 asks for one again. */
   record ReleaseReply(long term, int hash) implements ServerMessage {}
 }

@@ -67,6 +67,21 @@ class MembershipScenarioTest extends Stage {
   }
 
   @Test
+  @DisplayName("A removed member that is added again in the same term gets a snapshot")
+  void addedAgain() {
+    play(3, () -> {
+      String returning = followers.get(0);
+      group.pass(100);
+      group.must(group.admin("olga").remove(returning));
+      for (int i = 0; i < 3 * Group.SNAPSHOT_EVERY; i++) {
+        group.must(group.take("alice"));
+      }
+      group.must(group.admin("olga").add(returning));
+      assertThat(group.members().voters()).contains(returning);
+    });
+  }
+
+  @Test
   @DisplayName("A learner that is down is not promoted, so writes continue")
   void deadLearner() {
     play(1, () -> {
