@@ -2,6 +2,7 @@ package dev.understudy.coach;
 
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.trace.Recorder.Keep;
+import dev.understudy.sim.WakeOrder;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
@@ -13,6 +14,9 @@ import java.util.function.Predicate;
 final class Search implements AutoCloseable {
   /** JUnit stands between a search and {@link Trial}, so no parameter can carry it. */
   private static final ThreadLocal<Search> OPEN = new ThreadLocal<>();
+
+  /** Every release judges in this order, so that a finished solution keeps its mark. */
+  static final WakeOrder WAKE_ORDER = WakeOrder.MESSAGES_FIRST;
 
   /** Ends a test whose replayed run has kept all promises. */
   static final class Held extends RuntimeException {
@@ -57,7 +61,7 @@ final class Search implements AutoCloseable {
 
   /** A cluster whose turns count as progress of this thread. */
   static Cluster cluster(long seed, Keep keep) {
-    Cluster cluster = Cluster.simulated(seed);
+    Cluster cluster = Cluster.simulated(seed).wakeOrder(WAKE_ORDER);
     cluster.keep(keep);
     cluster.afterEachTurn(current().progress::incrementAndGet);
     return cluster;

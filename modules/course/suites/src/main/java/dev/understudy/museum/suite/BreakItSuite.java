@@ -13,6 +13,7 @@ import dev.understudy.checker.History;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.coach.Trial;
+import dev.understudy.sim.WakeOrder;
 import dev.understudy.storage.Command;
 import java.time.Duration;
 import java.util.List;
@@ -73,7 +74,7 @@ public abstract class BreakItSuite {
   }
 
   private void expectLoss(Cluster cluster) {
-    Schedule schedule = schedule();
+    Schedule schedule = schedule().withWakeOrder(WakeOrder.MESSAGES_FIRST);
     expectFair(schedule);
     Optional<Violation> violation = ChaosRun.in(cluster, SUBJECT, schedule).violation();
     boolean isLost =

@@ -3,6 +3,7 @@ package dev.understudy.systems.suite;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.coach.Lookahead;
+import dev.understudy.sim.WakeOrder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,7 +36,7 @@ record Season(List<Incident> incidents) {
   }
 
   private static Incident suffer(long seed, Function<Cluster, Town> towns, Disaster disaster) {
-    try (Cluster cluster = Cluster.simulated(seed)) {
+    try (Cluster cluster = Cluster.simulated(seed).wakeOrder(WakeOrder.MESSAGES_FIRST)) {
       cluster.keep(Keep.NOTHING);
       return towns.apply(cluster).suffer(disaster);
     }
