@@ -2,6 +2,7 @@ package dev.understudy.coach;
 
 import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.LambdaExpressionTree;
+import com.sun.source.tree.NewArrayTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.JavacTask;
@@ -36,17 +37,17 @@ final class Separation extends TreePathScanner<Void, Void> implements TaskListen
           + "|java\\.util\\.concurrent\\.(Executors|ThreadLocalRandom)\\..*");
 
   private final Trees trees;
-  private final String trialName;
+  private final Exercise exercise;
   private final Set<String> problems = new LinkedHashSet<>();
 
-  private Separation(JavacTask task, String trialName) {
+  private Separation(JavacTask task, Exercise exercise) {
     this.trees = Trees.instance(task);
-    this.trialName = trialName;
+    this.exercise = exercise;
   }
 
   /** Watches a compilation that has not started yet. */
   static Separation in(CompilationTask task, Exercise exercise) {
-    Separation separation = new Separation((JavacTask) task, exercise.trialName());
+    Separation separation = new Separation((JavacTask) task, exercise);
     ((JavacTask) task).addTaskListener(separation);
     return separation;
   }
@@ -58,7 +59,9 @@ final class Separation extends TreePathScanner<Void, Void> implements TaskListen
   @Override
   public void finished(TaskEvent event) {
     if (event.getKind() == TaskEvent.Kind.ANALYZE
-        && !event.getSourceFile().isNameCompatible(trialName, JavaFileObject.Kind.SOURCE)) {
+        && !event
+            .getSourceFile()
+            .isNameCompatible(exercise.trialName(), JavaFileObject.Kind.SOURCE)) {
       TreePath analyzed = trees.getPath(event.getTypeElement());
       if (analyzed != null) {
         scan(analyzed, null);
@@ -98,7 +101,17 @@ final class Separation extends TreePathScanner<Void, Void> implements TaskListen
     if (!field.getModifiers().contains(Modifier.FINAL) || declaration.getInitializer() == null) {
       return true;
     }
+    if (!exercise.isProject() && isListOfNames(declaration.getInitializer())) {
+      return false; // the stub of E21 has one
+    }
     return createsMutable(new TreePath(path, declaration.getInitializer()));
+  }
+
+  private static boolean isListOfNames(Tree initializer) {
+    return initializer instanceof NewArrayTree array
+        && array.getInitializers() != null
+        && array.getInitializers().stream()
+            .allMatch(one -> one.getKind() == Tree.Kind.STRING_LITERAL);
   }
 
   /** True if this expression creates an array, or an object that is no record. */
