@@ -5,6 +5,7 @@ import dev.understudy.cluster.ClusterProbe;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.election.BullyNode;
 import dev.understudy.failover.Orchestrator;
+import dev.understudy.fencing.FencedStorage;
 import dev.understudy.replication.lesson.LogReplica;
 import dev.understudy.zoo.games.Match;
 import dev.understudy.zoo.games.NodeGame;
@@ -53,6 +54,20 @@ record Goal(Duration lasting, BiConsumer<Cluster, Match> promise) {
                 .containsValue(Orchestrator.Phase.FENCE),
             "a failed leader is replaced",
             "the orchestrator has waited 2 s for its fence"));
+  }
+
+  static Goal lostAndOverwritten() {
+    return new Goal(
+        Duration.ZERO,
+        (cluster, match) -> InvariantBroken.unless(
+            match.ledger().lost().isEmpty() || !isOverwritten(cluster),
+            "a failover harms neither the log nor the storage",
+            "it has harmed both. Now switch one part at a time, until neither is harmed"));
+  }
+
+  static boolean isOverwritten(Cluster cluster) {
+    return cluster.isRunning("storage")
+        && cluster.state("storage", FencedStorage.State.class).overwritten() > 0;
   }
 
   private static boolean waitsDespiteMajority(Cluster cluster, String leader) {

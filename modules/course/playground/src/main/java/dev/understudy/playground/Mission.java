@@ -44,6 +44,7 @@ record Mission(
       case "stalled-writes" -> Goal.stalled();
       case "false-alarm" -> Goal.falseAlarm();
       case "stuck-failover" -> Goal.stuck();
+      case "wrong-parts" -> Goal.lostAndOverwritten();
       default -> Goal.ANY;
     };
   }

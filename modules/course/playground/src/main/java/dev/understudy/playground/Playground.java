@@ -16,18 +16,19 @@ import java.util.stream.Stream;
 final class Playground implements AutoCloseable {
   /** A game or a replay, as the page offers it. */
   record Offer(
-      String name, Game.Label label, List<Integer> sizes, List<String> buttons, boolean isReplay) {
+      String name, Game.Label label, List<Integer> sizes, List<String> buttons, boolean isReplay, List<String> parts) {
     static Offer of(Game game) {
       return new Offer(
           game.name(),
           game.label(),
           game.sizes(),
           game.buttons().stream().map(game::words).toList(),
-          false);
+          false,
+          game.parts());
     }
 
     static Offer of(Replay replay) {
-      return new Offer(replay.name(), replay.label(), List.of(), List.of(), true);
+      return new Offer(replay.name(), replay.label(), List.of(), List.of(), true, List.of());
     }
   }
 

@@ -56,6 +56,7 @@ final class WhyNot {
       case "split-brain", "defeat-lease" -> overwrite();
       case "fast-clock" -> fastClock();
       case "lost-item" -> lostItem();
+      case "wrong-parts" -> wrongParts();
       default -> throw new IllegalStateException("WhyNot has no line for the mission " + mission);
     };
   }
@@ -236,6 +237,18 @@ final class WhyNot {
     return match.note("athens").equals(match.note("byzantium"))
         ? "both baskets are the same. A merge drops nothing unless both were changed apart."
         : "the baskets differ, but the replicas have not merged them yet.";
+  }
+
+  private String wrongParts() {
+    if (!cluster.isRunning("storage")) {
+      return "it takes a working storage.";
+    } else if (!Goal.isOverwritten(cluster)) {
+      return (match.ledger().lost().isEmpty() ? "" : "a write is lost, but ")
+          + "no checkpoint is overwritten. That takes two leaders that both reach the storage.";
+    }
+    return !leaders.isEmpty() && lacks(leaders.get(0)) > 0
+        ? unread(leaders.get(0))
+        : "a checkpoint is overwritten, but alice has missed no acknowledged write.";
   }
 
   /** A leader lacks acknowledged writes, and alice does not know it yet. */

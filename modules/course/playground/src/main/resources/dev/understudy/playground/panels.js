@@ -25,7 +25,7 @@ function guide({ actors, termWord }) {
     `A circle is a server, filled while it leads, and a box is a client or a helper${hasArcs ? '; an arc is the time left until an election' : ''}.`,
     `The dots are messages, slowed down so that you can follow them; click a node or a link to ${isRecorded ? 'look inside' : 'break it'}.`,
     views.some(view => view.commitIndex >= 0)
-      ? `Each cell of a log is a write, hollow until it is ${hasTerms ? `committed; ${termWord[0]}1 marks ${termWord} 1, the time of the first leader` : 'on disk'}.`
+      ? `Each cell of a log is a write, hollow until it is ${hasTerms ? `committed; ${termWord[0]}1 marks ${termWord} 1, the time of one leader` : 'on disk'}.`
       : 'The timeline shows what has happened to each server; drag it to go back.',
   ].join(' ');
 }
@@ -77,6 +77,13 @@ export function drawEmptyCard(title) {
   show('title', title);
 }
 
+/** For each choice of one part, the design that keeps most of the game's other parts. A recording has only two designs. */
+function alternatives(game, designs, part) {
+  const kept = ({ parts }) => parts.filter((choice, index) => choice === game.parts[index]).length;
+  const nearest = [...designs].sort((one, other) => kept(other) - kept(one));
+  return [...new Set(designs.map(({ parts }) => parts[part]))].map(choice => nearest.find(({ parts }) => parts[part] === choice));
+}
+
 /** Another design gets the same moves, and is shown at the same moment. */
 function drawDesigns(page) {
   const { game, mission, nodes, seed } = page.run;
@@ -90,8 +97,8 @@ function drawDesigns(page) {
       ? html('select', { 'aria-label': 'Run', 'data-name': 'run', change: event => page.visit(`game=${event.target.value}`) },
         designs.map(({ name, label }) =>
           html('option', { value: name, selected: name === game.name ? '' : undefined }, `${label.design}: ${label.about}`)))
-      : designs.length > 1 && html('div', { class: 'switch' }, designs.map(({ name, label }) =>
-        button(label.design, change({ game: name, mission: missionIn(name) }), { 'aria-pressed': name === game.name }))),
+      : designs.length > 1 && game.parts.map((_, part) => html('div', { class: 'switch' }, alternatives(game, designs, part).map(({ name, parts }) =>
+        button(parts[part], change({ game: name, mission: missionIn(name) }), { 'aria-pressed': name === game.name })))),
   ]);
   const { writer } = page.scene;
   show('acts', [game, mission, nodes, seed, writer], () => [

@@ -127,6 +127,10 @@ class MissionsTest {
         "split-brain|3000|600:partition:athens:observer_orchestrator|has stepped down",
         "split-brain|3000|600:cut:athens:cyrene|no suspicion",
         "defeat-lease|3000|1000:partition:athens:byzantium_cyrene_observer_orchestrator_lock|lease has ended",
+        "wrong-parts|3000|600:crash:cyrene|no checkpoint is overwritten",
+        "wrong-parts|3000|600:partition:cyrene:athens_byzantium|old leader still answers",
+        "wrong-parts|3000|600:partition:cyrene:athens_byzantium,900:crash:cyrene|a write is lost, but",
+        "wrong-parts|3000|400:manual,600:partition:cyrene:athens_byzantium|alice has missed no",
         "fast-clock|3000|500:crash:athens|all clocks agree",
         "fast-clock|3000|400:manual,500:ahead:athens|alice has stopped",
         "lost-item|3000|200:act:0,600:act:4|both baskets are the same",
@@ -213,6 +217,21 @@ class MissionsTest {
     assertThat(table.scene(link(Mission.named(name).orElseThrow(), 4000, moves)).verdict())
         .isNotNull()
         .returns(false, Verdict::isError);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "quorum-bully-unfenced, overwrote a checkpoint",
+    "async-raft-unfenced, gone",
+    "async-bully-stonith, gone",
+    "async-bully-lease, gone",
+    "async-bully-epoch, gone"
+  })
+  @DisplayName("No single part repairs the store of wrong parts")
+  void onePartIsNotEnough(String game, String harm) {
+    Mission mission = Mission.named("wrong-parts").orElseThrow();
+    String link = "game=%s&seed=%s&at=4000&moves=%s".formatted(game, mission.seed(), mission.solution());
+    assertThat(table.scene(link).verdict().words()).contains(harm);
   }
 
   private static String link(Mission mission, int at, String moves) {

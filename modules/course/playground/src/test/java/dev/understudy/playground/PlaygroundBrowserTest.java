@@ -80,6 +80,20 @@ class PlaygroundBrowserTest {
   }
 
   @Test
+  @DisplayName("Each switch of a blueprint changes one part and keeps the moves, also in the link")
+  void parts() throws Exception {
+    open("game=async-bully-unfenced&at=3000&moves=600:partition:cyrene:athens_byzantium");
+    click("quorum");
+    see("title", "quorum, bully, unfenced");
+    see("verdict", "overwrote");
+    click("epoch");
+    see("title", "quorum, bully, epoch");
+    click("Raft");
+    see("title", "quorum, Raft, epoch");
+    browser.until("/quorum-raft-epoch/.test(location.hash) && /partition/.test(location.hash)");
+  }
+
+  @Test
   @DisplayName("The keyboard makes a move and steps, and Back undoes the move")
   void keyboard() throws Exception {
     open("game=bully&at=500");

@@ -211,10 +211,15 @@ class PlaygroundTest {
         "replication-sync",
         "raft",
         "failover-epoch",
+        "quorum-bully-epoch",
+        "quorum-raft-epoch",
+        "sync-bully-epoch",
+        "sync-raft-epoch",
         "clocks-hybrid",
         "basket");
     for (Game game : Lessons.games()) {
-      for (int seed = 1; seed <= 12; seed++) {
+      int seeds = game.parts().size() > 1 ? 3 : 12; // each part is in many games
+      for (int seed = 1; seed <= seeds; seed++) {
         boolean wipes = seed % 3 == 0;
         String link =
             "game=" + game.name() + "&at=5000&seed=" + seed + "&moves=" + draw(game, seed, wipes);

@@ -3,6 +3,8 @@ package dev.understudy.zoo;
 import dev.understudy.activeactive.chaos.ActiveActiveSubject;
 import dev.understudy.activeactive.scenario.ActiveActiveScenarios;
 import dev.understudy.activeactive.zoo.ActiveActiveExhibits;
+import dev.understudy.blueprint.chaos.BlueprintProtocol;
+import dev.understudy.blueprint.scenario.BlueprintScenarios;
 import dev.understudy.chaos.Subject;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.coordination.chaos.LockSubject;
@@ -48,6 +50,7 @@ import dev.understudy.text.chaos.TextSubject;
 import dev.understudy.text.internal.TextScenarios;
 import dev.understudy.zoo.games.BackupGame;
 import dev.understudy.zoo.games.BasketGame;
+import dev.understudy.zoo.games.BlueprintGame;
 import dev.understudy.zoo.games.ClockGame;
 import dev.understudy.zoo.games.FailoverGame;
 import dev.understudy.zoo.games.Game;
@@ -138,6 +141,10 @@ public final class Lessons {
           .withSubjects(FailoverProtocol::all)
           .withTwins(FailoverExhibits::all),
       new Lesson("museum").withFaults(FaultEvidence::museum),
+      new Lesson("blueprint")
+          .withGames(BlueprintGame::all)
+          .withScenarios(BlueprintScenarios::all)
+          .withSubjects(BlueprintProtocol::all),
       new Lesson("activeactive")
           .withGames(ClockGame::all)
           .withScenarios(ActiveActiveScenarios::all)

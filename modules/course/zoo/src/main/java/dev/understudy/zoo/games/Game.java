@@ -26,6 +26,11 @@ public interface Game extends Subject {
   /** How the page presents it. */
   Label label();
 
+  /** The choices that make up its design. The page has a switch for each. */
+  default List<String> parts() {
+    return List.of(label().design());
+  }
+
   /** Starts the nodes and the clients, and tells the match what is promised. */
   void setUp(Cluster cluster, List<String> nodes, Match match);
 

@@ -93,7 +93,7 @@ public final class PlayCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     Map<String, String> choices = PlaygroundServer.choices();
     if (list) {
-      choices.forEach((name, words) -> console.answer("%-20s%s".formatted(name, words)));
+      choices.forEach((name, words) -> console.answer("%-19s %s".formatted(name, words)));
       return Exit.of(true);
     }
     WrongInput.checkRange("--port", port, 0, 65_535);

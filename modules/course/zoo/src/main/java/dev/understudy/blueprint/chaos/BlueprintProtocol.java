@@ -1,0 +1,54 @@
+package dev.understudy.blueprint.chaos;
+
+import dev.understudy.blueprint.Blueprint;
+import dev.understudy.blueprint.FenceKind;
+import dev.understudy.chaos.Sometimes;
+import dev.understudy.chaos.Subject;
+import dev.understudy.chaos.keyvalue.KeyValueProtocol;
+import dev.understudy.chaos.keyvalue.KeyValueSubject;
+import dev.understudy.cluster.Cluster;
+import dev.understudy.election.BullyMessage;
+import dev.understudy.election.BullyNode;
+import dev.understudy.raft.RaftMessage;
+import dev.understudy.raft.RaftNode;
+import dev.understudy.replication.Mode;
+import dev.understudy.replication.ReplicationMessage;
+import dev.understudy.replication.lesson.LogReplica;
+import java.time.Duration;
+import java.util.List;
+
+/** The cluster of a {@link Blueprint}, which recovers without an operator. */
+public final class BlueprintProtocol implements KeyValueProtocol {
+  private static final Duration TIMEOUT = Duration.ofMillis(300);
+
+  private final Blueprint blueprint;
+  private final Class<?> electionMessages;
+
+  private BlueprintProtocol(Blueprint blueprint, Class<?> electionMessages) {
+    this.blueprint = blueprint;
+    this.electionMessages = electionMessages;
+  }
+
+  /** Two designs with quorum replication. Together they have both elections and all fences. */
+  public static List<Subject> all() {
+    Blueprint bully =
+        Blueprint.of(Mode.QUORUM, () -> new BullyNode(TIMEOUT)).fencedBy(FenceKind.EPOCH);
+    Blueprint raft = Blueprint.of(Mode.QUORUM, () -> new RaftNode(TIMEOUT))
+        .fencedBy(FenceKind.LEASE, FenceKind.STONITH);
+    return List.of(
+        new KeyValueSubject("blueprint-bully", new BlueprintProtocol(bully, BullyMessage.class)),
+        new KeyValueSubject("blueprint-raft", new BlueprintProtocol(raft, RaftMessage.class)));
+  }
+
+  @Override
+  public List<Class<?>> messages() {
+    return List.of(ReplicationMessage.class, electionMessages);
+  }
+
+  @Override
+  public Members start(Cluster cluster, List<String> nodes, Sometimes sometimes) {
+    blueprint.start(cluster, nodes.toArray(String[]::new));
+    // The power switch may reboot a member after the last fault. Until it is back, it equals no other.
+    return node -> cluster.isRunning(node) ? cluster.state(node, LogReplica.State.class).log() : node;
+  }
+}

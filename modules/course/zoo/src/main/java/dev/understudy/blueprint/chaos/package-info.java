@@ -1,0 +1,2 @@
+/** Whole designs of the lesson blueprint, as subjects of chaos. */
+package dev.understudy.blueprint.chaos;
