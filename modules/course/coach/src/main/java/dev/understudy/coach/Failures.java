@@ -61,6 +61,6 @@ final class Failures {
     return frame.getLineNumber() > 0
         && (frame.getClassName().equals(className)
             || outer.equals(className)
-            || !(outer.contains(".") || outer.matches(className + "(Trial|Replay)")));
+            || !(outer.contains(".") || outer.matches(className + "(Trial|Replay|Finale)")));
   }
 }
