@@ -21,12 +21,17 @@ import java.util.List;
 public final class BlueprintProtocol implements KeyValueProtocol {
   private static final Duration TIMEOUT = Duration.ofMillis(300);
 
+  /** A member that was shot stays off for 2 s, and a successor waits up to 1 s for the lease. */
+  private static final Duration FENCING = Duration.ofSeconds(3);
+
   private final Blueprint blueprint;
   private final Class<?> electionMessages;
+  private final Duration fencing;
 
-  private BlueprintProtocol(Blueprint blueprint, Class<?> electionMessages) {
+  private BlueprintProtocol(Blueprint blueprint, Class<?> electionMessages, Duration fencing) {
     this.blueprint = blueprint;
     this.electionMessages = electionMessages;
+    this.fencing = fencing;
   }
 
   /** Two designs with quorum replication. Together they have both elections and all fences. */
@@ -36,13 +41,18 @@ public final class BlueprintProtocol implements KeyValueProtocol {
     Blueprint raft = Blueprint.of(Mode.QUORUM, () -> new RaftNode(TIMEOUT))
         .fencedBy(FenceKind.LEASE, FenceKind.STONITH);
     return List.of(
-        new KeyValueSubject("blueprint-bully", new BlueprintProtocol(bully, BullyMessage.class)),
-        new KeyValueSubject("blueprint-raft", new BlueprintProtocol(raft, RaftMessage.class)));
+        new KeyValueSubject("blueprint-bully", new BlueprintProtocol(bully, BullyMessage.class, Duration.ZERO)),
+        new KeyValueSubject("blueprint-raft", new BlueprintProtocol(raft, RaftMessage.class, FENCING)));
   }
 
   @Override
   public List<Class<?>> messages() {
     return List.of(ReplicationMessage.class, electionMessages);
+  }
+
+  @Override
+  public Duration recovery() {
+    return KeyValueProtocol.super.recovery().plus(fencing);
   }
 
   @Override
