@@ -16,7 +16,12 @@ import java.util.stream.Stream;
 final class Playground implements AutoCloseable {
   /** A game or a replay, as the page offers it. */
   record Offer(
-      String name, Game.Label label, List<Integer> sizes, List<String> buttons, boolean isReplay, List<String> parts) {
+      String name,
+      Game.Label label,
+      List<Integer> sizes,
+      List<String> buttons,
+      boolean isReplay,
+      List<String> parts) {
     static Offer of(Game game) {
       return new Offer(
           game.name(),

@@ -230,7 +230,8 @@ class MissionsTest {
   @DisplayName("No single part repairs the store of wrong parts")
   void onePartIsNotEnough(String game, String harm) {
     Mission mission = Mission.named("wrong-parts").orElseThrow();
-    String link = "game=%s&seed=%s&at=4000&moves=%s".formatted(game, mission.seed(), mission.solution());
+    String link =
+        "game=%s&seed=%s&at=4000&moves=%s".formatted(game, mission.seed(), mission.solution());
     assertThat(table.scene(link).verdict().words()).contains(harm);
   }
 

@@ -36,7 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("real-time")
 @Tag("thorough")
 class ExerciseStoriesRealTimeTest {
-  private static final Path EXERCISES = Path.of("../../../exercises").toAbsolutePath().normalize();
+  private static final Path EXERCISES =
+      Path.of("../../../exercises").toAbsolutePath().normalize();
   private static final Path REPORT = Path.of("target", "stories-left-out.txt");
   private static final int MAX_TESTS = Plays.IS_EXHAUSTIVE ? Integer.MAX_VALUE : 2;
   private static final Duration MAX_LENGTH = Duration.ofSeconds(Plays.IS_EXHAUSTIVE ? 200 : 12);
@@ -71,8 +72,10 @@ class ExerciseStoriesRealTimeTest {
         Stories.Result result = stories.run(test);
         String name = exercise.label() + " " + result.moral();
         assertThat(result.failure()).as(name).isEmpty();
-        result.last().ifPresentOrElse(
-            told -> play(name, told), () -> reasons.add(name + " | it has no cluster"));
+        result
+            .last()
+            .ifPresentOrElse(
+                told -> play(name, told), () -> reasons.add(name + " | it has no cluster"));
       }
     }
     return plays.tests();

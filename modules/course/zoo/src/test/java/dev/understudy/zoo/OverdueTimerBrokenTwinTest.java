@@ -27,7 +27,8 @@ class OverdueTimerBrokenTwinTest {
   }
 
   @Test
-  @DisplayName("A plain pause catches a leader that acts on an overdue timer, if timers can be first")
+  @DisplayName(
+      "A plain pause catches a leader that acts on an overdue timer, if timers can be first")
   void plainPause() {
     assertThat(broken(twin.broken(), WakeOrder.SEEDED)).containsOnly("L2");
     assertThat(broken(twin.broken(), WakeOrder.MESSAGES_FIRST)).isEmpty();
@@ -40,8 +41,10 @@ class OverdueTimerBrokenTwinTest {
     ScheduleFile file = new ScheduleFile();
     String text = file.write(twin.broken(), twin.draw().of(twin.broken(), 1));
     String unnamed = text.replace(",\"wakeOrder\":\"seeded\"", "");
-    assertThat(ChaosRun.of(twin.broken(), file.read(text, Zoo::broken)).violation()).isPresent();
-    assertThat(ChaosRun.of(twin.broken(), file.read(unnamed, Zoo::broken)).violation()).isEmpty();
+    assertThat(ChaosRun.of(twin.broken(), file.read(text, Zoo::broken)).violation())
+        .isPresent();
+    assertThat(ChaosRun.of(twin.broken(), file.read(unnamed, Zoo::broken)).violation())
+        .isEmpty();
   }
 
   @Test

@@ -43,12 +43,11 @@ final class LocalLifecycle {
     }
     return then(name, () -> {
       node.life.unlessCutOff(() -> running.put(name, node) == null);
-      return Future.<String>future(deployed -> deploy(name, node, deployed))
-          .andThen(started -> {
-            if (started.failed()) {
-              running.remove(name, node);
-            }
-          });
+      return Future.<String>future(deployed -> deploy(name, node, deployed)).andThen(started -> {
+        if (started.failed()) {
+          running.remove(name, node);
+        }
+      });
     });
   }
 

@@ -1,9 +1,9 @@
 package dev.understudy.cluster;
 
-import java.util.List;
-import java.util.Set;
 import java.util.Collections;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Logs the mistakes with which a cluster still runs, each once. Any thread may call it. */
@@ -26,7 +26,8 @@ final class Warnings {
       warn(("'%s' (%s) has no handler for the %s from '%s', and drops such messages. Send what this"
               + " node handles, or add on(%3$s.class, ...) to its handlers(); answers(%3$s.class)"
               + " ignores late answers.")
-          .formatted(node.self(), node.getClass().getName(), type.getSimpleName(), envelope.from()));
+          .formatted(
+              node.self(), node.getClass().getName(), type.getSimpleName(), envelope.from()));
     }
   }
 

@@ -50,7 +50,10 @@ abstract class FirstMistakesContract {
   }
 
   final <E> List<E> events(Class<E> type) {
-    return cluster.trace().events().stream().filter(type::isInstance).map(type::cast).toList();
+    return cluster.trace().events().stream()
+        .filter(type::isInstance)
+        .map(type::cast)
+        .toList();
   }
 
   @Test
@@ -84,6 +87,8 @@ abstract class FirstMistakesContract {
     cluster.await(alice.tell("byzantium", new Hello()));
     cluster.await(alice.tell("athens", new Hello()));
     cluster.runUntil(() -> events(Dropped.class).size() == 2, Probe.LONG);
-    assertThat(events(Dropped.class)).map(Dropped::reason).containsExactly("not started", "crashed");
+    assertThat(events(Dropped.class))
+        .map(Dropped::reason)
+        .containsExactly("not started", "crashed");
   }
 }

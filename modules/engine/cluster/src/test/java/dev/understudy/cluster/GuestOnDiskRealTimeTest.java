@@ -20,7 +20,10 @@ class GuestOnDiskRealTimeTest extends GuestContract {
   void theDiskGrowsLinearly() throws Exception {
     checkThatTheDiskGrowsLinearly(() -> {
       try (var files = Files.walk(folder.resolve("athens"))) {
-        return files.filter(Files::isRegularFile).mapToLong(file -> file.toFile().length()).sum();
+        return files
+            .filter(Files::isRegularFile)
+            .mapToLong(file -> file.toFile().length())
+            .sum();
       }
     });
   }

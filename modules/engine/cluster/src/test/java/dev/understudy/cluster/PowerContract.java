@@ -78,9 +78,10 @@ abstract class PowerContract {
     probes.forEach(text -> cluster.tell("alice", name, new Word(text)));
     cluster.runUntil(
         () -> cluster.read(name, Machine.class, it -> it.words.containsAll(probes)), LIMIT);
-    return cluster.read(name, Machine.class, it -> it.words.stream()
-        .filter(word -> !probes.contains(word))
-        .toList());
+    return cluster.read(
+        name,
+        Machine.class,
+        it -> it.words.stream().filter(word -> !probes.contains(word)).toList());
   }
 
   /** Waits until the reboots that were ordered so far are due. */

@@ -74,7 +74,8 @@ final class RunQueue {
 
   /** Removes and returns all tasks. */
   List<Runnable> drain() {
-    List<Runnable> all = Stream.of(ready, overtaken, unread).flatMap(Queue::stream).toList();
+    List<Runnable> all =
+        Stream.of(ready, overtaken, unread).flatMap(Queue::stream).toList();
     Stream.of(ready, overtaken, unread).forEach(Queue::clear);
     return all;
   }

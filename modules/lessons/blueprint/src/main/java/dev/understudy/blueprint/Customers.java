@@ -5,6 +5,7 @@ import dev.understudy.checker.Linearizability;
 import dev.understudy.checker.Verdict;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
@@ -13,7 +14,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import dev.understudy.cluster.InvariantBroken;
 import java.util.Queue;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -72,7 +72,8 @@ final class Customers {
         InvariantBroken.unless(
             found.contains(item),
             promise,
-            () -> item + " was appended to " + key + ", which now reads " + read,
+            () -> "the append of " + item + " to the key " + key
+                + " was acknowledged, and a later read gives " + read,
             item);
       }
     }

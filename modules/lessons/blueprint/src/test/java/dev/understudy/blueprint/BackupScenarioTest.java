@@ -27,7 +27,11 @@ class BackupScenarioTest {
   @BeforeEach
   void write() {
     stage.elect("a");
-    assertThat(stage.cluster.await(stage.cluster.client("alice").put("toy", "bear")).isOk()).isTrue();
+    assertThat(stage
+            .cluster
+            .await(stage.cluster.client("alice").put("toy", "bear"))
+            .isOk())
+        .isTrue();
   }
 
   @AfterEach
@@ -42,7 +46,8 @@ class BackupScenarioTest {
     assertThat(Combination.all()).allSatisfy(design -> {
       Blueprint restored = design.blueprint().restoring(Restore.from(vault));
       try (Cluster cluster = restored.start(Cluster.simulated(2), "x", "y", "z")) {
-        assertThat(cluster.await(cluster.client("alice").put("toy", "fox"))).isEqualTo(Outcome.ok("bear"));
+        assertThat(cluster.await(cluster.client("alice").put("toy", "fox")))
+            .isEqualTo(Outcome.ok("bear"));
         cluster.members().forEach(cluster::crash);
         cluster.members().forEach(cluster::restart);
         assertThat(cluster.await(cluster.client("alice").get("toy"))).isEqualTo(Outcome.ok("fox"));
@@ -90,7 +95,8 @@ class BackupScenarioTest {
   @DisplayName("Without a quorum a backup fails, and leaves nothing to restore")
   void noQuorum() {
     stage.cluster.partition("a", "b c");
-    assertThatThrownBy(() -> backups.full(stage.cluster)).hasMessageContaining("no backup was made");
+    assertThatThrownBy(() -> backups.full(stage.cluster))
+        .hasMessageContaining("no backup was made");
     assertThat(vault.list()).isEmpty();
     assertThatThrownBy(() -> Stage.design(Mode.SYNC).restoring(Restore.from(vault)))
         .isInstanceOf(RefusedBackupException.class);
@@ -100,7 +106,8 @@ class BackupScenarioTest {
   @DisplayName("A vault refuses the backup of another database")
   void otherDatabase() {
     backups.full(stage.cluster);
-    assertThatThrownBy(() -> BlueprintBackups.of("bank", vault, new SettableClock()).full(stage.cluster))
+    assertThatThrownBy(
+            () -> BlueprintBackups.of("bank", vault, new SettableClock()).full(stage.cluster))
         .hasMessageContaining("a target of its own");
   }
 

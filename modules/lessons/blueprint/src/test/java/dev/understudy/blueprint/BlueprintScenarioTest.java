@@ -51,7 +51,9 @@ class BlueprintScenarioTest {
       stage.pass(400);
       assertThat(stage.cluster.leaders()).containsExactly("b");
       stage.pass(29_000);
-      assertThat(stage.cluster.members()).filteredOn(stage.cluster::isRunning).containsExactly("b", "c");
+      assertThat(stage.cluster.members())
+          .filteredOn(stage.cluster::isRunning)
+          .containsExactly("b", "c");
       stage.pass(1000);
       assertThat(stage.cluster.isRunning("a")).isTrue();
     }
@@ -60,12 +62,15 @@ class BlueprintScenarioTest {
   @Test
   @DisplayName("An order that is repeated because its answer was lost causes no second reboot")
   void oneShot() {
-    Blueprint quick = Stage.design(Mode.QUORUM, FenceKind.STONITH).withPowerSwitch(Duration.ZERO, Duration.ofMillis(50));
+    Blueprint quick = Stage.design(Mode.QUORUM, FenceKind.STONITH)
+        .withPowerSwitch(Duration.ZERO, Duration.ofMillis(50));
     try (Stage stage = new Stage(quick, 1)) {
       stage.cluster.pause("a");
       stage.cluster.cut(FenceKind.STONITH.node(), "b");
       stage.elect("b");
-      assertThat(stage.cluster.trace().text()).contains("no answer from power").containsOnlyOnce("crash begins");
+      assertThat(stage.cluster.trace().text())
+          .contains("no answer from power")
+          .containsOnlyOnce("crash begins");
     }
   }
 
@@ -130,9 +135,11 @@ class BlueprintScenarioTest {
   @Test
   @DisplayName("An election that reports no role is named as the cause")
   void mute() {
-    try (Cluster cluster = Blueprint.of(Mode.QUORUM, Mute::new).start(Cluster.simulated(1), "a", "b")) {
+    try (Cluster cluster =
+        Blueprint.of(Mode.QUORUM, Mute::new).start(Cluster.simulated(1), "a", "b")) {
       assertThatThrownBy(cluster::awaitLeader).hasMessageContaining("Mute has reported no role");
-      assertThat(cluster.trace().text()).containsOnlyOnce("Mute has reported no role: call traceRole");
+      assertThat(cluster.trace().text())
+          .containsOnlyOnce("Mute has reported no role: call traceRole");
     }
   }
 
@@ -144,11 +151,14 @@ class BlueprintScenarioTest {
         .hasMessageContainingAll("LogReplica", "both handle", "Append");
     Blueprint design = Stage.design(Mode.QUORUM, FenceKind.LEASE);
     assertThatThrownBy(() -> design.start(Cluster.simulated(1))).hasMessageContaining("one name");
-    assertThatThrownBy(() -> design.start(Cluster.simulated(1), "lock")).hasMessageContaining("fences");
+    assertThatThrownBy(() -> design.start(Cluster.simulated(1), "lock"))
+        .hasMessageContaining("fences");
     assertThatThrownBy(design::newMember).hasMessageContaining("call start");
-    assertThatThrownBy(() -> design.withLease(Duration.ZERO)).hasMessageContaining("at least 10 ms");
+    assertThatThrownBy(() -> design.withLease(Duration.ZERO))
+        .hasMessageContaining("at least 10 ms");
     try (Stage stage = new Stage(design, 1)) {
-      assertThatThrownBy(() -> design.start(stage.cluster, "d")).hasMessageContaining("in one call");
+      assertThatThrownBy(() -> design.start(stage.cluster, "d"))
+          .hasMessageContaining("in one call");
     }
   }
 }

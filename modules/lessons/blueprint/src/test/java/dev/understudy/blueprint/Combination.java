@@ -12,9 +12,10 @@ record Combination(String mode, String election, String fence) {
   private static final Duration TIMEOUT = Duration.ofMillis(300);
 
   static Stream<Combination> all() {
-    return Stream.of("async", "quorum", "sync").flatMap(mode -> Stream.of("bully", "Raft")
-        .flatMap(election -> Stream.of("none", "STONITH", "lease", "epoch")
-            .map(fence -> new Combination(mode, election, fence))));
+    return Stream.of("async", "quorum", "sync")
+        .flatMap(mode -> Stream.of("bully", "Raft")
+            .flatMap(election -> Stream.of("none", "STONITH", "lease", "epoch")
+                .map(fence -> new Combination(mode, election, fence))));
   }
 
   /** Each mode, election and fence at least once. */
@@ -34,7 +35,9 @@ record Combination(String mode, String election, String fence) {
     Blueprint plain = Blueprint.of(
         Mode.valueOf(mode.toUpperCase(Locale.ROOT)),
         () -> election.equals("bully") ? new BullyNode(timeout) : new RaftNode(timeout));
-    return fence.equals("none") ? plain : plain.fencedBy(FenceKind.valueOf(fence.toUpperCase(Locale.ROOT)));
+    return fence.equals("none")
+        ? plain
+        : plain.fencedBy(FenceKind.valueOf(fence.toUpperCase(Locale.ROOT)));
   }
 
   @Override

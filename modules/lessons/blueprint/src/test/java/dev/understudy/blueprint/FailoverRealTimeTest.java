@@ -72,7 +72,8 @@ class FailoverRealTimeTest {
       for (String key : new String[] {"pause", "crash"}) {
         served(cluster, new Command.Put(key, "bear"));
         String old = cluster.awaitLeader();
-        long fault = cluster.begin(key.equals("pause") ? new Fault.Pause(old) : new Fault.Crash(old, null));
+        long fault =
+            cluster.begin(key.equals("pause") ? new Fault.Pause(old) : new Fault.Crash(old, null));
         long alone = cluster.begin(new Fault.Isolate(old)); // or it may win again after a reboot
         cluster.runUntil(
             "another member leads",
@@ -89,7 +90,8 @@ class FailoverRealTimeTest {
         }
       }
       if (design.fence().equals("epoch")) {
-        assertThat(cluster.state(Blueprint.STORAGE, FencedStorage.State.class).overwritten()).isZero();
+        assertThat(cluster.state(Blueprint.STORAGE, FencedStorage.State.class).overwritten())
+            .isZero();
       }
     }
   }
@@ -97,10 +99,13 @@ class FailoverRealTimeTest {
   /** Waits for service: on a stalled machine, the client's own deadline may pass first. */
   private static Outcome<String> served(Cluster cluster, Command command) {
     AtomicReference<Outcome<String>> last = new AtomicReference<>();
-    cluster.runUntil(command + " is answered", () -> {
-      last.set(cluster.await(cluster.client("alice").execute(command)));
-      return last.get().isOk();
-    }, LIMIT);
+    cluster.runUntil(
+        command + " is answered",
+        () -> {
+          last.set(cluster.await(cluster.client("alice").execute(command)));
+          return last.get().isOk();
+        },
+        LIMIT);
     return last.get();
   }
 }

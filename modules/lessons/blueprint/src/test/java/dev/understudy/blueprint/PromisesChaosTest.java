@@ -68,7 +68,8 @@ class PromisesChaosTest {
   void anyElection(Mode mode) {
     assertKept(
         Blueprint.of(mode, Dice::new).fencedBy(FenceKind.EPOCH),
-        List.of(Guarantee.DURABILITY, Guarantee.LINEARIZABILITY, Guarantee.SAFE_STORAGE_WITH_DELAYS),
+        List.of(
+            Guarantee.DURABILITY, Guarantee.LINEARIZABILITY, Guarantee.SAFE_STORAGE_WITH_DELAYS),
         10);
   }
 
@@ -81,7 +82,8 @@ class PromisesChaosTest {
     StoreDemand demand = StoreDemand.SERVICE_WITH_DEAF_LEADER;
     Chaos.linearizableStore(bully::newMember, 6, "a", "b", "c").assertKept();
     Chaos.linearizableStore(raft::newMember, demand, 6, "a", "b", "c").assertKept();
-    assertThat(Chaos.linearizableStore(bully::newMember, demand, 6, "a", "b", "c").summary())
+    assertThat(
+            Chaos.linearizableStore(bully::newMember, demand, 6, "a", "b", "c").summary())
         .contains("broke the promise: " + StoreLevel.LIVENESS);
   }
 
@@ -91,12 +93,14 @@ class PromisesChaosTest {
     Blueprint design = new Combination("sync", "bully", "none").blueprint();
     assertThat(Guarantee.FAILOVER.replay(design, 1).report())
         .contains("from now on, the leader cyrene is down", "no answer within 10 s");
-    assertThatThrownBy(() -> Guarantee.FAILOVER.search(design, 0)).hasMessageContaining("give 1 to");
+    assertThatThrownBy(() -> Guarantee.FAILOVER.search(design, 0))
+        .hasMessageContaining("give 1 to");
   }
 
   private static void assertKept(Blueprint blueprint, List<Guarantee> guarantees, int runs) {
     for (boolean hasDelays : List.of(false, true)) {
-      List<Guarantee> judged = guarantees.stream().filter(it -> it.allowsDelays() == hasDelays).toList();
+      List<Guarantee> judged =
+          guarantees.stream().filter(it -> it.allowsDelays() == hasDelays).toList();
       for (int run = 1; run <= runs && !judged.isEmpty(); run++) {
         assertThat(Trial.run(blueprint, judged, run).play(Keep.NOTHING).map(Broken::text))
             .as("run %d of %s", run, judged)

@@ -24,8 +24,8 @@ class ReadmeRealTimeTest {
   /** What the client read; empty if it gave up, as it may on a stalled machine. */
   private static Optional<Outcome<String>> failover() {
     var design = Blueprint.of(Mode.QUORUM, () -> new BullyNode(Duration.ofMillis(500)));
-var shop = design.fencedBy(FenceKind.STONITH, FenceKind.EPOCH);
-var cluster = shop.start(Cluster.local(), "athens", "byzantium", "cyrene");
+    var shop = design.fencedBy(FenceKind.STONITH, FenceKind.EPOCH);
+    var cluster = shop.start(Cluster.local(), "athens", "byzantium", "cyrene");
     var alice = cluster.client("alice");
     var written = cluster.await(alice.put("toy", "bear")).isOk();
     cluster.isolate(cluster.awaitLeader());

@@ -27,9 +27,16 @@ class TakeoverBrokenTwinTest {
   void detect() {
     Function<Design, Node> twin = parts -> new FencedReplica(parts) {
       @Override
-      boolean isElected() { return self().equals("a"); }
+      boolean isElected() {
+        return self().equals("a");
+      }
     };
-    assertOnlyTwinFails(Stage.design(Mode.QUORUM), twin, stage -> { stage.elect("a"); stage.cluster.crash("a"); stage.elect("b"); return stage.putsAt("b", "bear"); });
+    assertOnlyTwinFails(Stage.design(Mode.QUORUM), twin, stage -> {
+      stage.elect("a");
+      stage.cluster.crash("a");
+      stage.elect("b");
+      return stage.putsAt("b", "bear");
+    });
   }
 
   @Test
@@ -37,22 +44,47 @@ class TakeoverBrokenTwinTest {
   void confirm() {
     Function<Design, Node> twin = parts -> new FencedReplica(parts) {
       @Override
-      void confirm() { beginEpoch(); }
+      void confirm() {
+        beginEpoch();
+      }
     };
-    assertOnlyTwinFails(Stage.design(Mode.QUORUM), twin, stage -> { stage.elect("a"); Epoch before = stage.epochOf("a"); stage.cluster.cut("a", "c"); stage.cluster.cut("b", "c"); stage.elect("c"); return stage.epochOf("a").equals(before); });
+    assertOnlyTwinFails(Stage.design(Mode.QUORUM), twin, stage -> {
+      stage.elect("a");
+      Epoch before = stage.epochOf("a");
+      stage.cluster.cut("a", "c");
+      stage.cluster.cut("b", "c");
+      stage.elect("c");
+      return stage.epochOf("a").equals(before);
+    });
   }
 
   @Test
-  @DisplayName("3a. If the members do not accept the epoch, the old leader commits after the survey")
+  @DisplayName(
+      "3a. If the members do not accept the epoch, the old leader commits after the survey")
   void newEpoch() {
     Function<Design, Node> twin = parts -> new FencedReplica(parts) {
       @Override
-      void askSilent(long epochToAccept) { super.askSilent(0); }
+      void askSilent(long epochToAccept) {
+        super.askSilent(0);
+      }
 
-@Override
-void onStanding(String peer, Standing it) { super.onStanding(peer, new Standing(true, epoch(), it.lastEpoch(), it.lastIndex(), it.configuration())); }
+      @Override
+      void onStanding(String peer, Standing it) {
+        super.onStanding(
+            peer, new Standing(true, epoch(), it.lastEpoch(), it.lastIndex(), it.configuration()));
+      }
     };
-    assertOnlyTwinFails(Stage.design(Mode.QUORUM), twin, stage -> { stage.elect("a"); stage.cluster.partition("a", "c"); stage.tell("c", "leader"); stage.pass(100); var put = stage.cluster.client("alice").put("toy", "bear"); stage.pass(50); boolean isAcknowledged = put.isComplete() && put.result().isOk(); stage.cluster.crash("a"); return !isAcknowledged || stage.readsAt("c", "bear"); });
+    assertOnlyTwinFails(Stage.design(Mode.QUORUM), twin, stage -> {
+      stage.elect("a");
+      stage.cluster.partition("a", "c");
+      stage.tell("c", "leader");
+      stage.pass(100);
+      var put = stage.cluster.client("alice").put("toy", "bear");
+      stage.pass(50);
+      boolean isAcknowledged = put.isComplete() && put.result().isOk();
+      stage.cluster.crash("a");
+      return !isAcknowledged || stage.readsAt("c", "bear");
+    });
   }
 
   @Test
@@ -60,9 +92,16 @@ void onStanding(String peer, Standing it) { super.onStanding(peer, new Standing(
   void ownEpochs() {
     Function<Design, Node> twin = parts -> new FencedReplica(parts) {
       @Override
-      long nextOwnEpoch() { return epoch() + 1; }
+      long nextOwnEpoch() {
+        return epoch() + 1;
+      }
     };
-    assertOnlyTwinFails(Stage.design(Mode.ASYNC), twin, stage -> { stage.cluster.partition("a", "b", "c"); stage.elect("a"); stage.elect("b"); return stage.epochOf("a").number() != stage.epochOf("b").number(); });
+    assertOnlyTwinFails(Stage.design(Mode.ASYNC), twin, stage -> {
+      stage.cluster.partition("a", "b", "c");
+      stage.elect("a");
+      stage.elect("b");
+      return stage.epochOf("a").number() != stage.epochOf("b").number();
+    });
   }
 
   @Test
@@ -70,9 +109,16 @@ void onStanding(String peer, Standing it) { super.onStanding(peer, new Standing(
   void fence() {
     Function<Design, Node> twin = parts -> new FencedReplica(parts) {
       @Override
-      boolean haveFencesConfirmed() { return true; }
+      boolean haveFencesConfirmed() {
+        return true;
+      }
     };
-    assertOnlyTwinFails(Stage.design(Mode.QUORUM, FenceKind.STONITH), twin, stage -> { stage.elect("a"); stage.cluster.partition("a", "b c"); stage.elect("b"); return stage.putsAt("b", "bear") && stage.storage().overwritten() == 0; });
+    assertOnlyTwinFails(Stage.design(Mode.QUORUM, FenceKind.STONITH), twin, stage -> {
+      stage.elect("a");
+      stage.cluster.partition("a", "b c");
+      stage.elect("b");
+      return stage.putsAt("b", "bear") && stage.storage().overwritten() == 0;
+    });
   }
 
   @Test
@@ -80,9 +126,16 @@ void onStanding(String peer, Standing it) { super.onStanding(peer, new Standing(
   void restart() {
     Function<Design, Node> twin = parts -> new FencedReplica(parts) {
       @Override
-      protected Epoch epochAtStart() { return load(Epoch.class).orElse(super.epochAtStart()); }
+      protected Epoch epochAtStart() {
+        return load(Epoch.class).orElse(super.epochAtStart());
+      }
     };
-    assertOnlyTwinFails(Stage.design(Mode.ASYNC, FenceKind.STONITH), twin, stage -> { stage.elect("a"); stage.cluster.partition("a", "b c"); stage.elect("b"); return !stage.putsAt("a", "bear"); });
+    assertOnlyTwinFails(Stage.design(Mode.ASYNC, FenceKind.STONITH), twin, stage -> {
+      stage.elect("a");
+      stage.cluster.partition("a", "b c");
+      stage.elect("b");
+      return !stage.putsAt("a", "bear");
+    });
   }
 
   @Test
@@ -90,9 +143,16 @@ void onStanding(String peer, Standing it) { super.onStanding(peer, new Standing(
   void enoughAnswers() {
     Function<Design, Node> twin = parts -> new FencedReplica(parts) {
       @Override
-      boolean hasEnoughAnswers() { return true; }
+      boolean hasEnoughAnswers() {
+        return true;
+      }
     };
-    assertOnlyTwinFails(Stage.design(Mode.QUORUM), twin, stage -> { writeWithoutC(stage); stage.elect("c"); stage.cluster.heal(); return stage.readsAt("c", "bear"); });
+    assertOnlyTwinFails(Stage.design(Mode.QUORUM), twin, stage -> {
+      writeWithoutC(stage);
+      stage.elect("c");
+      stage.cluster.heal();
+      return stage.readsAt("c", "bear");
+    });
   }
 
   @Test
@@ -100,9 +160,16 @@ void onStanding(String peer, Standing it) { super.onStanding(peer, new Standing(
   void survey() {
     Function<Design, Node> twin = parts -> new FencedReplica(parts) {
       @Override
-      void survey() { promote(); }
+      void survey() {
+        promote();
+      }
     };
-    assertOnlyTwinFails(Stage.design(Mode.QUORUM), twin, stage -> { writeWithoutC(stage); stage.cluster.heal(); stage.elect("c"); return stage.readsAt("c", "bear"); });
+    assertOnlyTwinFails(Stage.design(Mode.QUORUM), twin, stage -> {
+      writeWithoutC(stage);
+      stage.cluster.heal();
+      stage.elect("c");
+      return stage.readsAt("c", "bear");
+    });
   }
 
   @Test
@@ -110,9 +177,14 @@ void onStanding(String peer, Standing it) { super.onStanding(peer, new Standing(
   void promote() {
     Function<Design, Node> twin = parts -> new FencedReplica(parts) {
       @Override
-      void promote() { lead(); }
+      void promote() {
+        lead();
+      }
     };
-    assertOnlyTwinFails(Stage.design(Mode.QUORUM, FenceKind.LEASE), twin, stage -> { stage.elect("a"); return stage.putsAt("a", "bear"); });
+    assertOnlyTwinFails(Stage.design(Mode.QUORUM, FenceKind.LEASE), twin, stage -> {
+      stage.elect("a");
+      return stage.putsAt("a", "bear");
+    });
   }
 
   @Test
@@ -120,9 +192,19 @@ void onStanding(String peer, Standing it) { super.onStanding(peer, new Standing(
   void lease() {
     Function<Design, Node> twin = parts -> new FencedReplica(parts) {
       @Override
-      void work() { renewLease(); send(Blueprint.STORAGE, new Write(epoch(), lastIndex())); }
+      void work() {
+        renewLease();
+        send(Blueprint.STORAGE, new Write(epoch(), lastIndex()));
+      }
     };
-    assertOnlyTwinFails(Stage.design(Mode.QUORUM, FenceKind.LEASE), twin, stage -> { stage.elect("a"); stage.cluster.pause("a"); stage.elect("b"); stage.cluster.resume("a"); stage.pass(100); return stage.storage().overwritten() == 0; });
+    assertOnlyTwinFails(Stage.design(Mode.QUORUM, FenceKind.LEASE), twin, stage -> {
+      stage.elect("a");
+      stage.cluster.pause("a");
+      stage.elect("b");
+      stage.cluster.resume("a");
+      stage.pass(100);
+      return stage.storage().overwritten() == 0;
+    });
   }
 
   @Test
@@ -130,9 +212,18 @@ void onStanding(String peer, Standing it) { super.onStanding(peer, new Standing(
   void reroute() {
     Function<Design, Node> twin = parts -> new FencedReplica(parts) {
       @Override
-      protected Handlers handlers() { return super.handlers().replace(Append.class, (leader, append) -> reply(storeEntries(append))); }
+      protected Handlers handlers() {
+        return super.handlers()
+            .replace(Append.class, (leader, append) -> reply(storeEntries(append)));
+      }
     };
-    assertOnlyTwinFails(Stage.design(Mode.QUORUM), twin, stage -> { stage.elect("c"); stage.cluster.await(stage.cluster.client("alice").put("toy", "bear")); return stage.cluster.trace().events().stream().anyMatch(event -> event instanceof TraceEvent.Sent sent && sent.message().equals(new NotLeader(1, "c"))); });
+    assertOnlyTwinFails(Stage.design(Mode.QUORUM), twin, stage -> {
+      stage.elect("c");
+      stage.cluster.await(stage.cluster.client("alice").put("toy", "bear"));
+      return stage.cluster.trace().events().stream()
+          .anyMatch(event -> event instanceof TraceEvent.Sent sent
+              && sent.message().equals(new NotLeader(1, "c")));
+    });
   }
 
   @Test
@@ -142,7 +233,11 @@ void onStanding(String peer, Standing it) { super.onStanding(peer, new Standing(
       @Override
       void holdBack() {}
     };
-    assertOnlyTwinFails(Stage.design(Mode.QUORUM), twin, stage -> { stage.elect("a"); stage.elect("b"); return stage.epochOf("c").number() < 30; });
+    assertOnlyTwinFails(Stage.design(Mode.QUORUM), twin, stage -> {
+      stage.elect("a");
+      stage.elect("b");
+      return stage.epochOf("c").number() < 30;
+    });
   }
 
   private static void writeWithoutC(Stage stage) {
@@ -153,9 +248,11 @@ void onStanding(String peer, Standing it) { super.onStanding(peer, new Standing(
     stage.pass(100);
   }
 
-  private static void assertOnlyTwinFails(Blueprint sound, Function<Design, Node> twin, Predicate<Stage> story) {
+  private static void assertOnlyTwinFails(
+      Blueprint sound, Function<Design, Node> twin, Predicate<Stage> story) {
     assertThat(LongStream.rangeClosed(1, SEEDS)).allMatch(seed -> endsWell(sound, seed, story));
-    assertThat(LongStream.rangeClosed(1, SEEDS)).anyMatch(seed -> !endsWell(sound.madeOf(twin), seed, story));
+    assertThat(LongStream.rangeClosed(1, SEEDS))
+        .anyMatch(seed -> !endsWell(sound.madeOf(twin), seed, story));
   }
 
   private static boolean endsWell(Blueprint blueprint, long seed, Predicate<Stage> story) {

@@ -28,7 +28,8 @@ final class OpenOrders {
   /** Answers all orders, and returns them. */
   List<Order> confirm() {
     List<Order> orders = List.copyOf(answers.keySet());
-    orders.forEach(order -> answers.remove(order).complete(new Stopped(order.stop().epoch())));
+    orders.forEach(
+        order -> answers.remove(order).complete(new Stopped(order.stop().epoch())));
     return orders;
   }
 }

@@ -62,7 +62,8 @@ final class Captures {
   AsyncResult<List<Piece>> takeNow(List<String> readers) {
     try {
       return Future.succeededFuture(
-          capture(readers, () -> raft.machine.snapshot(raft.options.batchBytes())).get());
+          capture(readers, () -> raft.machine.snapshot(raft.options.batchBytes()))
+              .get());
     } catch (IllegalStateException failure) {
       return Future.failedFuture(failure);
     }

@@ -98,7 +98,10 @@ class ListenerLifeRealTimeTest {
     start();
     DeploymentOptions worker =
         new DeploymentOptions().setThreadingModel(ThreadingModel.WORKER).setWorkerPoolName("own");
-    application.deployVerticle(this::listen, worker).compose(application::undeploy).await();
+    application
+        .deployVerticle(this::listen, worker)
+        .compose(application::undeploy)
+        .await();
     turn(1);
     turn(2);
     assertThat(heard).contains(0).doesNotContain(1, 2);

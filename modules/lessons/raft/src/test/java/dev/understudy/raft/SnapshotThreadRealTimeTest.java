@@ -89,7 +89,8 @@ class SnapshotThreadRealTimeTest {
 
   private void writeAndTakeSnapshot(Cluster cluster) {
     cluster.awaitLeader();
-    cluster.await(RaftClient.of(Notepad.class, cluster.client("alice")).submit("a".repeat(300_000)));
+    cluster.await(
+        RaftClient.of(Notepad.class, cluster.client("alice")).submit("a".repeat(300_000)));
     cluster.await(server.snapshot());
   }
 

@@ -18,7 +18,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a member has acknowledged is what it has after a restart. */
 class StoredValueScenarioTest {
-  record User(String name, @JsonProperty(access = JsonProperty.Access.WRITE_ONLY) String hash) {}
+  record User(
+      String name,
+      @JsonProperty(access = JsonProperty.Access.WRITE_ONLY) String hash) {}
 
   abstract static class Keeper<C, S> implements StateMachine<C, Boolean, List<S>> {
     List<S> all = new ArrayList<>();

@@ -123,7 +123,8 @@ class EmbeddedMemberRealTimeTest {
     assertThat(empty.remove("athens").await().voters()).containsExactly("byzantium", "cyrene");
     assertThatThrownBy(() -> athens.stopped().await())
         .hasMessageContainingAll("was removed", "call add")
-        .isInstanceOfSatisfying(StopCause.class, stop -> assertThat(stop.isIntended()).isTrue());
+        .isInstanceOfSatisfying(
+            StopCause.class, stop -> assertThat(stop.isIntended()).isTrue());
     assertThat(athens.status().isReady()).isFalse();
     until(() -> gauge("up") == 0 && registry.find(LAG).gauges().isEmpty());
     assertThat(empty.submit(1).await()).isEqualTo(7);

@@ -52,7 +52,9 @@ class MachineChaosTest {
     chaos(Numbers::new).run(Integer.getInteger("understudy.chaos.seeds", 3));
   }
 
-  record User(String name, @JsonProperty(access = JsonProperty.Access.WRITE_ONLY) String hash) {}
+  record User(
+      String name,
+      @JsonProperty(access = JsonProperty.Access.WRITE_ONLY) String hash) {}
 
   /** No result shows the hash. */
   static class Account<C> implements StateMachine<C, Integer, User> {
@@ -84,7 +86,8 @@ class MachineChaosTest {
   void readsBack() {
     assertThatThrownBy(() -> MachineChaos.of(ByHash::new, random -> "h4sh").run(1))
         .hasMessageContainingAll("SM13", "in the state", "User.hash");
-    assertThatThrownBy(() -> MachineChaos.of(ByUser::new, random -> new User("", "h4sh")).run(1))
+    assertThatThrownBy(
+            () -> MachineChaos.of(ByUser::new, random -> new User("", "h4sh")).run(1))
         .hasMessageContainingAll("SM13", "in the command", "User.hash");
   }
 

@@ -33,7 +33,8 @@ public abstract class ElectedStoreSuite {
   @DisplayName("the run on event loops")
   void onEventLoops(TestReporter reporter) {
     try (Cluster cluster = Cluster.local()) {
-      reporter.publishEntry(String.join("\n", BlueprintScenarios.failover(cluster, this::election)));
+      reporter.publishEntry(
+          String.join("\n", BlueprintScenarios.failover(cluster, this::election)));
     }
   }
 }

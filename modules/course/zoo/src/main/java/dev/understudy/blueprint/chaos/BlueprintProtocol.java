@@ -41,8 +41,10 @@ public final class BlueprintProtocol implements KeyValueProtocol {
     Blueprint raft = Blueprint.of(Mode.QUORUM, () -> new RaftNode(TIMEOUT))
         .fencedBy(FenceKind.LEASE, FenceKind.STONITH);
     return List.of(
-        new KeyValueSubject("blueprint-bully", new BlueprintProtocol(bully, BullyMessage.class, Duration.ZERO)),
-        new KeyValueSubject("blueprint-raft", new BlueprintProtocol(raft, RaftMessage.class, FENCING)));
+        new KeyValueSubject(
+            "blueprint-bully", new BlueprintProtocol(bully, BullyMessage.class, Duration.ZERO)),
+        new KeyValueSubject(
+            "blueprint-raft", new BlueprintProtocol(raft, RaftMessage.class, FENCING)));
   }
 
   @Override
@@ -58,7 +60,9 @@ public final class BlueprintProtocol implements KeyValueProtocol {
   @Override
   public Members start(Cluster cluster, List<String> nodes, Sometimes sometimes) {
     blueprint.start(cluster, nodes.toArray(String[]::new));
-    // The power switch may reboot a member after the last fault. Until it is back, it equals no other.
-    return node -> cluster.isRunning(node) ? cluster.state(node, LogReplica.State.class).log() : node;
+    // The power switch may reboot a member after the last fault. Until it is back, it equals no
+    // other.
+    return node ->
+        cluster.isRunning(node) ? cluster.state(node, LogReplica.State.class).log() : node;
   }
 }

@@ -194,7 +194,8 @@ final class WorldExtension implements TestTemplateInvocationContextProvider {
       if (failure instanceof TestAbortedException) {
         throw failure; // a failed assumption skips the test
       }
-      String replay = "\nreplay: -D" + PROPERTY + "=" + (world == null ? seed : ReplaySeed.of(world));
+      String replay =
+          "\nreplay: -D" + PROPERTY + "=" + (world == null ? seed : ReplaySeed.of(world));
       if (fingerprint.failedSeed != null && fingerprint.failedSeed == seed) {
         throw new TestAbortedException("the failure of seed " + seed + " is reported already");
       }

@@ -66,7 +66,8 @@ public final class ActiveActiveScenarios {
 
   /** The carts that a client reads in the end. */
   private static List<String> carts(Cluster cluster, ConflictStrategy strategy) {
-    cluster.runUntil(() -> cluster.state("cyrene", State.class).versions().containsKey(CART), LIMIT);
+    cluster.runUntil(
+        () -> cluster.state("cyrene", State.class).versions().containsKey(CART), LIMIT);
     return strategy.read(cluster.state("cyrene", State.class).versions().get(CART));
   }
 

@@ -88,6 +88,7 @@ public final class BlueprintScenarios {
       }
     }
     throw new InvariantBroken(
-        "a leader stays long enough to serve", "alice has no answer after " + LIMIT.toSeconds() + " s");
+        "a leader stays long enough to serve",
+        "alice has no answer after " + LIMIT.toSeconds() + " s");
   }
 }

@@ -110,8 +110,9 @@ record DrillAnswer(
               + " back: no failover ended the outage",
           phases.waitedForMember(), report.runs().size()));
     } else if (phases == null && task.mode() == Mode.SYNC) {
-      text.append(line(
-          "WAIT   writes waited for the failed member until it returned or the operator removed it"));
+      text.append(
+          line(
+              "WAIT   writes waited for the failed member until it returned or the operator removed it"));
     }
   }
 

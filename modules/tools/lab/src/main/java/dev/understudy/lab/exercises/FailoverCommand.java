@@ -16,8 +16,10 @@ import picocli.CommandLine.Parameters;
 /** Lets the learner's election run a replicated store. It records no progress. */
 @Command(
     name = "failover",
-    description = "Lets your election run a store on event loops, and crashes its leader. No points.",
-    footer = {"", "Exit code: 0 it survived, 1 it did not, 2 wrong usage or input, 130 interrupted."})
+    description =
+        "Lets your election run a store on event loops, and crashes its leader. No points.",
+    footer = {"", "Exit code: 0 it survived, 1 it did not, 2 wrong usage or input, 130 interrupted."
+    })
 final class FailoverCommand implements Callable<Integer> {
   /** Longer than a wait of the story, which can say what it has waited for. */
   private static final Duration LIMIT = Duration.ofMinutes(3);
@@ -37,17 +39,24 @@ final class FailoverCommand implements Callable<Integer> {
     String text = exercise.learnersText();
     String watch = "./lab exercises watch " + exercise.number();
     if (text.equals(exercise.stub())) {
-      desk.console().answer(desk.shown(exercise.learnersFile())
-          + " is still as you got it, and elects nobody. Complete it first: " + watch);
+      desk.console()
+          .answer(desk.shown(exercise.learnersFile())
+              + " is still as you got it, and elects nobody. Complete it first: " + watch);
       return Exit.of(false);
     }
-    desk.console().answer("Your " + exercise.className()
-        + " runs a store of three members, with quorum replication and an epoch fence.\n");
-    Verdict verdict = new Jobs(desk.interruption()).run(() -> desk.judge(
-        new Judge(LIMIT), exercise.only(Exercise.FINALE), opened(exercise, text), Question.FIRST_FAILURE));
+    desk.console()
+        .answer("Your " + exercise.className()
+            + " runs a store of three members, with quorum replication and an epoch fence.\n");
+    Verdict verdict = new Jobs(desk.interruption())
+        .run(() -> desk.judge(
+            new Judge(LIMIT),
+            exercise.only(Exercise.FINALE),
+            opened(exercise, text),
+            Question.FIRST_FAILURE));
     if (verdict.passed()) {
-      desk.console().answer(verdict.printed().indent(2)
-          + "\nThe store survived a failover on real event loops. That earns no points.");
+      desk.console()
+          .answer(verdict.printed().indent(2)
+              + "\nThe store survived a failover on real event loops. That earns no points.");
     } else {
       explain(verdict);
       desk.console().answer("\nThat costs no points. This tests your class rule by rule: " + watch);
@@ -57,9 +66,12 @@ final class FailoverCommand implements Callable<Integer> {
 
   private Exercise election() {
     if (name == null || !desk.named(name).hasFinaleSuite()) {
-      List<String> numbers =
-          desk.all().stream().filter(Exercise::hasFinaleSuite).map(Exercise::number).toList();
-      throw new WrongInput("only an election can run the store: give " + String.join(" or ", numbers));
+      List<String> numbers = desk.all().stream()
+          .filter(Exercise::hasFinaleSuite)
+          .map(Exercise::number)
+          .toList();
+      throw new WrongInput(
+          "only an election can run the store: give " + String.join(" or ", numbers));
     }
     return desk.named(name);
   }
@@ -72,9 +84,11 @@ final class FailoverCommand implements Callable<Integer> {
   private void explain(Verdict verdict) {
     verdict.problems().forEach(desk.console()::answer);
     for (Verdict.Test test : verdict.tests()) {
-      test.failure().ifPresent(failure -> desk.console().answer("It failed in " + test.moral()
-          + (failure.place().isEmpty() ? "" : ", at " + failure.place()) + ":\n"
-          + failure.text().indent(2).stripTrailing()));
+      test.failure()
+          .ifPresent(failure -> desk.console()
+              .answer("It failed in " + test.moral()
+                  + (failure.place().isEmpty() ? "" : ", at " + failure.place()) + ":\n"
+                  + failure.text().indent(2).stripTrailing()));
     }
   }
 }

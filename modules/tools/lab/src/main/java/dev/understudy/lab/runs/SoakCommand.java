@@ -123,7 +123,8 @@ public final class SoakCommand implements Callable<Integer> {
         console::tell,
         first);
     boolean isReplay = names.size() == 1 && seed != null && seeds != null && seeds == 1;
-    soak.wakeOrder(wakeOrder.value(isReplay && named(scenarios, Scenario::name).isEmpty(), console));
+    soak.wakeOrder(
+        wakeOrder.value(isReplay && named(scenarios, Scenario::name).isEmpty(), console));
     Duration length =
         Duration.ofMillis((long) ((minutes == null ? MOST_MINUTES : minutes) * 60_000));
     try (Stoppable stoppable = new Stoppable(interruption)) {

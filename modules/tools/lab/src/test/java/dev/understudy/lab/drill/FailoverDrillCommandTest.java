@@ -88,7 +88,10 @@ class FailoverDrillCommandTest extends InEmptyProject {
     String automatic = " --failover automatic --detector quick --seed 1";
     assertThat(drill("--mode sync" + automatic).out())
         .contains("in 1 of 1 runs, writes waited for the failed member");
-    assertThat(drill("--mode sync --json" + automatic).json().path("waitedForMember").asInt())
+    assertThat(drill("--mode sync --json" + automatic)
+            .json()
+            .path("waitedForMember")
+            .asInt())
         .isEqualTo(1);
     assertThat(drill("--mode sync --seed 1").out()).contains("or the operator removed it");
     assertThat(drill("--mode quorum" + automatic).out()).doesNotContain("WAIT");

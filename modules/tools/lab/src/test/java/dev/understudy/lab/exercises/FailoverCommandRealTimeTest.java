@@ -27,8 +27,10 @@ class FailoverCommandRealTimeTest extends InEmptyProject {
   @ValueSource(strings = {"10", "11"})
   @DisplayName("A right election runs the store, even if it is final and traces no role")
   void survives(String number) throws IOException {
-    Result result = failover(number, text ->
-        text.replaceAll("traceRole\\(.*;", "").replace("public class", "public final class"));
+    Result result = failover(
+        number,
+        text ->
+            text.replaceAll("traceRole\\(.*;", "").replace("public class", "public final class"));
     assertThat(result.out()).contains("takes over", "still reads toy = bear", "survived");
     assertThat(result.status()).isEqualTo(Exit.HOLDS);
     assertThat(lab.call("exercises").out()).contains("0 passed");
@@ -67,7 +69,8 @@ class FailoverCommandRealTimeTest extends InEmptyProject {
         Files.copy(file, copyOf(file));
       }
     }
-    Files.writeString(copyOf(exercise.learnersFile()), edit.apply(exercise.solution().text()));
+    Files.writeString(
+        copyOf(exercise.learnersFile()), edit.apply(exercise.solution().text()));
     return lab.call("exercises", "failover", number);
   }
 

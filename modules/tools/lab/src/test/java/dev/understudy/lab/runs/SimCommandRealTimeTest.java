@@ -29,7 +29,8 @@ class SimCommandRealTimeTest extends InEmptyProject {
     assertThat(lab.call(List.of(where), "sim", "where", "--local").out())
         .contains("where holds: vert.x-eventloop", "real seconds", "classes: FencedStorage")
         .doesNotContain("seed");
-    JsonNode json = lab.call(List.of(where), "sim", "where", "--local", "--json").json();
+    JsonNode json =
+        lab.call(List.of(where), "sim", "where", "--local", "--json").json();
     assertThat(json.path("realSeconds").asDouble()).isPositive();
     assertThat(json.has("seed")).isFalse();
   }

@@ -139,7 +139,10 @@ final class JacksonAnnotations {
   }
 
   private static AnnotatedClass withInherited(Class<?> type) {
-    return ValueJson.PLAIN.getSerializationConfig().introspectClassAnnotations(type).getClassInfo();
+    return ValueJson.PLAIN
+        .getSerializationConfig()
+        .introspectClassAnnotations(type)
+        .getClassInfo();
   }
 
   private static Object call(Method getter, Object owner) {
