@@ -73,8 +73,10 @@ public final class WorldSearch<S> {
         Stream.concat(bounds(tally), warnings.stream()).toList(),
         failed.stream().map(Failed::violation).toList(),
         () -> {
-          Failed first =
-              Collections.min(failed, Comparator.comparingInt(it -> it.outages().size()));
+          Failed first = Collections.min(
+              failed,
+              Comparator.comparingInt((Failed it) -> it.outages().size())
+                  .thenComparing(it -> it.violation().at()));
           return describe(
               first.seed(),
               shown.updateAndGet(run -> run == null ? shrink(first, warnings) : run),
