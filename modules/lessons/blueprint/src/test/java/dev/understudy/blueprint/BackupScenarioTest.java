@@ -1,5 +1,6 @@
 package dev.understudy.blueprint;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -116,5 +117,18 @@ class BackupScenarioTest {
       restored.elect("a");
       assertThat(restored.readsAt("a", toy)).isTrue();
     }
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("A value that appends have made larger than a journal's record is restored")
+  void largeValue() {
+    String half = "\1".repeat(999_995) + Character.toString(0x1F9F8) + "\1".repeat(500_000);
+    stage.cluster.limitMessages(10_000_000);
+    for (int i = 0; i < 2; i++) {
+      stage.cluster.await(stage.cluster.client("alice").append("toy", half));
+    }
+    backups.full(stage.cluster);
+    assertHas(Restore.from(vault), "bear" + half + half);
   }
 }

@@ -161,4 +161,15 @@ class BlueprintScenarioTest {
           .hasMessageContaining("in one call");
     }
   }
+
+  @Test
+  @DisplayName("A winner's unknown name for its role is named as the cause")
+  void unknownRole() {
+    try (Stage stage = new Stage(Stage.design(Mode.QUORUM), 1)) {
+      stage.tell("b", "boss");
+      stage.pass(5000);
+      assertThat(stage.cluster.trace().text()).containsOnlyOnce("has reported").contains("the role 'boss'");
+    }
+    assertThat(Guarantee.DURABILITY.replay(Stage.design(Mode.QUORUM), 1).report()).contains("BP1", "no member leads");
+  }
 }

@@ -1,5 +1,6 @@
 package dev.understudy.crdt;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.Cluster;
@@ -53,5 +54,13 @@ class MergingNodeScenarioTest extends WithCluster {
     Scores scores = cluster.state("cyrene", Scores.class);
     assertThat(scores.best()).isEqualTo(9);
     assertThat(scores.games().value()).isEqualTo(42);
+  }
+
+  record Boxed<T>(T content) {}
+
+  @Test
+  @DisplayName("A record with type parameters is refused, because it would come back changed")
+  void generic() {
+    assertThatThrownBy(() -> new MergingNode<>(new Boxed<>(1L), (mine, other) -> mine)).hasMessageContainingAll("Boxed has type parameters", "record Value");
   }
 }
