@@ -94,7 +94,7 @@ final class Witness implements AutoCloseable {
    */
   private String awaitEnding(Order order, Duration limit) throws InterruptedException {
     // The JVM ends itself at the time limit. If it cannot, it is killed after some more time.
-    Duration most = limit.multipliedBy(MOST_SLOWDOWN).plus(PATIENCE);
+    Duration most = limit.plus(PATIENCE).multipliedBy(MOST_SLOWDOWN); // its start slows down too
     isFree = !order.isLast() && printed.awaitDone(most);
     if (isFree) {
       return "the suite reported its end";
