@@ -309,7 +309,7 @@ class TidyTest {
 
   /** Names of classes of others that documents may use. */
   private static final Set<String> FOREIGN =
-      Set.of("JsonAlias", "JsonIgnore", "JsonInclude", "JsonProperty", "Vertx", "Future", "Origin");
+      Set.of("JsonAlias", "JsonCreator", "JsonIgnore", "JsonInclude", "JsonProperty", "Vertx", "Future", "Origin");
 
   @Test
   @DisplayName("A document names only classes and members that exist")

@@ -167,6 +167,13 @@ public final class JsonFormat {
       return permitted;
     }
 
+    /** Jackson 2.17 would name an enum constant that has a body after its anonymous class. */
+    @Override
+    public String findTypeName(AnnotatedClass type) {
+      Class<?> parent = type.getRawType().getSuperclass();
+      return parent != null && parent.isEnum() ? parent.getSimpleName() : super.findTypeName(type);
+    }
+
     /** An enum whose constants have bodies is sealed too. */
     protected boolean isFamily(Class<?> type) {
       return type.isSealed() && !type.isEnum();

@@ -15,7 +15,9 @@ import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
+import com.fasterxml.jackson.databind.deser.std.NullifyingDeserializer;
 import com.fasterxml.jackson.databind.deser.std.StdScalarDeserializer;
+import com.fasterxml.jackson.databind.module.SimpleDeserializers;
 import com.fasterxml.jackson.databind.module.SimpleKeyDeserializers;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
@@ -65,6 +67,7 @@ final class Containers {
         .addKeySerializer(String.class, new StdKeySerializers.StringKeySerializer())
         .setSerializerModifier(new Writers())
         .setDeserializerModifier(new Readers());
+    module.setDeserializers(new Optionals());
     module.setKeyDeserializers(new NoNames());
     return module;
   }
@@ -152,11 +155,19 @@ final class Containers {
           ? new ListReader(type, usual)
           : usual;
     }
+  }
+
+  /** Jackson refuses an {@code Optional} before it asks {@link Readers}, so it has no usual reader. */
+  private static final class Optionals extends SimpleDeserializers {
+    private static final long serialVersionUID = 1;
 
     @Override
-    public JsonDeserializer<?> modifyDeserializer(
-        DeserializationConfig config, BeanDescription bean, JsonDeserializer<?> usual) {
-      return bean.getBeanClass() == Optional.class ? new ListReader(bean.getType(), usual) : usual;
+    public JsonDeserializer<?> findBeanDeserializer(
+        JavaType type, DeserializationConfig config, BeanDescription bean)
+        throws JsonMappingException {
+      return type.hasRawClass(Optional.class)
+          ? new ListReader(type, NullifyingDeserializer.instance)
+          : super.findBeanDeserializer(type, config, bean);
     }
   }
 

@@ -7,8 +7,11 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonIgnoreType;
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
+import java.io.IOException;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
@@ -69,6 +72,32 @@ final class JacksonAnnotations {
     }
     Stream.of(type.getInterfaces()).forEach(parent -> found.addAll(on(parent)));
     return found;
+  }
+
+  /** A sentence to add to Jackson's complaint about a field of an annotated record, or no text. */
+  static String adviceOn(IOException failure) {
+    if (!(failure instanceof MismatchedInputException mismatch)) {
+      return "";
+    }
+    String advice = "";
+    for (JsonMappingException.Reference step : mismatch.getPath()) { // the innermost comes last
+      if (step.getFrom() instanceof Class<?> type && type.isRecord()) {
+        advice = on(type).isEmpty() ? "" : adviceOn(type, step.getFieldName());
+      }
+    }
+    return advice;
+  }
+
+  private static String adviceOn(Class<?> type, String field) {
+    String name = type.getSimpleName();
+    boolean isLeftOut = !storedAccessorsOf(type).containsKey(field)
+        && Stream.of(type.getRecordComponents()).map(TypeForm::nameOf).anyMatch(it -> it.equals(field));
+    String wayOut = isLeftOut
+        ? "To store the field, remove the annotation. If its value may be lost, give " + name
+            + " a @JsonCreator constructor without it, with @JsonProperty(\"NAME\") on each parameter"
+        : "Remove the annotation that converts the field, and give the web a record of its own";
+    return ". " + name + "." + field + " cannot be read with " + String.join(", ", on(type)) + ". "
+        + wayOut;
   }
 
   private static void collect(AnnotatedElement element, String place, SortedSet<String> found) {

@@ -9,7 +9,6 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.cfg.CoercionAction;
@@ -35,7 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Sets up Jackson for the types of an application. */
 final class ValueJson {
@@ -82,7 +80,6 @@ final class ValueJson {
           }
         })
         .disable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
-        .disable(ifKnown("REQUIRE_HANDLERS_FOR_JAVA8_OPTIONALS"))
         .enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
         .withCoercionConfig(
             LogicalType.Textual,
@@ -92,13 +89,6 @@ final class ValueJson {
                 .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail))
         .addModule(module.addAbstractTypeMapping(Set.class, LinkedHashSet.class))
         .build();
-  }
-
-  /** Jackson before 2.19 lacks some features. */
-  private static MapperFeature[] ifKnown(String name) {
-    return Stream.of(MapperFeature.values())
-        .filter(feature -> feature.name().equals(name))
-        .toArray(MapperFeature[]::new);
   }
 
   /** JSON as maps, lists and scalars, from which the same text is written again. */
@@ -133,7 +123,7 @@ final class ValueJson {
   static IllegalArgumentException refusal(String what, IOException cause) {
     String why =
         cause instanceof JsonProcessingException json ? JsonFormat.reason(json) : cause.toString();
-    return new IllegalArgumentException(what + ": " + why, cause);
+    return new IllegalArgumentException(what + ": " + why + JacksonAnnotations.adviceOn(cause), cause);
   }
 
   private static Object tree(JsonParser from) throws IOException {
