@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.understudy.coach.Catalogue;
 import dev.understudy.coach.Exercise;
 import dev.understudy.coach.Judge;
+import dev.understudy.coach.Report;
 import dev.understudy.coach.Verdict;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,6 +46,72 @@ class TestABasketTest {
 
   private static String with(String text, String members) {
     return text.replace("class BasketLaws {", "class BasketLaws {" + members);
+  }
+
+  /** The report on a class with only these members. */
+  private String report(String members) throws InterruptedException {
+    String text = """
+        import dev.understudy.crdt.suite.*;
+        import net.jqwik.api.ForAll;
+        import net.jqwik.api.Group;
+        import net.jqwik.api.Property;
+        import org.junit.jupiter.api.*;
+        import org.junit.jupiter.params.*;
+        import org.junit.jupiter.params.provider.*;
+        class BasketLaws {}
+        """;
+    return Report.of(exercise, grade(with(text, members), List.of()));
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("A report on a missed basket counts the tests, and names each skipped one")
+  void skipped() throws InterruptedException {
+    String report = report("""
+        @RepeatedTest(2) void runs() {}
+        @Nested class Laws { @Test void t() {} @Property void a(@ForAll boolean b) {} }
+        @Group class Examples { @Property void p(@ForAll boolean b) {} @Test void b() {} }
+        @Test private void c() {}
+        @Test @Disabled void d() {}
+        @Property @net.jqwik.api.Disabled void e() {}
+        @Test boolean f() { return false; }
+        @Disabled static class Off { @Test void g() {} }
+        private static class Hidden { @Test void h() {} }
+        @Test void i() { Assumptions.assumeTrue(false); }
+        """);
+
+    assertThat(report).startsWith("We promised").contains("""
+        no test failed on this broken basket (3 ran in BasketLaws)
+        skipped a: move it from the class Laws to one with @net.jqwik.api.Group
+        skipped b: move it from the class Examples to one with @org.junit.jupiter.api.Nested
+        skipped c: remove "private"
+        skipped d: remove @Disabled
+        skipped e: remove @Disabled
+        skipped f: make it void, and assert its result
+        skipped g: remove @Disabled from the class Off
+        skipped h: remove "private" from the class Hidden
+        skipped i: check its assumptions and annotations
+        [seed 1]
+        """);
+    assertThat(report("")).contains("no test ran: BasketLaws needs a method with @Test");
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("A report names the method of a case, shows a sample once, and speaks of no node")
+  void wording() throws InterruptedException {
+    assertThat(report("""
+        @ParameterizedTest @ValueSource(strings = "x") void cases(String s) { assert false; }
+        """)).contains("cases [1] ");
+    assertThat(report("@Property boolean small(@ForAll int i) { return i < 10; }"))
+        .contains("small\n  returned false\n  shrunk sample: 10\n  [seed 1]");
+    assertThat(report("""
+        static ToyBasket one = ToyBasket.empty().add("a", "bear");
+        double luck = Math.random();
+        @Test void stays() { assert one.remove("bear").merge(one).items().isEmpty(); }
+        """))
+        .contains("what your tests caught and printed:", "a parameter with @ForAll")
+        .doesNotContain("node");
   }
 
   @Test

@@ -29,6 +29,7 @@ public record Catalogue(Path folder) {
    *
    * @param after the folder that it follows in the course, if its number does not say so
    * @param optional whether it counts only when it is named
+   * @param writesTests whether the learner writes tests, and not a node
    */
   private record Facts(
       String title,
@@ -38,7 +39,8 @@ public record Catalogue(Path folder) {
       List<String> lessonClasses,
       String buildsOn,
       String after,
-      boolean optional) {}
+      boolean optional,
+      boolean writesTests) {}
 
   /**
    * All exercises, in the order of the course. Having none is an error, because
@@ -122,6 +124,12 @@ public record Catalogue(Path folder) {
         facts.groups(),
         Objects.requireNonNullElse(facts.lessonClasses(), List.of()),
         earlier.map(Catalogue::read).map(Foundation::learners));
+  }
+
+  /** True if the learner's class has tests. An exercise that is made in code has no such fact. */
+  static boolean writesTests(Exercise exercise) {
+    return Files.exists(exercise.folder().resolve("exercise.json"))
+        && facts(exercise.folder()).writesTests();
   }
 
   /** A text that sorts directly after that of the exercise before it. */

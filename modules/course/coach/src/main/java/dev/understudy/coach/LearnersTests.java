@@ -4,18 +4,22 @@ import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.coach.internal.JudgedProperties;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.EngineFilter;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.TestExecutionListener;
@@ -27,8 +31,16 @@ public final class LearnersTests {
   private static final int MAX_LINE = 400;
 
   /** Held, because a logger that is collected forgets its level. */
-  private static final Logger JQWIK =
-      Logger.getLogger("net.jqwik.engine.DefaultJqwikConfiguration");
+  private static final Logger JQWIK = Logger.getLogger("net.jqwik.engine.JqwikConfiguration");
+
+  /**
+   * What the tests did in one run.
+   *
+   * @param firstFailure the name, message and shrunk sample of the first test that failed
+   * @param ran how many test methods ran to a verdict
+   * @param skipped the name of each other one, with the remedy; empty after a failure
+   */
+  public record Outcome(Optional<String> firstFailure, int ran, List<String> skipped) {}
 
   private final Class<?> type;
   private final long seed;
@@ -52,7 +64,7 @@ public final class LearnersTests {
         return false;
       } catch (InvariantBroken broken) {
         throw TrialFailure.showing(
-            broken.getMessage() + " [seed " + seed + "]", new Trace(seed, List.of(), 0));
+            broken.getMessage() + "\n[seed " + seed + "]", new Trace(seed, List.of(), 0));
       }
     });
   }
@@ -65,16 +77,22 @@ public final class LearnersTests {
   /**
    * Loads the tests again, so that no static field remembers an earlier call, and runs them with
    * {@code assert} enabled.
-   *
-   * @return the name, message and shrunk sample of the first one that fails; empty if none does
    */
-  public Optional<String> firstFailure() {
+  public Outcome run() {
     ClassLoader before = Thread.currentThread().getContextClassLoader();
     try (OwnClasses fresh = OwnClasses.in(
         Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()))) {
       Thread.currentThread().setContextClassLoader(fresh);
       Class<?> tests = fresh.loadClass(type.getName());
-      return run(request(tests, "junit-jupiter")).or(() -> run(request(tests, "jqwik")));
+      Listener heard = new Listener();
+      for (String engine : List.of("junit-jupiter", "jqwik")) {
+        JudgedProperties.during(
+            heard, () -> SuiteRun.launcher().execute(request(tests, engine), heard));
+        if (heard.isDecided()) {
+          return new Outcome(heard.failure, heard.ran.size(), List.of());
+        }
+      }
+      return new Outcome(Optional.empty(), heard.ran.size(), SkippedTests.in(tests, heard.ran));
     } catch (IOException | URISyntaxException | ClassNotFoundException failure) {
       throw new ExerciseException("cannot load " + type.getName() + " again", failure);
     } finally {
@@ -82,10 +100,10 @@ public final class LearnersTests {
     }
   }
 
-  private Optional<String> run(LauncherDiscoveryRequest request) {
-    Listener listener = new Listener();
-    JudgedProperties.during(listener, () -> SuiteRun.launcher().execute(request, listener));
-    return listener.failure;
+  private static Optional<Method> method(TestIdentifier test) {
+    return test.getSource().orElse(null) instanceof MethodSource source
+        ? Optional.of(source.getJavaMethod())
+        : Optional.empty();
   }
 
   /** For one engine, or the class path would decide which test fails first. */
@@ -104,6 +122,7 @@ public final class LearnersTests {
 
   private final class Listener implements TestExecutionListener, JudgedProperties.Observer {
     private final Search search = Search.current();
+    private final Set<Method> ran = new HashSet<>();
     private List<Object> sample = List.of();
     private Optional<String> failure = Optional.empty();
 
@@ -135,6 +154,9 @@ public final class LearnersTests {
 
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+      if (test.isTest() && result.getStatus() != TestExecutionResult.Status.ABORTED) {
+        method(test).ifPresent(ran::add);
+      }
       if (result.getStatus() == TestExecutionResult.Status.FAILED && failure.isEmpty()) {
         failure = Optional.of(describe(test, result.getThrowable().orElseThrow()));
       }
@@ -145,8 +167,14 @@ public final class LearnersTests {
       boolean isInWords = thrown instanceof AssertionError && thrown.getMessage() != null;
       String inBrackets = Arrays.deepToString(sample.toArray());
       String parameters = inBrackets.substring(1, inBrackets.length() - 1);
-      return test.getDisplayName() + (place.isEmpty() ? "" : " at " + place) + "\n"
-          + Bounded.text(isInWords ? thrown.getMessage().strip() : thrown.toString(), MAX_LINE)
+      String message = isInWords ? thrown.getMessage().strip() : thrown.toString();
+      // Then jqwik has thrown, and not the property. Its message only repeats the sample.
+      boolean isFalse = isInWords && place.isEmpty() && !sample.isEmpty();
+      // One case of a parameterized or dynamic test is shown as "[1] bear".
+      boolean isCase = test.getUniqueIdObject().getLastSegment().getValue().startsWith("#");
+      String name = method(test).filter(any -> isCase).map(one -> one.getName() + " ").orElse("");
+      return name + test.getDisplayName() + (place.isEmpty() ? "" : " at " + place) + "\n"
+          + (isFalse ? "returned false" : Bounded.text(message, MAX_LINE))
           + (sample.isEmpty() ? "" : "\nshrunk sample: " + Bounded.text(parameters, MAX_LINE));
     }
   }

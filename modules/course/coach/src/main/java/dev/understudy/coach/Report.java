@@ -18,13 +18,13 @@ public final class Report {
 
   /** The verdict without its picture, and without a line break at the end. */
   public static String of(Exercise exercise, Verdict verdict) {
-    return section("it printed:", verdict.printed())
+    return printed(exercise, verdict)
         + (verdict.passed() ? passed(exercise, verdict) : notPassed(exercise, verdict));
   }
 
   /** The same for the verdict of {@link Judge#replay}, which earns no points. */
   public static String ofReplay(Exercise exercise, Verdict verdict) {
-    return section("it printed:", verdict.printed())
+    return printed(exercise, verdict)
         + (verdict.passed()
             ? warnings(verdict.warnings()) + exercise.name() + ": this run keeps all promises"
                 + (verdict.warnings().isEmpty() ? " now" : ", but see the warning above")
@@ -34,6 +34,12 @@ public final class Report {
                 .firstFailure()
                 .map(test -> ending(exercise, verdict, "this run fails:"))
                 .orElseGet(() -> notPassed(exercise, verdict)));
+  }
+
+  private static String printed(Exercise exercise, Verdict verdict) {
+    return section(
+        Catalogue.writesTests(exercise) ? "what your tests caught and printed:" : "it printed:",
+        verdict.printed());
   }
 
   private static String passed(Exercise exercise, Verdict verdict) {

@@ -31,7 +31,8 @@ record RunName(String test, int call, long seed, int number, String kept, Origin
     Matcher parts = WORD.matcher(word);
     if (!parts.matches() || !word.equals(signed(word.substring(0, word.lastIndexOf('.'))))) {
       throw new ExerciseException("'" + word + "' names no run: copy the whole line \"replay\" of"
-          + " a report. It ends with a word such as " + new RunName("5c1e", 1, 1, 17, "acab"));
+          + " a report. It ends with a word such as "
+          + new RunName("5c1e", 1, 1, 17, "acab", new Origin("1.3.0", "7f3a")));
     }
     return new RunName(
         parts.group(1),

@@ -38,11 +38,13 @@ final class Separation extends TreePathScanner<Void, Void> implements TaskListen
 
   private final Trees trees;
   private final Exercise exercise;
+  private final boolean isTests;
   private final Set<String> problems = new LinkedHashSet<>();
 
   private Separation(JavacTask task, Exercise exercise) {
     this.trees = Trees.instance(task);
     this.exercise = exercise;
+    this.isTests = Catalogue.writesTests(exercise);
   }
 
   /** Watches a compilation that has not started yet. */
@@ -79,10 +81,14 @@ final class Separation extends TreePathScanner<Void, Void> implements TaskListen
         String name = called.getEnclosingElement().getSimpleName().toString();
         refuse(
             path,
-            name + " reaches outside the node's world, so a run would not repeat: instead of "
+            name + " reaches outside " + (isTests ? "the test" : "the node's world")
+                + ", so a run would not repeat: instead of "
                 + (called.getKind() == ElementKind.CONSTRUCTOR ? "new " : name + ".") + called
-                + " use now(), wallClock(), random(), setTimer, save and append");
+                + (isTests
+                    ? " use a constant or a parameter with @ForAll"
+                    : " use now(), wallClock(), random(), setTimer, save and append"));
       } else if (tree instanceof VariableTree field
+          && !isTests // they are loaded again for each run
           && element != null
           && isShared(element, path, field)) {
         refuse(

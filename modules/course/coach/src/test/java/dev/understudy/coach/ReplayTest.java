@@ -95,6 +95,7 @@ class ReplayTest {
       String shorter = word.substring(0, i) + word.substring(i + 1);
       assertThatThrownBy(() -> RunName.parse(shorter)).hasMessageContaining("copy the whole line");
     }
+    assertThatThrownBy(() -> RunName.parse("5c1e")).hasMessageContaining(".acab.v1.3.0-7f3a.");
   }
 
   @Test

@@ -118,6 +118,15 @@ class SiteTest {
   }
 
   @Test
+  @DisplayName("The menu and the book have the exercises in the order of the course")
+  void orderOfExercises() {
+    assertThat(pages.get("index.html").select(".side a span").eachText())
+        .containsSequence("E20", "E22", "E21");
+    assertThat(pages.get("book.html").select("article h1").text())
+        .containsSubsequence("E20", "E22", "E21");
+  }
+
+  @Test
   @DisplayName("Each lesson module has a page, to which the map of the modules leads")
   void modules() throws IOException {
     List<String> map = pages.get("modules/index.html").select("main a").eachAttr("href");

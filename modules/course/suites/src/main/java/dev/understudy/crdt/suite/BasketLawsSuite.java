@@ -2,6 +2,7 @@ package dev.understudy.crdt.suite;
 
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.coach.LearnersTests;
+import dev.understudy.coach.LearnersTests.Outcome;
 import dev.understudy.crdt.suite.TaggedBasket.Flaw;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -110,8 +112,9 @@ public abstract class BasketLawsSuite {
         .get(tests())
         .computeIfAbsent(
             tests.seed(),
-            seed -> failure(tests, ToyBasket.OR_SET)
-                .or(() -> failure(tests, TaggedBasket.empty(Flaw.NONE))));
+            seed -> run(tests, ToyBasket.OR_SET)
+                .firstFailure()
+                .or(() -> run(tests, TaggedBasket.empty(Flaw.NONE)).firstFailure()));
     InvariantBroken.unless(
         alarm.isEmpty(), PASSES, () -> "this test fails one:\n" + alarm.orElseThrow());
   }
@@ -120,13 +123,24 @@ public abstract class BasketLawsSuite {
     List<String> catches = new ArrayList<>();
     LearnersTests.withSeeds(1, tests(), tests -> {
       expectNoFalseAlarm(tests);
-      catches.add(failure(tests, TaggedBasket.empty(flaw))
-          .orElseThrow(() -> new InvariantBroken(CATCHES, "this one passes them all")));
+      Outcome outcome = run(tests, TaggedBasket.empty(flaw));
+      catches.add(
+          outcome.firstFailure().orElseThrow(() -> new InvariantBroken(CATCHES, missed(outcome))));
     });
     System.out.print("Caught: it " + flaw.words + "\n" + catches.get(0).indent(2));
   }
 
-  private static Optional<String> failure(LearnersTests tests, ToyBasket.Design empty) {
-    return ToyBasket.testing(empty, tests::firstFailure);
+  private String missed(Outcome outcome) {
+    String name = tests().getSimpleName();
+    String count = outcome.ran() == 0
+        ? "no test ran: " + name + " needs a method with @Test or @Property"
+        : "no test failed on this broken basket (" + outcome.ran() + " ran in " + name + ")";
+    return outcome.skipped().stream()
+        .map(test -> "\nskipped " + test)
+        .collect(Collectors.joining("", count, ""));
+  }
+
+  private static Outcome run(LearnersTests tests, ToyBasket.Design empty) {
+    return ToyBasket.testing(empty, tests::run);
   }
 }
