@@ -48,7 +48,7 @@ abstract class GuestContract {
 
     @Override
     protected Handlers handlers() {
-      return super.handlers().on(Ping.class, (from, ping) -> reply(new Note(1)));
+      return super.handlers().on(Inner.Ping.class, (from, ping) -> reply(new Note(1)));
     }
 
     @Override
@@ -70,7 +70,7 @@ abstract class GuestContract {
     protected Handlers handlers() {
       return super.handlers()
           .hosts("inner", inner, heard::add)
-          .on(Ping.class, (from, ping) -> reply(new Note(2)));
+          .on(Outer.Ping.class, (from, ping) -> reply(new Note(2)));
     }
   }
 

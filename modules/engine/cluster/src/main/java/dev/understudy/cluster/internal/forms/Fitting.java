@@ -255,7 +255,7 @@ final class Fitting {
     return isDefault(json) && (json == null) == (defaultOf(type) == null);
   }
 
-  static boolean isDefault(Object json) {
+  private static boolean isDefault(Object json) {
     return json == null
         || List.of(false, 0, 0.0, "\0", "", List.of(), Collections.emptyMap()).contains(json);
   }
