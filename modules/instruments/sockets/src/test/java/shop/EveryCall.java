@@ -45,6 +45,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SubmissionPublisher;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import javax.net.SocketFactory;
@@ -153,6 +154,7 @@ public final class EveryCall implements Callable<List<Callable<?>>> {
         () -> mock(CompletableFuture.class).join(),
         () -> mock(ExecutorService.class).shutdownNow(),
         () -> mock(CyclicBarrier.class).await(),
+        () -> mock(Lock.class).tryLock(1, TimeUnit.DAYS),
         () -> {
           new Thread(() -> {}).join();
           return true;

@@ -21,7 +21,10 @@ import java.util.concurrent.Phaser;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.concurrent.locks.StampedLock;
 import java.util.function.BiConsumer;
 
 /** The places in which a process can run code, and the ways in which that code can wait. */
@@ -75,6 +78,26 @@ public final class Waits {
             Thread.sleep(100);
           }
         });
+  }
+
+  /** Each waits for a write lock while its read lock is held. */
+  public static List<Code> forLocks() {
+    var reentrant = new ReentrantReadWriteLock();
+    var stamped = new StampedLock();
+    return List.of(
+        () -> List.of(reentrant.readLock(), reentrant.writeLock()).forEach(Lock::lock),
+        () -> stamped.unlock(stamped.readLock() + stamped.writeLock()));
+  }
+
+  /** Each of four waits times out. */
+  public static List<Boolean> timed() throws InterruptedException {
+    var lock = new StampedLock();
+    long unused = lock.readLock() + lock.readLock();
+    return List.of(
+        new Semaphore(0).tryAcquire(1, MILLISECONDS),
+        new CountDownLatch(1).await(1, MILLISECONDS),
+        new SynchronousQueue<>().offer(1, 1, MILLISECONDS),
+        lock.asWriteLock().tryLock(1, MILLISECONDS));
   }
 
   /** Waits for a notification that never comes. */

@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.understudy.sim.World;
 import dev.understudy.sockets.WorldChaos.Mishap;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.client.WebClient;
+import io.vertx.ext.web.client.WebClientOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -21,19 +25,27 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a search that passes shows of its traffic. */
 class GreenReportTest {
-  /** The shop has no path with "missing", and listens on port 80. */
+  /** The shop has no path with "missing", fails at one with "bad", and listens on port 80. */
   private static String report(int port, IntFunction<String> paths) {
+    return report(
+        port,
+        paths,
+        HttpVersion.HTTP_1_1,
+        it -> it.response()
+            .setStatusCode(
+                it.uri().contains("missing") ? 404 : it.uri().contains("bad") ? 500 : 200)
+            .end());
+  }
+
+  private static String report(
+      int port, IntFunction<String> paths, HttpVersion version, Handler<HttpServerRequest> shop) {
     return WorldChaos.of(world -> {
           world
               .node("shop")
-              .run(vertx -> vertx
-                  .createHttpServer()
-                  .requestHandler(it -> it.response()
-                      .setStatusCode(it.uri().contains("missing") ? 404 : 200)
-                      .end())
-                  .listen(80));
+              .run(vertx -> vertx.createHttpServer().requestHandler(shop).listen(80));
           return world.node("alice").run(vertx -> {
-            WebClient web = WebClient.create(vertx);
+            var options = new WebClientOptions().setProtocolVersion(version);
+            WebClient web = WebClient.create(vertx, options.setHttp2ClearTextUpgrade(false));
             AtomicInteger count = new AtomicInteger();
             return Future.succeededFuture(vertx.setPeriodic(
                 20,
@@ -78,6 +90,46 @@ class GreenReportTest {
         .contains("POST /users/* ", "POST /users/missing at 'shop' never succeeded: 404 (4)")
         .containsOnlyOnce("Warning")
         .hasLineCount(9);
+  }
+
+  @Test
+  @DisplayName("A route with a digit that always fails does not hide among ids")
+  void digits() {
+    assertThat(report(80, number -> "/auth/" + (number % 2 == 0 ? "2bad" : "u" + number % 5)))
+        .contains("POST /auth/* ", "POST /auth/2bad at 'shop' never succeeded: 500")
+        .containsOnlyOnce("Warning");
+  }
+
+  @Test
+  @DisplayName("Many unknown names share the row of the known ones, and many failing ones another")
+  void manyNames() {
+    List<String> starts = List.of("/users/", "/users/missing", "/users/bad");
+    assertThat(report(80, number -> starts.get(number % 3) + name(number % 30)))
+        .containsPattern("POST /users/\\* .* 200 .* 404 ")
+        .contains("POST /users/(some) at 'shop' never succeeded: 500")
+        .containsOnlyOnce("Warning")
+        .hasLineCount(9);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"HTTP_1_1, true", "HTTP_1_1, false", "HTTP_2, true"})
+  @DisplayName("A body that its server cuts off is no success, but a close after its end is")
+  void cutOff(HttpVersion version, boolean isChunked) {
+    String report = report(80, number -> number % 2 == 0 ? "/cut" : "/whole", version, it -> {
+      var answer = isChunked
+          ? it.response().setChunked(true)
+          : it.response().putHeader("content-length", "2");
+      answer.exceptionHandler(closed -> {}).write("a");
+      if (it.path().equals("/cut")) {
+        Vertx.currentContext().owner().setTimer(50, timer -> answer.reset());
+      } else {
+        answer.end("b").onSuccess(ended -> it.connection().shutdown());
+      }
+    });
+    assertThat(report)
+        .containsPattern("POST /cut at 'shop' never succeeded: .*200 cut off")
+        .doesNotContainPattern("/whole.*cut off")
+        .containsOnlyOnce("Warning");
   }
 
   @Test

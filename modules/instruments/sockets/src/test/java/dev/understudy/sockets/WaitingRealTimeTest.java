@@ -64,6 +64,30 @@ class WaitingRealTimeTest {
   }
 
   @Test
+  @Tag("thorough")
+  @DisplayName("A wait for a lock that stays held is refused with its line")
+  void locks() {
+    try (World world = World.fromSeed(1).withSockets()) {
+      Waits.forLocks().forEach(wait -> assertRefused(world, "handler", wait));
+    }
+  }
+
+  @Test
+  @DisplayName("A timed wait times out, with a warning that has its line, but not in a pool")
+  void timed() {
+    try (World world = World.fromSeed(1).withSockets()) {
+      world
+          .node("bank")
+          .deploy(context -> Future.succeededFuture(assertThat(Waits.timed()).containsOnly(false)));
+      assertThat(Layer.of(world).warnings().all())
+          .hasSize(4)
+          .allMatch(warning -> warning.contains("(Waits.java:"));
+      world.allowBlockingCode();
+      assertRefused(world, "pool", Waits::timed);
+    }
+  }
+
+  @Test
   @DisplayName("A wait that ends without the world is not refused")
   void harmless() {
     try (World world = World.fromSeed(1)) {

@@ -72,6 +72,8 @@ public enum Rule {
           + ".((await\\w*|acquire\\w*|take\\w*|put\\w*|transfer|close)\\("
           + "|(poll\\w*|tryAcquire|offer\\w*)\\((I|Ljava/lang/Object;)?J).*",
       "java/util/concurrent/(CyclicBarrier.await|Phaser.arriveAndAwait|Exchanger.exchange|locks/Condition.await).*",
+      "java/util/concurrent/locks/[\\w$]*Lock"
+          + ".((lock|readLock|writeLock)(Interruptibly)?\\(\\)[VJ]|try\\w*Lock\\(J.*)",
       "java/lang/(Object.wait|Thread.join)\\(.*",
       "io/vertx/core/\\w+.await\\(.*",
       "java/(lang/Thread|util/concurrent/TimeUnit).sleep\\(.*",

@@ -8,6 +8,8 @@ import java.lang.invoke.MethodType;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.StampedLock;
 
 /**
  * A call that the agent has intercepted in a task of a world.
@@ -58,6 +60,10 @@ public record Call(String name, MethodType type, MethodHandle original, Object[]
   /** The first argument, or null if there is none. */
   Object receiver() {
     return arguments.length == 0 ? null : arguments[0];
+  }
+
+  boolean isOnLock() {
+    return receiver() instanceof Lock || receiver() instanceof StampedLock;
   }
 
   /** The timeout of a call that waits; {@code Long.MAX_VALUE} if it has none. */

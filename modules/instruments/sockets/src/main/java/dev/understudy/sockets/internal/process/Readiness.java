@@ -14,6 +14,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.StampedLock;
 
 /** Whether a call that waits would return at once. */
 enum Readiness {
@@ -43,7 +46,9 @@ enum Readiness {
   }
 
   private static boolean isReady(Object awaited, Call call) {
-    if (awaited instanceof Semaphore semaphore) {
+    if (call.isOnLock()) {
+      return isFree(awaited, call.name());
+    } else if (awaited instanceof Semaphore semaphore) {
       int permits = call.type().parameterList().indexOf(int.class);
       return semaphore.availablePermits() >= (permits < 0 ? 1 : (int) call.arguments()[permits]);
     } else if (awaited instanceof BlockingQueue<?> queue) {
@@ -59,5 +64,20 @@ enum Readiness {
         || (awaited instanceof CyclicBarrier all && all.getNumberWaiting() < all.getParties() - 1)
         || (awaited instanceof Phaser phaser && phaser.getUnarrivedParties() > 1)
         || (awaited instanceof Thread thread && thread.isAlive()));
+  }
+
+  /** A lock from outside the JDK counts as free: the agent sees the waits in its own code. */
+  private static boolean isFree(Object awaited, String method) {
+    if (awaited instanceof StampedLock lock) {
+      return !lock.isWriteLocked() && (!lock.isReadLocked() || method.matches("(read|tryRead).*"));
+    } else if (awaited instanceof ReentrantLock lock) {
+      return !lock.isLocked() || lock.isHeldByCurrentThread();
+    } else if (awaited instanceof Lock lock && lock.getClass().getClassLoader() == null) {
+      if (!lock.tryLock()) {
+        return false;
+      }
+      lock.unlock();
+    }
+    return true;
   }
 }

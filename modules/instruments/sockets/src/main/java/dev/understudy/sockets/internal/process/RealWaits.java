@@ -11,7 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * A wait that nothing in the world can end. A real thread still may, if the test allows blocking
  * code, and no call tells whether one will. So such a wait gets a limited real time. Any other is
- * refused at once.
+ * refused at once, but for a lock: a thread outside the world may hold it for a moment.
  */
 final class RealWaits {
   private static final int MAX_FUTILE_WAITS = 1000;
@@ -57,7 +57,7 @@ final class RealWaits {
   Object awaitOrRefuse(Call call) throws Throwable {
     long limitNanos = limitNanos(call);
     boolean isUnknown = Readiness.of(call) == Readiness.UNKNOWN;
-    if ((knowsOfThreads || isUnknown) && call.timeoutNanos() < limitNanos) {
+    if (knowsOfThreads && call.timeoutNanos() < limitNanos) {
       jvm.onRealDelay(call.name(), true); // its timeout may be a true one
       return sleep(call);
     } else if (isUnknown && limitNanos > 0) {
@@ -83,7 +83,8 @@ final class RealWaits {
     if (++futileWaits >= MAX_FUTILE_WAITS) {
       throw SimulatedJvm.noted(new AssertionError(who() + " has slept " + MAX_FUTILE_WAITS
           + " times at "
-          + futileLine() + ", but it is a task of its node, and nothing else runs until it ends:"
+          + futileLine(allowance())
+          + ", but it is a task of its node, and nothing else runs until it ends:"
           + " repeat it with a timer"));
     }
   }
@@ -94,7 +95,7 @@ final class RealWaits {
         ? "LockSupport"
         : call.type().parameterType(0).getName();
     return SimulatedJvm.noted(new UnsupportedOperationException(who() + " waits in " + type + "."
-        + call.name() + " at " + futileLine()
+        + call.name() + " at " + futileLine(allowance(call))
         + ", but it is a task of its node, and nothing else runs"
         + " meanwhile: continue in a callback"));
   }
@@ -103,10 +104,14 @@ final class RealWaits {
     return jvm.pools.isInPool() ? "the work of an executor" : "code";
   }
 
-  private String futileLine() {
+  private String futileLine(Duration spent) {
     String line = Call.line();
-    FUTILE_LINES.merge(line, allowance(), (old, now) -> old.compareTo(now) > 0 ? old : now);
+    FUTILE_LINES.merge(line, spent, (old, now) -> old.compareTo(now) > 0 ? old : now);
     return line;
+  }
+
+  private Duration allowance(Call call) {
+    return call.isOnLock() && !knowsOfThreads ? FOR_A_POSSIBLE_THREAD : allowance();
   }
 
   private Duration allowance() {
@@ -123,7 +128,7 @@ final class RealWaits {
     if (jvm.pools.isInPool() && call.name().equals("sleep")) {
       return 0;
     }
-    Duration allowance = allowance();
+    Duration allowance = allowance(call);
     Duration spent = FUTILE_LINES.getOrDefault(Call.line(), Duration.ZERO);
     return spent.compareTo(allowance) < 0 ? allowance.toNanos() : 0;
   }

@@ -1,6 +1,9 @@
 package dev.understudy.sockets.internal.process;
 
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 
 /**
  * A call that blocks its thread. A shutdown hook waits in virtual time. All other code is a task of
@@ -16,7 +19,9 @@ final class Waiting {
 
   Object on(Call call) throws Throwable {
     Object awaited = call.receiver();
-    if (call.name().equals("sleep")) {
+    if (call.isOnLock()) { // gives no job a turn: libraries take locks everywhere
+      return Readiness.of(call) == Readiness.READY ? call.proceed() : inRealTime(call);
+    } else if (call.name().equals("sleep")) {
       return sleep(call);
     } else if (call.name().equals("parkNanos") || call.name().equals("parkUntil")) {
       jvm.onRealDelay("LockSupport." + call.name(), false);
@@ -43,15 +48,32 @@ final class Waiting {
       }
       jvm.processes.waitInHook(() -> Readiness.of(call) == Readiness.READY, call.timeoutNanos());
       return call.proceedAtOnce();
-    } else if (readiness == Readiness.READY
-        || call.timeoutNanos() <= 0
-        || Readiness.mayBeLazy(awaited)) {
+    }
+    return readiness == Readiness.READY ? call.proceed() : inRealTime(call);
+  }
+
+  private Object inRealTime(Call call) throws Throwable {
+    if (call.timeoutNanos() <= 0 || Readiness.mayBeLazy(call.receiver())) {
       return call.proceed();
-    } else if (call.name().startsWith("poll") && !jvm.pools.isInPool()) {
-      jvm.onRealDelay("BlockingQueue.poll", true); // a queue that stays empty is no failure
+    } else if (call.timeoutNanos() < Long.MAX_VALUE && mayTimeOut(call)) {
+      jvm.onRealDelay(call.type().parameterType(0).getSimpleName() + "." + call.name(), true);
       return jvm.realWaits.sleep(call);
     }
     return jvm.realWaits.awaitOrRefuse(call);
+  }
+
+  /**
+   * A timeout can be true, as at a full bulkhead. It is likely false for a future, and for a pool's
+   * job that waits for a signal: the wait itself holds up the code that would end it.
+   */
+  private boolean mayTimeOut(Call call) {
+    Object awaited = call.receiver();
+    boolean isForSignal = awaited instanceof CountDownLatch
+        || awaited instanceof Semaphore
+        || call.name().startsWith("poll");
+    return !(awaited instanceof Future
+        || awaited instanceof io.vertx.core.Future
+        || (isForSignal && jvm.pools.isInPool()));
   }
 
   private Object sleep(Call call) throws Throwable {

@@ -8,6 +8,7 @@ import dev.understudy.sim.World;
 import dev.understudy.sockets.WorldChaos.Mishap;
 import dev.understudy.sockets.internal.search.SearchPlan.Promise;
 import dev.understudy.sockets.internal.traffic.Event;
+import dev.understudy.sockets.internal.traffic.HttpLog;
 import dev.understudy.sockets.internal.traffic.NodeStep;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ final class WorldRun<S> {
   private final List<String> nodes; // those of the set-up
   private final World world;
   private final List<Outage> outages;
+  private final List<HttpLog.Message> answers = new ArrayList<>(); // their bodies may end later
   private final S state;
   private final Duration faultsEnd;
   private final Supervisor supervisor;
@@ -53,7 +55,8 @@ final class WorldRun<S> {
     this.world = world;
     this.outages = outages;
     inside = plan.inside().apply(world);
-    inside.log().onOutcome = requests::onOutcome;
+    inside.log().onConnect = requests::onConnect;
+    inside.log().onAnswer = answers::add;
     state = plan.setUp().apply(world);
     nodes = world.nodes().stream().map(SimulatedNode::name).toList();
     faultsEnd = world.now().plus(plan.length());
@@ -105,6 +108,7 @@ final class WorldRun<S> {
       if (plan.restarts()) { // a field that this run has filled may not change in any later one
         run.steps.keySet().forEach(run.inside::warnOfStaticFields);
       }
+      run.answers.forEach(head -> run.requests.onAnswer(head, run.inside.log().bodyOf(head)));
       run.inside.log().overdue().forEach(run.requests::onOverdue);
       return run;
     }

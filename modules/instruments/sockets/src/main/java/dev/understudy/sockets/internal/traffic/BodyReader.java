@@ -25,15 +25,32 @@ final class BodyReader {
   private final HttpLog.Message head;
   private final Framing framing;
   private long restOfChunkBytes;
+  private long restBytes = Long.MAX_VALUE;
 
   BodyReader(Tap tap, HttpLog.Message head, Framing framing) {
     this.tap = tap;
     this.head = head;
     this.framing = framing;
+    tap.onBody(head, HttpLog.Body.OPEN);
+  }
+
+  /** The body is whole after this many further bytes. */
+  void endAfter(long bytes) {
+    restBytes = bytes;
+    if (restBytes <= 0) {
+      tap.onBody(head, HttpLog.Body.WHOLE);
+    }
+  }
+
+  void cutOff() {
+    if (restBytes > 0) {
+      tap.onBody(head, HttpLog.Body.CUT_OFF);
+    }
   }
 
   /** Consumes the next bytes of the body. */
   void read(ByteBuf bytes) {
+    endAfter(restBytes - bytes.readableBytes());
     if (framing == Framing.CHUNKS) {
       readChunks(bytes);
     } else if (framing == Framing.END_OF_STREAM || tap.ageNanos(head) > AT_ONCE_NANOS) {
@@ -53,6 +70,9 @@ final class BodyReader {
         int count = end < 0 ? bytes.readableBytes() : end + 1;
         Matcher size = CHUNK_SIZE.matcher(bytes.readCharSequence(count, ISO_8859_1));
         restOfChunkBytes = size.lookingAt() ? Long.parseLong(size.group(1), 16) : 0;
+        if (size.lookingAt() && restOfChunkBytes == 0) {
+          endAfter(0);
+        }
       }
     }
   }

@@ -1,7 +1,9 @@
 package dev.understudy.sockets.internal.traffic;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** What the two {@link Tap taps} of a connection know of it. */
 public final class Connection {
@@ -13,6 +15,7 @@ public final class Connection {
 
   final int number;
   final Map<Integer, HttpLog.Message> openRequests = new TreeMap<>(); // by stream
+  final Set<Integer> resetStreams = new TreeSet<>(); // by either end
   Protocol protocol = Protocol.UNKNOWN;
   boolean isClosed; // by the code of either end
   boolean hasLostAReader; // also by a kill or a crash

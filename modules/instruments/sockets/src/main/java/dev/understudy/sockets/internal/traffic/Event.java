@@ -45,6 +45,13 @@ public sealed interface Event {
       return status < 200 && status != 101;
     }
 
+    /** Whatever its headers say (RFC 9112 §6.3). */
+    boolean hasNoBody() {
+      return status == 204
+          || status == 304
+          || (request != null && request.method().equals("HEAD"));
+    }
+
     @Override
     public List<String> kind() {
       return join(List.of("answer", "" + status), request == null ? List.of() : request.kind());

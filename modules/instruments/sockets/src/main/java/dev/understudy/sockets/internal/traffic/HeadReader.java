@@ -15,6 +15,7 @@ import io.netty.handler.codec.http2.Http2HeadersDecoder;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -24,6 +25,7 @@ import java.util.regex.Pattern;
 final class HeadReader {
   private static final int MAX_LINE_BYTES = 8192;
   private static final Pattern STATUS = Pattern.compile("\\d{1,9}");
+  private static final Pattern LENGTH = Pattern.compile("\ncontent-length: *(\\d{1,18})");
   private static final int HTTP_1 = 0; // in place of a stream
   private static final int FRAME_HEADER_BYTES = 9; // RFC 9113 §4.1
   private static final int END_STREAM = 0x1;
@@ -60,6 +62,18 @@ final class HeadReader {
     } else {
       frames.writeBytes(bytes, bytes.readerIndex(), bytes.readableBytes());
       readFrames();
+    }
+  }
+
+  /** The writer is the first to close the connection. */
+  void onClose() {
+    bodies.keySet().forEach(this::cutOff);
+  }
+
+  /** A body that its reader has cancelled before does not count as cut off. */
+  private void cutOff(int stream) {
+    if (connection.resetStreams.add(stream) && bodies.containsKey(stream)) {
+      bodies.get(stream).cutOff();
     }
   }
 
@@ -102,7 +116,14 @@ final class HeadReader {
     Framing framing = headers.contains("\ntransfer-encoding:")
         ? Framing.CHUNKS
         : headers.contains("\ncontent-length:") ? Framing.LENGTH : Framing.END_OF_STREAM;
-    bodies.put(HTTP_1, new BodyReader(tap, head, framing));
+    BodyReader body = new BodyReader(tap, head, framing);
+    Matcher declared = LENGTH.matcher(headers);
+    if (head.event() instanceof Event.Answer answer && answer.hasNoBody()) {
+      body.endAfter(0);
+    } else if (framing != Framing.CHUNKS) { // without a length, a close is its proper end
+      body.endAfter(declared.find() ? Long.parseLong(declared.group(1)) : 0);
+    }
+    bodies.put(HTTP_1, body);
     readBody(HTTP_1, bytes.slice().skipBytes(length));
   }
 
@@ -161,8 +182,11 @@ final class HeadReader {
         int padding = (flags & PADDED) == 0 ? 0 : payload.readUnsignedByte();
         readBody(stream, payload.readSlice(payload.readableBytes() - padding));
       }
-      if ((flags & END_STREAM) != 0 || type == Http2FrameTypes.RST_STREAM) {
+      if (type == Http2FrameTypes.RST_STREAM) {
+        cutOff(stream);
         bodies.remove(stream);
+      } else if ((flags & END_STREAM) != 0 && bodies.containsKey(stream)) {
+        bodies.remove(stream).endAfter(0);
       }
     }
     frames.discardSomeReadBytes();

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** The last messages, connections and faults of a world, as the events of a trace. */
@@ -37,14 +36,27 @@ public final class HttpLog {
   /** An event that one node has written to another. */
   public record Message(Sent sent, Event event, Connection connection) {}
 
+  /** How much of a body its sender has written. */
+  public enum Body {
+    WHOLE,
+    OPEN,
+
+    /** The sender's own code has closed the connection or reset the stream before the end. */
+    CUT_OFF
+  }
+
+  /** The bodies that are not whole, by the id of their head. */
+  final Map<Long, Body> unfinished = new TreeMap<>();
+
   /** The requests that have no answer, or whose answer was lost, by id. */
   final Map<Long, Message> unanswered = new TreeMap<>();
 
   final Platform platform;
   public Consumer<NodeStep> onStep = step -> {};
+  public Consumer<Event.Connect> onConnect = connect -> {};
 
-  /** Gets the server and the event, for each connect and each final answer that a client reads. */
-  public BiConsumer<String, Event> onOutcome = (server, event) -> {};
+  /** Gets the head of each final answer that a client reads. */
+  public Consumer<Message> onAnswer = answer -> {};
 
   public long requests;
   public long answers;
@@ -101,7 +113,11 @@ public final class HttpLog {
 
   void answered(Message answer) {
     answers++;
-    onOutcome.accept(answer.sent().from(), answer.event());
+    onAnswer.accept(answer);
+  }
+
+  public Body bodyOf(Message head) {
+    return unfinished.getOrDefault(head.sent().id(), Body.WHOLE);
   }
 
   void dropped(Sent sent, String reason) {
@@ -110,7 +126,7 @@ public final class HttpLog {
 
   /** A connection gets an arrow only if it fails. */
   void connected(Connection connection, long sinceNanos, String client, Event.Connect event) {
-    onOutcome.accept(event.server(), event);
+    onConnect.accept(event);
     if (event.result() == Event.Connect.Result.ACCEPTED) {
       note(connection, client, event.server(), event, true);
     } else {

@@ -113,6 +113,10 @@ public final class Tap {
     return message;
   }
 
+  void onBody(Message head, HttpLog.Body body) {
+    log.unfinished.compute(head.sent().id(), (id, old) -> body == HttpLog.Body.WHOLE ? null : body);
+  }
+
   long ageNanos(Message message) {
     return platform.world().nowNanos() - message.sent().atNanos();
   }
@@ -159,6 +163,9 @@ public final class Tap {
   /** The writer closes a connection that works. */
   public void onClose() {
     note(new Event.Close(to, null));
+    if (!connection.isClosed) {
+      heads.onClose();
+    }
     connection.isClosed = true;
   }
 
