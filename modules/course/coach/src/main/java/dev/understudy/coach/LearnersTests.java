@@ -172,7 +172,8 @@ public final class LearnersTests {
       boolean isFalse = isInWords && place.isEmpty() && !sample.isEmpty();
       // One case of a parameterized or dynamic test is shown as "[1] bear".
       boolean isCase = test.getUniqueIdObject().getLastSegment().getValue().startsWith("#");
-      String name = method(test).filter(any -> isCase).map(one -> one.getName() + " ").orElse("");
+      String name =
+          method(test).filter(any -> isCase).map(one -> one.getName() + " ").orElse("");
       return name + test.getDisplayName() + (place.isEmpty() ? "" : " at " + place) + "\n"
           + (isFalse ? "returned false" : Bounded.text(message, MAX_LINE))
           + (sample.isEmpty() ? "" : "\nshrunk sample: " + Bounded.text(parameters, MAX_LINE));

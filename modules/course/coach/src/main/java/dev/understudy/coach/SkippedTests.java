@@ -40,7 +40,9 @@ final class SkippedTests {
     if (isAnnotated(test, disabled)) {
       return "remove @Disabled";
     }
-    if (!isProperty && test.getReturnType() != void.class && !isAnnotated(test, TestFactory.class)) {
+    if (!isProperty
+        && test.getReturnType() != void.class
+        && !isAnnotated(test, TestFactory.class)) {
       return "make it void, and assert its result";
     }
     for (Class<?> type = test.getDeclaringClass(); type != null; type = type.getEnclosingClass()) {

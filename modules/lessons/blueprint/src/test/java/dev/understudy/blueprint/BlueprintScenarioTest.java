@@ -168,8 +168,11 @@ class BlueprintScenarioTest {
     try (Stage stage = new Stage(Stage.design(Mode.QUORUM), 1)) {
       stage.tell("b", "boss");
       stage.pass(5000);
-      assertThat(stage.cluster.trace().text()).containsOnlyOnce("has reported").contains("the role 'boss'");
+      assertThat(stage.cluster.trace().text())
+          .containsOnlyOnce("has reported")
+          .contains("the role 'boss'");
     }
-    assertThat(Guarantee.DURABILITY.replay(Stage.design(Mode.QUORUM), 1).report()).contains("BP1", "no member leads");
+    assertThat(Guarantee.DURABILITY.replay(Stage.design(Mode.QUORUM), 1).report())
+        .contains("BP1", "no member leads");
   }
 }

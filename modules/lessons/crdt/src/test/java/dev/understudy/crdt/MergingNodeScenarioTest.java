@@ -1,7 +1,7 @@
 package dev.understudy.crdt;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.WithCluster;
@@ -61,6 +61,7 @@ class MergingNodeScenarioTest extends WithCluster {
   @Test
   @DisplayName("A record with type parameters is refused, because it would come back changed")
   void generic() {
-    assertThatThrownBy(() -> new MergingNode<>(new Boxed<>(1L), (mine, other) -> mine)).hasMessageContainingAll("Boxed has type parameters", "record Value");
+    assertThatThrownBy(() -> new MergingNode<>(new Boxed<>(1L), (mine, other) -> mine))
+        .hasMessageContainingAll("Boxed has type parameters", "record Value");
   }
 }

@@ -308,8 +308,15 @@ class TidyTest {
   }
 
   /** Names of classes of others that documents may use. */
-  private static final Set<String> FOREIGN =
-      Set.of("JsonAlias", "JsonCreator", "JsonIgnore", "JsonInclude", "JsonProperty", "Vertx", "Future", "Origin");
+  private static final Set<String> FOREIGN = Set.of(
+      "JsonAlias",
+      "JsonCreator",
+      "JsonIgnore",
+      "JsonInclude",
+      "JsonProperty",
+      "Vertx",
+      "Future",
+      "Origin");
 
   @Test
   @DisplayName("A document names only classes and members that exist")

@@ -91,7 +91,9 @@ final class JacksonAnnotations {
   private static String adviceOn(Class<?> type, String field) {
     String name = type.getSimpleName();
     boolean isLeftOut = !storedAccessorsOf(type).containsKey(field)
-        && Stream.of(type.getRecordComponents()).map(TypeForm::nameOf).anyMatch(it -> it.equals(field));
+        && Stream.of(type.getRecordComponents())
+            .map(TypeForm::nameOf)
+            .anyMatch(it -> it.equals(field));
     String wayOut = isLeftOut
         ? "To store the field, remove the annotation. If its value may be lost, give " + name
             + " a @JsonCreator constructor without it, with @JsonProperty(\"NAME\") on each parameter"

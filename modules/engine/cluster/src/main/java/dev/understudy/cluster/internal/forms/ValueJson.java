@@ -123,7 +123,8 @@ final class ValueJson {
   static IllegalArgumentException refusal(String what, IOException cause) {
     String why =
         cause instanceof JsonProcessingException json ? JsonFormat.reason(json) : cause.toString();
-    return new IllegalArgumentException(what + ": " + why + JacksonAnnotations.adviceOn(cause), cause);
+    return new IllegalArgumentException(
+        what + ": " + why + JacksonAnnotations.adviceOn(cause), cause);
   }
 
   private static Object tree(JsonParser from) throws IOException {
