@@ -11,7 +11,7 @@ import dev.understudy.projects.basket.BasketMessage.Remove;
 import java.util.List;
 import java.util.function.BiFunction;
 
-/** The lesson's set as a basket. It keeps all promises but the two budgets. */
+/** The lesson's set as a basket. It keeps all promises but the budget for bandwidth. */
 final class CourseBasket extends CrdtNode<OrSet> {
   CourseBasket() {
     super(OrSet.EMPTY);

@@ -41,9 +41,9 @@ class CourseBasketChaosTest {
   }
 
   @Test
-  void aJournalWithoutSnapshotsBreaksTheBudgetForTheDisk() {
-    assertThat(broken(CourseBasket::new, run -> run.customers.shop(Shop.REGIONS, 1_000, 20, 2)))
-        .startsWith("BA7");
+  void theSetOfTheLessonKeepsTheBudgetForTheDisk() {
+    Consumer<Run> churn = run -> run.customers.shop(Shop.REGIONS, 1_000, 20, 2);
+    assertThat(catchThrowable(() -> play(CourseBasket::new, churn))).isNull();
   }
 
   @Test
