@@ -311,6 +311,7 @@ class TidyTest {
   private static final Set<String> FOREIGN = Set.of(
       "JsonAlias",
       "JsonCreator",
+      "Nested",
       "JsonIgnore",
       "JsonInclude",
       "JsonProperty",
