@@ -45,7 +45,7 @@ public final class StudentEdition {
 
   /** The answers, finished capstones and stores, and the tests that need answers or the instructor's notes. */
   private static final String ANSWERS = "exercises/[^/]+/(solution|mutants|yours)|exercises/src"
-      + "|exercises/[^/]+/tests/(?!\\.gitkeep$|WarmUpTest\\.java$).+" // the instructor's own
+      + "|exercises/[^/]+/tests/(?!\\.gitkeep$|SampleTest\\.java$).+" // the instructor's own
       + "|notebooks/answers(\\.json)?|.*/(Schedules|\\w*PaymentCluster)Test\\.java"
       + "|modules/instruments/chaos/src/test/.*/store"; // its store passes six levels of P1
 

@@ -11,7 +11,7 @@ import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
 /** Your own tests of the shelf. Change them as you like: they never count for a mark. */
-class WarmUpTest {
+class SampleTest {
   private static final Duration MOMENT = Duration.ofMillis(100);
 
   /** An example, for JUnit: you choose the input. */
