@@ -59,7 +59,7 @@
         <include>benchmarks/README.md</include>
         <include>benchmarks/src/main/java/**</include>
         <include>modules/README.md</include>
-        <include>modules/*/*/README.md</include>
+        <include>modules/*/*/*.md</include>
         <include>modules/*/*/src/main/**/*.java</include>
         <include>modules/**/NodesPageScenarioTest.java</include>
         <include>modules/**/OrdersChaosTest.java</include>

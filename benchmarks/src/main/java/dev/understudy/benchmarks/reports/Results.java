@@ -87,12 +87,10 @@ final class Results {
 
   void writeAnswer() throws IOException {
     Path answer = Files.createDirectories(folder.resolve("answer"));
-    paragraphs.add(
-        effort.isQuick()
-            ? QUICK
-            : "In brackets: the interval from five starts; modes takes three or four on a slow machine.\n"
-                + "A ratio is unclear if its interval includes its aim.\n"
-                + "In crdt, checker and snapshot there is one start: brackets show only its spread.");
+    paragraphs.add(effort.isQuick() ? QUICK : """
+              In brackets: the interval from five starts; modes takes three or four on a slow machine.
+              A ratio is unclear if its interval includes its aim.
+              In crdt, checker and snapshot there is one start: brackets show only its spread.""");
     Files.writeString(answer.resolve("text"), String.join("\n\n", paragraphs));
     Map<String, Object> all =
         new TreeMap<>(Map.of("schema", "understudy-bench-1", "reports", reports));

@@ -1,6 +1,7 @@
 package dev.understudy.sim;
 
 import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
@@ -143,7 +144,7 @@ class WakeOrderTest {
         rome.overload(1, ofMillis(800));
       }
       world.at(ofMillis(1800), rome::resume);
-      world.runFor(ofMillis(10_000));
+      world.runFor(ofSeconds(10));
       return seen.toString();
     }
   }
