@@ -24,7 +24,8 @@ import java.util.Optional;
 record Endpoint(long pid, String started, long parent, int port, String token, String home) {
   static final String NAME = "endpoint.json";
   private static final RecordCodec CODEC = new RecordCodec();
-  private static final int START = 20; // in /proc/PID/stat, behind the name of the program
+  private static final int STATE = 1; // in /proc/PID/stat, behind the name of the program
+  private static final int START = 20;
 
   /** The endpoint of this process. */
   static Endpoint ofThisProcess(int port, String token) {
@@ -35,11 +36,22 @@ record Endpoint(long pid, String started, long parent, int port, String token, S
 
   /** On Linux the time since boot, because the date changes when somebody sets the clock. */
   private static String startOf(ProcessHandle process) {
+    return stat(process.pid(), START)
+        .or(() -> process.info().startInstant().map(Instant::toString))
+        .orElse("");
+  }
+
+  /** True if Linux says that the process runs or sleeps, and so has neither stopped nor ended. */
+  boolean isKnownToRun() {
+    return stat(pid, STATE).filter("RSD"::contains).isPresent();
+  }
+
+  private static Optional<String> stat(long pid, int field) {
     try {
-      String stat = Files.readString(Path.of("/proc", "" + process.pid(), "stat"));
-      return stat.substring(stat.lastIndexOf(')')).split(" ")[START];
+      String stat = Files.readString(Path.of("/proc", "" + pid, "stat"));
+      return Optional.of(stat.substring(stat.lastIndexOf(')')).split(" ", -1)[field]);
     } catch (IOException noLinux) {
-      return process.info().startInstant().map(Instant::toString).orElse("");
+      return Optional.empty();
     }
   }
 

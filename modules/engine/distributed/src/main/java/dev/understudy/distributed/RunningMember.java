@@ -1,5 +1,6 @@
 package dev.understudy.distributed;
 
+import java.util.concurrent.locks.LockSupport;
 import dev.understudy.cluster.RecordCodec;
 import dev.understudy.launch.Program;
 import io.vertx.core.buffer.Buffer;
@@ -69,12 +70,26 @@ public final class RunningMember {
   }
 
   /**
-   * Pauses the process (SIGSTOP), which does not notice. On a system without signals the process
-   * pauses its node instead.
+   * Pauses the process (SIGSTOP), which does not notice. On Linux this waits until it has stopped.
+   * On a system without signals the process pauses its node instead.
    */
   public void pause() {
-    if (!signal("STOP")) {
+    if (signal("STOP")) {
+      awaitStop();
+    } else {
       order("/pause");
+    }
+  }
+
+  /** Linux gives the signal to one thread. Until that one gets a processor, the others go on. */
+  private void awaitStop() {
+    long began = System.nanoTime();
+    while (endpoint.isKnownToRun()) {
+      if (System.nanoTime() - began > TO_OBEY.toNanos()) {
+        throw new IllegalStateException(name + " still runs " + TO_OBEY.toSeconds()
+            + " s after SIGSTOP: if another command has resumed it, pause it again");
+      }
+      LockSupport.parkNanos(1_000_000);
     }
   }
 

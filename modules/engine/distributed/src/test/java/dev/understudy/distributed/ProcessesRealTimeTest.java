@@ -2,6 +2,7 @@ package dev.understudy.distributed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.ClientMessage.NotLeader;
 import dev.understudy.cluster.ClientMessage.Request;
@@ -43,6 +44,22 @@ class ProcessesRealTimeTest {
       assertThat(answer.get(120, TimeUnit.SECONDS).message()).isEqualTo(new NotLeader(7, ""));
     } finally {
       SeveralPlacements.close(here);
+    }
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  @DisplayName("A process has stopped when pause returns, even if it must wait for a processor")
+  void pauseWaits() throws Exception {
+    try (ProcessCluster processes = TestMember.cluster(data, TestMember.RAFT)) {
+      processes.startAll(List.of("athens"));
+      RunningMember athens = processes.member("athens");
+      for (int round = 0; round < 200; round++) {
+        athens.pause();
+        String stat = Files.readString(Path.of("/proc", "" + athens.pid(), "stat"));
+        athens.resume();
+        assertThat(stat).as("round " + round).contains(") T ");
+      }
     }
   }
 
