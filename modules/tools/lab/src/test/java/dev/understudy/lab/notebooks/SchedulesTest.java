@@ -83,6 +83,14 @@ class SchedulesTest {
   }
 
   @Test
+  @DisplayName("In the semester every student writes the modes, a quorum and both elections")
+  void centre() {
+    assertThat(names(rows("A semester").toString()))
+        .contains("E06", "E07", "E10", "E11")
+        .containsSequence("N05", "N05b");
+  }
+
+  @Test
   @DisplayName("The semester has everything once, and each lecture fits its slot")
   void lectures() {
     assertThat(names(section("A semester")))
