@@ -1,5 +1,7 @@
 package dev.understudy.benchmarks;
 
+import dev.understudy.benchmarks.harness.BareWork;
+import dev.understudy.benchmarks.harness.BareWork.Steps;
 import dev.understudy.benchmarks.harness.Floor;
 import dev.understudy.benchmarks.harness.Kind;
 import dev.understudy.benchmarks.harness.Replicas;
@@ -71,16 +73,21 @@ public class ModesBenchmark {
     DISTANT
   }
 
-  /** What an iteration measures. A learner's store has no mode. */
+  /** What an iteration measures. A learner's store has no mode, and bare work no setting. */
   public record Subject(Setting setting, String implementation, Mode mode) {
     public static final Subject HOP = new Subject(null, "hop", null);
+
+    /** These steps without replicas. */
+    public static Subject bare(Steps steps) {
+      return new Subject(null, steps.name(), null);
+    }
 
     /** A round of turns. Rows in memory have two, because placement changes them most. */
     public static List<Subject> round() {
       if (Boolean.getBoolean(HAS_MODES)) {
         return yoursAndOurs();
       }
-      List<Subject> all = new ArrayList<>(List.of(HOP));
+      List<Subject> all = withoutReplicas();
       for (Setting setting :
           List.of(Setting.MEMORY, Setting.DISK, Setting.MEMORY, Setting.DISTANT)) {
         for (String implementation : List.of("LogReplica", "Replica")) {
@@ -96,8 +103,16 @@ public class ModesBenchmark {
       return all;
     }
 
-    private static List<Subject> yoursAndOurs() {
+    private static List<Subject> withoutReplicas() {
       List<Subject> all = new ArrayList<>(List.of(HOP));
+      for (Steps steps : Steps.values()) {
+        all.add(bare(steps));
+      }
+      return all;
+    }
+
+    private static List<Subject> yoursAndOurs() {
+      List<Subject> all = withoutReplicas();
       for (Setting setting : List.of(Setting.DISK, Setting.DISTANT)) {
         for (Mode mode : List.of(Mode.ASYNC, Mode.SEMI_SYNC, Mode.SYNC)) {
           all.add(new Subject(setting, YOURS, mode));
@@ -156,6 +171,12 @@ public class ModesBenchmark {
         Hop hop = new Hop();
         write = hop::call;
         stop = hop::stop;
+      } else if (subject.setting() == null) {
+        Steps steps = Steps.valueOf(subject.implementation());
+        BareWork work = new BareWork(BYTES, ROUND_TRIP);
+        work.run(steps); // starts the timers' thread
+        write = () -> work.run(steps);
+        stop = work::close;
       } else if (subject.mode() == null) {
         write = stores.get(subject.setting())::put;
         stop = () -> {};
@@ -205,7 +226,10 @@ public class ModesBenchmark {
     writer.write.run();
   }
 
-  /** The floor: the hop to an event loop and back, which every write includes. */
+  /**
+   * The handover to an idle event loop and back. Most of it wakes a sleeping processor, so a write
+   * can be quicker: its followers keep the processors awake.
+   */
   @Benchmark
   public void hop(Hop hop) {
     hop.call();

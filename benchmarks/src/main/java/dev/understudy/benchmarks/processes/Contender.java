@@ -32,7 +32,7 @@ public final class Contender implements AutoCloseable {
   private static final String UPSERT =
       "insert into store values (?, ?) on conflict (key) do update set value = excluded.value";
 
-  /** One round. The processor time is that of the members, including their work after the round. */
+  /** One round. The processor time is that of members and clients, including their work after the round. */
   public record Round(double writesPerSecond, Histogram micros, double processorMicrosPerWrite) {
     /** Two rounds of the same length as one. */
     Round and(Round other) {
@@ -148,13 +148,14 @@ public final class Contender implements AutoCloseable {
 
   /** Each writer writes one value after the other. Returns when the members are idle again. */
   public Round write(int writers, List<String> values, Duration time) throws InterruptedException {
-    long used = processorNanos();
+    long used = processorNanos() + clientNanos();
     Histogram micros = new ConcurrentHistogram(3);
     long began = System.nanoTime();
     clients.accept(new Loop(values, began + time.toNanos(), micros), writers);
     double rate = micros.getTotalCount() * 1e9 / (System.nanoTime() - began);
     settle();
-    return new Round(rate, micros, (processorNanos() - used) / 1e3 / micros.getTotalCount());
+    return new Round(
+        rate, micros, (processorNanos() + clientNanos() - used) / 1e3 / micros.getTotalCount());
   }
 
   /** Keeps a follower's backlog, a snapshot and the compiler out of the next system's round. */
@@ -173,6 +174,14 @@ public final class Contender implements AutoCloseable {
         return;
       }
     }
+  }
+
+  private static long clientNanos() {
+    return ProcessHandle.current()
+        .info()
+        .totalCpuDuration()
+        .orElse(Duration.ZERO)
+        .toNanos();
   }
 
   /** The processor time that the members have used. */

@@ -85,17 +85,15 @@ record LibraryReport(
   static LibraryReport of(Effort effort, Starts ours, Starts peer) {
     Row we = Row.of(OURS, PEER, MANY, ours.many());
     Row they = Row.of(PEER, OURS, MANY, peer.many());
+    Row weAlone = Row.of(OURS, PEER, ALONE, ours.alone());
+    Row theyAlone = Row.of(PEER, OURS, ALONE, peer.alone());
     Figure ourStart = Figure.of(ours.seconds());
     Figure peerStart = Figure.of(peer.seconds());
     return new LibraryReport(
         "understudy-bench-library-1",
         effort.isQuick(),
         Machine.here(),
-        List.of(
-            Row.of(OURS, PEER, ALONE, ours.alone()),
-            Row.of(PEER, OURS, ALONE, peer.alone()),
-            we,
-            they),
+        List.of(weAlone, theyAlone, we, they),
         ourStart,
         peerStart,
         List.of(
@@ -105,11 +103,19 @@ record LibraryReport(
                 we.writesPerSecond().over(they.writesPerSecond()),
                 1.2),
             Ratio.atMost(MANY + ", p99 / " + PEER, 3, we.p99Millis().over(they.p99Millis()), 1.3),
-            Ratio.atMost("time to the first write / " + PEER, 3, ourStart.over(peerStart), 1)));
+            Ratio.atMost("time to the first write / " + PEER, 3, ourStart.over(peerStart), 1),
+            Ratio.withoutAim(
+                ALONE + ", p50 / " + PEER, 3, weAlone.p50Millis().over(theyAlone.p50Millis())),
+            Ratio.withoutAim(
+                MANY + ", processor time with the client's / " + PEER,
+                3,
+                we.processorMicrosPerWrite().over(they.processorMicrosPerWrite()))));
   }
 
   String conditions() {
     return machine + "; seconds from the start to the first write: " + OURS + " "
-        + ourStartSeconds.text() + ", " + PEER + " " + peerStartSeconds.text();
+        + ourStartSeconds.text() + ", " + PEER + " " + peerStartSeconds.text()
+        + "\n" + PEER
+        + " is made to take snapshots as often as we do. Its p99 may be lower with its defaults.";
   }
 }

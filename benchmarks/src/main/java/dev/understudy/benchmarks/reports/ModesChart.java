@@ -3,6 +3,7 @@ package dev.understudy.benchmarks.reports;
 import dev.understudy.benchmarks.ModesBenchmark.Setting;
 import dev.understudy.benchmarks.reports.ModesReport.Row;
 import dev.understudy.benchmarks.statistics.Figure;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Draws p50 and p99 of each mode on one logarithmic axis, because they span four decades. */
@@ -14,16 +15,15 @@ final class ModesChart {
   private final Drawing drawing = new Drawing(
       "How long one write waits",
       "Three replicas in one JVM, values of 1 KiB, one write at a time",
-      "Pale bars are the intervals from the forks");
+      "Pale bars: intervals from the forks. Black ticks: the bare work that a write needs");
   private final int lowest; // powers of ten, in microseconds
   private final int highest;
   private int y = 92;
 
   private ModesChart(ModesReport report) {
-    List<Row> rows = report.rows();
-    double least = rows.stream()
-        .mapToDouble(row -> row.p50().low())
-        .reduce(report.hop().p50().low(), Math::min);
+    List<Row> rows = new ArrayList<>(report.rows());
+    rows.addAll(report.bare().values());
+    double least = rows.stream().mapToDouble(row -> row.p50().low()).min().orElseThrow();
     double greatest = rows.stream().mapToDouble(row -> row.p99().high()).reduce(least, Math::max);
     lowest = (int) Math.floor(Math.log10(least));
     highest = (int) Math.floor(Math.log10(greatest)) + 1;
@@ -34,17 +34,21 @@ final class ModesChart {
   }
 
   private String draw(ModesReport report) {
-    drawing.text(12, y, "start", "bold", "the floor");
+    drawing.text(12, y, "start", "bold", "bare, without replicas");
     drawing.text(RIGHT + 60, y, "end", "bold", "● p50");
     drawing.text(Drawing.WIDTH - 12, y, "end", "bold", "○ p99");
-    row(report.hop(), "to a loop and back", "#546e7a");
-    for (Setting setting : report.rows().stream().map(Row::setting).distinct().toList()) {
+    report.bare().forEach((steps, row) -> row(row, steps.words(), "", "#546e7a"));
+    for (Setting setting : report.settings()) {
       y += LINE + 8;
       drawing.text(12, y, "start", "bold", ModesReport.words(setting));
-      report.rows().stream()
-          .filter(row -> row.setting() == setting)
-          .forEach(row ->
-              row(row, ModesReport.words(row.mode()), row.isLearners() ? "#d55e00" : "#0072b2"));
+      for (Row row : report.rowsOf(setting)) {
+        String name = row.implementation().replaceFirst("(.{16}).{2,}", "$1…");
+        row(row, name, ModesReport.words(row.mode()), row.isLearners() ? "#d55e00" : "#0072b2");
+        if (row.needs() != null) {
+          double x = x(report.bare().get(row.needs()).p50Micros());
+          drawing.line(x, y - 12, x, y + 4, "#000", false);
+        }
+      }
     }
     for (int power = highest - 1; power >= lowest; power -= 2) {
       double micros = Math.pow(10, power);
@@ -53,7 +57,7 @@ final class ModesChart {
     return drawing.finish(y + LINE + 14);
   }
 
-  private void row(Row row, String words, String colour) {
+  private void row(Row row, String name, String words, String colour) {
     y += LINE;
     for (int power = lowest; power <= highest; power++) {
       double x = x(Math.pow(10, power));
@@ -65,8 +69,7 @@ final class ModesChart {
     }
     drawing.dot(x(row.p99Micros()), y - 4, colour, false);
     drawing.dot(x(row.p50Micros()), y - 4, colour, true);
-    drawing.text(
-        12, y, "start", "normal", row.implementation().replaceFirst("(.{16}).{2,}", "$1…"));
+    drawing.text(12, y, "start", "normal", name);
     drawing.text(LEFT - 10, y, "end", "normal", words);
     drawing.text(RIGHT + 60, y, "end", "normal", ModesReport.time(row.p50Micros()));
     drawing.text(Drawing.WIDTH - 12, y, "end", "normal", ModesReport.time(row.p99Micros()));

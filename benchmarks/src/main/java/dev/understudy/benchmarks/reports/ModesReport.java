@@ -1,26 +1,20 @@
 package dev.understudy.benchmarks.reports;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.benchmarks.ModesBenchmark;
 import dev.understudy.benchmarks.ModesBenchmark.Setting;
 import dev.understudy.benchmarks.ModesBenchmark.Subject;
+import dev.understudy.benchmarks.harness.BareWork.Steps;
 import dev.understudy.benchmarks.statistics.Figure;
 import dev.understudy.benchmarks.statistics.Forks;
-import dev.understudy.display.Display;
-import dev.understudy.display.Table;
 import dev.understudy.replication.Mode;
-import java.io.File;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.runner.RunnerException;
@@ -30,7 +24,8 @@ import org.openjdk.jmh.util.MultisetStatistics;
 /**
  * The results of {@link ModesBenchmark}, by setting, class and mode.
  *
- * @param hop the floor, which has no setting and no mode
+ * @param hop the handover to an idle event loop and back, which has no setting and no mode
+ * @param bare the syncs and the round trip without replicas
  * @param checks whether the figures repeat, in words
  */
 record ModesReport(
@@ -40,9 +35,9 @@ record ModesReport(
     int bytes,
     long roundTripMillis,
     Row hop,
+    Map<Steps, Row> bare,
     List<Row> rows,
     List<String> checks) {
-  private static final double TOLERANCE = 1.15;
   private static final Duration TIME_LIMIT = Duration.ofSeconds(260);
   private static final Duration TIME_LIMIT_OF_EXERCISE = Duration.ofSeconds(80);
 
@@ -52,6 +47,8 @@ record ModesReport(
    * @param mode null for a learner's store
    * @param overQuorum p50 divided by that of a quorum of the same class; for a store, of Replica;
    *     null if no quorum was measured
+   * @param needs what the write must wait for; null in memory, and for a learner's store
+   * @param overBare p50 divided by that of these steps alone
    */
   record Row(
       Setting setting,
@@ -61,7 +58,9 @@ record ModesReport(
       double p99Micros,
       Figure p50,
       Figure p99,
-      Figure overQuorum) {
+      Figure overQuorum,
+      Steps needs,
+      Figure overBare) {
     boolean isLearners() {
       return mode == null || implementation.equals(ModesBenchmark.YOURS);
     }
@@ -71,7 +70,8 @@ record ModesReport(
     }
   }
 
-  static ModesReport measure(Effort effort, Consumer<String> progress) throws RunnerException {
+  static ModesReport measure(Effort effort, Consumer<String> progress)
+      throws RunnerException, IOException, InterruptedException {
     Forks<Subject> forks = new Forks<>();
     boolean isExercise = Boolean.getBoolean(ModesBenchmark.HAS_MODES);
     Duration limit = isExercise ? TIME_LIMIT_OF_EXERCISE : TIME_LIMIT;
@@ -89,9 +89,15 @@ record ModesReport(
         break; // on a slow machine
       }
     }
-    List<Row> rows =
-        forks.rows().stream().skip(1).map(subject -> row(forks, subject)).toList();
-    File earlier = new File(System.getProperty("understudy.earlier", "."), "modes.json");
+    List<Row> rows = forks.rows().stream()
+        .filter(subject -> subject.setting() != null)
+        .map(subject -> row(forks, subject))
+        .toList();
+    Map<Steps, Row> bare = new EnumMap<>(Steps.class);
+    for (Steps steps : Steps.values()) {
+      bare.put(steps, row(forks, Subject.bare(steps)));
+    }
+    Path runs = Path.of(System.getProperty("understudy.runs", "."));
     return new ModesReport(
         "understudy-bench-modes-1",
         effort.isQuick(),
@@ -99,15 +105,21 @@ record ModesReport(
         ModesBenchmark.BYTES,
         ModesBenchmark.ROUND_TRIP.toMillis(),
         row(forks, Subject.HOP),
+        bare,
         rows,
-        isExercise ? List.of() : checks(effort, rows, earlier));
+        isExercise ? List.of() : ModesChecks.of(effort, rows, runs, ModesChecks.thisMachine()));
   }
 
-  /** A quick run gives no verdict. */
-  static List<String> checks(Effort effort, List<Row> rows, File earlier) {
-    return effort.isQuick()
-        ? List.of()
-        : List.of(checkSameWork(rows), checkRepetition(rows, earlier));
+  /** The leader syncs before it sends, and a follower before it answers. */
+  static Steps needs(Setting setting, Mode mode) {
+    if (mode == null || setting == Setting.MEMORY) {
+      return null;
+    }
+    return switch (mode) {
+      case ASYNC -> Steps.ONE_SYNC;
+      case SEMI_SYNC, QUORUM -> Steps.TWO_SYNCS;
+      case SYNC -> setting == Setting.DISTANT ? Steps.SYNCS_AND_TRIP : Steps.TWO_SYNCS;
+    };
   }
 
   private static Row row(Forks<Subject> forks, Subject subject) {
@@ -118,6 +130,7 @@ record ModesReport(
         subject.mode() == null ? "Replica" : subject.implementation(),
         Mode.QUORUM);
     Figure ratio = forks.rows().contains(quorum) ? p50.over(percentile(forks, quorum, 50)) : null;
+    Steps needs = needs(subject.setting(), subject.mode());
     return new Row(
         subject.setting(),
         subject.implementation(),
@@ -126,7 +139,9 @@ record ModesReport(
         p99.median(),
         p50,
         p99,
-        ratio);
+        ratio,
+        needs,
+        needs == null ? null : p50.over(percentile(forks, Subject.bare(needs), 50)));
   }
 
   private static Figure percentile(Forks<Subject> forks, Subject subject, int percent) {
@@ -149,78 +164,20 @@ record ModesReport(
     return all.getPercentile(percent);
   }
 
-  /** With three replicas, SEMI_SYNC and QUORUM wait for the same acknowledgement. */
-  static String checkSameWork(List<Row> rows) {
-    Map<String, Figure> quotients = new TreeMap<>();
-    rows.stream()
-        .filter(row -> row.mode() == Mode.SEMI_SYNC)
-        .forEach(row -> quotients.put(row.name(), row.overQuorum()));
-    return check("semi-synchronous and quorum, which do the same work", quotients);
+  List<Setting> settings() {
+    return rows.stream().map(Row::setting).distinct().toList();
   }
 
-  /** Compares each ratio with the same one in the report of an earlier run. */
-  static String checkRepetition(List<Row> rows, File earlier) {
-    Map<String, Figure> quotients = new TreeMap<>();
-    try {
-      for (Row before : new ObjectMapper().readValue(earlier, ModesReport.class).rows()) {
-        rows.stream()
-            .filter(row -> before.overQuorum() != null && row.name().equals(before.name()))
-            .forEach(row -> quotients.put(
-                row.name(),
-                Figure.of(
-                    List.of(row.overQuorum().median() / before.overQuorum().median()))));
-      }
-    } catch (IOException none) {
-      quotients.clear();
-    }
-    return quotients.isEmpty()
-        ? "To see whether the ratios repeat, run twice with the same --out FOLDER."
-        : check("the ratios of this run and of the modes.json that it replaces", quotients);
+  List<Row> rowsOf(Setting setting) {
+    return rows.stream().filter(row -> row.setting() == setting).toList();
   }
 
-  /** A quotient beyond the tolerance is unclear as long as its interval reaches into it. */
-  private static String check(String what, Map<String, Figure> quotients) {
-    String worst = Collections.max(
-        quotients.keySet(), Comparator.comparing(name -> factor(quotients.get(name))));
-    double factor = factor(quotients.get(worst));
-    boolean isBeyond = quotients.values().stream()
-        .anyMatch(quotient -> quotient.low() > TOLERANCE || quotient.high() < 1 / TOLERANCE);
-    return String.format(
-        Locale.ROOT,
-        "Within 15 %%: %s? %s: they differ by up to %.0f %% (%s).",
-        what,
-        factor <= TOLERANCE ? "Yes" : isBeyond ? "No" : "Unclear",
-        100 * (factor - 1),
-        worst);
-  }
-
-  private static double factor(Figure quotient) {
-    return Math.max(quotient.median(), 1 / quotient.median());
-  }
-
-  Table table() {
-    boolean hasQuorum = rows.stream().allMatch(row -> row.overQuorum() != null);
-    List<List<Object>> lines = new ArrayList<>();
-    lines.add(
-        Display.row("none", "", "the bare hop", hop.p50().text(), hop.p99().text(), ""));
-    rows.forEach(row -> lines.add(Display.row(
-        words(row.setting()),
-        row.implementation(),
-        words(row.mode()),
-        row.p50().text(),
-        row.p99().text(),
-        (hasQuorum ? row.overQuorum() : overOurs(row)).text())));
-    String ratio = hasQuorum ? "p50 / quorum" : "p50 / Replica";
-    return Display.table(List.of("copies", "class", "mode", "p50 µs", "p99 µs", ratio), lines);
-  }
-
-  private Figure overOurs(Row row) {
-    Row ours = rows.stream()
-        .filter(one -> !one.isLearners() && one.setting() == row.setting())
-        .filter(one -> one.mode() == row.mode())
+  /** The row of {@code Replica}. */
+  Row ours(Setting setting, Mode mode) {
+    return rowsOf(setting).stream()
+        .filter(row -> row.implementation().equals("Replica") && row.mode() == mode)
         .findFirst()
         .orElseThrow();
-    return row.p50().over(ours.p50());
   }
 
   static String words(Setting setting) {
@@ -246,7 +203,11 @@ record ModesReport(
 
   /** Two digits and a unit. */
   static String time(double micros) {
-    BigDecimal rounded = BigDecimal.valueOf(micros).round(new MathContext(2));
+    return time(micros, 2);
+  }
+
+  static String time(double micros, int digits) {
+    BigDecimal rounded = BigDecimal.valueOf(micros).round(new MathContext(digits));
     return rounded.doubleValue() < 1000
         ? rounded.stripTrailingZeros().toPlainString() + " µs"
         : rounded.movePointLeft(3).stripTrailingZeros().toPlainString() + " ms";

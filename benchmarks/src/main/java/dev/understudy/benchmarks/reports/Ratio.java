@@ -55,10 +55,6 @@ public record Ratio(
     return new Ratio(what, members, ratio.median(), ratio.low(), ratio.high(), "", false, "");
   }
 
-  Ratio withoutVerdict() {
-    return new Ratio(what, members, value, low, high, aim, false, "");
-  }
-
   private static Ratio judged(
       String what, int members, Figure ratio, String aim, boolean reached, boolean missed) {
     String verdict = reached ? "reached" : missed ? "missed" : "unclear";
@@ -66,17 +62,13 @@ public record Ratio(
         what, members, ratio.median(), ratio.low(), ratio.high(), aim, reached, verdict);
   }
 
-  /** These ratios with their intervals and aims. */
+  /** These ratios with their intervals. Aims and verdicts are only in the JSON. */
   static Table table(List<Ratio> ratios) {
     return Display.table(
-        List.of("members", "ratio", "value", "aim", ""),
+        List.of("members", "ratio", "value"),
         ratios.stream()
             .map(one -> Display.row(
-                one.members(),
-                one.what(),
-                Figure.text(one.value(), one.low(), one.high()),
-                one.aim(),
-                one.verdict()))
+                one.members(), one.what(), Figure.text(one.value(), one.low(), one.high())))
             .toList());
   }
 }

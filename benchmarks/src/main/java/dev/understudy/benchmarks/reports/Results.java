@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.display.Rendered;
-import dev.understudy.display.Table;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +26,7 @@ final class Results {
   private final Effort effort;
   private final List<Object> reports = new ArrayList<>();
   private final List<String> paragraphs = new ArrayList<>();
+  private final List<String> conclusions = new ArrayList<>();
 
   Results(Path folder, Effort effort) {
     this.folder = folder;
@@ -44,14 +44,17 @@ final class Results {
     if (report instanceof ReplicationReport replication) {
       describe(replication.machine(), replication.table());
       replication.memoryTable().ifPresent(memory -> paragraphs.add(memory.text()));
-      paragraphs.add(table(replication.ratios()).text());
+      paragraphs.add(Ratio.table(replication.ratios()).text());
       if (part.equals("replication")) {
         draw(replication);
       }
     } else if (report instanceof ModesReport modes) {
-      describe(modes.machine(), modes.table());
+      ModesText text = new ModesText(modes);
+      describe(modes.machine());
+      paragraphs.addAll(text.tables());
       Files.writeString(folder.resolve("modes.svg"), ModesChart.svg(modes));
-      paragraphs.addAll(modes.checks());
+      conclusions.addAll(modes.checks());
+      conclusions.addAll(text.meaning());
     } else if (report instanceof LoadReport load) {
       describe(load.machine(), load.table());
       Files.writeString(folder.resolve("load.svg"), load.svg());
@@ -60,28 +63,33 @@ final class Results {
           etcd.machine() + "; " + etcd.etcd(),
           etcd.throughputTable(),
           etcd.failoverTable(),
-          table(etcd.ratios()));
+          Ratio.table(etcd.ratios()));
     } else if (report instanceof PostgresReport postgres) {
       describe(
-          postgres.conditions(), PostgresReport.table(postgres.rows()), table(postgres.ratios()));
+          postgres.conditions(),
+          PostgresReport.table(postgres.rows()),
+          Ratio.table(postgres.ratios()));
       Files.writeString(folder.resolve("postgres.svg"), postgres.svg());
     } else if (report instanceof LibraryReport library) {
-      describe(library.conditions(), PostgresReport.table(library.rows()), table(library.ratios()));
+      describe(
+          library.conditions(),
+          PostgresReport.table(library.rows()),
+          Ratio.table(library.ratios()));
     } else if (report instanceof SimulatorReport simulator) {
-      describe(simulator.machine(), simulator.table(), table(simulator.ratios()));
+      describe(simulator.machine(), simulator.table(), Ratio.table(simulator.ratios()));
     } else if (report instanceof CheckerReport checker) {
       describe(checker.machine() + "; before: " + checker.warmUp(), checker.table());
     } else if (report instanceof CrdtReport crdt) {
-      describe(crdt.machine(), crdt.table(), table(crdt.ratios()));
+      describe(crdt.machine(), crdt.table(), Ratio.table(crdt.ratios()));
     } else if (report instanceof SnapshotReport snapshot) {
       describe(snapshot.machine(), snapshot.table());
     } else if (report instanceof FailoverReport failover) {
-      describe(failover.machine(), failover.table(), table(failover.ratios()));
+      describe(failover.machine(), failover.table(), Ratio.table(failover.ratios()));
     } else if (report instanceof EnduranceReport endurance) {
       describe(endurance.machine(), endurance.table());
     } else {
       StorageReport storage = (StorageReport) report;
-      describe(storage.machine(), storage.table(), table(storage.ratios()));
+      describe(storage.machine(), storage.table(), Ratio.table(storage.ratios()));
     }
   }
 
@@ -89,17 +97,17 @@ final class Results {
     Path answer = Files.createDirectories(folder.resolve("answer"));
     paragraphs.add(effort.isQuick() ? QUICK : """
               In brackets: the interval from five starts; modes takes three or four on a slow machine.
-              A ratio is unclear if its interval includes its aim.
               In crdt, checker and snapshot there is one start: brackets show only its spread.""");
+    conclusions.forEach(text -> paragraphs.add(wrapped(text)));
     Files.writeString(answer.resolve("text"), String.join("\n\n", paragraphs));
     Map<String, Object> all =
         new TreeMap<>(Map.of("schema", "understudy-bench-1", "reports", reports));
     Files.writeString(answer.resolve("json"), BenchMain.json(all).strip());
   }
 
-  private Table table(List<Ratio> ratios) {
-    return Ratio.table(
-        effort.isQuick() ? ratios.stream().map(Ratio::withoutVerdict).toList() : ratios);
+  /** Breaks lines at 100 columns, but not between a number and its unit. */
+  private static String wrapped(String text) {
+    return text.replaceAll("(.{1,100})((?<!\\d) |$)", "$1\n").strip();
   }
 
   private void describe(Object conditions, Rendered... tables) {

@@ -70,6 +70,11 @@ public record Figure(
         .around(median / other.median);
   }
 
+  /** Whether the two intervals have a value in common. */
+  public boolean overlaps(Figure other) {
+    return low <= other.high && other.low <= high;
+  }
+
   /** The median and the interval, with three digits each: {@code 1,230 (1,190–1,300)}. */
   public String text() {
     return text(median, low, high);

@@ -76,12 +76,13 @@ class PeerReportsTest {
         LibraryReport.of(Effort.FULL, starts(3, 900, 2000), starts(2, 600, 1000));
     assertThat(report.ratios())
         .extracting(ratio -> ratio.value() + " " + ratio.verdict())
-        .containsExactly("1.5 reached", "2.0 missed", "1.5 missed");
+        .containsExactly("1.5 reached", "2.0 missed", "1.5 missed", "2.0 ", "1.0 ");
     for (Effort effort : Effort.values()) {
       Results results = new Results(folder, effort);
       results.add("library", report);
       results.writeAnswer();
-      for (String file : List.of("answer/text", "answer/json", "library.json")) {
+      assertThat(folder.resolve("answer/text")).content().doesNotContain("missed", "aim");
+      for (String file : List.of("answer/json", "library.json")) {
         assertThat(Files.readString(folder.resolve(file)).contains("missed"))
             .as(file)
             .isEqualTo(!effort.isQuick());

@@ -170,7 +170,8 @@ class ReplicationReportTest {
   void shown() {
     assertThat(report.table().text().lines()).hasSize(2 + 7);
     assertThat(Ratio.table(report.ratios()).text())
-        .contains("1.20", "at most 1.25", "reached", "missed");
+        .contains("1.20")
+        .doesNotContain("at most 1.25", "reached", "missed");
     assertThat(report.latency()).contains("3 × async", "3 × floor, quorum", ">30.0");
     assertThat(report.throughput()).contains("3 × MicroRaft 0.9", ">1,280").doesNotContain("async");
   }

@@ -1,6 +1,5 @@
 package dev.understudy.distributed;
 
-import java.util.concurrent.locks.LockSupport;
 import dev.understudy.cluster.RecordCodec;
 import dev.understudy.launch.Program;
 import io.vertx.core.buffer.Buffer;
@@ -13,6 +12,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * The process of a member on this machine, controlled from outside by signals and through its admin

@@ -242,7 +242,7 @@ final class BenchCommand implements Callable<Integer> {
         .with(isLoad ? Program.serverFlags() : List.of())
         .with(isLoad ? UserOptions.unlessSet("-Xms256m", "-Xmn64m") : new String[0])
         .with("-Djava.io.tmpdir=" + scratch, "-Djmh.ignoreLock=true")
-        .with("-Dunderstudy.earlier=" + (out == null ? project.benchmarkResults() : out))
+        .with("-Dunderstudy.runs=" + project.privateFolder("bench-runs"))
         .with(node == null ? List.of() : List.of("-Dunderstudy.node=" + classes))
         .with("-Dunderstudy.node.has.modes=" + hasModes)
         .with("-cp", System.getProperty("java.class.path"), BENCHMARKS + "reports.BenchMain")

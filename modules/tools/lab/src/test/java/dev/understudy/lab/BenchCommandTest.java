@@ -108,6 +108,11 @@ class BenchCommandTest {
         .allMatch(row -> row.get("p50Micros").asDouble() > 10_000)
         .map(row -> row.get("implementation").asText())
         .containsExactly("yours", "Replica");
+    assertThat(new ObjectMapper().readTree(result.out()).at("/reports/0/bare"))
+        .hasSize(4)
+        .filteredOn(work -> work.get("p50Micros").asDouble() >= 10_000)
+        .map(work -> work.get("implementation").asText())
+        .contains("ROUND_TRIP", "SYNCS_AND_TRIP");
     assertThat(folder.resolve(".lab/bench/modes.svg")).content().contains("yours", "Replica");
   }
 }
