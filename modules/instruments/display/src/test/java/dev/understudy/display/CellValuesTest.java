@@ -17,6 +17,15 @@ import org.junit.jupiter.api.Test;
 
 class CellValuesTest {
   @Test
+  @DisplayName("A list of pictures is drawn, and a list of plain values stays one text")
+  void listOfPictures() {
+    Rendered bars = Display.bars("Seed 1", "lost", Bar.of("a", 1));
+    assertThat(Display.all(List.of("first", bars)).html())
+        .contains(Display.all("first", bars).html());
+    assertThat(Display.all(List.of(1, 2)).text()).isEqualTo("[1, 2]");
+  }
+
+  @Test
   @DisplayName(
       "Terms, uncommitted entries and crashes can be told without colour, and text stays text")
   void logs() {
