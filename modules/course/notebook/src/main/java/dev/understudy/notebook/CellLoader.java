@@ -31,6 +31,7 @@ final class CellLoader extends ClassLoader implements LoaderDelegate {
 
   CellLoader(ClassLoader parent) {
     super("cells", parent);
+    setDefaultAssertionStatus(true);
   }
 
   @Override

@@ -123,6 +123,6 @@ final class CompileErrors {
   String missing(DeclarationSnippet snippet) {
     String names = shell.unresolvedDependencies(snippet).collect(Collectors.joining(", "));
     return snippet.name() + " needs " + (names.isEmpty() ? "something" : names)
-        + ", which is declared nowhere";
+        + ", which is not declared yet";
   }
 }

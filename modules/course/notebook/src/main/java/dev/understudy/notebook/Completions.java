@@ -1,7 +1,12 @@
 package dev.understudy.notebook;
 
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
+import javax.lang.model.SourceVersion;
 import jdk.jshell.SourceCodeAnalysis;
 import jdk.jshell.SourceCodeAnalysis.CompletionInfo;
 import jdk.jshell.SourceCodeAnalysis.Suggestion;
@@ -20,8 +25,35 @@ public record Completions(List<String> texts, int start, int end) {
     texts = List.copyOf(texts);
   }
 
-  static Completions of(SourceCodeAnalysis analysis, String source, int cursor) {
+  /** JShell knows packages and the expected type. The draft knows the rest of the cell. */
+  static Completions of(SourceCodeAnalysis analysis, Draft draft, String source, int cursor) {
     int end = Math.max(0, Math.min(cursor, source.length()));
+    int start = JavaText.nameStart(source, end);
+    Completions ofShell = ofShell(analysis, source, end);
+    VisibleNames visible = draft.namesAt(source, start);
+    Collection<String> ofDraft = visible.continuations(!source.startsWith("::", start - 2));
+    if (ofDraft.isEmpty()) {
+      return ofShell;
+    }
+    List<String> texts = new ArrayList<>(ofShell.texts());
+    if (visible.place() == VisibleNames.Place.AFTER_DOT) {
+      // A line above may have given the variable another type than the one that JShell knows.
+      texts.removeIf(text -> !ofDraft.contains(text) && !SourceVersion.isKeyword(text));
+    }
+    Set<String> names = new HashSet<>(texts.stream().map(Completions::name).toList());
+    for (String text : ofDraft) {
+      if (text.startsWith(source.substring(start, end)) && !names.contains(name(text))) {
+        texts.add(text);
+      }
+    }
+    return new Completions(texts, start, end);
+  }
+
+  private static String name(String continuation) {
+    return continuation.split("[(<]", 2)[0];
+  }
+
+  private static Completions ofShell(SourceCodeAnalysis analysis, String source, int end) {
     int snippetStart = lastSnippet(analysis, source.substring(0, end));
     int[] anchor = {end - snippetStart};
     List<Suggestion> found = analysis.completionSuggestions(

@@ -11,7 +11,6 @@ import com.sun.source.util.Trees;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,8 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.tools.JavaFileObject;
-import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 
 /** The Javadoc of the course's classes as plain text, read from the sources in their jars. */
@@ -59,15 +56,8 @@ final class Javadocs {
   }
 
   private void parse(String source) throws IOException {
-    JavaFileObject file =
-        new SimpleJavaFileObject(URI.create("Source.java"), JavaFileObject.Kind.SOURCE) {
-          @Override
-          public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-            return source;
-          }
-        };
     JavacTask task = (JavacTask) ToolProvider.getSystemJavaCompiler()
-        .getTask(null, null, null, List.of("-proc:none"), null, List.of(file));
+        .getTask(null, null, null, List.of("-proc:none"), null, List.of(JavaText.file(source)));
     for (CompilationUnitTree unit : task.parse()) {
       for (Tree type : unit.getTypeDecls()) {
         collect(

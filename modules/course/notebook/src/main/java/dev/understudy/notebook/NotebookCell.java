@@ -93,11 +93,12 @@ public final class NotebookCell {
     metadata.withObjectProperty("jupyter").put("outputs_hidden", true);
   }
 
-  /** Replaces the outputs with those of a new run. */
-  void setOutputs(int executionCount, List<CellOutput> outputs) {
+  /** Replaces the outputs with those of a new run: what came while it ran, and its result. */
+  void setOutputs(int executionCount, List<CellOutput> meanwhile, List<CellOutput> result) {
     json.put("execution_count", executionCount);
     ArrayNode list = json.putArray("outputs");
-    outputs.forEach(output -> list.add(output.toJson(executionCount)));
+    meanwhile.forEach(output -> list.add(NotebookJson.intermediate(output)));
+    result.forEach(output -> list.add(output.toJson(executionCount)));
     json.set("source", NotebookJson.lines(source()));
   }
 }

@@ -3,6 +3,7 @@ package dev.understudy.notebook;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Iterator;
 import java.util.TreeSet;
 
@@ -13,6 +14,15 @@ import java.util.TreeSet;
  */
 final class NotebookJson {
   private NotebookJson() {}
+
+  /** An output of a cell that is still running. A value among them is not the cell's result. */
+  static ObjectNode intermediate(CellOutput output) {
+    ObjectNode json = output.toJson(0);
+    if (output instanceof CellOutput.Shown) {
+      json.put("output_type", "display_data").remove("execution_count");
+    }
+    return json;
+  }
 
   /** The text of the whole file. */
   static String write(JsonNode notebook) {

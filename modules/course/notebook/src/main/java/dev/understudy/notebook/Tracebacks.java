@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -48,11 +49,19 @@ final class Tracebacks {
   private final CompileErrors compileErrors;
   private final Map<String, SnippetPlace> places = new HashMap<>();
   private final BrokenDeclarations broken;
+  private final UnknownNames unknown;
+  private Supplier<OtherCells> others;
   private SnippetPlace current;
 
-  Tracebacks(JShell shell, CompileErrors compileErrors) {
+  Tracebacks(JShell shell, CompileErrors compileErrors, UnknownNames unknown) {
+    this.unknown = unknown;
     this.compileErrors = compileErrors;
     broken = new BrokenDeclarations(shell, snippet -> places.get(snippet.id()));
+  }
+
+  /** Sets the cells around the next one. They are read only if it fails. */
+  void beginCell(Supplier<OtherCells> around) {
+    others = around;
   }
 
   /** Sets the position of the next snippets. */
@@ -73,7 +82,7 @@ final class Tracebacks {
     places.put(event.snippet().id(), current);
     if (event.status() == Snippet.Status.REJECTED || compileErrors.isTooLarge(event)) {
       return Optional.of(
-          broken.explain(compileErrors.rejected(event.snippet(), current), event.snippet()));
+          explain(compileErrors.rejected(event.snippet(), current), List.of(event.snippet())));
     }
     return Optional.ofNullable(event.exception()).map(this::exception);
   }
@@ -85,8 +94,18 @@ final class Tracebacks {
         undefined.stream().map(one -> CompileErrors.NAME + ": " + missing(one)).toList();
     return undefined.stream()
         .findFirst()
-        .map(
-            first -> broken.explain(new Failure(CompileErrors.NAME, missing(first), lines), first));
+        .map(first -> explain(new Failure(CompileErrors.NAME, missing(first), lines), undefined));
+  }
+
+  /** Adds the edit that is to blame, or else where the unknown names come from. */
+  private Failure explain(Failure failure, List<? extends Snippet> failed) {
+    Failure explained = broken.explain(failure, failed.get(0));
+    if (!explained.equals(failure)) {
+      return explained;
+    }
+    List<String> lines = new ArrayList<>(failure.traceback());
+    lines.addAll(unknown.advice(failed, others.get()));
+    return new Failure(failure.name(), failure.message(), lines);
   }
 
   /** The lines that warn of older declarations that have broken since the last call. */
@@ -125,8 +144,8 @@ final class Tracebacks {
     String message = missing(unresolved.getSnippet());
     List<String> lines = new ArrayList<>(List.of("UnresolvedReference: " + message));
     lines.addAll(framesInCells(unresolved));
-    return broken.explain(
-        new Failure("UnresolvedReference", message, lines), unresolved.getSnippet());
+    return explain(
+        new Failure("UnresolvedReference", message, lines), List.of(unresolved.getSnippet()));
   }
 
   /** The innermost cause. A timeout does not count, because its wrapper says what was awaited. */

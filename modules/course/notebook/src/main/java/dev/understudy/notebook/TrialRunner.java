@@ -47,8 +47,7 @@ final class TrialRunner {
       changed.put(step.cell(), step.original());
     }
     CellResult result = engine.run(step.cell(), step.source(), cellLimit);
-    StringBuilder output = new StringBuilder();
-    printed.take().forEach(chunk -> output.append(chunk.text()));
+    StringBuilder output = new StringBuilder(printed.takeText());
     if (result instanceof CellResult.Value value) {
       output.append(value.content().get("text/plain"));
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -32,7 +31,7 @@ class BrokenDeclarationsTest {
       printed.take();
       assertThat(run(cell).asFailure()).as(cell).isNull();
     }
-    return printed.take().stream().map(CellOutput.Printed::text).collect(Collectors.joining());
+    return printed.takeText();
   }
 
   private String failure(String source) {
@@ -91,7 +90,7 @@ class BrokenDeclarationsTest {
         "record Toy(String name, int years) {}");
     assertThat(failure("new Shelf()"))
         .contains("Shelf (cell 2) no longer compiles since Toy", "constructor Toy")
-        .doesNotContain("declared nowhere");
+        .doesNotContain("not declared yet");
     assertThat(failure("ageOf(null)")).contains("ageOf (cell 3)", "it uses method age()");
     assertThat(failure("bear")).contains("bear (cell 4) has no value", "constructor Toy");
   }

@@ -77,10 +77,10 @@ public class CellEngineTest {
     assertThat(run("int even() { return odd() + 1; }\nint odd() { return 1; }\neven()"))
         .isEqualTo(text("2"));
     assertThat(failing("class Lion extends Animal {}").traceback())
-        .containsExactly("CompilationError: Lion needs class Animal, which is declared nowhere");
+        .containsExactly("CompilationError: Lion needs class Animal, which is not declared yet");
     run("int early() { return late(); }");
     assertThat(failing("early()").message())
-        .isEqualTo("early needs method late(), which is declared nowhere");
+        .isEqualTo("early needs method late(), which is not declared yet");
   }
 
   @Test

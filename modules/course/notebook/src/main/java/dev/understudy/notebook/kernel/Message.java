@@ -13,10 +13,20 @@ import java.util.UUID;
  * @param identities the ZeroMQ identities of the receiver or sender; on iopub the topic
  * @param header its type, id and sender
  * @param parent the header of the request to which it belongs; empty if there is none
+ * @param metadata what a front end adds, such as the id of a cell
  * @param content its content
  */
-record Message(List<byte[]> identities, ObjectNode header, ObjectNode parent, ObjectNode content) {
+record Message(List<byte[]> identities, ObjectNode header, ObjectNode parent, ObjectNode metadata, ObjectNode content) {
   static final String PROTOCOL_VERSION = "5.3";
+
+  Message(List<byte[]> identities, ObjectNode header, ObjectNode parent, ObjectNode content) {
+    this(identities, header, parent, JsonNodeFactory.instance.objectNode(), content);
+  }
+
+  /** This message as one that no request has caused. */
+  Message withoutParent() {
+    return new Message(identities, header, JsonNodeFactory.instance.objectNode(), content);
+  }
 
   /** The type of the message, such as {@code execute_request}. */
   String type() {

@@ -3,12 +3,16 @@ package dev.understudy.notebook.kernel;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.notebook.CellEngine;
-import dev.understudy.notebook.CellOutput;
 import dev.understudy.notebook.CellResult;
 import dev.understudy.notebook.Completions;
+import dev.understudy.notebook.internal.OutputBudget;
+import java.io.File;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.zeromq.ZMQ.Socket;
@@ -90,31 +94,63 @@ final class ShellRequests {
           request,
           "execute_input",
           json().put("code", code).put("execution_count", executionCount));
+      broadcast.printFor(request);
     }
-    broadcast.printFor(request);
     input.readFor(content.path("allow_stdin").asBoolean() ? request : null);
-    CellResult result = engine.join().run(executionCount, code, NO_LIMIT);
+    String cellId = request.metadata().path("cellId").asText();
+    CellResult result = silent
+        ? runSilently(code)
+        : engine.join().run(executionCount, code, NO_LIMIT, notebook(), cellId);
     if (result instanceof CellResult.Value value && !silent) {
-      ObjectNode shown = json().put("execution_count", executionCount);
-      ObjectNode data = shown.putObject("data");
-      value.content().forEach((mime, text) -> data.set(mime, CellOutput.content(mime, text)));
-      shown.putObject("metadata");
-      broadcast.publish(request, "execute_result", shown);
+      ObjectNode shown = Broadcast.bundle(OutputBudget.fitted(value.content()));
+      broadcast.publish(request, "execute_result", shown.put("execution_count", executionCount));
     }
     ObjectNode reply = ControlRequests.ok();
     CellResult.Failure failure = result.asFailure();
     List<Message> toAbort = List.of();
     if (failure != null) {
-      // Before the reply: requests that a client sends after it has seen the failure must run.
-      toAbort = content.path("stop_on_error").asBoolean(true) ? queued() : List.of();
-      broadcast.publish(request, "error", error(failure));
+      if (!silent) {
+        // Before the reply: requests that a client sends after it has seen the failure must run.
+        toAbort = content.path("stop_on_error").asBoolean(true) ? queued() : List.of();
+        broadcast.publish(request, "error", error(failure));
+      }
       reply = error(failure).put("status", "error");
     } else {
-      reply.putObject("user_expressions");
+      ObjectNode values = reply.putObject("user_expressions");
+      content
+          .path("user_expressions")
+          .forEachEntry((name, expression) -> values.set(name, evaluate(expression.asText())));
       reply.putArray("payload");
     }
     wire.send(socket, request.reply("execute_reply", reply.put("execution_count", executionCount)));
     return toAbort;
+  }
+
+  private CellResult runSilently(String code) {
+    return broadcast.muted(() -> engine.join().run(executionCount, code, NO_LIMIT));
+  }
+
+  private ObjectNode evaluate(String expression) {
+    CellResult result = runSilently(expression);
+    if (result.asFailure() != null) {
+      return error(result.asFailure()).put("status", "error");
+    }
+    Map<String, String> content =
+        result instanceof CellResult.Value value ? OutputBudget.fitted(value.content()) : Map.of();
+    return Broadcast.bundle(content).put("status", "ok");
+  }
+
+  /**
+   * The notebook that Jupyter started this kernel for. Some servers name it relative to their own
+   * folder, but they start the kernel next to it.
+   */
+  private static Path notebook() {
+    File named = new File(System.getenv().getOrDefault("JPY_SESSION_NAME", ""));
+    try {
+      return named.isAbsolute() && named.isFile() ? named.toPath() : Path.of(named.getName());
+    } catch (InvalidPathException noFile) {
+      return Path.of("");
+    }
   }
 
   private List<Message> queued() {
@@ -131,8 +167,9 @@ final class ShellRequests {
   }
 
   private static ObjectNode error(CellResult.Failure failure) {
-    ObjectNode error = json().put("ename", failure.name()).put("evalue", failure.message());
-    failure.traceback().forEach(error.putArray("traceback")::add);
+    ObjectNode error = json().put("ename", failure.name());
+    error.put("evalue", OutputBudget.fitted(failure.message()));
+    OutputBudget.fitted(failure.traceback()).forEach(error.putArray("traceback")::add);
     return error;
   }
 
@@ -146,10 +183,9 @@ final class ShellRequests {
       case "history_request" -> reply.putArray("history");
       case "comm_info_request" -> reply.putObject("comms");
       case "comm_open" -> {
-        broadcast.publish(
-            request,
-            "comm_close",
-            json().put("comm_id", request.content().path("comm_id").asText()));
+        ObjectNode closed = json().put("comm_id", request.content().path("comm_id").asText());
+        closed.putObject("data");
+        broadcast.publish(request, "comm_close", closed);
         return Optional.empty();
       }
       default -> {

@@ -37,7 +37,7 @@ final class Wire {
     List<byte[]> signed = List.of(
         bytes(message.header()),
         bytes(message.parent()),
-        "{}".getBytes(StandardCharsets.US_ASCII),
+        bytes(message.metadata()),
         bytes(message.content()));
     List<byte[]> frames = new ArrayList<>(message.identities());
     frames.add(DELIMITER);
@@ -82,6 +82,7 @@ final class Wire {
           List.copyOf(frames.subList(0, delimiter)),
           object(signed.get(0)),
           object(signed.get(1)),
+          object(signed.get(2)),
           object(signed.get(3))));
     } catch (IOException notJson) {
       return Optional.empty();

@@ -14,6 +14,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
+import org.zeromq.SocketType;
+import org.zeromq.ZContext;
+import org.zeromq.ZMQ.Socket;
 
 @Tag("real-time")
 @Timeout(600)
@@ -69,7 +72,7 @@ class KernelRealTimeTest {
     client.execute("1");
     int before = client.reply().path("execution_count").asInt();
     Message request =
-        client.send("execute_request", json().put("code", "6 * 7").put("silent", true));
+        client.send("execute_request", json().put("code", "System.out.print(1); display(2); 3").put("silent", true));
     assertThat(client.broadcasts(request))
         .extracting(Message::type)
         .containsExactly("status", "status");
@@ -170,18 +173,52 @@ class KernelRealTimeTest {
   }
 
   @Test
-  @DisplayName("A million lines are neither lost nor a million messages")
+  @DisplayName("A million lines and a huge value are cut, and the next cell has its own limit")
   void millionLines() {
-    Message request = client.execute("for (int i = 0; i < 1_000_000; i++) System.out.println(i);");
-    List<Message> all = client.broadcasts(request);
-    long lines = all.stream()
-        .filter(message -> message.type().equals("stream"))
-        .mapToLong(message -> message.content().path("text").asText().lines().count())
-        .sum();
-    assertThat(lines)
-        .isBetween(1_000_000L, 1_000_000L + all.size()); // a chunk may end within a line
-    assertThat(all).hasSizeLessThan(5_000);
+    List<Message> all = client.broadcasts(client.execute(
+        "for (int i = 0; i < 1_000_000; i++) System.out.println(i); \"x\".repeat(1_000_000)"));
     client.reply();
+    assertThat(all.stream().mapToInt(one -> one.content().path("text").asText().length()).sum())
+        .isBetween(200_000, 200_100);
+    assertThat(all.get(all.size() - 2).content().at("/data/text~1plain").asText())
+        .hasSizeBetween(200_000, 200_100);
+    assertThat(client.broadcasts(client.execute("System.out.print(1); display(2); 3")))
+        .extracting(Message::type)
+        .containsSequence("stream", "display_data", "execute_result");
+    client.reply();
+  }
+
+  @Test
+  @DisplayName("User expressions are evaluated after the cell, each with its own status")
+  void userExpressions() {
+    ObjectNode request = json().put("code", "int paws = 4;");
+    request.putObject("user_expressions").put("bad", "paws / 0").put("good", "paws + 1");
+    ObjectNode reply = client.ask("execute_request", request);
+    assertThat(reply.at("/user_expressions/bad/status").asText()).isEqualTo("error");
+    assertThat(reply.at("/user_expressions/good/data/text~1plain").asText()).isEqualTo("5");
+  }
+
+  @Test
+  @DisplayName("A comm is closed at once, with the data that the protocol requires")
+  void comm() {
+    Message closed = client.broadcasts(client.send("comm_open", json().put("comm_id", "c"))).get(1);
+    assertThat(closed.content().toString()).isEqualTo("{\"comm_id\":\"c\",\"data\":{}}");
+  }
+
+  @Test
+  @DisplayName("The first broadcast is the status \"starting\", which belongs to no request")
+  void starting() {
+    try (ZContext context = new ZContext()) {
+      Socket sender = context.createSocket(SocketType.PAIR);
+      Socket receiver = context.createSocket(SocketType.PAIR);
+      sender.bind("inproc://iopub");
+      receiver.connect("inproc://iopub");
+      Wire wire = new Wire("key");
+      assertThat(new Broadcast(wire, sender, Message.unasked("test")).sendOne()).isTrue();
+      Message first = wire.receive(receiver).orElseThrow();
+      assertThat(first.content().path("execution_state").asText()).isEqualTo("starting");
+      assertThat(first.parent().size()).isZero();
+    }
   }
 
   @Test
