@@ -59,7 +59,8 @@ final class CellParser implements AutoCloseable {
     String rest = cell;
     while (!rest.isBlank()) {
       CompletionInfo next = analysis.analyzeCompletion(CellRun.splittable(rest));
-      int end = rest.length() - (next.completeness().isComplete() ? next.remaining().length() : 0);
+      int end =
+          rest.length() - (next.completeness().isComplete() ? next.remaining().length() : 0);
       parts.add(part(rest.substring(0, end)));
       rest = rest.substring(end);
     }
@@ -94,7 +95,8 @@ final class CellParser implements AutoCloseable {
   /** A snippet is a declaration if its head could stand in a class. Its body may have errors. */
   private List<? extends Tree> asMembers(String source) {
     DiagnosticCollector<JavaFileObject> errors = new DiagnosticCollector<>();
-    int headEnd = WRAPPER.length() + JavaText.blanked(source).split("[{=;]", 2)[0].length();
+    int headEnd =
+        WRAPPER.length() + JavaText.blanked(source).split("[{=;]", 2)[0].length();
     try {
       Tree wrapper = task(WRAPPER + source + "\n;}", errors)
           .parse()

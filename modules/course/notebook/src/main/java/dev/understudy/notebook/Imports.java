@@ -24,8 +24,10 @@ final class Imports {
       "\\.(internal|impl|shaded)\\.|^(sun|zmq|net\\.jqwik\\.engine|dev\\.understudy\\.lab)\\.");
 
   /** The classes whose members are often used without the name of the class. */
-  private static final List<String> IMPORTED_STATICALLY =
-      List.of("java.util.concurrent.TimeUnit", "org.junit.jupiter.api.Assertions", "java.util.stream.Collectors");
+  private static final List<String> IMPORTED_STATICALLY = List.of(
+      "java.util.concurrent.TimeUnit",
+      "org.junit.jupiter.api.Assertions",
+      "java.util.stream.Collectors");
 
   private List<String> classNames; // of the class path; read at the first unknown name
 
@@ -56,7 +58,8 @@ final class Imports {
 
   private static boolean hasStatic(String owner, String name) {
     return publicClass(owner).stream()
-        .flatMap(type -> Stream.<Member>concat(Stream.of(type.getMethods()), Stream.of(type.getFields())))
+        .flatMap(type ->
+            Stream.<Member>concat(Stream.of(type.getMethods()), Stream.of(type.getFields())))
         .anyMatch(one -> Modifier.isStatic(one.getModifiers()) && one.getName().equals(name));
   }
 
@@ -71,11 +74,13 @@ final class Imports {
       classNames = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
           .flatMap(entry -> files(Path.of(entry)).stream())
           .filter(file -> file.endsWith(".class"))
-          .map(file -> file.substring(0, file.lastIndexOf('.')).replace('/', '.').replace('\\', '.'))
+          .map(
+              file -> file.substring(0, file.lastIndexOf('.')).replace('/', '.').replace('\\', '.'))
           .toList();
     }
     return classNames.stream()
-        .filter(type -> type.endsWith("." + name) || (type.startsWith(COURSE) && type.endsWith("$" + name)));
+        .filter(type ->
+            type.endsWith("." + name) || (type.startsWith(COURSE) && type.endsWith("$" + name)));
   }
 
   private static List<String> files(Path entry) {

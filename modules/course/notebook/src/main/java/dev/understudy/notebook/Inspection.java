@@ -93,7 +93,8 @@ final class Inspection {
       String call = method.getModifiers().contains(Modifier.STATIC)
           ? qualifiedName(method) + "("
           : "((" + method.getEnclosingElement() + ") null)." + method.getSimpleName() + "(";
-      List<String> found = isInJdk(method) ? answers.computeIfAbsent(call, this::askShell) : List.of();
+      List<String> found =
+          isInJdk(method) ? answers.computeIfAbsent(call, this::askShell) : List.of();
       texts.addAll(found.isEmpty() ? List.of(ofMethod(method)) : found);
     }
     return List.copyOf(texts);

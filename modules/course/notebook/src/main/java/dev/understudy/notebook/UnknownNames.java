@@ -47,7 +47,8 @@ final class UnknownNames {
     List<String> lines = new ArrayList<>();
     for (Name name : names) {
       Optional<Origin> origin = origin(name, others, parsed);
-      origin.ifPresent(one -> origins.computeIfAbsent(one, key -> new ArrayList<>()).add(name.text()));
+      origin.ifPresent(
+          one -> origins.computeIfAbsent(one, key -> new ArrayList<>()).add(name.text()));
       if (origin.isEmpty()) {
         lines.addAll(importAdvice(name.text()));
       }
@@ -122,7 +123,8 @@ final class UnknownNames {
       return found;
     }
     String need = name + (found.size() == 1 ? " needs an import:" : " needs one of these imports:");
-    return Stream.concat(Stream.of(need), found.stream().map(line -> "  " + line)).toList();
+    return Stream.concat(Stream.of(need), found.stream().map(line -> "  " + line))
+        .toList();
   }
 
   private static List<String> whereabouts(Origin origin, List<String> names, OtherCells others) {

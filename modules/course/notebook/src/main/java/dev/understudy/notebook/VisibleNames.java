@@ -2,6 +2,7 @@ package dev.understudy.notebook;
 
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.ErroneousTree;
 import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MemberSelectTree;
@@ -119,6 +120,12 @@ record VisibleNames(List<Element> elements, Place place) {
       return super.visitMemberReference(tree, null);
     }
 
+    /** The last expression of a cell, such as {@code a + b}, is no statement for the compiler. */
+    @Override
+    public Void visitErroneous(ErroneousTree tree, Void unused) {
+      return scan(tree.getErrorTrees(), null);
+    }
+
     private void findInScope() {
       List<Element> visible = new ArrayList<>();
       Scope scope = trees.getScope(getCurrentPath());
@@ -127,7 +134,8 @@ record VisibleNames(List<Element> elements, Place place) {
         TypeElement owner = scope.getEnclosingClass();
         scope = scope.getEnclosingScope();
         if (owner != null && (scope == null || !owner.equals(scope.getEnclosingClass()))) {
-          visible.addAll(isOurs(owner) ? owner.getEnclosedElements() : elements.getAllMembers(owner));
+          visible.addAll(
+              isOurs(owner) ? owner.getEnclosedElements() : elements.getAllMembers(owner));
         }
       }
       visible.removeIf(one -> !isOpen(one) && !has(one, Modifier.PROTECTED));
@@ -158,7 +166,8 @@ record VisibleNames(List<Element> elements, Place place) {
     private List<TypeElement> enclosingClasses() {
       List<TypeElement> classes = new ArrayList<>();
       for (TreePath path = getCurrentPath(); path != null; path = path.getParentPath()) {
-        if (path.getLeaf() instanceof ClassTree && trees.getElement(path) instanceof TypeElement type) {
+        if (path.getLeaf() instanceof ClassTree
+            && trees.getElement(path) instanceof TypeElement type) {
           classes.add(type);
         }
       }

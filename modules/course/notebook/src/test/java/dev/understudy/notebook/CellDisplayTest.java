@@ -59,7 +59,8 @@ class CellDisplayTest {
       printed.onText(OutputListener.Source.STDOUT, "b");
     }
     assertThat(printed.takeText())
-        .isEqualTo("ab".repeat(250) + "… the cell has more than 500 outputs; the rest is not shown\n");
+        .isEqualTo(
+            "ab".repeat(250) + "… the cell has more than 500 outputs; the rest is not shown\n");
   }
 
   @Test

@@ -56,7 +56,8 @@ class CellProcessRealTimeTest {
           .contains("-499", "the rest is not shown")
           .doesNotContain("-500");
       for (String huge : List.of("%s", "throw new Error(%s);", "System.err.print(%s)")) {
-        assertThat(html(huge.formatted("\"x\".repeat(900_000)"), requests, answers).length())
+        assertThat(
+                html(huge.formatted("\"x\".repeat(900_000)"), requests, answers).length())
             .isBetween(200_000, 210_000);
       }
     } finally {
@@ -76,7 +77,9 @@ class CellProcessRealTimeTest {
 
   /** Runs a cell, and returns what the page shows below it. */
   private String html(String cell, Writer requests, BufferedReader answers) throws IOException {
-    requests.write(JSON.writeValueAsString(Map.of("run", cell, "number", ++number, "cells", List.of("int paws;", cell))) + "\n");
+    requests.write(JSON.writeValueAsString(
+            Map.of("run", cell, "number", ++number, "cells", List.of("int paws;", cell)))
+        + "\n");
     requests.flush();
     StringBuilder html = new StringBuilder();
     JsonNode answer;

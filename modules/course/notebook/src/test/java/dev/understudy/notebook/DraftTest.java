@@ -19,8 +19,11 @@ class DraftTest {
   @DisplayName("Tab and Shift+Tab know a variable of the line above, even if it had another type")
   void lineAbove() {
     engine.run(1, "var toy = List.of(1);", Duration.ofMinutes(10));
-    assertThat(tab("var toy = \"bear\";\ntoy.|\nint next;")).contains("trim()").doesNotContain("size()");
-    assertThat(shiftTab("var toy = \"bear\";\ntoy.repeat(Math.abs(1), |")).contains("String.repeat(int");
+    assertThat(tab("var toy = \"bear\";\ntoy.|\nint next;"))
+        .contains("trim()")
+        .doesNotContain("size()");
+    assertThat(shiftTab("var toy = \"bear\";\ntoy.repeat(Math.abs(1), |"))
+        .contains("String.repeat(int");
     assertThat(tab("int[] ages = {1};\nages.l|")).containsExactly("length");
   }
 
@@ -48,6 +51,8 @@ class DraftTest {
     }
     assertThat(shiftTab("import dev.understudy.notebook.*;\nCellEngine e = null;\ne.inter|rupt()"))
         .contains("void CellEngine.interrupt()", "Stops the running cell");
+    assertThat(tab("var toy = \"bear\"; 1 + toy.len|")).containsExactly("length()");
+    assertThat(tab("int paws; 1 + paw|")).containsExactly("paws");
     assertThat(tab("int paws; // pa|")).doesNotContain("paws");
     assertThat(tab("new AbstractMap.SimpleE|")).hasSize(1);
   }

@@ -15,16 +15,16 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("later-jdk")
 class UnknownNamesTest {
   private static final Duration LIMIT = Duration.ofMinutes(10);
-  private static final String NOTEBOOK = """
+  private static final String NOTEBOOK =
+      """
       {"nbformat": 4, "nbformat_minor": 5, "metadata": {"kernelspec": {"language": "java"}},
        "cells": [
         {CODE, "id": "a", "source": "import java.sql.*; int toy;"},
-        {"cell_type": "markdown", "id": "b", "source": "## Toys"},
+        {"cell_type": "markdown", "id": "b", "metadata": {}, "source": "## Toys"},
         {CODE, "id": "c", "source": "// a bear\\nvar toy = make(); record Bear() {}"},
         {CODE, "id": "d", "source": "void play() { int toy; } toy = 1; int a, b;"},
         {CODE, "id": "here", "source": "toy"},
-        {CODE, "id": "e", "source": "int toy, late;"}]}"""
-      .replace("CODE", "\"cell_type\": \"code\", \"outputs\": []");
+        {CODE, "id": "e", "source": "int toy, late;"}]}""".replace("CODE", "\"cell_type\": \"code\", \"metadata\": {}, \"outputs\": []");
 
   @AutoClose
   private final CellEngine engine = CellEngine.open(new PrintedText());
@@ -64,7 +64,8 @@ class UnknownNamesTest {
     assertThat(error("Source.STDOUT", "here"))
         .containsSubsequence("notebook.OutputListener.Source;", "javax.xml.transform.Source;");
     assertThat(error("SECONDS", "here")).contains("import static java.util.concurrent.TimeUnit.");
-    assertThat(error("OutputBudget.f(CellRun.x, SignalHandler.y)", "here")).doesNotContain("import");
+    assertThat(error("OutputBudget.f(CellRun.x, SignalHandler.y)", "here"))
+        .doesNotContain("import");
   }
 
   private String error(String source, String id) throws IOException {

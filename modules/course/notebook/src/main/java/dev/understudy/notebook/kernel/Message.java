@@ -16,7 +16,12 @@ import java.util.UUID;
  * @param metadata what a front end adds, such as the id of a cell
  * @param content its content
  */
-record Message(List<byte[]> identities, ObjectNode header, ObjectNode parent, ObjectNode metadata, ObjectNode content) {
+record Message(
+    List<byte[]> identities,
+    ObjectNode header,
+    ObjectNode parent,
+    ObjectNode metadata,
+    ObjectNode content) {
   static final String PROTOCOL_VERSION = "5.3";
 
   Message(List<byte[]> identities, ObjectNode header, ObjectNode parent, ObjectNode content) {

@@ -183,7 +183,8 @@ final class ShellRequests {
       case "history_request" -> reply.putArray("history");
       case "comm_info_request" -> reply.putObject("comms");
       case "comm_open" -> {
-        ObjectNode closed = json().put("comm_id", request.content().path("comm_id").asText());
+        ObjectNode closed =
+            json().put("comm_id", request.content().path("comm_id").asText());
         closed.putObject("data");
         broadcast.publish(request, "comm_close", closed);
         return Optional.empty();

@@ -71,8 +71,9 @@ class KernelRealTimeTest {
   void silent() {
     client.execute("1");
     int before = client.reply().path("execution_count").asInt();
-    Message request =
-        client.send("execute_request", json().put("code", "System.out.print(1); display(2); 3").put("silent", true));
+    Message request = client.send(
+        "execute_request",
+        json().put("code", "System.out.print(1); display(2); 3").put("silent", true));
     assertThat(client.broadcasts(request))
         .extracting(Message::type)
         .containsExactly("status", "status");
@@ -178,7 +179,9 @@ class KernelRealTimeTest {
     List<Message> all = client.broadcasts(client.execute(
         "for (int i = 0; i < 1_000_000; i++) System.out.println(i); \"x\".repeat(1_000_000)"));
     client.reply();
-    assertThat(all.stream().mapToInt(one -> one.content().path("text").asText().length()).sum())
+    assertThat(all.stream()
+            .mapToInt(one -> one.content().path("text").asText().length())
+            .sum())
         .isBetween(200_000, 200_100);
     assertThat(all.get(all.size() - 2).content().at("/data/text~1plain").asText())
         .hasSizeBetween(200_000, 200_100);
@@ -201,7 +204,8 @@ class KernelRealTimeTest {
   @Test
   @DisplayName("A comm is closed at once, with the data that the protocol requires")
   void comm() {
-    Message closed = client.broadcasts(client.send("comm_open", json().put("comm_id", "c"))).get(1);
+    Message closed =
+        client.broadcasts(client.send("comm_open", json().put("comm_id", "c"))).get(1);
     assertThat(closed.content().toString()).isEqualTo("{\"comm_id\":\"c\",\"data\":{}}");
   }
 
