@@ -164,13 +164,16 @@ final class DiagramPainter {
     FaultPainter faults = new FaultPainter(stage);
     LanePainter lanes = new LanePainter(stage);
     AxisPainter axis = new AxisPainter(stage);
+    MessagePainter messages =
+        new MessagePainter(stage, what.ticking(), what.highlighted().orElse(null));
     faults.paintBands();
     stage.scene().bands().forEach(lanes::paintBand);
     axis.paintTimes(Ticks.of(what), names);
     lanes.paintLines();
     axis.paintBreaks();
+    messages.paintHighlight();
     new CallPainter(stage).paint();
-    new MessagePainter(stage, what.ticking(), what.highlighted().orElse(null)).paint();
+    messages.paint();
     faults.paintSigns();
     lanes.paintMarks();
   }

@@ -2,9 +2,11 @@ package dev.understudy.display;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -20,6 +22,7 @@ public record LineChart(String title, Axis x, Axis y, List<Series> series, boole
     implements Chart {
   private static final int MANY_POINTS = 40;
   private static final int SPARSE_DOTS = 10; // on a line with more points than that
+  private static final int MAX_POINTS_WITHOUT_SUMMARY = 40;
 
   /** Refuses an empty chart, an empty series, and numbers that an axis cannot show. */
   public LineChart {
@@ -131,18 +134,43 @@ public record LineChart(String title, Axis x, Axis y, List<Series> series, boole
 
   @Override
   public String inWords() {
-    return kind() + "\n" + table().text();
+    return introduction() + "\n" + table().text();
   }
 
   @Override
   public String html() {
-    return Figure.html(title, svg(), kind(), table().html());
+    return Figure.html(title, svg(), introduction(), table().html());
   }
 
   /** The numbers as a table, with a row for each x and a column for each series. */
   @Override
   public String text() {
     return (title.isEmpty() ? "" : title + "\n") + table().capped(200);
+  }
+
+  /** Nobody listens to a long table, so a summary of each series comes before it. */
+  private String introduction() {
+    int points = series.stream().mapToInt(one -> one.points().size()).sum();
+    return points <= MAX_POINTS_WITHOUT_SUMMARY
+        ? kind()
+        : series.stream().map(LineChart::summary).collect(Collectors.joining("", kind(), ""));
+  }
+
+  private static String summary(Series one) {
+    List<Point> points = one.points();
+    Comparator<Point> byX = Comparator.comparingDouble(Point::x);
+    Comparator<Point> byY = Comparator.comparingDouble(Point::y);
+    return " The series '%s' begins with %s and ends with %s. Its lowest value is %s, and its highest %s."
+        .formatted(
+            Text.oneLine(one.name()),
+            said(Collections.min(points, byX)),
+            said(points.stream().sorted(byX).toList().get(points.size() - 1)),
+            said(Collections.min(points, byY)),
+            said(Collections.max(points, byY)));
+  }
+
+  private static String said(Point point) {
+    return Text.number(point.y()) + " at " + Text.number(point.x());
   }
 
   private String kind() {

@@ -8,6 +8,9 @@ import java.util.stream.Collectors;
 
 /** A value whose two forms are ready. */
 record Markup(String html, String text) implements Rendered {
+  /** Jupyter previews the first line of a hidden output, which must not answer a prediction. */
+  private static final String PREVIEW = "<!-- Click to see the output -->\n";
+
   /** Text in a fixed-width font. Long lines wrap. */
   static Markup preformatted(String text) {
     return pre(text, "white-space:pre-wrap");
@@ -35,7 +38,7 @@ record Markup(String html, String text) implements Rendered {
   @Override
   public Map<String, String> mimeBundle() {
     Map<String, String> bundle = new LinkedHashMap<>();
-    bundle.put("text/html", html);
+    bundle.put("text/html", PREVIEW + html);
     bundle.put("text/plain", text);
     return Collections.unmodifiableMap(bundle);
   }

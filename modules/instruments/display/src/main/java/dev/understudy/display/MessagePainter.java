@@ -42,7 +42,7 @@ final class MessagePainter {
         .forEach(
             m -> bundles.computeIfAbsent(route(m), route -> new ArrayList<>()).add(m));
     for (Message message : stage.scene().messages()) {
-      if (stage.x(message.from()) == stage.x(message.to())) {
+      if (isToItself(message)) {
         paintToItself(message);
       } else {
         paintArrow(message);
@@ -55,7 +55,12 @@ final class MessagePainter {
         + stage.layout().index(m.to());
   }
 
-  private void paintArrow(Message m) {
+  private boolean isToItself(Message m) {
+    return stage.x(m.from()) == stage.x(m.to());
+  }
+
+  /** The x and y of an arrow's tail, and those of its tip. */
+  private double[] ends(Message m) {
     double way = stage.x(m.to()) - stage.x(m.from());
     double side = Math.signum(way);
     double x1 = stage.x(m.from()) + side * LANE_HALF;
@@ -66,13 +71,21 @@ final class MessagePainter {
     if (m.fate() == Fate.IN_FLIGHT) {
       y2 = Math.min(stage.time().bottom() - 6, y1 + 22);
     }
+    return new double[] {x1, y1, x2, y2};
+  }
+
+  private void paintArrow(Message m) {
+    double[] ends = ends(m);
+    double x1 = ends[0];
+    double y1 = ends[1];
+    double x2 = ends[2];
+    double y2 = ends[3];
     stage.labels().line(x1, y1, x2, y2);
-    paintHighlight(m, Svg.through(x1, y1, x2, y2));
     String colour = colour(m);
     double length = StrictMath.hypot(x2 - x1, y2 - y1);
     double dx = (x2 - x1) / length;
     double dy = (y2 - y1) / length;
-    boolean arrives = share == 1;
+    boolean arrives = share(m) == 1;
     double shaft = arrives ? HEAD - 1 : 0;
     List<Object> look = new ArrayList<>(List.of(
         "stroke",
@@ -96,15 +109,16 @@ final class MessagePainter {
     } else {
       stage.svg().circle(x2, y2, 3, "fill", "#ffffff", "stroke", colour, "stroke-width", 1.2);
     }
-    askForLabel(m, new double[] {x1, y1, x2, y2});
+    askForLabel(m, ends);
   }
 
-  private void paintHighlight(Message m, String path) {
-    if (m.equals(highlighted)) {
+  /** Comes before all calls and arrows, so that it covers none of them. */
+  void paintHighlight() {
+    if (highlighted != null && stage.scene().messages().contains(highlighted)) {
       stage
           .svg()
           .path(
-              path,
+              isToItself(highlighted) ? loop(highlighted) : Svg.through(ends(highlighted)),
               "fill",
               "none",
               "stroke",
@@ -158,17 +172,25 @@ final class MessagePainter {
     svg.path(path, "stroke", Palette.VERMILLION, "stroke-width", 2.2, "stroke-linecap", "round");
   }
 
-  private void paintToItself(Message m) {
+  private double endOfLoop(Message m) {
+    return Math.max(stage.y(m.end()), stage.y(m.sent()) + 10);
+  }
+
+  private String loop(Message m) {
     double x = stage.x(m.from()) + LANE_HALF;
     double y1 = stage.y(m.sent());
-    double y2 = Math.max(stage.y(m.end()), y1 + 10);
+    double y2 = endOfLoop(m);
     String bend = " C" + Text.coordinate(x + 22) + " " + Text.coordinate(y1) + " ";
     bend += Text.coordinate(x + 22) + " " + Text.coordinate(y2) + " ";
     bend += Text.coordinate(x + HEAD - 1) + " " + Text.coordinate(y2);
-    paintHighlight(m, Svg.through(x, y1) + bend);
-    stage
-        .svg()
-        .path(Svg.through(x, y1) + bend, "fill", "none", "stroke", colour(m), "stroke-width", 1.2);
+    return Svg.through(x, y1) + bend;
+  }
+
+  private void paintToItself(Message m) {
+    double x = stage.x(m.from()) + LANE_HALF;
+    double y1 = stage.y(m.sent());
+    double y2 = endOfLoop(m);
+    stage.svg().path(loop(m), "fill", "none", "stroke", colour(m), "stroke-width", 1.2);
     paintHead(stage.svg(), x, y2, -1, 0, colour(m));
     List<Message> told = told(m, false);
     if (m.equals(told.get(0))) {

@@ -47,7 +47,7 @@ class CellValuesTest {
   @DisplayName("A cluster displays itself as a picture")
   void cluster() {
     try (Cluster cluster = Cluster.simulated(1)) {
-      assertThat(cluster.mimeBundle().get("text/html")).startsWith("<img");
+      assertThat(cluster.mimeBundle().get("text/html")).contains("<img");
     }
   }
 

@@ -113,6 +113,22 @@ class InWordsTest {
   }
 
   @Test
+  @DisplayName("The words of a long chart begin with the ends and the extremes of each series")
+  void summary() {
+    double[] xs = LongStream.range(0, 50).asDoubleStream().toArray();
+    double[] ys = xs.clone();
+    ys[7] = 90;
+    ys[20] = -3;
+    Chart chart = Display.lines("", "ms", "lag", Series.of("a", xs, ys));
+    String summary = "begins with 0 at 0 and ends with 49 at 49. Its lowest value is "
+        + Text.number(-3.0) + " at 20, and its highest 90 at 7.";
+    assertThat(chart.inWords().lines().findFirst().orElseThrow()).endsWith(summary);
+    assertThat(chart.html()).containsSubsequence(summary, "<table");
+    assertThat(Display.lines("", "ms", "lag", Gallery.line("a", 5)).inWords())
+        .doesNotContain("lowest");
+  }
+
+  @Test
   @DisplayName("Bands are said with their ends, and a state without a name is refused")
   void bands() {
     List<String> states = List.of("kept", "lost", "unknown");

@@ -222,6 +222,18 @@ class SpaceTimeDiagramTest {
   }
 
   @Test
+  @DisplayName("A highlight lies below the arrow that arrives just before it")
+  void highlightFirst() {
+    SpaceTimeDiagram diagram = Display.diagram(new TraceBuilder()
+        .nodes("a", "b")
+        .message(1, 2, "a", "b", "Ask")
+        .message(2, 3, "b", "a", "Nod")
+        .build());
+    assertThat(diagram.highlight("Nod").svg())
+        .containsSubsequence(Palette.YELLOW, "stroke-width=\"1.3\"", "stroke-width=\"2.6\"");
+  }
+
+  @Test
   @DisplayName("Any notebook can show a picture as HTML with an image, or as text")
   void bundle() {
     SpaceTimeDiagram diagram = Display.diagram(Stories.replication(), "two puts");
@@ -231,7 +243,7 @@ class SpaceTimeDiagramTest {
     assertThat(Base64.getDecoder().decode(data))
         .asString(java.nio.charset.StandardCharsets.UTF_8)
         .isEqualTo(diagram.svg());
-    assertThat(html).startsWith("<img alt=\"two puts\"");
+    assertThat(html).startsWith("<!-- Click to see the output -->\n<img alt=\"two puts\"");
     assertThat(diagram).hasToString(diagram.text());
   }
 
