@@ -3,7 +3,7 @@ import * as dialogs from './dialogs.js';
 import { button, byId, inTwin, prefersStill, seconds, show } from './draw.js';
 import { tell } from './news.js';
 import { drawEmptyCard, drawPanels } from './panels.js';
-import { isRecorded, recordedMenu, recordedScene } from './recording.js';
+import { isFramed, isRecorded, recordedMenu, recordedScene } from './recording.js';
 import { drawRing } from './ring.js';
 import { Run } from './run.js';
 import { drawTimeline, momentAt } from './timeline.js';
@@ -107,14 +107,14 @@ function remember() {
   if (page.run) history.replaceState(null, '', `#${page.run.link()}`);
 }
 
-/** A link with a time opens paused at that time, and so does a recording. With reduced motion, only a click starts a run. */
+/** A link with a time opens paused at that time, and so does a recording in a lesson. With reduced motion, only a click starts a run. */
 function openLink(keepsPlaying, link = location.hash.slice(1), isClicked = false) {
   dialogs.close();
   [page.run, page.scene, page.furthest, answered, trouble, seen, unrecorded] = [null, null, null, null, '', [], []];
   if (page.menu.problem && !page.menu.opening && !location.hash) return;
   try {
     page.run = new Run(page.menu, link);
-    page.isPlaying = keepsPlaying || (page.run.now === 0 && !isRecorded && (isClicked || !prefersStill()));
+    page.isPlaying = keepsPlaying || (page.run.now === 0 && !(isRecorded && isFramed) && (isClicked || !prefersStill()));
     if (isRecorded) page.furthest = recordedScene(page.run, Infinity);
   } catch (wrong) {
     complain(wrong);

@@ -250,6 +250,13 @@ class PlaygroundBrowserTest {
       see("standing", "Mission 1 of");
       browser.open(URI.create(folder.resolve("index.html").toUri() + "#mission=lost-write"));
       see("title", mission.title());
+      see("standing", "Mission accomplished"); // on its own page, it plays without a click
+      see("introduction", "./lab play lost-write");
+      see("introduction", "A circle is a server");
+      browser.press("Home");
+      see("standing", "A recorded run");
+      assertThat((String) browser.evaluate("document.body.innerText"))
+          .doesNotContain(mission.task());
       browser.press("ArrowRight");
       see("clock", "0.010");
       click("real time");
