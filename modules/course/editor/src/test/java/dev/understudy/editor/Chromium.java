@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -31,6 +32,9 @@ public final class Chromium implements AutoCloseable {
   private static final int PATIENCE_SECONDS = 600;
   private static final int SHIFT = 8;
   private static final int CONTROL = 2; // the number of the Control key in the protocol
+
+  /** JupyterLab knows its shortcuts by these numbers, and not by the names of keys. */
+  private static final Map<String, Integer> KEY_CODES = Map.of("Tab", 9, "Enter", 13, "Escape", 27);
 
   /** Joins the parts of messages. */
   private static final class Answers implements WebSocket.Listener {
@@ -204,6 +208,11 @@ public final class Chromium implements AutoCloseable {
     }
   }
 
+  /** Inserts a text at the cursor in one step, so that no editor adds brackets to it. */
+  void paste(String text) throws Exception {
+    ask("Input.insertText", new JsonObject().put("text", text));
+  }
+
   /** Presses a key without a character, by its name in the DOM. */
   public void press(String key) throws Exception {
     press(key, "", 0);
@@ -223,6 +232,8 @@ public final class Chromium implements AutoCloseable {
     JsonObject event = new JsonObject().put("key", key).put("modifiers", held);
     if (held == CONTROL) {
       event.put("windowsVirtualKeyCode", (int) Character.toUpperCase(key.charAt(0)));
+    } else if (KEY_CODES.containsKey(key)) {
+      event.put("windowsVirtualKeyCode", KEY_CODES.get(key));
     }
     ask("Input.dispatchKeyEvent", event.copy().put("type", "keyDown").put("text", text));
     ask("Input.dispatchKeyEvent", event.put("type", "keyUp"));
@@ -251,6 +262,12 @@ public final class Chromium implements AutoCloseable {
     JsonObject feature =
         new JsonObject().put("name", "prefers-reduced-motion").put("value", "reduce");
     ask("Emulation.setEmulatedMedia", new JsonObject().put("features", List.of(feature)));
+  }
+
+  /** The page as a PDF file, with one character for each byte. */
+  String print() throws Exception {
+    String pdf = ask("Page.printToPDF", new JsonObject()).getString("data");
+    return new String(Base64.getDecoder().decode(pdf), StandardCharsets.ISO_8859_1);
   }
 
   /** Saves a picture of the page as a PNG file. */

@@ -33,7 +33,11 @@ class SiteBrowserTest {
         {"cell_type": "code", "metadata": {}, "outputs": [],
          "source": "Quiz.check(\\"v\\", 1, \\"?\\")\\nQuiz.check(\\"v\\", 2, \\"?\\")"},
         {"cell_type": "code", "metadata": {}, "outputs": [],
-         "source": "Quiz.check(\\"v\\", 3, \\"?\\") // your answer"}]}
+         "source": "Quiz.check(\\"v\\", 3, \\"?\\") // your answer"},
+        {"cell_type": "code", "metadata": {}, "outputs": [],
+         "source": "import a.A;\\nimport b.B;\\nimport c.C;\\nimport d.D;\\nimport e.E;"},
+        {"cell_type": "markdown", "metadata": {},
+         "source": "![Lanes](wide.svg)\\n\\n[A paper](https://example.org/paper), [the start](../README.md)"}]}
       """;
   private static final String QUESTIONS = """
       {"1": {"right": 3, "within": 0.1, "because": "Half of five.", "hint": "Count."},
@@ -50,6 +54,9 @@ class SiteBrowserTest {
     Files.writeString(folder.resolve("README.md"), "# Toys\n\nA course.\n");
     Files.writeString(folder.resolve("notebooks/votes.ipynb"), NOTEBOOK);
     Files.writeString(folder.resolve("notebooks/questions/v.json"), QUESTIONS);
+    Files.writeString(
+        folder.resolve("notebooks/wide.svg"),
+        "<svg xmlns='http://www.w3.org/2000/svg' width='720' height='90'/>");
     site = folder.resolve("site");
     SiteFolder.write(Site.of(folder), site);
     browser = new Chromium(folder.resolve("browser"));
@@ -69,6 +76,11 @@ class SiteBrowserTest {
 
   private static String visibleText() throws Exception {
     return (String) browser.evaluate("document.body.innerText");
+  }
+
+  private static void showAsOnPaper() throws Exception {
+    browser.evaluate("[...document.styleSheets[0].cssRules]"
+        + ".find((rule) => rule.conditionText === 'print').media.mediaText = 'all'");
   }
 
   private static Object answer(int form, String text) throws Exception {
@@ -107,12 +119,44 @@ class SiteBrowserTest {
     assertThat(visibleText()).contains("The whole book");
     assertThat(browser.evaluate(scrolls)).isEqualTo(true);
     assertThat(browser.evaluate("document.documentElement.scrollWidth")).isEqualTo(390);
-    browser.evaluate("[...document.styleSheets[0].cssRules]"
-        + ".find((rule) => rule.conditionText === 'print').media.mediaText = 'all'");
+    showAsOnPaper();
     assertThat(visibleText())
         .contains("athens", "a later term", "Half of five")
         .doesNotContain("The whole book");
     assertThat(browser.evaluate(scrolls)).isEqualTo(false);
+  }
+
+  @Test
+  @DisplayName("On a phone a picture fits, and a tap enlarges it")
+  void picture() throws Exception {
+    open("notebooks/votes.html");
+    assertThat((int) browser.evaluate("document.images[0].width")).isLessThan(390);
+    browser.evaluate("document.images[0].scrollIntoView()");
+    browser.click("img");
+    assertThat(browser.evaluate("document.images[0].width")).isEqualTo(720);
+  }
+
+  @Test
+  @DisplayName("A cell of imports is folded as a whole, and its button copies it all the same")
+  void imports() throws Exception {
+    open("notebooks/votes.html");
+    assertThat(visibleText()).contains("5 imports").doesNotContain("e.E");
+    browser.evaluate("navigator.clipboard.writeText = async (text) => window.copied = text");
+    browser.evaluate("document.querySelector('.copy:has(+ .source details)').click()");
+    assertThat((String) browser.evaluate("copied")).startsWith("import a.A;").endsWith("e.E;");
+  }
+
+  @Test
+  @DisplayName("The printed book has the addresses of its readings, and no link to this machine")
+  void printedLinks() throws Exception {
+    open("book.html");
+    Object links = browser.evaluate("document.links.length");
+    assertThat(browser.print()).contains("/URI (https://example.org").doesNotContain("/URI (file:");
+    browser.until("document.links.length === " + links);
+    showAsOnPaper();
+    assertThat((String) browser.evaluate(
+            "getComputedStyle(document.querySelector('[href^=https]'), '::after').content"))
+        .contains("https://example.org/paper");
   }
 
   @Test

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  */
 public record CellHtml(UnaryOperator<String> markdown, UnaryOperator<String> foreign) {
   /** Several imports in a row, which are folded because nobody reads them. */
-  private static final Pattern IMPORTS = Pattern.compile("(?:import [^\n]*\n\\s*){4,}");
+  private static final Pattern IMPORTS = Pattern.compile("(?:import [^\n]*(?:\n\\s*|\\z)){4,}");
 
   /** Converts all cells, in order. */
   public String of(Notebook notebook) {
@@ -61,9 +61,11 @@ public record CellHtml(UnaryOperator<String> markdown, UnaryOperator<String> for
       return "<pre><code>" + JavaColors.html(source) + "</code></pre>";
     }
     String folded = imports.group().strip();
-    return "<details><summary>" + folded.lines().count() + " imports</summary><pre><code>"
+    String rest = source.substring(imports.end());
+    long count = folded.lines().filter(line -> !line.isBlank()).count();
+    return "<details><summary>" + count + " imports</summary><pre><code>"
         + JavaColors.html(folded) + "</code></pre></details>"
-        + source(source.substring(imports.end()));
+        + (rest.isEmpty() ? "" : source(rest));
   }
 
   private static String output(String kind, String html) {

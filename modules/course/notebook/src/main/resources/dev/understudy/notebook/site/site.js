@@ -1,4 +1,4 @@
-// Checks answers, searches, and keeps the contents in step. Every page can be read without it.
+// Checks answers, searches, copies code, and keeps the contents in step. Every page can be read without it.
 const NUMBER = /^-?\d*\.?\d+(e-?\d{1,3})?$/;
 const MAX_RESULTS = 50;
 
@@ -63,6 +63,16 @@ const blocks = new ResizeObserver((changes) => {
 });
 document.querySelectorAll('main :is(pre, table)').forEach((block) => blocks.observe(block));
 
+// A page from a server without TLS has no clipboard.
+for (const block of navigator.clipboard ? document.querySelectorAll('.source, pre:has(> code):not(.source *, .output *)') : []) {
+  const button = Object.assign(document.createElement('button'), { className: 'copy', textContent: 'Copy', ariaLive: 'polite' });
+  const say = (text) => () => (button.textContent = text);
+  const code = () => [...block.querySelectorAll('code')].map((part) => part.textContent.trimEnd()).join('\n\n'); // with folded imports
+  button.onclick = () => navigator.clipboard.writeText(code()).then(say('Copied'), say('The browser refused to copy'));
+  button.onblur = say('Copy');
+  block.before(button);
+}
+
 const answers = [...document.querySelectorAll('.answer, .cell .question > details')];
 if (answers.some((answer) => !answer.open)) {
   const button = Object.assign(document.createElement('button'), { textContent: 'Open all answers' });
@@ -78,6 +88,14 @@ addEventListener('beforeprint', () => {
   const closed = answers.filter((answer) => !answer.open);
   closed.forEach((answer) => (answer.open = true));
   addEventListener('afterprint', () => closed.forEach((answer) => (answer.open = false)), { once: true });
+});
+// A PDF leaves this machine, so it must not link to the files on it.
+addEventListener('beforeprint', () => {
+  for (const link of document.querySelectorAll('a[href]:not([href^="#"])')) {
+    if (link.protocol !== 'file:' && !['localhost', '127.0.0.1'].includes(link.hostname)) continue;
+    const href = link.removeAttributeNode(link.attributes.href);
+    addEventListener('afterprint', () => link.setAttributeNode(href), { once: true });
+  }
 });
 
 const FILLERS = /^(a|an|the|of|in|to|is|are|and|or|vs|do|does|what|how|why)$/;
