@@ -30,10 +30,13 @@ export class CodeCell {
   state = '';
   label = element('span', { className: 'number' });
   javadoc = element('pre', { className: 'javadoc' });
+  /** The fold around the stored answer to a prediction. A run takes it off the page, but it still says whether the answer is known. */
+  #answer;
 
   constructor(json, outputsHtml, actions) {
     this.json = json;
     this.outputs = element('div', { className: 'outputs', innerHTML: outputsHtml });
+    this.#answer = this.outputs.querySelector('.answer');
     this.editor = new EditorView({ doc: [json.source].flat().join(''), extensions: this.#extensions(actions) });
     this.element = element('div', { className: 'cell code' },
       element('div', { className: 'controls' }, this.label,
@@ -45,6 +48,15 @@ export class CodeCell {
 
   get source() {
     return this.editor.state.doc.toString();
+  }
+
+  /** Null if the cell answers no prediction. */
+  get isAnswerHidden() {
+    return this.#answer && !this.#answer.open;
+  }
+
+  revealAnswer() {
+    this.#answer?.setAttribute('open', '');
   }
 
   clearOutputs(executionCount) {

@@ -3,6 +3,7 @@ import { CodeCell, button, element } from '/notebook-cell.js';
 import { Java } from '/notebook-java.js';
 
 const MAX_SPOKEN = 400; // characters of one cell's output
+const PROMPT = /^(Predict|Try it|Question)\b/;
 
 const main = document.querySelector('main[data-notebook]');
 const status = element('span', { className: 'status', role: 'status' });
@@ -41,6 +42,22 @@ function refresh() {
   const saved = changes === savedChanges ? 'Saved' : 'Not saved';
   const text = running < 0 ? saved : `Running [${running + 1}]`;
   if (status.textContent !== text) status.textContent = text; // or a screen reader repeats it at each key
+  hideExplanations();
+}
+
+/** The prose below a hidden answer explains it, up to the next heading or prompt. */
+function hideExplanations() {
+  let isHidden = false;
+  cells.forEach((cell, index) => {
+    if (cell instanceof CodeCell) {
+      isHidden = cell.isAnswerHidden ?? (isHidden && cells[index - 1] instanceof CodeCell);
+      return;
+    }
+    for (const block of cell.element.children) {
+      isHidden &&= !block.matches('h1, h2, h3, h4, h5, h6') && ![...block.querySelectorAll('strong')].some((bold) => PROMPT.test(bold.textContent));
+      block.classList.toggle('untold', isHidden);
+    }
+  });
 }
 
 /** Tells a screen reader. Of a long text it hears the beginning. */
@@ -89,6 +106,8 @@ async function execute(cell) {
     if (codeCells().slice(0, number).some(({ state, source }) => !state && source)) {
       cell.outputs.prepend(element('p', { className: 'problem' }, 'Earlier cells have not run yet: use "Run to here".'));
     }
+  } else {
+    cell.revealAnswer();
   }
   const pictures = [...cell.outputs.querySelectorAll('img')].map(({ alt }) => `Picture: ${alt}. `);
   announce(`Cell ${number} ${cell.state}. ${pictures.join('')}${cell.outputs.innerText}`);
@@ -171,6 +190,7 @@ async function open() {
     button('Run all', () => run(codeCells())), button('Interrupt', interrupt),
     button('Restart', () => { restart(); announce('Java has restarted.'); }, 'Forget all variables and classes'),
     button('Save', save, 'Ctrl+S'), status, problem, news));
+  main.addEventListener('toggle', hideExplanations, { capture: true });
   new ResizeObserver(focusScrollers).observe(main);
   if (codeCells().length === 0) addBelow(cells.at(-1));
   addEventListener('beforeunload', (event) => changes !== savedChanges && event.preventDefault());

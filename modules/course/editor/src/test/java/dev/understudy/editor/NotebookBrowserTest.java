@@ -61,25 +61,53 @@ class NotebookBrowserTest {
     browser.pressWithShift("Enter");
   }
 
+  private static String visibleText() throws Exception {
+    return (String) browser.evaluate("document.querySelector('main').innerText");
+  }
+
   private static void save() throws Exception {
     browser.pressWithControl("s");
     await(".status", "Saved");
   }
 
   @Test
-  @DisplayName("The stored output of a prediction is hidden until its cell has run")
+  @DisplayName("The output and the explanation of a prediction show after a click, or after a run")
   void prediction() throws Exception {
-    String stored = "[{\"output_type\": \"stream\", \"name\": \"stdout\", \"text\": \"300\"}]";
-    Files.writeString(
-        served.file(),
-        ServedNotebook.TEXT
-            .replace("# Votes", "**Predict.** How many?")
-            .replace("[], \"source\": \"nodes *", stored + ", \"source\": \"nodes *"));
+    Files.writeString(served.file(), """
+        {"nbformat": 4, "nbformat_minor": 5, "metadata": {"kernelspec": {"language": "java"}},
+         "cells": [
+          {"cell_type": "code", "metadata": {}, "outputs": [], "source": "int nodes = 3;"},
+          {"cell_type": "markdown", "metadata": {}, "source": "**Predict.** How many?"},
+          {"cell_type": "code", "metadata": {}, "source": "nodes * 100",
+           "outputs": [{"output_type": "stream", "name": "stdout", "text": "300"}]},
+          {"cell_type": "markdown", "metadata": {}, "source": "Hundreds."},
+          {"cell_type": "markdown", "metadata": {},
+           "source": "**Why.** Thrice.\\n\\n**Predict.** And then?"}]}
+        """);
+    String[] answer = {"300", "Hundreds", "Thrice"};
+    String cell = ".code:nth-child(3) ";
     browser.reload();
-    await(LAST + ".outputs", "Show the answer");
-    assertThat((String) browser.evaluate("document.body.innerText")).doesNotContain("300");
-    press(LAST, "Run to here");
-    await(LAST + ".outputs", "300");
+    await(".status", "Saved");
+    assertThat(visibleText()).contains("And then?").doesNotContain(answer);
+    browser.click(".answer > summary");
+    await("main", "Hundreds");
+    assertThat(visibleText()).contains(answer);
+
+    browser.evaluate("localStorage.clear()");
+    browser.reload();
+    await(".problem", "token");
+    assertThat(visibleText()).as("without the editor").contains("And then?").doesNotContain(answer);
+
+    browser.open(served.page());
+    browser.until("localStorage.token");
+    browser.reload();
+    await(".status", "Saved");
+    press(cell, "Run");
+    await(cell + ".number", "failed");
+    assertThat(visibleText()).as("after a run that came too early").doesNotContain(answer);
+    press(cell, "Run to here");
+    await(cell + ".number", "done");
+    assertThat(visibleText()).contains(answer);
     save();
   }
 

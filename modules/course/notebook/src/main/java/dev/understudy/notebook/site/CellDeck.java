@@ -3,6 +3,7 @@ package dev.understudy.notebook.site;
 import dev.understudy.notebook.Notebook;
 import dev.understudy.notebook.NotebookCell;
 import dev.understudy.notebook.NotebookException;
+import dev.understudy.notebook.internal.Predictions;
 import java.util.ArrayList;
 import java.util.List;
 import org.jsoup.nodes.Element;

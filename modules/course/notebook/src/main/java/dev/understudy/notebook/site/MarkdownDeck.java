@@ -2,6 +2,7 @@ package dev.understudy.notebook.site;
 
 import dev.understudy.notebook.Notebook;
 import dev.understudy.notebook.NotebookException;
+import dev.understudy.notebook.internal.Predictions;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

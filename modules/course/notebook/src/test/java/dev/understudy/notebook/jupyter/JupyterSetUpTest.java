@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -38,6 +40,12 @@ class JupyterSetUpTest {
     Path script =
         write(".binder/postBuild", Files.readString(Path.of("../../../.binder/postBuild")));
     Path styles = write("hub/custom/custom.css", "p { color: red; }");
+    try (var jar =
+            new ZipOutputStream(Files.newOutputStream(write("lib/understudy-notebook-1.jar", "")));
+        var style = JupyterFolders.class.getResourceAsStream("predictions.css")) {
+      jar.putNextEntry(new ZipEntry("dev/understudy/notebook/jupyter/predictions.css"));
+      style.transferTo(jar);
+    }
     Path hub = folder.resolve("hub");
     Program setUp = Program.of("sh", script.toString())
         .withVariables(Map.of("JUPYTER_CONFIG_DIR", hub.toString()));
@@ -49,12 +57,12 @@ class JupyterSetUpTest {
     try (Stream<Path> files = Files.walk(laptop)) {
       assertThat(files.filter(file -> file.toString().matches(".*\\.(css|jupyterlab-settings)")))
           .isNotEmpty()
-          .allSatisfy(file -> assertThat(Files.readAllLines(hub.resolve(laptop.relativize(file))))
-              .containsOnlyOnceElementsOf(Files.readAllLines(file)));
+          .allSatisfy(file -> assertThat(Files.readString(hub.resolve(laptop.relativize(file))))
+              .containsOnlyOnce(Files.readString(file)));
     }
     assertThat(Files.readAllLines(styles)).contains("p { color: red; }");
     assertThat(Files.readString(hub.resolve("jupyter_server_config.py")))
-        .contains("custom_css = True", "allow_hidden = True");
+        .contains("custom_css = True", "embed_images = True", "allow_hidden = True");
   }
 
   @Test

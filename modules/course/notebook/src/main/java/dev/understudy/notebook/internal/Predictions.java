@@ -1,15 +1,15 @@
-package dev.understudy.notebook.site;
+package dev.understudy.notebook.internal;
 
 import org.jsoup.nodes.Element;
 
 /** Folds the explanation of a prediction away, together with the outputs that answer it. */
-final class Predictions {
+public final class Predictions {
   private Predictions() {}
 
   /** Leaves one fold for each prediction, below its code, with the ids answer-1, answer-2, ... */
-  static void fold(Page notebook) {
+  public static void fold(Element notebook) {
     int number = 0;
-    for (Element fold : notebook.body().select(".cell > .answer")) {
+    for (Element fold : notebook.select(".cell > .answer")) {
       Element next = fold.parent().nextElementSibling();
       while (next != null && isCode(next) && next.selectFirst("> .answer") == null) {
         next = next.nextElementSibling();
@@ -28,7 +28,7 @@ final class Predictions {
   }
 
   /** True if a line begins with "Predict." or the word is emphasized, outside of code and tables. */
-  static boolean isAskedIn(Element block) {
+  public static boolean isAskedIn(Element block) {
     return !block.is("pre, table")
         && (block.is(":matchesWholeText((?im)^\\h*predict(ion)?\\h?[.:])")
             || block.selectFirst(":is(strong, em, h3, h4):matches(^(Predict|PREDICT)\\b)") != null);
