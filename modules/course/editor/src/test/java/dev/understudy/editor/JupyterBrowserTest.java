@@ -1,0 +1,176 @@
+package dev.understudy.editor;
+
+import static dev.understudy.editor.JupyterTab.cell;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.understudy.notebook.Notebook;
+import dev.understudy.notebook.NotebookCell;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jsoup.Jsoup;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A student's first hour, in a real JupyterLab and Notebook 7 with our kernel. */
+@Tag("browser")
+@Tag("thorough")
+@Tag("exhaustive")
+@Timeout(1800)
+class JupyterBrowserTest {
+  private static final Path COURSE = Path.of("../../../notebooks");
+  private static final String FIRST = "00-the-stuffed-animal-is-the-primary.ipynb";
+
+  private final JupyterTab tab = new JupyterTab();
+
+  @TempDir
+  private Path project;
+
+  @AfterEach
+  void closeTab() {
+    tab.close();
+  }
+
+  private Path copyOfFirstLesson() throws IOException {
+    for (String folder : List.of("", "slides", "questions")) {
+      Path copy = Files.createDirectories(project.resolve("notebooks").resolve(folder));
+      try (var files = Files.newDirectoryStream(COURSE.resolve(folder), "{00*,*.svg}")) {
+        for (Path file : files) {
+          Files.copy(file, copy.resolve(file.getFileName()));
+        }
+      }
+    }
+    return project.resolve("notebooks").resolve(FIRST);
+  }
+
+  private Path emptyNotebook() throws IOException {
+    JsonObject notebook = new JsonObject(Files.readString(COURSE.resolve(FIRST)));
+    Path file = Files.createDirectories(project.resolve("notebooks")).resolve("mine.ipynb");
+    return Files.writeString(file, notebook.put("cells", List.of()).encode());
+  }
+
+  private static long prose(Path notebook) {
+    return Notebook.read(notebook).cells().stream().filter(NotebookCell::isMarkdown).count();
+  }
+
+  private static int[] predictions(Path notebook) {
+    List<NotebookCell> cells = Notebook.read(notebook).cells();
+    return IntStream.range(0, cells.size()).filter(i -> cells.get(i).answersPrediction()).toArray();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"lab", "notebook"})
+  @DisplayName("An explanation appears with its output, after Shift+Enter or after a click")
+  void reader(String program) throws Exception {
+    Path lesson = copyOfFirstLesson();
+    int first = predictions(lesson)[0];
+    int second = predictions(lesson)[1];
+    Chromium browser = tab.open(program, lesson);
+    tab.awaitProse(prose(lesson));
+    assertThat(browser.evaluate(ExplanationsBrowserTest.MISJUDGED)).isEqualTo("");
+    tab.select(0);
+    for (int i = 0; i < first; i++) {
+      tab.advance();
+    }
+    assertThat(tab.showsProse(first + 1)).isFalse();
+    tab.advance();
+    tab.await(cell(first) + ".jp-OutputArea", "dentist");
+    assertThat(tab.showsProse(first + 1)).isTrue();
+
+    tab.select(second + 1);
+    tab.photograph(program + "-hidden");
+    assertThat(tab.showsProse(second + 1)).as("although it is selected").isFalse();
+    assertThat(browser.evaluate("getComputedStyle(document.querySelector("
+            + "'.jp-OutputPlaceholder .jp-Placeholder-content'), '::before').content"))
+        .isEqualTo("\"Click to see the answer\"");
+    tab.click(cell(second) + ".jp-Placeholder-content", "");
+    tab.await(cell(second) + ".jp-OutputArea", "");
+    assertThat(tab.showsProse(second + 1)).isTrue();
+    tab.photograph(program + "-shown");
+  }
+
+  @Test
+  @DisplayName("A reader who runs a prediction first is told what to do, and that works")
+  void tooEarly() throws Exception {
+    Path lesson = copyOfFirstLesson();
+    int first = predictions(lesson)[0];
+    tab.open("lab", lesson);
+    tab.awaitProse(prose(lesson));
+    tab.select(first);
+    tab.advance();
+    String advice = "Run All Above Selected Cell";
+    tab.await(cell(first) + ".jp-OutputArea", advice);
+    tab.photograph("too-early");
+    tab.select(first);
+    tab.choose("Run", advice);
+    tab.select(first);
+    tab.advance();
+    tab.await(cell(first) + ".jp-OutputArea", "dentist");
+  }
+
+  @Test
+  @DisplayName("An export to HTML has the drawings and the pictures in the file")
+  void export() throws Exception {
+    Chromium browser = tab.open("lab", copyOfFirstLesson());
+    String html = (String) browser.evaluate("fetch('/nbconvert/html/notebooks/" + FIRST
+        + "?sanitize_html=false').then((it) => it.text())");
+    for (String kind : List.of(".jp-MarkdownCell", ".jp-CodeCell")) {
+      assertThat(Jsoup.parse(html).select(kind + " img").eachAttr("src"))
+          .isNotEmpty()
+          .allMatch(source -> source.startsWith("data:image/svg+xml"));
+    }
+  }
+
+  @Test
+  @DisplayName("A new notebook names imports, and Tab and Shift+Tab know what has not run yet")
+  void writing() throws Exception {
+    Chromium browser = tab.open("lab", emptyNotebook());
+    assertThat(tab.run("Cluster.simulated(1)")).contains("import dev.understudy.cluster.");
+    assertThat(tab.run("import dev.understudy.cluster.*;")).isEmpty();
+    for (List<String> trial : List.of(
+        List.of("var home = Cluster.simulated(1);\nhome.", "isolate"),
+        List.of("class Bear extends Node {\n  void nod() { this.", "peers"))) {
+      String member = trial.get(1);
+      tab.write(trial.get(0) + member.substring(0, 4));
+      browser.press("Tab");
+      tab.await(".jp-Completer:not(.lm-mod-hidden) li, .jp-mod-active .cm-line", member);
+      browser.press("Escape");
+      tab.write(trial.get(0) + member + "(");
+      browser.pressWithShift("Tab");
+      tab.await(".jp-Tooltip", member + "(");
+      tab.photograph("javadoc-of-" + member);
+      browser.press("Escape");
+    }
+  }
+
+  @Test
+  @DisplayName("Assertions fail, jqwik samples, a loop draws, and endless output can be ended")
+  void experiments() throws Exception {
+    Chromium browser = tab.open("lab", emptyNotebook());
+    assertThat(tab.run("int lost = 1; assert lost == 0;")).contains("AssertionError");
+    assertThat(tab.run("import net.jqwik.api.*; Arbitraries.integers().between(77, 77).sample()"))
+        .endsWith("77");
+    tab.run("""
+        import dev.understudy.display.*;
+        for (int i = 1; i <= 3; i++) display(Display.bars("Seed " + i, "ms", Bar.of("lag", i)));""");
+    browser.until("document.querySelectorAll('.jp-OutputArea img[alt^=Seed]').length === 3");
+    tab.photograph("experiments");
+
+    tab.write("while (true) System.out.println(\"and again\");");
+    int endless = tab.advance();
+    tab.await(cell(endless) + ".jp-OutputArea", "characters");
+    tab.choose("Kernel", "Interrupt Kernel");
+    assertThat(tab.outputOf(endless).length()).isLessThan(250_000);
+    assertThat(tab.run("lost + 41")).endsWith("42");
+    tab.photograph("endless");
+  }
+}

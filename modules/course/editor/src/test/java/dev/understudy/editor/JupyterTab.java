@@ -1,0 +1,160 @@
+package dev.understudy.editor;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.understudy.launch.Program;
+import dev.understudy.notebook.jupyter.Jupyter;
+import dev.understudy.notebook.jupyter.JupyterServer;
+import dev.understudy.notebook.kernel.KernelSpec;
+import io.vertx.core.json.Json;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/** A notebook in the Jupyter on the path, which is set up as {@code ./lab} does it. */
+final class JupyterTab implements AutoCloseable {
+  private static final String CELLS = "[...document.querySelectorAll('.jp-Notebook .jp-Cell')]";
+  private static final String ACTIVE = "document.querySelector('.jp-Cell.jp-mod-active')";
+
+  private JupyterServer server;
+  private Chromium browser;
+
+  /** Opens a file of a project's folder {@code notebooks}, in the program "lab" or "notebook". */
+  Chromium open(String program, Path notebook) throws Exception {
+    // The usual manager of extensions may ask the network for their versions.
+    List<String> command = List.of("jupyter", program, "--LabApp.extension_manager=readonly");
+    assumeTrue(
+        System.getenv("UNDERSTUDY_JUPYTER_TESTS") != null
+            || Program.of(command).with("--version").answer(Duration.ofMinutes(5)).isPresent(),
+        "needs 'jupyter " + program + "' on the path");
+    Path project = notebook.getParent().getParent();
+    Path own = Files.createDirectories(project.resolve(".lab/tmp")).getParent();
+    KernelSpec.ofThisJvm().install(own.resolve("jupyter"));
+    Jupyter jupyter = new Jupyter(command, program, program.equals("lab") ? "lab/tree" : "tree");
+    server = JupyterServer.start(jupyter, project, own, notebook, freePort());
+    if (!server.awaitReady()) {
+      throw new IOException("Jupyter did not start: " + server.lastWords());
+    }
+    browser = new Chromium(own.resolve("browser"));
+    browser.show(1280, 1000, "light");
+    String page = "/" + jupyter.folders() + "/notebooks/" + notebook.getFileName();
+    browser.open(server.address().resolve(page + "?" + server.address().getQuery()));
+    awaitIdle();
+    browser.until("!document.getElementById('jupyterlab-splash')");
+    return browser;
+  }
+
+  private static int freePort() throws IOException {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return socket.getLocalPort();
+    }
+  }
+
+  void awaitIdle() throws Exception {
+    browser.until("document.querySelector('.jp-Notebook-ExecutionIndicator[data-status=idle]')");
+  }
+
+  /** Waits until Jupyter, which renders when it is idle, has rendered so many Markdown cells. */
+  void awaitProse(long cells) throws Exception {
+    browser.until(
+        "document.querySelectorAll('.jp-MarkdownOutput > :first-child').length === " + cells);
+  }
+
+  /** Waits until an element has this text, and returns its whole text. */
+  String await(String selector, String text) throws Exception {
+    browser.until(find(selector, text));
+    return (String) browser.evaluate(find(selector, text) + ".textContent");
+  }
+
+  /** Clicks the first element with this text, once nothing covers it. */
+  void click(String selector, String text) throws Exception {
+    browser.until("""
+        ((it) => {
+          it?.scrollIntoView({ block: 'nearest' });
+          const { x, y, width, height } = it?.getBoundingClientRect() ?? new DOMRect();
+          document.querySelector('[data-aim]')?.removeAttribute('data-aim');
+          it?.setAttribute('data-aim', '');
+          return it?.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+        })(%s)""".formatted(find(selector, text)));
+    browser.click("[data-aim]");
+  }
+
+  private static String find(String selector, String text) {
+    return "[...document.querySelectorAll(%s)].find((it) => it.textContent.includes(%s))"
+        .formatted(Json.encode(selector), Json.encode(text));
+  }
+
+  /** The selector of a cell, counted from 0. */
+  static String cell(int index) {
+    return ".jp-Cell[data-windowed-list-index='" + index + "'] ";
+  }
+
+  void select(int index) throws Exception {
+    click(cell(index) + ".jp-InputPrompt", "");
+    awaitActive(index);
+  }
+
+  private void awaitActive(int index) throws Exception {
+    browser.until(CELLS + "[" + index + "]?.matches('.jp-mod-active:focus-within')");
+  }
+
+  /** Presses Shift+Enter, and returns the index of the cell that then runs. */
+  int advance() throws Exception {
+    int index = (int) browser.evaluate(CELLS + ".indexOf(" + ACTIVE + ")");
+    browser.pressWithShift("Enter");
+    awaitActive(index + 1);
+    return index;
+  }
+
+  /** Replaces the code of the last cell. */
+  void write(String code) throws Exception {
+    click(".jp-Cell:last-child .cm-line", "");
+    browser.until("document.activeElement.matches('.jp-Cell:last-child .cm-content')");
+    browser.pressWithControl("a");
+    browser.paste(code);
+  }
+
+  /** Runs code in the last cell, and returns the text of its outputs. */
+  String run(String code) throws Exception {
+    write(code);
+    return outputOf(advance());
+  }
+
+  /** Waits for the end of a cell that had never run. */
+  String outputOf(int index) throws Exception {
+    browser.until("/\\d/.test(" + find(cell(index) + ".jp-InputPrompt", "") + ".textContent)");
+    awaitIdle();
+    return await(cell(index) + ".jp-OutputArea", "");
+  }
+
+  void choose(String menu, String item) throws Exception {
+    click(".lm-MenuBar-item", menu);
+    click(".lm-Menu-item:not(.lm-mod-disabled)", item);
+  }
+
+  /** True if the first paragraph of this Markdown cell can be read. */
+  boolean showsProse(int index) throws Exception {
+    String paragraph = find(cell(index) + ".jp-MarkdownOutput > p", "");
+    browser.until(paragraph);
+    return (boolean) browser.evaluate(paragraph + ".checkVisibility()");
+  }
+
+  /** Leaves a picture in {@code target/jupyter}, for a person to look at. */
+  void photograph(String name) throws Exception {
+    browser.photograph(Files.createDirectories(Path.of("target/jupyter")).resolve(name + ".png"));
+  }
+
+  @Override
+  public void close() {
+    if (browser != null) {
+      browser.close();
+    }
+    if (server != null) {
+      server.end();
+    }
+  }
+}
