@@ -96,7 +96,8 @@ async function execute(cell) {
   cell.state = 'running';
   cell.clearOutputs(number);
   changed();
-  const done = await java.ask({ run: cell.source, number }, (output) => { cell.addOutput(output); changed(); });
+  const request = { run: cell.source, number, cells: codeCells().map(({ source }) => source) };
+  const done = await java.ask(request, (output) => { cell.addOutput(output); changed(); });
   if (!done) return;
   const hasFailed = cell.json.outputs.some((output) => output.output_type === 'error');
   cell.state = hasFailed ? 'failed' : 'done';
