@@ -189,14 +189,14 @@ public final class Chromium implements AutoCloseable {
   public void click(String selector) throws Exception {
     JsonObject box = new JsonObject((String) evaluate(
         "JSON.stringify(document.querySelector('" + selector + "').getBoundingClientRect())"));
-    for (String type : List.of("mousePressed", "mouseReleased")) {
+    for (String type : List.of("mouseMoved", "mousePressed", "mouseReleased")) {
       ask(
           "Input.dispatchMouseEvent",
           new JsonObject()
               .put("type", type)
               .put("x", box.getDouble("x") + box.getDouble("width") / 2)
               .put("y", box.getDouble("y") + box.getDouble("height") / 2)
-              .put("button", "left")
+              .put("button", type.equals("mouseMoved") ? "none" : "left")
               .put("clickCount", 1));
     }
   }

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,8 +37,10 @@ class JupyterBrowserTest {
   private Path project;
 
   @AfterEach
-  void closeTab() {
-    tab.close();
+  void closeTab(TestInfo test) throws Exception {
+    try (tab) {
+      tab.photograph(test.getTestMethod().orElseThrow().getName() + "-end");
+    }
   }
 
   private Path copyOfFirstLesson() throws IOException {
@@ -55,7 +58,10 @@ class JupyterBrowserTest {
   private Path emptyNotebook() throws IOException {
     JsonObject notebook = new JsonObject(Files.readString(COURSE.resolve(FIRST)));
     Path file = Files.createDirectories(project.resolve("notebooks")).resolve("mine.ipynb");
-    return Files.writeString(file, notebook.put("cells", List.of()).encode());
+    JsonObject cell = new JsonObject("""
+        {"cell_type": "code", "id": "a", "metadata": {}, "source": "", "outputs": [],
+         "execution_count": null}""");
+    return Files.writeString(file, notebook.put("cells", List.of(cell)).encode());
   }
 
   private static long prose(Path notebook) {
@@ -112,6 +118,10 @@ class JupyterBrowserTest {
     tab.photograph("too-early");
     tab.select(first);
     tab.choose("Run", advice);
+    // The failed run was number 1, so the last cell above gets the number of the prediction.
+    int number = Notebook.read(lesson).cells().get(first).number();
+    tab.await(".jp-InputPrompt", "[" + number + "]");
+    tab.awaitIdle();
     tab.select(first);
     tab.advance();
     tab.await(cell(first) + ".jp-OutputArea", "dentist");
@@ -134,8 +144,8 @@ class JupyterBrowserTest {
   @DisplayName("A new notebook names imports, and Tab and Shift+Tab know what has not run yet")
   void writing() throws Exception {
     Chromium browser = tab.open("lab", emptyNotebook());
-    assertThat(tab.run("Cluster.simulated(1)")).contains("import dev.understudy.cluster.");
-    assertThat(tab.run("import dev.understudy.cluster.*;")).isEmpty();
+    tab.run("Cluster.simulated(1)", "import dev.understudy.cluster.");
+    tab.run("import dev.understudy.cluster.*;", "");
     for (List<String> trial : List.of(
         List.of("var home = Cluster.simulated(1);\nhome.", "isolate"),
         List.of("class Bear extends Node {\n  void nod() { this.", "peers"))) {
@@ -156,12 +166,11 @@ class JupyterBrowserTest {
   @DisplayName("Assertions fail, jqwik samples, a loop draws, and endless output can be ended")
   void experiments() throws Exception {
     Chromium browser = tab.open("lab", emptyNotebook());
-    assertThat(tab.run("int lost = 1; assert lost == 0;")).contains("AssertionError");
-    assertThat(tab.run("import net.jqwik.api.*; Arbitraries.integers().between(77, 77).sample()"))
-        .endsWith("77");
+    tab.run("int lost = 1; assert lost == 0;", "AssertionError");
+    tab.run("import net.jqwik.api.*; Arbitraries.integers().between(7, 7).sample() * 11", "77");
     tab.run("""
         import dev.understudy.display.*;
-        for (int i = 1; i <= 3; i++) display(Display.bars("Seed " + i, "ms", Bar.of("lag", i)));""");
+        for (int i = 1; i <= 3; i++) display(Display.bars("Seed " + i, "ms", Bar.of("lag", i)));""", "lag");
     browser.until("document.querySelectorAll('.jp-OutputArea img[alt^=Seed]').length === 3");
     tab.photograph("experiments");
 
@@ -169,8 +178,7 @@ class JupyterBrowserTest {
     int endless = tab.advance();
     tab.await(cell(endless) + ".jp-OutputArea", "characters");
     tab.choose("Kernel", "Interrupt Kernel");
-    assertThat(tab.outputOf(endless).length()).isLessThan(250_000);
-    assertThat(tab.run("lost + 41")).endsWith("42");
-    tab.photograph("endless");
+    assertThat(tab.awaitEnd(endless, "Interrupted").length()).isLessThan(250_000);
+    tab.run("lost + 41", "42");
   }
 }

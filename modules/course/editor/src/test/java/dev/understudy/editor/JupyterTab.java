@@ -43,8 +43,9 @@ final class JupyterTab implements AutoCloseable {
     browser.show(1280, 1000, "light");
     String page = "/" + jupyter.folders() + "/notebooks/" + notebook.getFileName();
     browser.open(server.address().resolve(page + "?" + server.address().getQuery()));
+    await(".jp-Toolbar-kernelName", "Java"); // a notebook without a kernel is idle too
+    browser.until("!document.querySelector('#jupyterlab-splash, .jp-NotebookPanel > .jp-Spinner')");
     awaitIdle();
-    browser.until("!document.getElementById('jupyterlab-splash')");
     return browser;
   }
 
@@ -94,8 +95,14 @@ final class JupyterTab implements AutoCloseable {
   }
 
   void select(int index) throws Exception {
-    click(cell(index) + ".jp-InputPrompt", "");
+    focus(cell(index));
     awaitActive(index);
+  }
+
+  /** Unlike a click, this cannot miss when an output above arrives and moves the cell. */
+  private void focus(String selector) throws Exception {
+    browser.until(
+        "((it) => (it?.focus(), it === document.activeElement))(" + find(selector, "") + ")");
   }
 
   private void awaitActive(int index) throws Exception {
@@ -112,23 +119,23 @@ final class JupyterTab implements AutoCloseable {
 
   /** Replaces the code of the last cell. */
   void write(String code) throws Exception {
-    click(".jp-Cell:last-child .cm-line", "");
-    browser.until("document.activeElement.matches('.jp-Cell:last-child .cm-content')");
+    focus(".jp-Cell:last-child .cm-content");
+    await(".jp-mod-editMode .jp-Cell.jp-mod-active:last-child", "");
     browser.pressWithControl("a");
     browser.paste(code);
   }
 
-  /** Runs code in the last cell, and returns the text of its outputs. */
-  String run(String code) throws Exception {
+  /** Runs code in the last cell, and waits for this text in its outputs. */
+  void run(String code, String expected) throws Exception {
     write(code);
-    return outputOf(advance());
+    awaitEnd(advance(), expected);
   }
 
-  /** Waits for the end of a cell that had never run. */
-  String outputOf(int index) throws Exception {
+  /** Waits until a cell that had never run has ended with this text, and returns its outputs. */
+  String awaitEnd(int index, String expected) throws Exception {
     browser.until("/\\d/.test(" + find(cell(index) + ".jp-InputPrompt", "") + ".textContent)");
     awaitIdle();
-    return await(cell(index) + ".jp-OutputArea", "");
+    return await(cell(index) + ".jp-OutputArea", expected);
   }
 
   void choose(String menu, String item) throws Exception {
@@ -145,7 +152,9 @@ final class JupyterTab implements AutoCloseable {
 
   /** Leaves a picture in {@code target/jupyter}, for a person to look at. */
   void photograph(String name) throws Exception {
-    browser.photograph(Files.createDirectories(Path.of("target/jupyter")).resolve(name + ".png"));
+    if (browser != null) {
+      browser.photograph(Files.createDirectories(Path.of("target/jupyter")).resolve(name + ".png"));
+    }
   }
 
   @Override

@@ -54,9 +54,9 @@ class PageServerTest {
                 "# Copies",
                 "# Copies ![a](near.png) ![b](../far.png) ![c](none.png) ![d](near.svg)"));
     assertThat(HtmlPage.of(Notebook.read(notebook)))
-        .contains("<img src=\"data:image/png;base64,AQID\" alt=\"a\" />")
-        .contains("<img src=\"data:image/svg+xml;base64,AQID\" alt=\"d\" />")
-        .contains("<img src=\"../far.png\" alt=\"b\" />", "<img src=\"none.png\" alt=\"c\" />");
+        .contains("<img src=\"data:image/png;base64,AQID\" alt=\"a\">")
+        .contains("<img src=\"data:image/svg+xml;base64,AQID\" alt=\"d\">")
+        .contains("<img src=\"../far.png\" alt=\"b\">", "<img src=\"none.png\" alt=\"c\">");
   }
 
   @Test

@@ -31,7 +31,7 @@ export function inTwin(draw) {
   const twin = byId('twin');
   root = twin.shadowRoot ?? fill(twin.attachShadow({ mode: 'open' }), {}, [
     html('link', { rel: 'stylesheet', href: 'page.css' }),
-    html('div', { class: 'recorded twin' }, [...document.querySelectorAll('#mission, main, aside')].map(part => part.cloneNode(true))),
+    html('div', { class: 'recorded twin' }, [...document.querySelectorAll('#introduction #guide, #mission, main, aside')].map(part => part.cloneNode(true))),
   ]);
   draw();
   root = document;

@@ -63,7 +63,8 @@ function drawMission(page) {
   }[outcome]);
   show('title', mission && !run.isRepair ? mission.title : `${label.concept}: ${label.design}`);
   const found = scene.verdict?.words.replace(/^(?:[A-Z]+\d+ )?(.*?) — but (.*?)\.?$/m, 'Promised: $1.\nBut $2.').replace(/:\.$/m, ':');
-  const task = run.isRepair ? mission.moral : isRecorded ? label.about : mission?.task ?? label.about;
+  const task = run.isRepair ? mission.moral : isRecorded ? 'Watch what the faults on the timeline do to this design.'
+    : mission?.task ?? label.about;
   show('verdict', isReplay && found ? `${task}\n${found}` : found ?? task);
   show('why', !isRecorded && scene.whyNot && `Not yet: ${scene.whyNot}`);
   show('hint', [mission, given], () => given > 0 && hintText(mission, given));
