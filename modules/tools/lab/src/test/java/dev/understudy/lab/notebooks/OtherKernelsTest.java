@@ -116,7 +116,8 @@ class OtherKernelsTest extends InEmptyProject {
           cluster.start(() -> new dev.understudy.raft.RaftNode(Duration.ofSeconds(1)), "athens");
           var diagram = dev.understudy.display.Display.diagram(cluster.trace(), "A start");
           """);
-      assertThat(evaluate(shell, "diagram.html().equals(html(diagram))")).isEqualTo("true");
+      assertThat(evaluate(shell, "diagram.mimeBundle().get(\"text/html\").equals(html(diagram))"))
+          .isEqualTo("true");
       assertThat(evaluate(shell, "html(cluster)")).contains("<", "athens");
       evaluate(shell, "cluster.close()");
     }
