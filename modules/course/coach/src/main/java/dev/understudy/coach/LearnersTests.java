@@ -18,6 +18,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.discovery.ClassSelector;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.EngineFilter;
@@ -57,7 +58,6 @@ public final class LearnersTests {
    * @throws TrialFailure for the first seed with which the story throws {@link InvariantBroken}
    */
   public static void withSeeds(int many, Class<?> type, Consumer<LearnersTests> story) {
-    JQWIK.setLevel(Level.WARNING); // it says before each run that it has no database
     Search.current().play(many, (seed, number) -> {
       try {
         story.accept(new LearnersTests(type, seed));
@@ -108,11 +108,19 @@ public final class LearnersTests {
 
   /** For one engine, or the class path would decide which test fails first. */
   private static LauncherDiscoveryRequest request(Class<?> tests, String engine) {
-    return LauncherDiscoveryRequestBuilder.request()
-        .selectors(Stream.of(tests.getNestMembers())
+    return request(
+        Stream.of(tests.getNestMembers())
             .sorted(Comparator.comparing(Class::getName))
             .map(DiscoverySelectors::selectClass)
-            .toList())
+            .toList(),
+        engine);
+  }
+
+  /** A request with which jqwik prints nothing and writes no file. */
+  static LauncherDiscoveryRequest request(List<ClassSelector> classes, String engine) {
+    JQWIK.setLevel(Level.WARNING); // it says before each run that it has no database
+    return LauncherDiscoveryRequestBuilder.request()
+        .selectors(classes)
         .filters(EngineFilter.includeEngines(engine))
         .enableImplicitConfigurationParameters(false) // the same under Maven as under the judge
         .configurationParameter("jqwik.database", "")
