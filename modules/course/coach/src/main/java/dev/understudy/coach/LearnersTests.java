@@ -32,7 +32,7 @@ public final class LearnersTests {
   private static final int MAX_LINE = 400;
 
   /** Held, because a logger that is collected forgets its level. */
-  private static final Logger JQWIK = Logger.getLogger("net.jqwik.engine.JqwikConfiguration");
+  private static final Logger JQWIK = Logger.getLogger("net.jqwik.engine");
 
   /**
    * What the tests did in one run.
@@ -118,7 +118,7 @@ public final class LearnersTests {
 
   /** A request with which jqwik prints nothing and writes no file. */
   static LauncherDiscoveryRequest request(List<ClassSelector> classes, String engine) {
-    JQWIK.setLevel(Level.WARNING); // it says before each run that it has no database
+    JQWIK.setLevel(Level.WARNING); // it remarks on the missing database, and on edge cases
     return LauncherDiscoveryRequestBuilder.request()
         .selectors(classes)
         .filters(EngineFilter.includeEngines(engine))
