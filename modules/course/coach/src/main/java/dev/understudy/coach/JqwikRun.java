@@ -36,8 +36,9 @@ public final class JqwikRun {
       thread.setContextClassLoader(usual);
     }
     if (results.rows.isEmpty()) {
-      throw new IllegalArgumentException("jqwik finds no property in " + properties.getSimpleName()
-          + ": mark a method with @Property, and make neither it nor its class private or abstract");
+      throw new IllegalArgumentException(
+          "jqwik finds no property in " + properties.getSimpleName()
+              + ": mark a method with @Property, and make neither it nor its class private or abstract");
     }
     results.rows.sort(Comparator.comparing(row -> row.get(0)));
     return Display.table(List.of("property", "result"), results.rows);
@@ -81,7 +82,8 @@ public final class JqwikRun {
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
       if (test.isTest() || result.getThrowable().isPresent()) {
-        String words = result.getThrowable().map(this::failure).orElse("held in " + tries + " tries");
+        String words =
+            result.getThrowable().map(this::failure).orElse("held in " + tries + " tries");
         rows.add(List.of(test.getDisplayName(), words));
       }
       tries = 0;

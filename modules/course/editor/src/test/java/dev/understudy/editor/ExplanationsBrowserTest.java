@@ -51,7 +51,8 @@ class ExplanationsBrowserTest {
     }
     try (Chromium browser = new Chromium(folder.resolve("browser"))) {
       browser.open(Files.writeString(folder.resolve("course.html"), page).toUri());
-      assertThat((int) browser.evaluate("document.querySelectorAll('.jp-OutputPlaceholder').length"))
+      assertThat(
+              (int) browser.evaluate("document.querySelectorAll('.jp-OutputPlaceholder').length"))
           .isGreaterThan(100);
       assertThat((String) browser.evaluate(MISJUDGED))
           .as("give these blocks a form that predictions.css knows")

@@ -65,12 +65,16 @@ class JupyterBrowserTest {
   }
 
   private static long prose(Path notebook) {
-    return Notebook.read(notebook).cells().stream().filter(NotebookCell::isMarkdown).count();
+    return Notebook.read(notebook).cells().stream()
+        .filter(NotebookCell::isMarkdown)
+        .count();
   }
 
   private static int[] predictions(Path notebook) {
     List<NotebookCell> cells = Notebook.read(notebook).cells();
-    return IntStream.range(0, cells.size()).filter(i -> cells.get(i).answersPrediction()).toArray();
+    return IntStream.range(0, cells.size())
+        .filter(i -> cells.get(i).answersPrediction())
+        .toArray();
   }
 
   @ParameterizedTest

@@ -29,7 +29,10 @@ final class JupyterTab implements AutoCloseable {
     List<String> command = List.of("jupyter", program, "--LabApp.extension_manager=readonly");
     assumeTrue(
         System.getenv("UNDERSTUDY_JUPYTER_TESTS") != null
-            || Program.of(command).with("--version").answer(Duration.ofMinutes(5)).isPresent(),
+            || Program.of(command)
+                .with("--version")
+                .answer(Duration.ofMinutes(5))
+                .isPresent(),
         "needs 'jupyter " + program + "' on the path");
     Path project = notebook.getParent().getParent();
     Path own = Files.createDirectories(project.resolve(".lab/tmp")).getParent();

@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.TextNode;
 
@@ -23,6 +25,9 @@ import org.jsoup.nodes.TextNode;
 final class Links {
   private static final Map<String, String> PICTURES = new TreeMap<>(
       Map.of("svg", "svg+xml", "png", "png", "jpg", "jpeg", "jpeg", "jpeg", "gif", "gif"));
+
+  /** As JupyterLab reads it: it counts lines from 0, and the Javadoc's listings count from 1. */
+  private static final Pattern SOURCE_LINE = Pattern.compile("\\.java#line=(\\d{1,9})$");
 
   private final Path root;
   private final Set<String> attached;
@@ -95,6 +100,12 @@ final class Links {
     String file = file(page, href);
     String javadoc = inJavadoc(file);
     if (attached.contains(javadoc)) {
+      Matcher line = SOURCE_LINE.matcher(href);
+      if (line.find()) {
+        String source = javadoc.replaceFirst(SiteJavadoc.FOLDER, "$0src-html/");
+        int number = Integer.parseInt(line.group(1)) + 1;
+        return Optional.of(address(page, source) + "#line-" + number);
+      }
       String part = javadoc.equals(file) ? href.replaceFirst("^[^#]*", "") : "";
       return Optional.of(address(page, javadoc) + part);
     }

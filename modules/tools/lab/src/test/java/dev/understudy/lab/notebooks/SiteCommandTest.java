@@ -83,13 +83,21 @@ class SiteCommandTest {
       zip.putNextEntry(new ZipEntry("META-INF/sources/dev/toy/Bear.java"));
       zip.write("package dev.toy; /** Keeps secrets. */ public class Bear {}".getBytes(UTF_8));
     }
-    Files.writeString(
-        project.resolve("README.md"), "# Toys\n\nA [bear](toy/src/main/java/dev/toy/Bear.java).\n");
+    Files.writeString(project.resolve("README.md"), """
+        # Toys
+
+        A [bear](toy/src/main/java/dev/toy/Bear.java),
+        and its [first line](toy/src/main/java/dev/toy/Bear.java#line=0).
+        """);
     assertThat(write(site).status()).isEqualTo(Exit.HOLDS);
     assertThat(site.resolve("javadoc/dev/toy/Bear.html")).content(UTF_8).contains("Keeps secrets.");
     assertThat(site.resolve("index.html"))
         .content(UTF_8)
-        .contains("javadoc/index.html", "javadoc/dev/toy/Bear.html");
+        .contains("javadoc/index.html", "javadoc/dev/toy/Bear.html")
+        .contains("javadoc/src-html/dev/toy/Bear.html#line-1");
+    assertThat(site.resolve("javadoc/src-html/dev/toy/Bear.html"))
+        .content(UTF_8)
+        .contains("id=\"line-1\"");
     assertThat(lab.call("site", site.toString(), "--no-javadoc").status()).isEqualTo(Exit.HOLDS);
     assertThat(site.resolve("javadoc")).doesNotExist();
     assertThat(site.resolve("index.html")).content(UTF_8).doesNotContain("javadoc/");
