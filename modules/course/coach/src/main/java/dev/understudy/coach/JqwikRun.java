@@ -1,12 +1,24 @@
 package dev.understudy.coach;
 
+import static org.junit.platform.commons.support.AnnotationSupport.isAnnotated;
+
 import dev.understudy.coach.internal.JudgedProperties;
 import dev.understudy.display.Display;
 import dev.understudy.display.Table;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import jdk.jshell.spi.SPIResolutionException;
+import net.jqwik.api.CannotFindArbitraryException;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import net.jqwik.api.lifecycle.CannotResolveParameterException;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.TestExecutionListener;
@@ -35,6 +47,13 @@ public final class JqwikRun {
     } finally {
       thread.setContextClassLoader(usual);
     }
+    if (results.unresolved != null) {
+      throw results.unresolved; // the kernel then names what the class lacks
+    }
+    for (Method method : properties.getDeclaredMethods()) {
+      whyIgnored(method)
+          .ifPresent(why -> results.rows.add(List.of(method.getName(), "skipped: " + why)));
+    }
     if (results.rows.isEmpty()) {
       throw new IllegalArgumentException(
           "jqwik finds no property in " + properties.getSimpleName()
@@ -44,9 +63,22 @@ public final class JqwikRun {
     return Display.table(List.of("property", "result"), results.rows);
   }
 
+  /** The remedy for a method that looks like a property, but of which jqwik says nothing. */
+  private static Optional<String> whyIgnored(Method method) {
+    if (isAnnotated(method, Property.class)) {
+      return Optional.of("remove \"private\"")
+          .filter(any -> Modifier.isPrivate(method.getModifiers()));
+    }
+    boolean takesSamples =
+        Stream.of(method.getParameters()).anyMatch(one -> isAnnotated(one, ForAll.class));
+    return Optional.of("add @Property")
+        .filter(any -> takesSamples && !isAnnotated(method, Provide.class));
+  }
+
   private static final class Results implements TestExecutionListener, JudgedProperties.Observer {
     private final long seed;
     private final List<List<String>> rows = new ArrayList<>();
+    private SPIResolutionException unresolved; // JShell's, if a cell uses an undeclared name
     private int tries;
     private List<Object> sample = List.of();
 
@@ -91,10 +123,26 @@ public final class JqwikRun {
     }
 
     private String failure(Throwable thrown) {
+      for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
+        if (cause instanceof SPIResolutionException lacking) {
+          unresolved = lacking;
+        }
+      }
+      if (thrown instanceof CannotResolveParameterException) {
+        return "cannot run: mark each parameter with @ForAll";
+      }
+      if (thrown instanceof CannotFindArbitraryException) {
+        return "cannot run: a parameter has no values; name a @Provide method in @ForAll(\"name\")";
+      }
       if (sample.isEmpty()) {
         return "fails with " + thrown;
       }
-      String cause = thrown instanceof AssertionError ? "" : " with " + thrown;
+      // If a property returns false, jqwik throws, and its message only repeats the sample.
+      boolean isFalse = thrown instanceof AssertionError
+          && Stream.of(thrown.getStackTrace())
+              .limit(1)
+              .anyMatch(top -> top.getClassName().startsWith("net.jqwik."));
+      String cause = isFalse ? "" : " with " + thrown;
       return "fails" + cause + ", shrunk to " + Arrays.deepToString(sample.toArray());
     }
   }

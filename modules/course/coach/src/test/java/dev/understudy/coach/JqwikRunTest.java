@@ -32,6 +32,19 @@ class JqwikRunTest {
     void unprovided(@ForAll("nothing") int a) {}
 
     @Property
+    void asserting(@ForAll int a) {
+      if (a >= 10) {
+        throw new AssertionError("too big");
+      }
+    }
+
+    @Property
+    @SuppressWarnings("unused") // that is its mistake
+    private void hidden() {}
+
+    void unmarked(@ForAll int a) {}
+
+    @Property
     @Disabled("not yet")
     void waiting() {}
   }
@@ -55,10 +68,14 @@ class JqwikRunTest {
   void rows() {
     assertThat(JqwikRun.of(Sum.class, 1).text().replaceAll(" +", " "))
         .containsSubsequence(
+            "asserting fails with java.lang.AssertionError: too big, shrunk to [10]",
             "commutative held in 50 tries",
+            "hidden skipped: remove \"private\"",
             "small fails, shrunk to [77]",
             "throwing fails with java.lang.IllegalStateException: got 0, shrunk to [0]",
-            "unprovided fails with net.jqwik.api.CannotFindArbitraryException",
+            "unmarked skipped: add @Property",
+            "unprovided cannot run",
+            "@Provide",
             "waiting skipped: not yet");
     assertThat(Path.of(".jqwik-database")).doesNotExist();
   }

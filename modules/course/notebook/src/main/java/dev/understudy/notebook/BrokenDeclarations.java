@@ -52,7 +52,9 @@ final class BrokenDeclarations {
       } else if (event.previousStatus() == Status.VALID
           && event.snippet() instanceof DeclarationSnippet broken
           && events.get(0).snippet() instanceof PersistentSnippet edit) {
-        edits.put(broken, edit);
+        if (!broken.equals(edit)) {
+          edits.put(broken, edit);
+        }
         unreported.add(broken);
       }
     }
@@ -67,6 +69,10 @@ final class BrokenDeclarations {
     for (DeclarationSnippet broken : unreported) {
       if (!(broken instanceof VarSnippet) && causes(broken).contains(broken)) {
         lines.addAll(explanation(broken));
+      } else if (!edits.containsKey(broken) && shell.status(broken) == Status.RECOVERABLE_DEFINED) {
+        unresolved(broken)
+            .forEach(name ->
+                lines.add(broken.name() + " now uses " + name + ", which is not declared yet."));
       }
     }
     unreported.clear();

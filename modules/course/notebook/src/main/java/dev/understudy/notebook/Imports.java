@@ -21,7 +21,7 @@ import java.util.zip.ZipFile;
 final class Imports {
   private static final String COURSE = "dev.understudy.";
   private static final Pattern INTERNAL = Pattern.compile(
-      "\\.(internal|impl|shaded)\\.|^(sun|zmq|net\\.jqwik\\.engine|dev\\.understudy\\.lab)\\.");
+      "\\.(internal|impl|shaded|math3)\\.|^(sun|zmq|net\\.jqwik\\.engine|dev\\.understudy\\.lab)\\.");
 
   /** The classes whose members are often used without the name of the class. */
   private static final List<String> IMPORTED_STATICALLY = List.of(

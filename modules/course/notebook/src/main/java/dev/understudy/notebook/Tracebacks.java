@@ -104,7 +104,7 @@ final class Tracebacks {
       return explained;
     }
     List<String> lines = new ArrayList<>(failure.traceback());
-    lines.addAll(unknown.advice(failed, others.get()));
+    lines.addAll(unknown.advice(failed, current.source(), others.get()));
     return new Failure(failure.name(), failure.message(), lines);
   }
 

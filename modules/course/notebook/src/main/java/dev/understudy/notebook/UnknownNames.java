@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
 import jdk.jshell.DeclarationSnippet;
@@ -21,6 +23,8 @@ import jdk.jshell.Snippet.Kind;
 final class UnknownNames {
   private static final String UNKNOWN_SYMBOL = "compiler.err.cant.resolve";
   private static final String UNKNOWN_PACKAGE = "compiler.err.doesnt.exist";
+  private static final Pattern CLASS_NAME =
+      Pattern.compile("(?<![.\\w])[A-Z]\\w*(?=\\.|::)|(?<=\\bnew )[A-Z]\\w*");
   private static final int MAX_QUOTED = 100;
 
   private record Name(String text, boolean isMethod) {}
@@ -38,9 +42,12 @@ final class UnknownNames {
   }
 
   /** The lines to add to the error of these snippets; none if they lack no name. */
-  List<String> advice(List<? extends Snippet> failed, OtherCells others) {
+  List<String> advice(List<? extends Snippet> failed, String cell, OtherCells others) {
     Set<Name> names = new LinkedHashSet<>();
     failed.forEach(snippet -> collect(snippet, names));
+    if (!names.isEmpty()) {
+      names.addAll(unimported(cell));
+    }
     names.removeIf(name -> declarations(name).findAny().isPresent());
     Map<Integer, List<Part>> parsed = new HashMap<>();
     Map<Origin, List<String>> origins = new LinkedHashMap<>();
@@ -60,6 +67,21 @@ final class UnknownNames {
           .formatted(names.iterator().next().text(), others.runAbove()));
     }
     return lines;
+  }
+
+  /** A cell stops at its first error. These are the classes that its other statements lack. */
+  private List<Name> unimported(String cell) {
+    List<Part> parts = parser.parts(cell);
+    return parts.stream()
+        .map(part -> JavaText.blanked(part.source()))
+        .filter(code -> !code.contains("{")) // a block may declare or inherit the name
+        .flatMap(code -> CLASS_NAME.matcher(code).results().map(MatchResult::group))
+        .distinct()
+        .filter(name -> !Imports.provides("java.lang.*", name))
+        .filter(name -> shell.imports().noneMatch(one -> Imports.provides(one.fullname(), name)))
+        .filter(name -> parts.stream().noneMatch(part -> part.provides(name, false)))
+        .map(name -> new Name(name, false))
+        .toList();
   }
 
   /** Adds what a snippet lacks, and what the declarations lack for which it waits. */

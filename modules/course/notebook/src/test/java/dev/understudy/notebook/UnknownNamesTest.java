@@ -68,6 +68,27 @@ class UnknownNamesTest {
         .doesNotContain("import");
   }
 
+  @Test
+  @DisplayName("One error names the imports of all statements, and none that the cell has")
+  void allAtOnce() throws IOException {
+    String cell = """
+        var count = new AtomicLong();
+        import java.util.zip.CRC32;
+        System.out.println(List.of(new CRC32(), "Collator.x", Normalizer.Form.NFC));""";
+    assertThat(error(cell, "here").lines().filter(line -> line.contains(" needs ")))
+        .containsExactly("AtomicLong needs an import:", "Normalizer needs an import:");
+  }
+
+  @Test
+  @DisplayName(
+      "An edited class that lacks an import is told so, and is not blamed for breaking itself")
+  void edited() throws IOException {
+    engine.run(1, "class Den { Object size() { return 1; } }", LIMIT);
+    assertThat(error("class Den { Object size() { return new AtomicLong(); } } new Den()", "here"))
+        .contains("AtomicLong needs an import")
+        .doesNotContain("declared again");
+  }
+
   private String error(String source, String id) throws IOException {
     Path file = Files.writeString(folder.resolve("toys.ipynb"), NOTEBOOK);
     return String.join("\n", engine.run(1, source, LIMIT, file, id).asFailure().traceback());

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class LateSyncRealTimeTest {
   @Test
-  @DisplayName("A sync that ends after its Vert.x has closed prints no stack trace, and tells nobody")
+  @DisplayName(
+      "A sync that ends after its Vert.x has closed prints no stack trace, and tells nobody")
   void afterClose() throws InterruptedException {
     Vertx vertx = Vertx.vertx();
     CompletableFuture<Thread> worker = new CompletableFuture<>();
