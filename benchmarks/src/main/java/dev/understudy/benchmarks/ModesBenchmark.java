@@ -227,8 +227,8 @@ public class ModesBenchmark {
   }
 
   /**
-   * The handover to an idle event loop and back. Most of it wakes a sleeping processor, so a write
-   * can be quicker: its followers keep the processors awake.
+   * The handover to an idle event loop and back. It must wake the loop's thread, so a write can be
+   * quicker: it may find the leader awake, and busy with the followers' answers to the last one.
    */
   @Benchmark
   public void hop(Hop hop) {

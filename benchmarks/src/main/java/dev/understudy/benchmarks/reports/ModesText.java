@@ -83,7 +83,7 @@ final class ModesText {
         + time(report.ours(Setting.MEMORY, Mode.QUORUM).p50Micros())
         + " if it waits for a quorum. The handover to an idle loop, "
         + time(report.hop().p50Micros())
-        + ", is no lower limit: it wakes sleeping processors, which busy followers keep awake.";
+        + ", is no lower limit: it must wake the loop's thread, while a write may find the leader awake.";
   }
 
   private String distant(Mode waiting) {
