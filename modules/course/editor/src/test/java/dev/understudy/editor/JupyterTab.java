@@ -23,7 +23,7 @@ final class JupyterTab implements AutoCloseable {
   private JupyterServer server;
   private Chromium browser;
 
-  /** Opens a file of a project's folder {@code notebooks}, in the program "lab" or "notebook". */
+  /** Opens one of a project's notebooks, in the program "lab" or "notebook". */
   Chromium open(String program, Path notebook) throws Exception {
     // The usual manager of extensions may ask the network for their versions.
     List<String> command = List.of("jupyter", program, "--LabApp.extension_manager=readonly");
