@@ -3,7 +3,6 @@ package dev.understudy.zoo;
 import dev.understudy.activeactive.chaos.ActiveActiveSubject;
 import dev.understudy.activeactive.scenario.ActiveActiveScenarios;
 import dev.understudy.activeactive.zoo.ActiveActiveExhibits;
-import dev.understudy.blueprint.chaos.BlueprintProtocol;
 import dev.understudy.blueprint.scenario.BlueprintScenarios;
 import dev.understudy.chaos.Subject;
 import dev.understudy.cluster.Scenario;

@@ -1,4 +1,4 @@
-package dev.understudy.blueprint.chaos;
+package dev.understudy.zoo;
 
 import dev.understudy.blueprint.Blueprint;
 import dev.understudy.blueprint.FenceKind;
@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** The cluster of a {@link Blueprint}, which recovers without an operator. */
-public final class BlueprintProtocol implements KeyValueProtocol {
+final class BlueprintProtocol implements KeyValueProtocol {
   private static final Duration TIMEOUT = Duration.ofMillis(300);
 
   /** A member that was shot stays off for 2 s, and a successor waits up to 1 s for the lease. */
@@ -35,7 +35,7 @@ public final class BlueprintProtocol implements KeyValueProtocol {
   }
 
   /** Two designs with quorum replication. Together they have both elections and all fences. */
-  public static List<Subject> all() {
+  static List<Subject> all() {
     Blueprint bully =
         Blueprint.of(Mode.QUORUM, () -> new BullyNode(TIMEOUT)).fencedBy(FenceKind.EPOCH);
     Blueprint raft = Blueprint.of(Mode.QUORUM, () -> new RaftNode(TIMEOUT))

@@ -1,2 +1,0 @@
-/** Whole designs of the lesson blueprint, as subjects of chaos. */
-package dev.understudy.blueprint.chaos;
