@@ -8,8 +8,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -26,6 +28,7 @@ final class Results {
   private final Effort effort;
   private final List<Object> reports = new ArrayList<>();
   private final List<String> paragraphs = new ArrayList<>();
+  private final Set<String> legend = new LinkedHashSet<>();
   private final List<String> conclusions = new ArrayList<>();
 
   Results(Path folder, Effort effort) {
@@ -40,6 +43,7 @@ final class Results {
           .forEach(ratio -> ((ObjectNode) ratio).put("reached", false).put("verdict", ""));
     }
     reports.add(json);
+    legend.add(meaningOfBrackets(part));
     Files.writeString(folder.resolve(part + ".json"), BenchMain.json(json));
     if (report instanceof ReplicationReport replication) {
       describe(replication.machine(), replication.table());
@@ -95,14 +99,22 @@ final class Results {
 
   void writeAnswer() throws IOException {
     Path answer = Files.createDirectories(folder.resolve("answer"));
-    paragraphs.add(effort.isQuick() ? QUICK : """
-              In brackets: the interval from five starts; modes takes three or four on a slow machine.
-              In crdt, checker and snapshot there is one start: brackets show only its spread.""");
+    paragraphs.add(effort.isQuick() ? QUICK : String.join("\n", legend));
     conclusions.forEach(text -> paragraphs.add(wrapped(text)));
     Files.writeString(answer.resolve("text"), String.join("\n\n", paragraphs));
     Map<String, Object> all =
         new TreeMap<>(Map.of("schema", "understudy-bench-1", "reports", reports));
     Files.writeString(answer.resolve("json"), BenchMain.json(all).strip());
+  }
+
+  private static String meaningOfBrackets(String part) {
+    return switch (part) {
+      case "modes" ->
+        "In modes, brackets give the interval from five starts, or three or four on a slow machine.";
+      case "crdt", "checker", "snapshot" ->
+        "In " + part + " there is one start: brackets show only its spread.";
+      default -> "Brackets give the interval from five starts.";
+    };
   }
 
   /** Breaks lines at 100 columns, but not between a number and its unit. */
