@@ -63,7 +63,7 @@ final class ModesChecks {
   }
 
   private static String repetition(List<Row> earlier, List<Row> rows) {
-    return "Does the last run of this machine repeat? Its times: "
+    return "Does this run agree with the previous one on this machine? Its times: "
         + overlaps(earlier, rows, Row::p50) + " Its ratios to a quorum: "
         + overlaps(withRatio(earlier), withRatio(rows), Row::overQuorum);
   }
@@ -82,7 +82,10 @@ final class ModesChecks {
     Row first = rows.get(apart[0]);
     return (rows.size() - apart.length) + " of " + rows.size() + " intervals overlap, but \""
         + first.name() + "\" went from " + figure.apply(earlier.get(apart[0])).text() + " to "
-        + figure.apply(first).text() + ".";
+        + figure.apply(first).text()
+        + (apart.length == 1
+            ? ". One such row can be chance."
+            : ". Measure again on an idle machine.");
   }
 
   /**

@@ -14,6 +14,9 @@ import java.util.List;
 
 /** The report on the modes for a terminal: its tables, and what their figures mean. */
 final class ModesText {
+  /** A handover takes this long only if its thread had to wait for a core. */
+  private static final double SLOW_HANDOVER_MICROS = 1000;
+
   private final ModesReport report;
   private final boolean hasQuorum; // E06 has none
 
@@ -48,7 +51,7 @@ final class ModesText {
     Figure ratio = hasQuorum
         ? row.overQuorum()
         : row.p50().over(report.ours(row.setting(), row.mode()).p50());
-    String otherNeeds = row.setting() == Setting.MEMORY ? "no sync" : "unknown";
+    String otherNeeds = row.setting() == Setting.MEMORY ? "no disk" : "unknown";
     return Display.row(
         row.implementation(),
         words(row.mode()),
@@ -59,9 +62,27 @@ final class ModesText {
         row.needs() == null ? "" : row.overBare().text());
   }
 
+  /** Says what the rows and columns of the tables are. */
+  String legend() {
+    String classes = hasQuorum
+        ? "LogReplica is the lesson's short class, and Replica the full one. \"p50 / quorum\""
+            + " divides by the quorum of the same class. "
+        : "";
+    String store = report.rows().stream().anyMatch(row -> row.mode() == null)
+        ? " Your store is divided by Replica's quorum, and only you know what it needs."
+        : "";
+    return classes + "A sync forces data onto the disk. \"needs\" names the row of the first table"
+        + " that a write must wait for, and \"p50 / bare\" divides by that row." + store;
+  }
+
   /** Paragraphs that say where the time goes. */
   List<String> meaning() {
     List<String> paragraphs = new ArrayList<>();
+    if (wasDisturbed()) {
+      paragraphs.add(
+          "These figures are unreliable: threads waited for a core, or the bare work took"
+              + " twice as long in one fork as in another. Close other programs, and measure again.");
+    }
     paragraphs.add("What the figures mean, with the medians (p50) of Replica:");
     if (report.settings().contains(Setting.MEMORY)) {
       paragraphs.add(inMemory());
@@ -86,27 +107,38 @@ final class ModesText {
         + ", is no lower limit: it must wake the loop's thread, while a write may find the leader awake.";
   }
 
+  private boolean wasDisturbed() {
+    return report.hop().p99Micros() > SLOW_HANDOVER_MICROS
+        || report.bare().values().stream()
+            .map(Row::p50)
+            .anyMatch(p50 -> p50.high() > 2 * p50.low());
+  }
+
   private String distant(Mode waiting) {
-    Row sync = report.ours(Setting.DISTANT, Mode.SYNC);
+    return "Only a synchronous write waits for the distant follower: "
+        + split(report.ours(Setting.DISTANT, Mode.SYNC)) + (wasDisturbed() ? "" : partsOfBareWork())
+        + " A " + words(waiting) + " write needs only the near follower, and takes "
+        + exact(report.ours(Setting.DISTANT, waiting).p50Micros()) + ".";
+  }
+
+  private String partsOfBareWork() {
     double nominal = report.roundTripMillis() * 1e3;
     double syncs = bare(Steps.SYNCS_AND_TRIP) - bare(Steps.ROUND_TRIP);
     String ofSyncs = syncs > 1.5 * bare(Steps.TWO_SYNCS)
-        ? time(syncs) + " for two syncs, which are slower after a pause"
+        ? "the remaining " + time(syncs)
+            + " for two syncs, which are slower after the disk was idle"
         : "two syncs";
-    return "Only a synchronous write waits for the distant follower: " + split(sync)
-        + " The bare work is " + time(nominal) + " of distance, "
-        + time(bare(Steps.ROUND_TRIP) - nominal) + " by which its two timers are late, and "
-        + ofSyncs + ". A "
-        + words(waiting) + " write needs only the near follower, and takes "
-        + time(report.ours(Setting.DISTANT, waiting).p50Micros()) + ".";
+    return " The bare work is " + time(nominal) + " of distance, "
+        + time(bare(Steps.ROUND_TRIP) - nominal)
+        + " by which the two timers that simulate it are late, and " + ofSyncs + ".";
   }
 
   /** Divides a write into the bare work and the rest, if this run can tell them apart. */
   private String split(Row row) {
     String both =
         "it takes " + exact(row.p50Micros()) + ", and the bare work " + exact(bare(row.needs()));
-    return row.overBare().low() > 1
-        ? both + ", which leaves " + exact(row.p50Micros() - bare(row.needs()))
+    return row.overBare().low() > 1 && !wasDisturbed()
+        ? both + ", which leaves about " + time(row.p50Micros() - bare(row.needs()))
             + " for the replicas."
         : both + "; the machine varied too much to tell what the replicas add.";
   }

@@ -20,8 +20,8 @@ import java.util.TreeMap;
  */
 final class Results {
   private static final String QUICK = """
-      A quick run gives no verdict, and its figures differ from the published ones. It warms up for seconds,
-      while new Java processes need a minute under load to compile their code; PostgreSQL and etcd do not.
+      A quick run is rough, and its figures differ from the published ones. It warms up for seconds,
+      while Java can need a minute under load to compile its code.
       Brackets show only the spread within this run.""";
 
   private final Path folder;
@@ -43,7 +43,7 @@ final class Results {
           .forEach(ratio -> ((ObjectNode) ratio).put("reached", false).put("verdict", ""));
     }
     reports.add(json);
-    legend.add(meaningOfBrackets(part));
+    legend.add(meaningOfBrackets(part, report));
     Files.writeString(folder.resolve(part + ".json"), BenchMain.json(json));
     if (report instanceof ReplicationReport replication) {
       describe(replication.machine(), replication.table());
@@ -56,6 +56,7 @@ final class Results {
       ModesText text = new ModesText(modes);
       describe(modes.machine());
       paragraphs.addAll(text.tables());
+      paragraphs.add(wrapped(text.legend()));
       Files.writeString(folder.resolve("modes.svg"), ModesChart.svg(modes));
       conclusions.addAll(modes.checks());
       conclusions.addAll(text.meaning());
@@ -107,10 +108,13 @@ final class Results {
     Files.writeString(answer.resolve("json"), BenchMain.json(all).strip());
   }
 
-  private static String meaningOfBrackets(String part) {
+  private static String meaningOfBrackets(String part, Object report) {
+    if (report instanceof ModesReport modes) {
+      return "In modes, brackets give the range of "
+          + modes.hop().p50().values().size()
+          + " forks (fresh JVMs). A p99 without them had too few samples.";
+    }
     return switch (part) {
-      case "modes" ->
-        "In modes, brackets give the interval from five starts, or three or four on a slow machine.";
       case "crdt", "checker", "snapshot" ->
         "In " + part + " there is one start: brackets show only its spread.";
       default -> "Brackets give the interval from five starts.";

@@ -62,8 +62,9 @@ class ModesReportTest {
     assertThat(printed(300))
         .contains("Replica asynchronous 400 400 1.00 one sync 4.00")
         .contains("Replica quorum 500 500 1.00 two syncs in a row 2.50")
-        .contains("it takes 11.8 ms, and the bare work 11.5 ms, which leaves 300 µs")
-        .contains("700 µs by which its two timers are late, and 800 µs for two syncs")
+        .contains("it takes 11.8 ms, and the bare work 11.5 ms, which leaves about 300 µs")
+        .contains("700 µs by which the two timers", "remaining 800 µs for two syncs")
+        .doesNotContain("unreliable", "crdt", "Your store")
         .endsWith("needs only the near follower, and takes 500 µs.");
   }
 
@@ -75,14 +76,29 @@ class ModesReportTest {
     assertThat(folder.resolve("modes.svg")).content().contains("one sync").doesNotContain("floor");
   }
 
+  @Test
+  @DisplayName(
+      "A busy machine is named, and its delays are not blamed on the replicas or the timers")
+  void disturbed() throws IOException {
+    String busyCores = printed(300, row(2000.0), row(100.0));
+    String busyDisk = printed(300, row(54.0), row(90.0, 100.0, 190.0));
+    assertThat(List.of(busyCores, busyDisk))
+        .allSatisfy(
+            text -> assertThat(text).contains("unreliable").doesNotContain("leaves", "timers"));
+  }
+
   private String checks(Effort effort, String machine, Row row) throws IOException {
     return String.join(" ", ModesChecks.of(effort, List.of(row), folder, machine));
   }
 
   /** The report of a run in which each write on disk takes this much longer than its bare work. */
   private String printed(double restMicros) throws IOException {
+    return printed(restMicros, row(54.0), row(100.0));
+  }
+
+  private String printed(double restMicros, Row handover, Row oneSync) throws IOException {
     Map<Steps, Row> bare = new EnumMap<>(Map.of(
-        Steps.ONE_SYNC, row(100.0),
+        Steps.ONE_SYNC, oneSync,
         Steps.TWO_SYNCS, row(200.0),
         Steps.ROUND_TRIP, row(10_700.0),
         Steps.SYNCS_AND_TRIP, row(11_500.0)));
@@ -109,7 +125,7 @@ class ModesReportTest {
     Results results = new Results(folder, Effort.FULL);
     results.add(
         "modes",
-        new ModesReport("", false, Machine.here(), 1024, 10, row(54.0), bare, rows, List.of()));
+        new ModesReport("", false, Machine.here(), 1024, 10, handover, bare, rows, List.of()));
     results.writeAnswer();
     return Files.readString(folder.resolve("answer/text")).replaceAll("\\s+", " ");
   }

@@ -55,7 +55,7 @@ import picocli.CommandLine.Parameters;
           + " from there. UNDERSTUDY_SYSTEMS=raft,floor limits postgres to those systems.",
       "",
       "A full run writes its figures and charts into benchmarks/results when it is complete; a quick"
-          + " one writes nothing unless --out names a folder. Each figure has an interval from its forks or rounds."
+          + " one writes only with --out or --node. Each figure has an interval from its forks or rounds."
     },
     footer = {
       "",
@@ -95,7 +95,7 @@ final class BenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--quick",
-      description = "measure less: about six minutes in all, rough figures and no verdict")
+      description = "measure less: about six minutes in all, with rough figures")
   private boolean quick;
 
   @Mixin
