@@ -10,13 +10,14 @@ import java.util.function.Consumer;
 final class ValueSaver {
   private static final int SAVES_PER_COMPACTION = 16;
 
+  private final Consumer<Runnable> beforeFlush;
   private final Consumer<Record> save;
   private final BooleanSupplier compact; // false while an earlier compaction is running
   private Record unsaved; // null if the value has not changed in this turn
   private int saves; // since the last compaction
-  private boolean seesEndOfTurn; // a subclass of the node may override endOfTurn without super
 
-  ValueSaver(Consumer<Record> save, BooleanSupplier compact) {
+  ValueSaver(Consumer<Runnable> beforeFlush, Consumer<Record> save, BooleanSupplier compact) {
+    this.beforeFlush = beforeFlush;
     this.save = save;
     this.compact = compact;
   }
@@ -28,17 +29,10 @@ final class ValueSaver {
   }
 
   void onChange(Record value) {
+    if (unsaved == null) {
+      beforeFlush.accept(this::saveNow);
+    }
     unsaved = value;
-    if (!seesEndOfTurn) {
-      saveNow();
-    }
-  }
-
-  void endOfTurn() {
-    seesEndOfTurn = true;
-    if (unsaved != null) {
-      saveNow();
-    }
   }
 
   private void saveNow() {

@@ -92,6 +92,43 @@ class DiskScenarioTest extends WithCluster {
     assertSmallAndComplete("athens");
   }
 
+  @Test
+  @DisplayName("A subclass that sends its deltas only sometimes saves every change")
+  void rareEndOfTurn() {
+    cluster.start(
+        () -> new Items() {
+          private int turns;
+
+          @Override
+          protected void endOfTurn() {
+            if (turns++ == 0) {
+              super.endOfTurn();
+            }
+          }
+        },
+        "athens");
+    addOneByOne();
+    assertSmallAndComplete("athens");
+  }
+
+  @Test
+  @DisplayName("An update completes after the flush, also in a subclass that speaks before it")
+  void speaksEarly() {
+    cluster.start(
+        () -> new Items() {
+          @Override
+          protected boolean speaksBeforeFlush() {
+            return true;
+          }
+        },
+        "athens");
+    for (int item = 0; item < 20; item++) {
+      add(item);
+      crashAndRestart("athens");
+    }
+    assertThat(cluster.state("athens", GSet.class).elements()).hasSize(20);
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   @DisplayName("A subclass keeps its own log, with or without a snapshot")
