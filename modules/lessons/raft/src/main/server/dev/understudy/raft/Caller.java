@@ -1,7 +1,8 @@
 package dev.understudy.raft;
 
+import dev.understudy.cluster.internal.CallingVerticle;
+import io.vertx.core.Context;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.ContextInternal;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -10,21 +11,18 @@ import java.util.logging.Logger;
 final class Caller {
   private static final Logger LOG = Logger.getLogger(RaftServer.class.getName());
 
-  private final ContextInternal context; // null outside Vert.x
-  private final boolean isVerticle;
+  private final Context context; // null outside Vert.x
 
-  private Caller(ContextInternal context) {
+  private Caller(Context context) {
     this.context = context;
-    isVerticle = context != null && context.deploymentID() != null;
   }
 
   static Caller current() {
-    return new Caller((ContextInternal) Vertx.currentContext());
+    return new Caller(Vertx.currentContext());
   }
 
-  /** True once Vert.x has cancelled the verticle's timers: it has stopped, or failed to start. */
   boolean hasEnded() {
-    return isVerticle && context.closeFuture().isClosed();
+    return CallingVerticle.hasEnded(context);
   }
 
   /** Runs the caller's code on its context, whose exception handler gets what it throws; or here. */

@@ -3,6 +3,7 @@ package dev.understudy.embedded;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Placement;
+import dev.understudy.cluster.internal.CallingVerticle;
 import dev.understudy.cluster.internal.LibraryVersions;
 import dev.understudy.coordination.SingletonJob;
 import dev.understudy.distributed.ClusterFile;
@@ -110,8 +111,8 @@ public final class EmbeddedMember<C, R> implements MeterBinder {
       String name, Duration lease, LongFunction<? extends Deployable> jobs) {
     return cluster
         .deploy(new Client())
-        .compose(client -> vertx.deployVerticle(
-            new Candidate(client, new SingletonJob(client, name, lease, jobs))))
+        .compose(client -> CallingVerticle.deployChild(
+            vertx, new Candidate(client, new SingletonJob(client, name, lease, jobs))))
         .map(candidates::add)
         .mapEmpty();
   }

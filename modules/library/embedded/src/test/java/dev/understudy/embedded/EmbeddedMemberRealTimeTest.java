@@ -31,10 +31,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -194,6 +196,35 @@ class EmbeddedMemberRealTimeTest {
       athens.stopped().await();
       until(() -> gauge("up") + gauge("ready") + gauge("leading") == 0);
     }
+  }
+
+  @Test
+  @DisplayName("A member, a client and a job end with a verticle that has ended before their start")
+  void endedVerticle() {
+    Promise<Context> deployed = Promise.promise();
+    vertx
+        .deployVerticle(context -> Future.succeededFuture(deployed.tryComplete(context)))
+        .compose(vertx::undeploy)
+        .await();
+    Context ended = deployed.future().await();
+    assertFails(ended, () -> member("athens").start(vertx, new Sum()));
+    assertFails(ended, () -> cluster("athens").connect(vertx, Sum.class));
+    assertThat(vertx.deploymentIDs()).isEmpty();
+
+    EmbeddedMember<Integer, Integer> athens = start(member("athens"));
+    Set<String> ofMember = vertx.deploymentIDs();
+    assertFails(
+        ended,
+        () -> athens.singleton(
+            "job", Duration.ofSeconds(10), token -> context -> Future.succeededFuture()));
+    assertThat(vertx.deploymentIDs()).isEqualTo(ofMember);
+    assertThat(athens.submit(1).await()).isEqualTo(1);
+  }
+
+  private static void assertFails(Context ended, Supplier<Future<?>> call) {
+    Promise<Object> result = Promise.promise();
+    ended.runOnContext(there -> call.get().onComplete(result));
+    assertThatThrownBy(() -> result.future().await()).hasMessageContaining("has ended");
   }
 
   @Test
