@@ -5,6 +5,7 @@ import dev.understudy.storage.DiskFile;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 
 /**
@@ -14,6 +15,7 @@ import java.util.List;
  */
 final class AsideFiles {
   private static final String HALF_WRITTEN = ".tmp";
+  private static final int PORTION = 256 << 10; // bytes
 
   private final Disk disk;
   private final List<DiskFile> written = new ArrayList<>(); // volatile: not synced yet
@@ -45,6 +47,38 @@ final class AsideFiles {
     DiskFile file = disk.open(name);
     written.add(file);
     file.append(Buffer.buffer(free.text()));
+  }
+
+  /** Writes a file of a series in portions, and returns its size. If it throws, it leaves no file. */
+  long write(AsideSeries series, long number, Iterator<String> lines) {
+    String name = series.file(number);
+    disk.delete(name + HALF_WRITTEN);
+    DiskFile file = disk.open(name + HALF_WRITTEN);
+    try {
+      while (lines.hasNext()) {
+        Buffer portion = Buffer.buffer(PORTION);
+        while (lines.hasNext() && portion.length() < PORTION) {
+          portion.appendString(lines.next()).appendByte((byte) '\n');
+        }
+        file.append(portion);
+      }
+      series.surplus(disk.list(), name, file.size(), this::sizeOf).forEach(disk::delete);
+    } catch (RuntimeException | OutOfMemoryError failed) {
+      file.close();
+      disk.delete(file.name());
+      throw failed;
+    }
+    written.add(file);
+    return file.size();
+  }
+
+  private long sizeOf(String name) {
+    DiskFile file = disk.open(name);
+    try {
+      return file.size();
+    } finally {
+      file.close();
+    }
   }
 
   /** Makes the written files durable, and gives them their final names. */

@@ -2,6 +2,7 @@ package dev.understudy.cluster;
 
 import dev.understudy.storage.UnsyncedLoss;
 import io.vertx.core.Future;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
@@ -93,7 +94,15 @@ interface Journal {
    */
   void setAside(SetAside aside);
 
-  /** All files that were ever set aside, by name. */
+  /**
+   * Sets a file of a series aside in the same way, and deletes the surplus ones. It takes the lines one
+   * by one. If it throws, it leaves no part of the file.
+   *
+   * @return the size of the file
+   */
+  long setAside(AsideSeries series, long number, Iterator<String> lines);
+
+  /** All files that are set aside, by name. */
   List<SetAside> setAside();
 
   /**

@@ -4,6 +4,7 @@ import dev.understudy.storage.UnsyncedLoss;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +74,7 @@ final class MemoryJournal implements Journal {
     boolean isFlushed = entries.size() == flushedLength
         && savedSince.isEmpty()
         && cutSince.isEmpty()
+        && asideSince.isEmpty()
         && front == flushedFront
         && staged == flushedStaged
         && staged.size() == flushedStagedLength;
@@ -104,6 +106,25 @@ final class MemoryJournal implements Journal {
   @Override
   public void setAside(SetAside file) {
     asideSince.add(file);
+  }
+
+  @Override
+  public long setAside(AsideSeries series, long number, Iterator<String> lines) {
+    List<String> all = new ArrayList<>();
+    lines.forEachRemaining(all::add);
+    SetAside newest = new SetAside(series.file(number), all);
+    SortedMap<String, SetAside> files = byName();
+    series
+        .surplus(
+            List.copyOf(files.keySet()),
+            newest.file(),
+            newest.length(),
+            file -> files.get(file).length())
+        .forEach(files::remove);
+    files.remove(newest.file());
+    aside = List.copyOf(files.values());
+    asideSince.add(newest);
+    return newest.length();
   }
 
   @Override
@@ -169,10 +190,15 @@ final class MemoryJournal implements Journal {
     for (int copy = 2; has(free.file()) && !aside.contains(free); copy++) {
       free = file.renamed(copy);
     }
-    SortedMap<String, SetAside> byName = new TreeMap<>();
-    aside.forEach(each -> byName.put(each.file(), each));
+    SortedMap<String, SetAside> byName = byName();
     byName.put(free.file(), free);
     aside = List.copyOf(byName.values());
+  }
+
+  private SortedMap<String, SetAside> byName() {
+    SortedMap<String, SetAside> byName = new TreeMap<>();
+    aside.forEach(each -> byName.put(each.file(), each));
+    return byName;
   }
 
   private boolean has(String file) {

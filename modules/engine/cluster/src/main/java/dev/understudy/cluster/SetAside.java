@@ -9,7 +9,7 @@ import java.util.List;
  * @param lines the records as lines of JSON, in the order in which they were deleted
  */
 public record SetAside(String file, List<String> lines) {
-  private static final String ENDING = ".jsonl";
+  static final String ENDING = ".jsonl";
 
   public SetAside {
     lines = List.copyOf(lines);
@@ -31,6 +31,11 @@ public record SetAside(String file, List<String> lines) {
   SetAside renamed(int copy) {
     String name = file.substring(0, file.length() - ENDING.length());
     return new SetAside(name + "-" + copy + ENDING, lines);
+  }
+
+  /** The number of characters in the file. */
+  long length() {
+    return lines.stream().mapToLong(line -> line.length() + 1L).sum();
   }
 
   /** The content of the file. */

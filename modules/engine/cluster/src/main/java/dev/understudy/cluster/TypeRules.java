@@ -3,6 +3,7 @@ package dev.understudy.cluster;
 import dev.understudy.cluster.internal.forms.RuleList;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -97,6 +98,37 @@ public final class TypeRules {
    */
   public TypeRules assuming(Class<?> type) {
     return new TypeRules(rules.plus(new RuleList.Assumed(type)));
+  }
+
+  /**
+   * These rules, and a field of a record that may read back from a snapshot as another value, such as a
+   * cache that the constructor resets. The field is still stored, but no check compares it, neither with
+   * its copy nor between members. The rule needs no new {@link #release} number.
+   *
+   * @param field its name in Java
+   */
+  public TypeRules mayDiffer(Class<? extends Record> type, String field) {
+    List<String> fields = Stream.ofNullable(type.getRecordComponents())
+        .flatMap(Stream::of)
+        .map(RecordComponent::getName)
+        .toList();
+    if (!fields.contains(field)) {
+      throw new IllegalArgumentException(type.getName() + " has no field '" + field
+          + "' that could differ: name one of " + fields);
+    }
+    return new TypeRules(rules.plus(new RuleList.MayDiffer(type, field)));
+  }
+
+  /**
+   * These rules, and a type whose values may read back as others wherever they occur, such as one whose
+   * {@link #codec} rounds. No check compares them.
+   */
+  public TypeRules mayDiffer(Class<?> type) {
+    if (type.isPrimitive()) {
+      throw new IllegalArgumentException("every " + type + " reads back unchanged: name the record"
+          + " that changes it and the field, as in mayDiffer(Cart.class, \"total\")");
+    }
+    return new TypeRules(rules.plus(new RuleList.MayDiffer(type, "")));
   }
 
   /** The rules in a static field of this class, or else of its nearest superclass that has some. */

@@ -70,7 +70,10 @@ public final class ValueCodec<T> {
     return inside.decodeParts(parts);
   }
 
-  /** A hash that is equal for equal values in any JVM, whatever the order of their maps and sets. */
+  /**
+   * A hash that is equal for equal values in any JVM, whatever the order of their maps and sets. It
+   * leaves out what {@link TypeRules#mayDiffer} names.
+   */
   public long digest(T value) {
     return inside.digest(value);
   }

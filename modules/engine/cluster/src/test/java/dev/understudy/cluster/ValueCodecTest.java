@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.understudy.cluster.internal.forms.Evolution;
 import dev.understudy.cluster.internal.forms.FormCatalog;
+import dev.understudy.cluster.internal.forms.FormCodec;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
@@ -263,6 +264,8 @@ class ValueCodecTest {
     T back = codec.decodeParts(codec.encodeInParts(sample.value, 3));
     assertThat(back).isEqualTo(sample.value);
     assertThat(codec.digest(back)).isEqualTo(codec.digest(sample.value));
+    assertThat(FormCodec.of(codec).differencesWithoutParsing(sample.value, List.of(json)))
+        .isEmpty();
     assertThat(ValueCodec.whyUnreadable(codec.form(), json, List.of(codec.form())))
         .isEmpty();
     Evolution<T> withoutForms = new Evolution<>(

@@ -2,6 +2,7 @@ package dev.understudy.raft;
 
 import dev.understudy.cluster.Position;
 import dev.understudy.cluster.ValueCodec;
+import dev.understudy.raft.EncodedMachine.Encoded;
 import dev.understudy.raft.Snapshots.Header;
 import dev.understudy.raft.Snapshots.Piece;
 import io.vertx.core.AsyncResult;
@@ -61,9 +62,10 @@ final class Captures {
 
   AsyncResult<List<Piece>> takeNow(List<String> readers) {
     try {
-      return Future.succeededFuture(
-          capture(readers, () -> raft.machine.snapshot(raft.options.batchBytes()))
-              .get());
+      List<Piece> pieces = capture(readers, () -> raft.machine.snapshot(raft.options.batchBytes()))
+          .get();
+      raft.readBack.onCaptured(pieces);
+      return Future.succeededFuture(pieces);
     } catch (IllegalStateException failure) {
       return Future.failedFuture(failure);
     }
@@ -86,6 +88,8 @@ final class Captures {
       isEncoding = false;
       if (encoded.cause() instanceof Error fatal) {
         throw fatal;
+      } else if (encoded.succeeded()) {
+        raft.readBack.onCaptured(encoded.result());
       }
       finish(purpose, encoded);
     });
@@ -100,7 +104,7 @@ final class Captures {
    * Copies what belongs to the state at commitIndex, so that the result can run on any thread. Without
    * the sessions, a restored member would apply a retry again.
    */
-  private Supplier<List<Piece>> capture(List<String> readers, Supplier<List<String>> machine) {
+  private Supplier<List<Piece>> capture(List<String> readers, Supplier<Encoded> machine) {
     Position last = raft.position();
     Configuration members = raft.membership.committed();
     Sessions.Table table = raft.sessions.table();
@@ -109,19 +113,25 @@ final class Captures {
     Optional<String> loss = raft.retention.objection(readers.isEmpty());
     return () -> {
       try {
-        List<String> state = loss.isEmpty() ? machine.get() : List.of();
-        loss.or(() -> objection.apply(state)).ifPresent(why -> {
+        Encoded state = loss.isEmpty() ? machine.get() : new Encoded(List.of(), List.of());
+        loss.or(() -> objection.apply(state.parts())).ifPresent(why -> {
           throw new IllegalStateException("the state is not stored yet, because " + why);
         });
         List<String> sessions = TABLES.encodeInParts(table, raft.options.batchBytes());
         String header = HEADERS.encode(new Header(last, members, sessions.size()));
-        return Stream.of(List.of(header), releases, sessions, state)
-            .flatMap(List::stream)
-            .map(Piece::new)
-            .toList();
+        return assemble(header, releases, sessions, state);
       } catch (OutOfMemoryError full) {
         throw raft.machine.snapshotFailure(full);
       }
     };
+  }
+
+  static List<Piece> assemble(
+      String header, List<String> releases, List<String> sessions, Encoded state) {
+    List<Piece> pieces = Stream.of(List.of(header), releases, sessions, state.parts())
+        .flatMap(List::stream)
+        .map(Piece::new)
+        .toList();
+    return ReadBack.marked(pieces, state.differences());
   }
 }

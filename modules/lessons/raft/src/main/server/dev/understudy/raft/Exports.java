@@ -99,20 +99,36 @@ final class Exports {
     }
   }
 
-  /** A new snapshot would lack what {@link Retention} holds back. The old one and the log have it. */
+  /**
+   * A new snapshot would lack what {@link Retention} holds back, and it may fail or be doubtful. The
+   * old one and the log have everything.
+   */
   private void take(String id, Consumer<AsyncResult<List<Piece>>> then) {
-    List<Piece> old = raft.retention
-        .objection(false)
-        .flatMap(why -> raft.snapshots.beforeLog())
-        .orElse(null);
-    if (old == null) {
-      raft.captures.take("export " + id, List.of(), then);
-    } else {
-      RaftBackup.Tail tail = new RaftBackup.Tail(
-          raft.membership.committed().voters(),
-          raft.log.slice(Snapshots.header(old).last().index() + 1, raft.commitIndex));
+    if (raft.retention.objection(false).isEmpty() || !takeWithLog(then)) {
+      raft.captures.take("export " + id, List.of(), taken -> {
+        boolean isSound = taken.succeeded() && !ReadBack.isDoubtful(taken.result());
+        if (isSound || !takeWithLog(then)) {
+          then.accept(taken);
+        }
+      });
+    }
+  }
+
+  /** False if no snapshot is kept to begin with. */
+  private boolean takeWithLog(Consumer<AsyncResult<List<Piece>>> then) {
+    List<Piece> old = raft.snapshots.beforeLog().orElse(null);
+    if (old != null) {
+      RaftBackup.Tail tail = tailAfter(old);
       raft.host.offload(() -> tail.after(old, raft.options.batchBytes()), then);
     }
+    return old != null;
+  }
+
+  /** The committed entries after this snapshot; all of them if it is empty. */
+  RaftBackup.Tail tailAfter(List<Piece> snapshot) {
+    long covered = snapshot.isEmpty() ? 0 : Snapshots.header(snapshot).last().index();
+    return new RaftBackup.Tail(
+        raft.membership.committed().voters(), raft.log.slice(covered + 1, raft.commitIndex));
   }
 
   private void sendPage(Request request, String id, int number) {

@@ -66,6 +66,11 @@ final class Monitor {
     }
   }
 
+  /** Logs what an operator may want to know, and need not act on. */
+  void note(String text) {
+    LOG.info(raft.self() + ": " + text);
+  }
+
   void clear(String topic) {
     warnings.remove(topic);
   }

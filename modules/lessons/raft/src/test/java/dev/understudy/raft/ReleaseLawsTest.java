@@ -189,7 +189,8 @@ class ReleaseLawsTest {
       assertThat(cluster.waitFor(
               () -> server.isSuspended || server.status().isReady(), Duration.ofSeconds(9)))
           .isTrue();
-      boolean hasDoubt = server.health().warnings().toString().contains("has a doubt");
+      boolean hasDoubt =
+          server.health().warnings().toString().contains("incompatible schema change");
       assertThat(hasDoubt && series.isNumbered())
           .as("a number starts with a doubt")
           .isFalse();

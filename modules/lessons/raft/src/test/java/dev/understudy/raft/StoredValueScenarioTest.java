@@ -36,13 +36,6 @@ class StoredValueScenarioTest {
     }
   }
 
-  static class Users extends Keeper<String, User> {
-    @Override
-    public Boolean apply(String hash) {
-      return all.add(new User("alice", hash));
-    }
-  }
-
   static class Counter<C> extends Keeper<C, Integer> {
     @Override
     public Boolean apply(C any) {
@@ -79,29 +72,6 @@ class StoredValueScenarioTest {
   private Throwable failureOf(Future<?> call) {
     cluster.await(call.otherwiseEmpty());
     return call.cause();
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  @DisplayName("A snapshot that reads back as another value does not replace the log")
-  void snapshot(boolean isImmutable) {
-    run(new Users() {
-      @Override
-      public boolean isSnapshotImmutable() {
-        return isImmutable;
-      }
-    });
-    assertThat(server.health().warnings())
-        .singleElement()
-        .asString()
-        .contains("@JsonProperty on User.hash", "Remove it");
-    assertThat(submit(Users.class, "h4sh")).isNull();
-    assertThat(failureOf(server.snapshot())).isNotNull();
-    assertThat(server.health().warnings().toString()).contains("User.hash would read back");
-
-    Users restarted = new Users();
-    run(restarted);
-    assertThat(restarted.all).containsExactly(new User("alice", "h4sh"));
   }
 
   @ParameterizedTest

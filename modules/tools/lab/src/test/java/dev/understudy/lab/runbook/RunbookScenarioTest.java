@@ -13,6 +13,7 @@ import dev.understudy.raft.RaftServer;
 import dev.understudy.raft.StateMachine;
 import io.vertx.core.Future;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -31,8 +32,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class RunbookScenarioTest {
   private static final String REFUSED = "A command is refused during a release";
   private static final String WAITS = "A member waits for its upgrade";
-  private static final String DOUBT = "A release has a doubt";
+  private static final String DOUBT = "An incompatible schema change";
   private static final String SNAPSHOT = "A snapshot fails";
+  private static final String CHANGED = "A value reads back changed";
   private static final String DIFFER = "Members differ";
   private static final String STOPPED = "A member has stopped";
   private static final List<String> MEMBERS = List.of("athens", "byzantium", "cyrene");
@@ -112,6 +114,33 @@ class RunbookScenarioTest {
     @Override
     public void restore(Integer state) {
       sum = state;
+    }
+  }
+
+  /** Keeps the sales in a record whose constructor works out their number. */
+  private static class Journal implements StateMachine<Till.Sale, Integer, Journal.Day> {
+    record Day(List<Integer> sales, int count) {
+      Day {
+        count = sales.size();
+      }
+    }
+
+    private Day day = new Day(new ArrayList<>(), 0);
+
+    @Override
+    public Integer apply(Till.Sale sale) {
+      day.sales().add(sale.items());
+      return day.sales().stream().mapToInt(items -> items).sum();
+    }
+
+    @Override
+    public Day snapshot() {
+      return day;
+    }
+
+    @Override
+    public void restore(Day state) {
+      day = state;
     }
   }
 
@@ -204,6 +233,33 @@ class RunbookScenarioTest {
     until(() -> page.shows(SNAPSHOT, warnings()));
     assertThat(sell(6)).isEqualTo(2);
     assertEachServes(2);
+  }
+
+  @Test
+  @Follows(CHANGED)
+  @DisplayName("The rule that the warnings name ends both of them")
+  @SuppressWarnings("UnusedVariable") // a member finds its rules by reflection
+  void changed() {
+    class Declared extends Journal {
+      static final TypeRules TYPES = TypeRules.defaults().mayDiffer(Day.class, "count");
+    }
+    try (Cluster shop = Cluster.simulated(1)) {
+      releases.put("delphi", () -> new RaftServer(new Journal()));
+      shop.startEach(
+          name -> servers.compute(name, (same, old) -> releases.get(name).get()), "delphi");
+      shop.await(RaftClient.of(Journal.class, shop.client("bob")).submit(new Till.Sale(1)));
+      shop.await(servers.get("delphi").snapshot());
+      page.assertShows(CHANGED, warnings());
+      shop.crash("delphi");
+      shop.restart("delphi");
+      page.assertShows(CHANGED, warnings());
+      releases.put("delphi", () -> new RaftServer(new Declared()));
+      shop.crash("delphi");
+      shop.restart("delphi");
+      shop.await(RaftClient.of(Journal.class, shop.client("bob")).submit(new Till.Sale(1)));
+      shop.await(servers.get("delphi").snapshot());
+      assertThat(warnings()).isEmpty();
+    }
   }
 
   @Test

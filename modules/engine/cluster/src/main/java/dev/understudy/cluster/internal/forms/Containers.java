@@ -76,7 +76,7 @@ final class Containers {
     return TYPES.constructCollectionType(List.class, elementOf(type));
   }
 
-  private static boolean isName(JavaType key) {
+  static boolean isName(JavaType key) {
     return key.isEnumType() || NAMES.contains(key.getRawClass());
   }
 

@@ -170,7 +170,12 @@ public final class Evolution<T> {
 
   /** Equal where digests can be compared. Release 1.1.0 of this library hashed the names in Java. */
   public int digestKey() {
-    return own.toString().hashCode() + (own.hasOtherNames ? 1 : 0);
+    int leftOut = own.rules.exemptions.stream()
+        .map(RuleList.MayDiffer::place)
+        .distinct()
+        .mapToInt(String::hashCode)
+        .sum();
+    return own.toString().hashCode() + (own.hasOtherNames ? 1 : 0) + leftOut;
   }
 
   /** A form that no voter has had yet is later than all others. */

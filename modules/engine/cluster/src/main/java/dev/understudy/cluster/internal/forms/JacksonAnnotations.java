@@ -2,11 +2,15 @@ package dev.understudy.cluster.internal.forms;
 
 import com.fasterxml.jackson.annotation.JacksonAnnotation;
 import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonIgnoreType;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.introspect.Annotated;
@@ -27,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -52,11 +57,45 @@ final class JacksonAnnotations {
     }
   };
 
+  /** These never make a field that is compared read back as another value. */
+  private static final List<Class<?>> HARMLESS =
+      List.of(JsonAlias.class, JsonIgnore.class, JsonInclude.class, JsonPropertyOrder.class);
+
   private JacksonAnnotations() {}
 
   /** Each annotation of a type and its interfaces with its place, unless it only gives a name. */
   static SortedSet<String> on(Class<?> type) {
     SortedSet<String> found = new TreeSet<>();
+    forEach(
+        type,
+        (note, place) -> found.add("@" + note.annotationType().getSimpleName() + " on " + place));
+    return found;
+  }
+
+  /** True if an annotation of this type may be why one of its values reads back as another. */
+  static boolean mayAlter(Class<?> type) {
+    return !notHarmless(type).isEmpty();
+  }
+
+  /** True if its annotations at most choose a constructor and the fields that are written for it. */
+  static boolean convertNothing(Class<?> type) {
+    return notHarmless(type).stream()
+        .allMatch(note -> note instanceof JsonCreator || isWriteOnly(note));
+  }
+
+  static boolean isWriteOnly(Annotation note) {
+    return note instanceof JsonProperty field && field.access() == JsonProperty.Access.WRITE_ONLY;
+  }
+
+  private static List<Annotation> notHarmless(Class<?> type) {
+    List<Annotation> found = new ArrayList<>();
+    forEach(type, (note, place) -> found.add(note));
+    found.removeIf(note -> HARMLESS.contains(note.annotationType())
+        || (note instanceof JsonIgnoreProperties ignored && ignored.value().length == 0));
+    return found;
+  }
+
+  private static void forEach(Class<?> type, BiConsumer<Annotation, String> found) {
     String name = type.getSimpleName();
     collect(type, name, found);
     for (Field field : type.getDeclaredFields()) {
@@ -70,8 +109,7 @@ final class JacksonAnnotations {
         collect(parameter, name + "." + parameter.getName(), found);
       }
     }
-    Stream.of(type.getInterfaces()).forEach(parent -> found.addAll(on(parent)));
-    return found;
+    Stream.of(type.getInterfaces()).forEach(parent -> forEach(parent, found));
   }
 
   /** A sentence to add to Jackson's complaint about a field of an annotated record, or no text. */
@@ -102,13 +140,14 @@ final class JacksonAnnotations {
         + wayOut;
   }
 
-  private static void collect(AnnotatedElement element, String place, SortedSet<String> found) {
+  private static void collect(
+      AnnotatedElement element, String place, BiConsumer<Annotation, String> found) {
     for (Annotation note : element.getAnnotations()) {
       Class<?> kind = note.annotationType();
       boolean isOfJackson = kind.isAnnotationPresent(JacksonAnnotation.class)
           || kind.isAnnotationPresent(JacksonAnnotationsInside.class);
       if (isOfJackson && !givesOnlyName(note)) {
-        found.add("@" + kind.getSimpleName() + " on " + place);
+        found.accept(note, place);
       }
     }
   }

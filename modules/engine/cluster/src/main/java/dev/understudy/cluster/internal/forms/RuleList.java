@@ -44,6 +44,14 @@ public final class RuleList {
 
   public record Numbered(int release) {}
 
+  /** A field of a record that may read back as another value; or, with an empty name, a whole type. */
+  public record MayDiffer(Class<?> type, String field) {
+    /** Its name for people, as {@code Page.cache}. */
+    public String place() {
+      return type.getSimpleName() + (field.isEmpty() ? "" : "." + field);
+    }
+  }
+
   private static final DateTimeFormatter MONTHS =
       DateTimeFormatter.ofPattern("uuuu-MM", Locale.ROOT);
   public static final RuleList DEFAULTS = new RuleList(List.of(
@@ -63,12 +71,15 @@ public final class RuleList {
   /** The last one for a type counts. */
   final List<Codec<?, ?>> codecs = new ArrayList<>();
 
+  final List<MayDiffer> exemptions;
+
   private final List<Record> all;
   private JsonMapper mapper; // built on first use
 
   private RuleList(List<Record> all) {
     this.all = all;
     every(Codec.class).forEach(codecs::add);
+    exemptions = every(MayDiffer.class).toList();
   }
 
   /** These rules and one of the records above. */
@@ -97,6 +108,21 @@ public final class RuleList {
       }
     }
     return null;
+  }
+
+  /** True if a rule says that this field of a record may differ. */
+  boolean mayDiffer(Class<?> type, String field) {
+    return exemptions.contains(new MayDiffer(type, field));
+  }
+
+  /** True if a rule says that the values of this class may differ. */
+  boolean mayDiffer(Class<?> type) {
+    for (MayDiffer rule : exemptions) {
+      if (rule.field().isEmpty() && rule.type().isAssignableFrom(type)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** The name under which a constant is stored. */

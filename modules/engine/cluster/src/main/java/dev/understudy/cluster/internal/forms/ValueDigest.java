@@ -21,7 +21,7 @@ final class ValueDigest {
   private final Map<Object, String> constants = new LinkedHashMap<>();
 
   ValueDigest(RuleList rules) {
-    this(rules, ValueDigest::accessorsOf);
+    this(rules, type -> accessorsOf(type, rules));
   }
 
   /** Hashes only these fields of each record. */
@@ -36,7 +36,7 @@ final class ValueDigest {
 
   long of(Object value) {
     long hash = 0;
-    if (value == null) {
+    if (value == null || rules.mayDiffer(value.getClass())) {
       return -1;
     } else if (value instanceof String text) {
       for (int i = 0; i < text.length(); i++) {
@@ -90,10 +90,12 @@ final class ValueDigest {
   }
 
   /** By the stored names, which are all that two releases with the same form have in common. */
-  private static Map<String, Method> accessorsOf(Class<?> type) {
+  private static Map<String, Method> accessorsOf(Class<?> type, RuleList rules) {
     Map<String, Method> methods = new LinkedHashMap<>();
     for (RecordComponent field : type.getRecordComponents()) {
-      methods.put(TypeForm.nameOf(field), field.getAccessor());
+      if (!rules.mayDiffer(type, field.getName())) {
+        methods.put(TypeForm.nameOf(field), field.getAccessor());
+      }
     }
     methods.values().forEach(method -> method.setAccessible(true));
     return methods;
