@@ -11,7 +11,7 @@ permissions:
   contents: read
 
 env:
-  LAST_RELEASE: c92605a5a04d3afa03bf5b304bf69da486814059 # 1.2.0, as in LastRelease.java
+  LAST_RELEASE: 8c9fd25ae8d634bbf4a4f3b44dee2b6ee5c91b47 # 1.3.0, as in LastRelease.java
   UNDERSTUDY_UPGRADE_TESTS: required # the rolling upgrade from that commit fails instead of being skipped
 
 jobs:

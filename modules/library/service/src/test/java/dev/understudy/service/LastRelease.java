@@ -24,8 +24,8 @@ import java.util.stream.Stream;
  * is called directly, because that release's Maven build takes several times as long.
  */
 final class LastRelease {
-  static final String VERSION = "1.2.0";
-  static final String COMMIT = "c92605a5a04d3afa03bf5b304bf69da486814059"; // also in ci.yml
+  static final String VERSION = "1.3.0";
+  static final String COMMIT = "8c9fd25ae8d634bbf4a4f3b44dee2b6ee5c91b47"; // also in ci.yml
 
   private static final Path ROOT = Path.of("../../..");
   private static final Path JAR = Path.of("target", "last-release", COMMIT + ".jar");
