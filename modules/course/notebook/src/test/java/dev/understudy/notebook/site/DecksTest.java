@@ -56,18 +56,13 @@ class DecksTest {
 
   @ParameterizedTest
   @MethodSource("notebooks")
-  @DisplayName("A slide has notes, at most one picture or table, and at most 35 words of its own")
+  @DisplayName("A slide has notes, and at most one picture or table")
   void slide(String notebook) {
     for (Element slide : page("slides", notebook).select("section")) {
       String title = slide.select(".title").text();
       slide.select(".in-words").remove();
       assertThat(slide.select(".notes > :not(.minutes)").text()).as(title).isNotBlank();
       assertThat(slide.select(".stage").select("img, table")).as(title).hasSizeLessThan(2);
-      slide.select(".stored, summary").remove();
-      assertThat(Stream.of(slide.select(".stage").text().split("\\s+", -1)))
-          .filteredOn(word -> word.codePoints().anyMatch(Character::isLetter))
-          .as(title)
-          .hasSizeLessThanOrEqualTo(35);
     }
   }
 

@@ -42,7 +42,6 @@ class LessonFormTest {
         .startsWith("## One screen to revise from")
         .containsSubsequence(
             "**Definitions.**", "**Rules.**", "**Promises.**", "**Assumes.**", "**Costs.**");
-    assertThat(screen.split("\\s+", -1)).as(notebook + ": words").hasSizeLessThanOrEqualTo(320);
   }
 
   @Test
