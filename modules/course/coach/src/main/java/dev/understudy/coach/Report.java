@@ -45,7 +45,7 @@ public final class Report {
   private static String passed(Exercise exercise, Verdict verdict) {
     return exercise.isProject()
         ? levels(verdict) + exercise.name() + ": " + earned(exercise, verdict)
-        : exercise.name() + ": passed, all " + verdict.tests().size() + " tests.";
+        : exercise.name() + ": passed all " + verdict.tests().size() + " tests.";
   }
 
   private static String notPassed(Exercise exercise, Verdict verdict) {
@@ -61,11 +61,12 @@ public final class Report {
     return exercise.isProject()
         ? levels(verdict)
             + ending(exercise, verdict, earned(exercise, verdict) + " This level failed:")
-        : ending(
-            exercise,
-            verdict,
-            verdict.passes() + " of " + verdict.tests().size()
-                + " tests passed, then this one did not:");
+        : ending(exercise, verdict, whichTestFailed(verdict));
+  }
+
+  private static String whichTestFailed(Verdict verdict) {
+    int number = verdict.tests().indexOf(verdict.firstFailure().orElseThrow()) + 1;
+    return "test " + number + " of " + verdict.tests().size() + " failed:";
   }
 
   static String warnings(List<String> warnings) {

@@ -52,7 +52,7 @@ class JudgeRealTimeTest {
     assertThat(verdict.passed()).isTrue();
     assertThat(verdict.printed()).as("of the last run").isEqualTo("1000");
     assertThat(Report.of(TinyExercise.in(folder), verdict))
-        .contains("passed, all 3 tests", "it printed:\n  1000");
+        .contains("passed all 3 tests", "it printed:\n  1000");
   }
 
   @Test
@@ -64,7 +64,7 @@ class JudgeRealTimeTest {
     assertThat(results(verdict)).containsExactly(Result.PASSED, Result.FAILED, Result.NOT_RUN);
     assertThat(verdict.passed()).isFalse();
     assertThat(Report.of(TinyExercise.in(folder), verdict))
-        .contains("1 of 3 tests passed")
+        .contains("test 2 of 3 failed:")
         .contains("Twice four is eight")
         .contains("T4 twice 4 is 8 — but it is 7 [seed 1, virtual time 0.000000 s]")
         .contains("./lab exercises run 01 --replay ");

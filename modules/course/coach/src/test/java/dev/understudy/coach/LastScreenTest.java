@@ -44,7 +44,8 @@ class LastScreenTest {
     for (String flood : FLOODS) {
       assertThat(screen(tiny, Optional.empty(), flood)).contains("E01 tiny: passed");
       assertThat(screen(tiny, failure("A1 twice — but once " + flood, flood), flood))
-          .contains("0 of 1 tests", "It doubles", "\"twice\", but once", "Tiny.java:3", "--replay")
+          .contains("test 1 of 1 failed:", "It doubles", "\"twice\", but once")
+          .contains("Tiny.java:3", "--replay")
           .doesNotContain("A1");
     }
   }

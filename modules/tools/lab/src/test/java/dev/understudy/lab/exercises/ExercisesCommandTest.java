@@ -67,7 +67,7 @@ class ExercisesCommandTest extends InEmptyProject {
     tiny.learnerWrites("return 6;");
     var result = exercises("run", "tiny");
     assertThat(result.out())
-        .contains("E01 tiny: 1 of 2 tests passed")
+        .contains("E01 tiny: test 2 of 2 failed:")
         .contains("Twice a thousand is two thousand")
         .contains("T1000 twice is twice [seed 1, ")
         .contains("replay   ./lab exercises run 01 --replay ")
@@ -98,7 +98,7 @@ class ExercisesCommandTest extends InEmptyProject {
     assertThat(spoiled).contains("return number + number;").doesNotContain("yours", "// >");
     tiny.learnerWrites(RIGHT);
     var passed = exercises("run", "01");
-    assertThat(passed.out()).contains("E01 tiny: passed, all 2 tests.");
+    assertThat(passed.out()).contains("E01 tiny: passed all 2 tests.");
     assertThat(passed.status()).isEqualTo(Exit.HOLDS);
     assertThat(exercises("solution", "01").out()).isEqualTo(spoiled);
   }
