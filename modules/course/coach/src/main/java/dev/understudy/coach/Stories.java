@@ -31,6 +31,7 @@ public final class Stories implements AutoCloseable {
   /**
    * The result of a test.
    *
+   * @param moral the display name of the test
    * @param last the story that it told last, which is the failed one if a story failed
    */
   public record Result(String moral, Optional<Told> last, Optional<String> failure) {}

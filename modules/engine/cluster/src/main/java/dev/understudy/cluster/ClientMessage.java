@@ -11,12 +11,12 @@ public sealed interface ClientMessage {
    * @param client the name of the client
    * @param sequence counts the client's operations from 1
    * @param command what to do
-   * @param wish what the protocol defines, such as a durability or Raft's kind of request; "" for
-   *     the default. It may begin with a {@link SessionMessage.Stamped stamp}
+   * @param wish an option that the protocol defines, such as a durability level or Raft's kind of
+   *     request; "" for the default. It may begin with a {@link SessionMessage.Stamped stamp}
    */
   record Request(String client, long sequence, Command command, String wish)
       implements ClientMessage {
-    /** A request without a wish. */
+    /** Creates a request with the default option. */
     public Request(String client, long sequence, Command command) {
       this(client, sequence, command, "");
     }

@@ -8,7 +8,7 @@ import java.util.Optional;
  * A story about a cluster that can be played with any seed.
  *
  * @param name its name on the command line, in lower case with hyphens
- * @param moral what it shows, in one sentence
+ * @param moral a summary of what it shows, in one sentence
  * @param story what happens
  */
 public record Scenario(String name, String moral, Story story) {

@@ -105,12 +105,13 @@ public final class DistributedCluster {
   /**
    * Like {@link #joinAsClient}, and waits until a member answers.
    *
-   * @throws IllegalStateException if none does in time; the message has the cause for each
+   * @throws IllegalStateException if none does within {@code timeout}; the message has the cause
+   *     for each
    */
-  public static Client connect(Path data, Duration patience) {
+  public static Client connect(Path data, Duration timeout) {
     Joined joined = openClient(data);
     try {
-      joined.placement().awaitMember(patience);
+      joined.placement().awaitMember(timeout);
       return joined.asClient();
     } catch (IllegalStateException silence) {
       joined.cluster().close();

@@ -59,8 +59,8 @@ public interface Subject {
   }
 
   /**
-   * What must happen in some of many runs, because otherwise they prove nothing. {@link
-   * Sometimes#saw} reports each.
+   * The expected events: each must occur in at least one of many runs, or those runs prove nothing.
+   * {@link Sometimes#saw} reports that one occurred.
    */
   List<String> hopes();
 

@@ -104,7 +104,7 @@ public class RaftNode extends Node {
     this(electionTimeout, checked(electionTimeout).dividedBy(3), maxBatch);
   }
 
-  /** The same, and a leader with nothing to send sends a heartbeat to its followers this often. */
+  /** Creates a node with this election timeout, heartbeat interval and limit of entries per message. */
   public RaftNode(Duration electionTimeout, Duration heartbeat, int maxBatch) {
     this.electionTimeout = checked(electionTimeout);
     this.heartbeat = heartbeat;

@@ -109,8 +109,9 @@ public final class MemberBuilder {
   }
 
   /**
-   * On an empty folder the member founds nothing, and waits for {@link EmbeddedMember#add} or {@link
-   * EmbeddedMember#replace} at another member. This has no effect on later starts.
+   * Makes the member join an existing cluster. On an empty folder it does not bootstrap a cluster,
+   * but waits until {@link EmbeddedMember#add} or {@link EmbeddedMember#replace} is called on another
+   * member. This has no effect on later starts.
    */
   public MemberBuilder joining() {
     return with(copy -> copy.isJoining = true);
