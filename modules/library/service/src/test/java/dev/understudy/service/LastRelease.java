@@ -16,19 +16,25 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 
 /**
- * The library as it was released last, built from its commit and kept in {@code target}. The compiler
- * is called directly, because that release's Maven build takes several times as long.
+ * The library as it was released last, built from its commit and kept in {@code target}. It has its
+ * own versions of Vert.x, Jackson and the other libraries, which Maven fetches for that commit's POMs.
+ * The compiler is called directly, because that release's Maven build takes several times as long.
  */
 final class LastRelease {
   static final String VERSION = "1.3.0";
   static final String COMMIT = "8c9fd25ae8d634bbf4a4f3b44dee2b6ee5c91b47"; // also in ci.yml
 
   private static final Path ROOT = Path.of("../../..");
-  private static final Path JAR = Path.of("target", "last-release", COMMIT + ".jar");
+  private static final Path FOLDER = Path.of("target", "last-release", COMMIT);
+  private static final Path JAR = FOLDER.resolve("release.jar"); // written last
+  private static final Path LIBRARIES = FOLDER.resolve("lib");
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
   /** These are compiled, and with them the classes that they use. */
@@ -40,6 +46,7 @@ final class LastRelease {
   static ClassLoader load(Path scratch) throws IOException, InterruptedException {
     if (!Files.exists(JAR)) {
       requireHistory();
+      fetchLibraries(scratch);
       build(scratch);
     }
     List<URL> path = new ArrayList<>();
@@ -61,10 +68,40 @@ final class LastRelease {
     }
   }
 
+  /** Maven gets the POMs without their sources, so it compiles nothing and only resolves. */
+  private static void fetchLibraries(Path scratch) throws IOException, InterruptedException {
+    Path poms = Files.createDirectories(scratch.resolve("poms")).toAbsolutePath();
+    Path zip = scratch.resolve("poms.zip").toAbsolutePath();
+    git("archive", "-0", "--output=" + zip, COMMIT, "*pom.xml", ".mvn").output(LIMIT);
+    try (FileSystem archive = FileSystems.newFileSystem(zip);
+        Stream<Path> files = Files.walk(archive.getPath(""))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        copy(file, poms.resolve(file.toString()));
+      }
+    }
+    Program.of("sh", "mvnw", "-B", "-q", "-f", poms.toString())
+        .with("-pl", ":understudy-service", "-am", "-Denforcer.skip", "test-compile")
+        .with("org.apache.maven.plugins:maven-dependency-plugin:build-classpath")
+        .with("-DincludeScope=runtime", "-DexcludeGroupIds=dev.understudy")
+        .with("-Dmdep.outputFile=target/class-path")
+        .with(Stream.ofNullable(System.getProperty("localRepository")) // Surefire sets it
+            .map(folder -> "-Dmaven.repo.local=" + folder)
+            .toList())
+        .withVariables(Map.of("JAVA_HOME", System.getProperty("java.home")))
+        .in(ROOT)
+        .output(LIMIT);
+    String classPath = Files.readString(poms.resolve("modules/library/service/target/class-path"));
+    for (Path jar : Stream.of(classPath.split(File.pathSeparator)).map(Path::of).toList()) {
+      copy(jar, LIBRARIES.resolve(jar.getFileName()));
+    }
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    Files.createDirectories(to.getParent());
+    Files.copy(from, to, StandardCopyOption.REPLACE_EXISTING);
+  }
+
   private static void build(Path scratch) throws IOException, InterruptedException {
-    assertThat(wireLibrariesIn(git("show", COMMIT + ":pom.xml").output(LIMIT)))
-        .as("these decide what is sent, so give release %s its own jars of them here", VERSION)
-        .isEqualTo(wireLibrariesIn(Files.readString(ROOT.resolve("pom.xml"))));
     Path zip = scratch.resolve("sources.zip").toAbsolutePath();
     git("archive", "-0", "--output=" + zip, COMMIT)
         .with(Stream.of("engine", "instruments", "lessons", "library")
@@ -82,8 +119,7 @@ final class LastRelease {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         Path folder = file.toString().contains("/src/main/resources/") ? classes : sources;
         Path copy = folder.resolve(file.toString().replaceFirst(".*?/src/main/\\w+/", ""));
-        Files.createDirectories(copy.getParent());
-        Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
+        copy(file, copy);
         if (file.toString().matches(ROOTS)) {
           javac.add(copy.toString());
         }
@@ -95,17 +131,19 @@ final class LastRelease {
     Files.move(part, JAR, StandardCopyOption.ATOMIC_MOVE);
   }
 
-  private static List<String> wireLibrariesIn(String pom) {
-    return pom.lines()
-        .filter(line -> line.matches(" *<(vertx|jackson)\\.version>.*"))
-        .toList();
+  /** The jars of others that the release runs on. */
+  private static List<String> libraries() throws IOException {
+    try (Stream<Path> jars = Files.list(LIBRARIES)) {
+      return jars.map(Path::toString).sorted().toList();
+    }
   }
 
-  /** The jars of others on our class path. */
-  private static List<String> libraries() {
-    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-        .filter(entry -> new File(entry).getName().matches("(?!understudy-).*\\.jar"))
-        .toList();
+  /** The value of a property in the release's root POM, such as {@code jackson.version}. */
+  static String property(String name) throws IOException, InterruptedException {
+    String pom = git("show", COMMIT + ":pom.xml").output(LIMIT);
+    Matcher value = Pattern.compile("<" + Pattern.quote(name) + ">([^<]*)<").matcher(pom);
+    assertThat(value.find()).as("whether release %s sets %s", VERSION, name).isTrue();
+    return value.group(1);
   }
 
   private static Program git(String... arguments) {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -88,6 +90,19 @@ class RollingUpgradeRealTimeTest {
     running.keySet().forEach(process -> order(process, "close", ""));
     Logger.getLogger("").removeHandler(log);
     VERTX.setLevel(null);
+  }
+
+  @Test
+  @DisplayName("The last release runs on its own Jackson and Vert.x, whichever we have today")
+  void ownLibraries() throws IOException, InterruptedException {
+    assertThat(Collections.list(last.getResources("com/fasterxml/jackson/core/JsonParser.class")))
+        .singleElement()
+        .asString()
+        .contains("/jackson-core-" + LastRelease.property("jackson.version") + ".jar");
+    assertThat(Collections.list(last.getResources("io/vertx/core/Vertx.class")))
+        .singleElement()
+        .asString()
+        .contains("/vertx-core-" + LastRelease.property("vertx.version") + ".jar");
   }
 
   @ParameterizedTest
