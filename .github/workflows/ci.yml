@@ -14,12 +14,13 @@ env:
   LAST_RELEASE: 8c9fd25ae8d634bbf4a4f3b44dee2b6ee5c91b47 # 1.3.0, as in LastRelease.java
   UNDERSTUDY_UPGRADE_TESTS: required # the rolling upgrade from that commit fails instead of being skipped
 
+# The Linux jobs name their image, because they use its PostgreSQL, Chromium and later JDKs.
 jobs:
   # The steps of .ci/run, next to each other.
   build:
     if: github.event_name != 'schedule'
     name: ${{ matrix.step }}
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 75
     strategy:
       fail-fast: false
@@ -65,7 +66,7 @@ jobs:
   weekly:
     if: github.event_name == 'schedule'
     name: ${{ matrix.name }}
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 360
     strategy:
       fail-fast: false
