@@ -14,7 +14,7 @@
   <description>Vert.x's cluster managers and its own high availability, to be compared with ours</description>
 
   <properties>
-    <zookeeper.version>3.9.6</zookeeper.version>
+    <zookeeper.version>3.9.7</zookeeper.version>
   </properties>
 
   <dependencies>

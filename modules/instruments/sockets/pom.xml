@@ -14,7 +14,7 @@
   <description>HTTP, WebSockets and TCP of unchanged Vert.x code in virtual time</description>
 
   <properties>
-    <byte-buddy.version>1.17.7</byte-buddy.version>
+    <byte-buddy.version>1.17.8</byte-buddy.version>
     <!-- Or the JVM warns when an agent adds to the boot class path. -->
     <test.jvm.sharing>-Xshare:off</test.jvm.sharing>
   </properties>
