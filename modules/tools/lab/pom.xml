@@ -249,7 +249,7 @@
       <id>checks</id>
       <properties>
         <groups>checks</groups>
-        <excludedGroups/>
+        <excludedGroups>exhaustive</excludedGroups>
       </properties>
       <build>
         <plugins>

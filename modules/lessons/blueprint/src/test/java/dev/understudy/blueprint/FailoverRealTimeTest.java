@@ -31,7 +31,6 @@ class FailoverRealTimeTest {
 
   @ParameterizedTest
   @MethodSource("dev.understudy.blueprint.Combination#four")
-  @Tag("thorough")
   @DisplayName("Four designs survive a paused and a crashed leader on event loops")
   void four(Combination design) {
     failOver(design);
@@ -39,6 +38,7 @@ class FailoverRealTimeTest {
 
   @ParameterizedTest
   @MethodSource("others")
+  @Tag("thorough")
   @Tag("exhaustive")
   @DisplayName("So do the other twenty")
   void twenty(Combination design) {

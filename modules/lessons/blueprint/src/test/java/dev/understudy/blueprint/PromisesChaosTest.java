@@ -40,7 +40,6 @@ class PromisesChaosTest {
 
   @ParameterizedTest
   @MethodSource(ALL)
-  @Tag("thorough")
   @DisplayName("Each design keeps its promises, and each stored run breaks what the table says")
   void table(Combination design) throws IOException {
     assertKept(design.blueprint(), unbroken(design), 6);
@@ -55,6 +54,7 @@ class PromisesChaosTest {
 
   @ParameterizedTest
   @MethodSource(ALL)
+  @Tag("thorough")
   @Tag("exhaustive")
   @DisplayName("What the table leaves unbroken holds in 100 runs")
   void many(Combination design) throws IOException {
