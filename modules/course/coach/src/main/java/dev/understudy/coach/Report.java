@@ -45,7 +45,7 @@ public final class Report {
   private static String passed(Exercise exercise, Verdict verdict) {
     return exercise.isProject()
         ? levels(verdict) + exercise.name() + ": " + earned(exercise, verdict)
-        : exercise.name() + ": passed all " + verdict.tests().size() + " tests.";
+        : exercise.name() + ": passed, all " + verdict.tests().size() + " tests.";
   }
 
   private static String notPassed(Exercise exercise, Verdict verdict) {

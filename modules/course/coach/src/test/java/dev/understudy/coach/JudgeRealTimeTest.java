@@ -52,7 +52,7 @@ class JudgeRealTimeTest {
     assertThat(verdict.passed()).isTrue();
     assertThat(verdict.printed()).as("of the last run").isEqualTo("1000");
     assertThat(Report.of(TinyExercise.in(folder), verdict))
-        .contains("passed all 3 tests", "it printed:\n  1000");
+        .contains("passed, all 3 tests", "it printed:\n  1000");
   }
 
   @Test

@@ -98,7 +98,7 @@ class ExercisesCommandTest extends InEmptyProject {
     assertThat(spoiled).contains("return number + number;").doesNotContain("yours", "// >");
     tiny.learnerWrites(RIGHT);
     var passed = exercises("run", "01");
-    assertThat(passed.out()).contains("E01 tiny: passed all 2 tests.");
+    assertThat(passed.out()).contains("E01 tiny: passed, all 2 tests.");
     assertThat(passed.status()).isEqualTo(Exit.HOLDS);
     assertThat(exercises("solution", "01").out()).isEqualTo(spoiled);
   }

@@ -140,7 +140,7 @@ class WatchRealTimeTest extends InEmptyProject {
     tiny.learnerWrites("new java.io.File(\"" + running + "\").mkdir(); while (true) {}");
     await("loop", () -> Files.exists(running));
     tiny.learnerWrites("return 2 * number;");
-    await("passed all 2 tests");
+    await("passed, all 2 tests");
     assertThat(watching).isNotDone();
     lab.interrupt();
     assertThat(watching.get(PATIENCE_SECONDS, TimeUnit.SECONDS)).isEqualTo(Exit.INTERRUPTED);
