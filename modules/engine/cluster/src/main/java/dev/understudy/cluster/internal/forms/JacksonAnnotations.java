@@ -61,6 +61,13 @@ final class JacksonAnnotations {
   private static final List<Class<?>> HARMLESS =
       List.of(JsonAlias.class, JsonIgnore.class, JsonInclude.class, JsonPropertyOrder.class);
 
+  private static final ClassValue<List<Annotation>> NOT_HARMLESS = new ClassValue<>() {
+    @Override
+    protected List<Annotation> computeValue(Class<?> type) {
+      return notHarmless(type);
+    }
+  };
+
   private JacksonAnnotations() {}
 
   /** Each annotation of a type and its interfaces with its place, unless it only gives a name. */
@@ -74,12 +81,12 @@ final class JacksonAnnotations {
 
   /** True if an annotation of this type may be why one of its values reads back as another. */
   static boolean mayAlter(Class<?> type) {
-    return !notHarmless(type).isEmpty();
+    return !NOT_HARMLESS.get(type).isEmpty();
   }
 
   /** True if its annotations at most choose a constructor and the fields that are written for it. */
   static boolean convertNothing(Class<?> type) {
-    return notHarmless(type).stream()
+    return NOT_HARMLESS.get(type).stream()
         .allMatch(note -> note instanceof JsonCreator || isWriteOnly(note));
   }
 
