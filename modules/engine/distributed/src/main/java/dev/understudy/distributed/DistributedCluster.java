@@ -2,6 +2,7 @@ package dev.understudy.distributed;
 
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.StoredJournal;
+import dev.understudy.cluster.internal.CallingVerticle;
 import dev.understudy.cluster.trace.Recorder;
 import dev.understudy.sim.World;
 import io.vertx.core.Context;
@@ -57,6 +58,8 @@ public final class DistributedCluster {
           new UnsupportedOperationException(
               "a cluster of processes needs"
                   + " real ports and threads, which a simulated world does not have: use Cluster.simulated(seed)"));
+    } else if (CallingVerticle.hasEnded(Vertx.currentContext())) { // its successor needs the folder
+      return Future.failedFuture(CallingVerticle.ended());
     }
     return vertx
         .executeBlocking(() -> new BusPlacement(options, Optional.of(vertx)), false)

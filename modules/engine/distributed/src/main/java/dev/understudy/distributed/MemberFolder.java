@@ -50,7 +50,8 @@ final class MemberFolder implements AutoCloseable {
       if (!isLocked(starts)) {
         starts.close();
         throw new IllegalArgumentException("another process uses the folder " + folder
-            + ": a member runs once, so end the other process first");
+            + ": a member runs once, so end the other process first. If it is an earlier member in"
+            + " this process, wait until its start has failed or its close has completed");
       }
       return new MemberFolder(folder, created, starts);
     } catch (IOException failed) {

@@ -33,7 +33,8 @@ public final class CallingVerticle {
             : Future.succeededFuture(id));
   }
 
-  private static IllegalStateException ended() {
+  /** The failure of something that an ended verticle has begun. */
+  public static IllegalStateException ended() {
     return new IllegalStateException("the verticle that began this has ended, and this ends with"
         + " it: call it from a verticle that stays deployed, or from outside any verticle");
   }
