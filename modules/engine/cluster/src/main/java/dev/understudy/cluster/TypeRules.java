@@ -121,7 +121,7 @@ public final class TypeRules {
 
   /**
    * These rules, and a type whose values may read back as others wherever they occur, such as one whose
-   * {@link #codec} rounds. No check compares them.
+   * {@link #codec} converts between units. No check compares them.
    */
   public TypeRules mayDiffer(Class<?> type) {
     if (type.isPrimitive()) {

@@ -83,22 +83,30 @@ final class ReadBack {
     present.stream().filter(it -> !found.contains(it)).forEach(it -> clear(DIFFERS, it));
     found.forEach(it -> raft.monitor.warn(
         DIFFERS + it.place(),
-        it.advice() + ". What such a snapshot replaces is set aside in " + ASIDE + "-*.jsonl"));
+        it.advice() + ". What such a snapshot replaces is set aside in journal/" + ASIDE
+            + "-*.jsonl"));
     present = found;
     checkedIndex = Snapshots.header(snapshot).last().index();
     checkedBytes = snapshot.stream().mapToLong(piece -> piece.text().length()).sum();
     checkedAt = raft.host.now();
   }
 
-  /** The values are gone from this member's state, so a check of that state would find nothing. */
-  void onRestored(List<Piece> snapshot) {
+  /**
+   * The values are gone from this member's state, so a check of that state would find nothing. But a
+   * corrected constructor loses none, because the text of the state has them.
+   */
+  void onRestored(List<Piece> snapshot, List<String> state) {
     forgetRestored();
     restored = differencesIn(snapshot).stream()
         .filter(it -> !raft.machine.mayDiffer(it))
         .toList();
+    if (!restored.isEmpty() && raft.machine.readsUnchanged(state)) {
+      restored = restored.stream().filter(Difference::isAnnotated).toList();
+    }
     restored.forEach(it -> raft.monitor.warn(
         RESTORED + it.place(),
-        "has restored a snapshot that changed values of " + it.place() + ": recover them from "
+        "has restored a snapshot that changed values of " + it.place()
+            + ": recover them from journal/"
             + ASIDE + "-*.jsonl of the member that wrote it. " + it.advice()
             + ". The next snapshot ends this warning"));
   }

@@ -209,6 +209,27 @@ class ReadBackScenarioTest {
   }
 
   @Test
+  @DisplayName("A corrected constructor gets its value from the snapshot, without a warning")
+  void corrected() {
+    record Page(String text, List<Integer> cache) {}
+    class Corrected extends Store<Page> {
+      @Override
+      Page valueOf(String text) {
+        return new Page(text, List.of());
+      }
+    }
+    start(Pages::new, "athens");
+    put("page", "text", "");
+    snapshot("athens");
+    restart("athens");
+    assertThat(warnings("athens")).singleElement().asString().contains("has restored");
+    release = Corrected::new;
+    restart("athens");
+    assertThat(machines.get("athens").all.get("page")).isEqualTo(new Page("text", List.of(4)));
+    assertThat(warnings("athens")).isEmpty();
+  }
+
+  @Test
   @DisplayName("A hidden value stays in the log for a while, which a restart and a backup both use")
   void held() {
     options = OPTIONS.withSnapshotEvery(2);

@@ -142,7 +142,7 @@ final class JacksonAnnotations {
     String wayOut = isLeftOut
         ? "To store the field, remove the annotation. If its value may be lost, give " + name
             + " a @JsonCreator constructor without it, with @JsonProperty(\"NAME\") on each parameter"
-        : "Remove the annotation that converts the field, and give the web a record of its own";
+        : "Remove the annotation that converts the field, and use another record for your web API";
     return ". " + name + "." + field + " cannot be read with " + String.join(", ", on(type)) + ". "
         + wayOut;
   }
