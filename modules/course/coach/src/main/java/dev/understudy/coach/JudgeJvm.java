@@ -26,6 +26,7 @@ public final class JudgeJvm {
   private static final Logger JUNIT = Logger.getLogger("org.junit.platform");
 
   private static final String WATCH = "watch";
+  private static final long ENDING_MILLIS = 2000;
 
   private JudgeJvm() {}
 
@@ -65,7 +66,19 @@ public final class JudgeJvm {
   private static boolean isDisturbed(Set<Thread> own) {
     return Thread.getAllStackTraces().keySet().stream()
         .filter(thread -> !own.contains(thread) && !thread.getName().equals(WATCH))
-        .anyMatch(thread -> thread.getState() == Thread.State.RUNNABLE);
+        .anyMatch(JudgeJvm::keepsRunning);
+  }
+
+  /** A thread that was told to end, such as the timer of a closed Vert.x, still needs a moment. */
+  private static boolean keepsRunning(Thread thread) {
+    try {
+      if (thread.getState() == Thread.State.RUNNABLE) {
+        thread.join(ENDING_MILLIS);
+      }
+    } catch (InterruptedException byTheClass) {
+      return true;
+    }
+    return thread.getState() == Thread.State.RUNNABLE;
   }
 
   private static void warmUp() {

@@ -301,7 +301,9 @@ class JudgeRealTimeTest {
   void keptJvm() throws InterruptedException {
     Exercise tiny = TinyExercise.in(folder);
     String pid = "System.out.print(ProcessHandle.current().pid() + \" \"); ";
-    String right = TinyExercise.with(pid + "return 2 * number;");
+    String endsSoon = "if (number > 4) { long begun = System.nanoTime(); new Thread(() -> {"
+        + " while (System.nanoTime() - begun < 500_000_000L) Thread.yield(); }).start(); } ";
+    String right = TinyExercise.with(pid + endsSoon + "return 2 * number;");
     String wrong = TinyExercise.with(pid + "return 0;");
     String ends = TinyExercise.with(pid + "System.exit(0); return 0;");
     try (Judge judge = Judge.keepingItsJvm(LIMIT)) {
