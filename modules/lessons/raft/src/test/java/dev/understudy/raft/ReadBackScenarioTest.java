@@ -30,7 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A state that reads back as another value keeps its service, and loses nothing in silence. */
-@SuppressWarnings("UnusedVariable") // a member finds its rules by reflection
+// A member finds its rules by reflection, and a corrected release keeps the names of its types.
+@SuppressWarnings({"UnusedVariable", "SameNameButDifferent"})
 class ReadBackScenarioTest {
   /** Sets the value of a key, or removes the key if the value is null. */
   record Put(String key, String value, String ballast) {}
