@@ -58,8 +58,8 @@ public final class DistributedCluster {
           new UnsupportedOperationException(
               "a cluster of processes needs"
                   + " real ports and threads, which a simulated world does not have: use Cluster.simulated(seed)"));
-    } else if (CallingVerticle.hasEnded(Vertx.currentContext())) { // its successor needs the folder
-      return Future.failedFuture(CallingVerticle.ended());
+    } else if (CallingVerticle.hasEnded(Vertx.currentContext(), vertx)) {
+      return Future.failedFuture(CallingVerticle.ended()); // its successor needs the folder
     }
     return vertx
         .executeBlocking(() -> new BusPlacement(options, Optional.of(vertx)), false)

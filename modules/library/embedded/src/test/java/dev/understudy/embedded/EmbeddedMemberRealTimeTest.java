@@ -219,6 +219,11 @@ class EmbeddedMemberRealTimeTest {
             "job", Duration.ofSeconds(10), token -> context -> Future.succeededFuture()));
     assertThat(vertx.deploymentIDs()).isEqualTo(ofMember);
     assertThat(athens.submit(1).await()).isEqualTo(1);
+
+    Vertx other = Vertx.vertx(); // of which the ended verticle is no parent
+    Promise<Object> connected = Promise.promise();
+    ended.runOnContext(there -> cluster("athens").connect(other, Sum.class).onComplete(connected));
+    assertThat(connected.future().eventually(other::close).await()).isNotNull();
   }
 
   private static void assertFails(Context ended, Supplier<Future<?>> call) {

@@ -20,6 +20,11 @@ public final class CallingVerticle {
         && ((ContextInternal) context).closeFuture().isClosed();
   }
 
+  /** True if the verticle has ended and was one of this Vertx. That of another one is no parent. */
+  public static boolean hasEnded(Context context, Vertx vertx) {
+    return hasEnded(context) && context.owner().equals(vertx);
+  }
+
   /**
    * Deploys a child of the calling verticle, if there is one. Vert.x would let the child of an ended
    * verticle run without a parent. Here it is undeployed again, and then the future fails.
@@ -28,7 +33,7 @@ public final class CallingVerticle {
     Context caller = Vertx.currentContext();
     return vertx
         .deployVerticle(child)
-        .compose(id -> hasEnded(caller) && caller.owner().equals(vertx)
+        .compose(id -> hasEnded(caller, vertx)
             ? vertx.undeploy(id).transform(gone -> Future.failedFuture(ended()))
             : Future.succeededFuture(id));
   }
