@@ -37,6 +37,9 @@ final class SimulatedWorld implements ClusterWorld {
   final Map<String, NodeDisk> disks = new TreeMap<>();
   private final Map<String, String> addresses = new LinkedHashMap<>(); // by node; saves time
   private final List<Runnable> checks = new ArrayList<>();
+  private final Map<String, RandomStream> offloads = new TreeMap<>(); // by node
+
+  OffloadTime offloadTime = OffloadTime.byDefault();
 
   /** Controls this world step by step; null while it runs by itself. */
   Steps steps;
@@ -211,6 +214,15 @@ final class SimulatedWorld implements ClusterWorld {
   @Override
   public Runnable overload(String name, int eventsPerSecond, Duration perEvent) {
     return world.node(name).overload(eventsPerSecond, perEvent);
+  }
+
+  /** The work is done at the end of its time, in which anything can happen to the node. */
+  @Override
+  public <T> Future<T> offload(String node, Vertx home, Supplier<T> work) {
+    RandomStream random = offloads.computeIfAbsent(node, key -> world.random("offload of " + key));
+    long millis = offloadTime.drawMillis(random);
+    return Future.<Void>future(due -> home.setTimer(millis, id -> due.complete()))
+        .map(due -> work.get());
   }
 
   @Override
