@@ -36,6 +36,7 @@ final class CellControl extends DirectExecutionControl {
   private final ThreadGroup group = new ThreadGroup("cells");
   private CellThread thread;
   private Object lastValue;
+  private Runnable beforeSnippet = () -> {};
   private long deadlineNanos;
   private volatile CompletableFuture<Cut> cut = CompletableFuture.completedFuture(Cut.NO);
   private boolean isStillRunning;
@@ -149,9 +150,15 @@ final class CellControl extends DirectExecutionControl {
     }
   }
 
+  /** Sets what runs on JShell's thread when a snippet is compiled and about to run. */
+  void beforeSnippet(Runnable action) {
+    beforeSnippet = action;
+  }
+
   @Override
   protected String invoke(Method snippet) throws Exception {
     lastValue = null;
+    beforeSnippet.run();
     try {
       lastValue = call(() -> invokeDirectly(snippet));
     } catch (InvocationTargetException failure) {

@@ -69,6 +69,11 @@ final class Tracebacks {
     current = place;
   }
 
+  /** The position of a snippet that has been evaluated, or is being evaluated now. */
+  SnippetPlace placeOf(Snippet snippet) {
+    return places.getOrDefault(snippet.id(), current);
+  }
+
   /** Takes note of all events of a snippet, before any of them is reported. */
   void onEvents(List<SnippetEvent> events) {
     broken.onEvents(events);
@@ -209,7 +214,7 @@ final class Tracebacks {
     return lines;
   }
 
-  private static String describe(StackTraceElement frame, String where) {
+  static String describe(StackTraceElement frame, String where) {
     Matcher lambda = LAMBDA.matcher(frame.getMethodName());
     String method = lambda.matches() ? lambda.group(1) : frame.getMethodName();
     String owner = frame.getClassName().isEmpty() ? "" : withoutWrapper(frame.getClassName()) + ".";
@@ -225,8 +230,12 @@ final class Tracebacks {
     String name = withoutWrapper(thrown.getClass().getName());
     String message = thrown.getMessage() == null ? "" : withoutWrapper(thrown.getMessage());
     String context = "while a " + withoutWrapper(value.getClass().getName()) + " was rendered";
-    return new Failure(
-        name, message, List.of(message.isEmpty() ? name : name + ": " + message, "    " + context));
+    List<String> lines =
+        new ArrayList<>(List.of(message.isEmpty() ? name : name + ": " + message, "    " + context));
+    if (thrown.getCause() != null) {
+      lines.add("Caused by: " + withoutWrapper(thrown.getCause().toString()));
+    }
+    return new Failure(name, message, lines);
   }
 
   /** An error message without the name of the class that JShell wraps around each snippet. */

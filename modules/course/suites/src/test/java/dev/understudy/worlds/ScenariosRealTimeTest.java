@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Scenario;
+import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.failover.drill.Deployment;
 import dev.understudy.failover.drill.Fencing;
 import dev.understudy.fencing.Fence;
@@ -13,6 +14,7 @@ import dev.understudy.replication.Mode;
 import dev.understudy.zoo.Lessons;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
@@ -87,12 +89,18 @@ class ScenariosRealTimeTest {
   }
 
   @Test
-  @DisplayName("A node that throws is noticed, even if the story ignores it")
+  @DisplayName("A node that throws is noticed, even after the last wait of the story")
   void aNodeThrows() {
     plays.begin("no such outlet", cluster -> {
       cluster.start(() -> new PowerSwitch(Duration.ZERO, cluster::crash), "power");
+      CompletableFuture<TraceEvent> stopped = new CompletableFuture<>();
+      cluster.listen(event -> {
+        if (event instanceof TraceEvent.Noted && cluster.failure("power").isPresent()) {
+          stopped.complete(event);
+        }
+      });
       cluster.tell("operator", "power", new Fence.Stop("rome", 1));
-      assertThatThrownBy(() -> cluster.runFor(Plays.LIMIT));
+      stopped.join();
     });
     assertThatThrownBy(plays.tests().get(0).getExecutable()::execute)
         .hasMessageContaining("a node failed: there is no 'rome'");

@@ -51,17 +51,6 @@ final class Failpoints {
     armed.remove(waiting);
   }
 
-  /**
-   * Called when the node reaches this point.
-   *
-   * @throws Reached if it crashes here
-   */
-  void pass(Point point) {
-    if (reach(point)) {
-      throw new Reached(point);
-    }
-  }
-
   /** Called when the node reaches this point; returns whether a fault begins here. */
   boolean reach(Point point) {
     return !armed.isEmpty() && count(point);

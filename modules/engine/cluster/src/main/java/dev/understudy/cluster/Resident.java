@@ -82,7 +82,7 @@ public final class Resident {
     if (overdue == 0) {
       setDeadline();
     }
-    node.hear(name, new Request(name, sequence, command));
+    node.inbox.hear(name, new Request(name, sequence, command));
   }
 
   /**

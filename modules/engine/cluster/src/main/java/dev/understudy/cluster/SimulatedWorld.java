@@ -117,6 +117,16 @@ final class SimulatedWorld implements ClusterWorld {
     return world.inFlight();
   }
 
+  /** The test's own code may be the last thing that runs, and then no call would throw this. */
+  @Override
+  public void failed(Failure failure, Runnable stop) {
+    if (Vertx.currentContext() == null) {
+      failure.log();
+    }
+    outside.owner().exceptionHandler().handle(failure.thrown());
+    stop.run();
+  }
+
   @Override
   public Future<?> deployLater(String name, Supplier<Node> prepared) {
     enter();

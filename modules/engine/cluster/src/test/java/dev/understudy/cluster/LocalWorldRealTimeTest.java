@@ -10,10 +10,9 @@ import dev.understudy.cluster.trace.TraceEvent.FaultBegan;
 import dev.understudy.cluster.trace.TraceEvent.FaultEnded;
 import dev.understudy.cluster.trace.TraceEvent.Noted;
 import dev.understudy.cluster.trace.TraceEvent.Sent;
+import dev.understudy.storage.DiskFullException;
 import dev.understudy.storage.UnsyncedLoss;
 import io.vertx.core.Future;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,7 +80,7 @@ class LocalWorldRealTimeTest {
     assertThatThrownBy(() -> cluster.await(puppet.perform(() -> {
           throw new IllegalStateException("a bug in a handler");
         })))
-        .hasMessage("a node failed: a bug in a handler");
+        .hasMessage("a node failed: a bug in a handler [node 'puppet']");
     Set<Thread> ours = loops();
     ours.removeAll(before);
     assertThat(ours).isNotEmpty();
@@ -115,8 +114,9 @@ class LocalWorldRealTimeTest {
       Puppet puppet = cluster.join("puppet", new Puppet());
       cluster.start(Probe::new, "athens");
       Probe prober = cluster.join("prober", new Probe());
+      DiskFullException full = new DiskFullException("wal", 1, null);
       puppet.perform(() -> {
-        throw new UncheckedIOException("cannot append to wal: no", new IOException("no"));
+        throw full;
       });
       while (events(cluster, Noted.class).isEmpty()) { // the note comes after the stop
         cluster.runFor(MS);
@@ -124,7 +124,7 @@ class LocalWorldRealTimeTest {
       assertThat(cluster.isRunning("puppet")).isFalse();
       assertThat(cluster.await(prober.ping("athens", 1, Probe.LONG)).isOk()).isTrue();
       assertThat(events(cluster, Noted.class))
-          .anyMatch(noted -> noted.remark().equals("stops: cannot append to wal: no"));
+          .anyMatch(noted -> noted.remark().equals("stops: " + full.getMessage()));
     }
   }
 

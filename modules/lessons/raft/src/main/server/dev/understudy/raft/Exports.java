@@ -149,7 +149,9 @@ final class Exports {
   // Operator
 
   static Future<List<Piece>> fetch(Client client, String credential) {
-    return Future.future(done -> new Fetch(client, credential, done).next(""));
+    Promise<List<Piece>> done = Promise.promise();
+    // Derived from a future of the client, so that the exceptions of its callbacks are seen.
+    return new Fetch(client, credential, done).next("").transform(first -> done.future());
   }
 
   /** Starts over if the leader changes. */
@@ -166,9 +168,9 @@ final class Exports {
       this.done = done;
     }
 
-    void next(String id) {
+    Future<Page> next(String id) {
       String wanted = WANTED.encode(new Wanted(id, pieces.size()));
-      client
+      return client
           .execute(Encoding.pack(wanted), RequestKind.EXPORT.wish + credential)
           .map(RaftClient::valueOf)
           .map(PAGES::decode)

@@ -5,6 +5,7 @@ import dev.understudy.raft.RaftNode.Role;
 import dev.understudy.raft.RaftServer.Health;
 import dev.understudy.raft.RaftServer.Status;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -55,7 +56,9 @@ final class Monitor {
 
   Future<Void> watch(Future<Void> end) {
     Caller caller = Caller.current();
-    return Future.future(seen -> end.onComplete(how -> caller.run(() -> seen.handle(how))));
+    Promise<Void> seen = Caller.promise();
+    end.onComplete(how -> caller.run(() -> seen.handle(how)));
+    return seen.future();
   }
 
   /** Reports a trouble with which the member goes on. It is logged once, until it is cleared. */

@@ -20,6 +20,7 @@ import dev.understudy.lab.cli.Seed;
 import dev.understudy.lab.cli.WrongInput;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -122,6 +123,7 @@ public final class SimCommand implements Callable<Integer> {
       Scenario.Verdict verdict;
       try {
         verdict = play(scenario, cluster);
+        cluster.runFor(Duration.ZERO); // throws what a node has thrown since the last wait
       } catch (InvariantBroken | IllegalStateException broken) { // a node or a wait has failed
         verdict = new Scenario.Verdict(false, broken.getMessage());
       }

@@ -1,0 +1,115 @@
+package dev.understudy.sim.internal;
+
+import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.GlobalEventExecutor;
+import io.vertx.core.Context;
+import io.vertx.core.Handler;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.FutureInternal;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * Catches what the callbacks of futures throw. Vert.x passes such an exception to the future's
+ * context, and discards it if the future has none.
+ *
+ * <p>There are two ways to get it. A {@link #promise} has a stand-in for a context, which only
+ * receives exceptions: a real one would move callbacks into tasks of their own, and so change every
+ * run. For all other futures, a thread can be {@linkplain #watch watched}.
+ */
+public final class Callbacks {
+  private static final String CLAIM = Callbacks.class.getName();
+
+  /** The watchers of each thread, the newest first. A world may run inside a task of another. */
+  private static final ThreadLocal<Deque<Handler<Throwable>>> WATCHERS =
+      ThreadLocal.withInitial(ArrayDeque::new);
+
+  private final ContextInternal standIn;
+
+  /** Creates a source of promises whose callbacks' exceptions go to this handler. */
+  public Callbacks(Handler<Throwable> onThrown) {
+    standIn = proxy(ContextInternal.class, (self, method, values) -> switch (method.getName()) {
+      case "isRunningOnContext" -> true;
+      case "beginDispatch", "endDispatch" -> null;
+      case "reportException" -> {
+        onThrown.handle((Throwable) values[0]);
+        yield null;
+      }
+      case "promise" -> InvocationHandler.invokeDefault(self, method, values);
+      case "nettyEventLoop" -> proxy(EventLoop.class, Callbacks::onSharedTimer);
+      case "equals" -> self == values[0];
+      case "hashCode" -> 0;
+      case "toString" -> "no context";
+      default -> throw new UnsupportedOperationException("this future has no context: " + method);
+    });
+  }
+
+  /** A promise. The futures that map, compose and the like derive from it are covered too. */
+  public <T> Promise<T> promise() {
+    return standIn.promise();
+  }
+
+  /**
+   * Covers the futures without a context that complete on this thread, but only those with a single
+   * callback: Vert.x tells nobody of the others.
+   *
+   * @param otherwise gets the exceptions that no {@link #claim} takes
+   * @return ends it; any thread may call that
+   */
+  public static Runnable watch(Handler<Throwable> otherwise) {
+    Thread thread = Thread.currentThread();
+    Deque<Handler<Throwable>> watchers = WATCHERS.get();
+    Handler<Throwable> watcher = thrown -> route(thrown, otherwise);
+    synchronized (watchers) {
+      watchers.push(watcher);
+      FutureInternal.exceptionHandler(thread, watcher);
+    }
+    return () -> {
+      synchronized (watchers) {
+        watchers.remove(watcher);
+        FutureInternal.exceptionHandler(thread, watchers.peek());
+      }
+    };
+  }
+
+  /** Gives this handler what a watched thread catches while it runs code of this context. */
+  public static void claim(Context context, Handler<Throwable> onThrown) {
+    context.put(CLAIM, onThrown);
+  }
+
+  /** Passes an exception to the {@link #claim} of the current context, or else to this handler. */
+  public static void route(Throwable thrown, Handler<Throwable> otherwise) {
+    Context current = Vertx.currentContext();
+    Handler<Throwable> claimed = current == null ? null : current.get(CLAIM);
+    (claimed == null ? otherwise : claimed).handle(thrown);
+  }
+
+  /** Passes an exception to where one of a handler in the current context goes, or else to this. */
+  public static void reportOnContext(Throwable thrown, Handler<Throwable> otherwise) {
+    if (Vertx.currentContext() instanceof ContextInternal current) {
+      current.reportException(thrown);
+    } else {
+      otherwise.handle(thrown);
+    }
+  }
+
+  /** Where {@code Future.timeout} waits if a future has no context. A world refuses it. */
+  private static Object onSharedTimer(Object loop, Method method, Object[] values)
+      throws Throwable {
+    try {
+      return method.invoke(GlobalEventExecutor.INSTANCE, values);
+    } catch (InvocationTargetException thrown) {
+      throw thrown.getCause();
+    }
+  }
+
+  private static <T> T proxy(Class<T> type, InvocationHandler calls) {
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
+  }
+}
