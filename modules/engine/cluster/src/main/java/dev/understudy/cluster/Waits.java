@@ -1,0 +1,96 @@
+package dev.understudy.cluster;
+
+import dev.understudy.sim.SimulationFailure;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/** Lets the time of a {@link Cluster} pass, and adds to a failure what the cluster was doing. */
+final class Waits {
+  private static final Duration GLANCE = Duration.ofMillis(1); // between two checks of runUntil
+  private static final Duration ELECTION = Duration.ofSeconds(5);
+  private static final Duration REAL_ELECTION = Duration.ofSeconds(30); // the machine may be busy
+
+  private final ClusterWorld world;
+  private final Supplier<String> view;
+  private final Supplier<LastEvents> lastEvents;
+
+  Waits(ClusterWorld world, Supplier<String> view, Supplier<LastEvents> lastEvents) {
+    this.world = world;
+    this.view = view;
+    this.lastEvents = lastEvents;
+  }
+
+  <T> T await(Future<T> future) {
+    return traced(() -> {
+      try {
+        return world.await(future);
+      } catch (SimulationFailure failure) {
+        throw failure.getCause() == null ? failure.withDetails(view.get()) : failure;
+      } catch (IllegalStateException failure) {
+        boolean isInVain = !future.isComplete() && failure.getCause() instanceof TimeoutException;
+        throw isInVain
+            ? new IllegalStateException(failure.getMessage() + "\n" + view.get())
+            : failure;
+      }
+    });
+  }
+
+  String awaitLeader(Supplier<List<String>> leaders) {
+    List<String> found = new ArrayList<>();
+    runUntil(
+        "a node leads",
+        () -> found.addAll(leaders.get()),
+        world instanceof SimulatedWorld ? ELECTION : REAL_ELECTION);
+    return found.get(0);
+  }
+
+  void runFor(Duration duration) {
+    traced(() -> {
+      world.runFor(duration);
+      return null;
+    });
+  }
+
+  void runUntil(String what, BooleanSupplier condition, Duration limit) {
+    if (!waitFor(condition, limit)) {
+      throw withLastEvents(new IllegalStateException(
+          "Waited " + limit.toMillis() + " ms until " + what + ", but that did not happen [seed "
+              + world.seed() + ", time " + now().toMillis() + " ms].\n" + view.get()));
+    }
+  }
+
+  boolean waitFor(BooleanSupplier condition, Duration limit) {
+    Duration end = now().plus(limit);
+    return traced(() -> {
+      while (!condition.getAsBoolean()) {
+        if (now().compareTo(end) >= 0) {
+          return false;
+        }
+        world.runFor(GLANCE);
+      }
+      return true;
+    });
+  }
+
+  private <T> T traced(Supplier<T> running) {
+    try {
+      return running.get();
+    } catch (RuntimeException failure) {
+      throw withLastEvents(failure);
+    }
+  }
+
+  private RuntimeException withLastEvents(RuntimeException failure) {
+    failure.addSuppressed(lastEvents.get());
+    return failure;
+  }
+
+  private Duration now() {
+    return Duration.ofNanos(world.nowNanos());
+  }
+}
