@@ -7,11 +7,30 @@ import java.util.stream.Collectors;
 
 /** The last events before a failure, attached to it as a suppressed exception. */
 public final class LastEvents extends RuntimeException {
+  /** They are chosen among so many of the newest events, or fewer if these are large. */
+  static final int MAX_SEARCHED = 20_000;
+
+  private static final long MAX_SEARCHED_BYTES = 4L << 20;
   private static final long serialVersionUID = 1;
   private static final int MOST = 20;
 
-  LastEvents(Trace trace) {
-    super(text(trace.last(MOST)), null, false, false);
+  LastEvents(List<TraceEvent> events) {
+    super(text(new Trace(0, searched(events), 0).last(MOST)), null, false, false);
+  }
+
+  static List<TraceEvent> newest(List<TraceEvent> events, int most) {
+    return events.subList(Math.max(0, events.size() - most), events.size());
+  }
+
+  private static List<TraceEvent> searched(List<TraceEvent> events) {
+    int count = 0;
+    long bytes = 0;
+    while (count < Math.min(events.size(), MAX_SEARCHED)
+        && (count < MOST || bytes < MAX_SEARCHED_BYTES)) {
+      count++;
+      bytes += Footprint.of(events.get(events.size() - count));
+    }
+    return newest(events, count);
   }
 
   private static String text(List<TraceEvent> events) {

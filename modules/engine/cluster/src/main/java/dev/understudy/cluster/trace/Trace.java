@@ -1,5 +1,6 @@
 package dev.understudy.cluster.trace;
 
+import dev.understudy.cluster.internal.Traces;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,7 +9,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Everything that happened in a cluster, in order.
+ * Everything that happened in a cluster, in order. A long trace in real time may have forgotten its
+ * oldest events; then it begins with notes that say which.
  *
  * @param seed the seed of the simulated world, or 0 for a world without one
  * @param events what happened, oldest first
@@ -23,15 +25,26 @@ public record Trace(long seed, List<TraceEvent> events, long hash) {
   }
 
   /**
-   * The events between two times (from inclusive, to exclusive), with the hash of the whole trace.
+   * The events between two times (from inclusive, to exclusive), with the hash of the whole trace
+   * and its notes on what it has forgotten.
    */
   public Trace between(Duration from, Duration to) {
     long first = from.toNanos();
     long last = to.toNanos();
     return new Trace(
         seed,
-        events.stream().filter(e -> e.atNanos() >= first && e.atNanos() < last).toList(),
+        events.stream()
+            .filter(e -> (e.atNanos() >= first && e.atNanos() < last) || Traces.isMark(e))
+            .toList(),
         hash);
+  }
+
+  /**
+   * True if the oldest calls, roles and faults were forgotten. The rest then proves nothing about
+   * the whole run, so a check of your own should ask this first.
+   */
+  public boolean hasShortenedHistory() {
+    return events.stream().anyMatch(Traces::isHistoryMark);
   }
 
   /** The lanes of a diagram: all nodes and clients in the order in which they joined or started. */
@@ -66,7 +79,10 @@ public record Trace(long seed, List<TraceEvent> events, long hash) {
     }
   }
 
-  /** All calls of all clients, in the order in which they were made. */
+  /**
+   * All calls of all clients, in the order in which they were made; only the later ones if the trace
+   * {@link #hasShortenedHistory}.
+   */
   public List<Call> calls() {
     Map<String, Call> calls = new LinkedHashMap<>();
     for (TraceEvent event : events) {
