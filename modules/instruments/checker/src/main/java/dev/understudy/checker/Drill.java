@@ -1,6 +1,7 @@
 package dev.understudy.checker;
 
 import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.internal.Traces;
 import dev.understudy.cluster.trace.Aside;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
@@ -56,9 +57,11 @@ public final class Drill {
    *
    * @param auditor the name of the client that reads every key; if it reads a key twice, the last
    *     read counts
-   * @throws IllegalArgumentException if there was no failure, or if two writes went to the same key
+   * @throws IllegalArgumentException if there was no failure, if two writes went to the same key, or
+   *     if the trace {@link Trace#hasShortenedHistory}
    */
   public static DrillRun measure(Trace trace, String auditor) {
+    Traces.requireHistory(trace, "the cost of the failure");
     return new Drill(trace, auditor).run();
   }
 

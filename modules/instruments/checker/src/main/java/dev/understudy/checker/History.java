@@ -1,6 +1,7 @@
 package dev.understudy.checker;
 
 import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.internal.Traces;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.storage.Command;
@@ -25,17 +26,24 @@ import java.util.stream.IntStream;
  * @param <R> the type of results
  */
 public final class History<C, R> {
+  /** Why nothing can be said about a history that {@link #isShortened}. */
+  static final String SHORTENED =
+      "the history is shortened, because its trace has forgotten the oldest calls: "
+          + Traces.ADVICE;
+
   /** The end of an operation that did not end. */
   static final int NEVER = Integer.MAX_VALUE;
 
   private final List<Operation<C, R>> operations;
   private final int[] calls; // the place of each operation's call among all begins and ends
   private final int[] ends;
+  private final boolean isShortened;
 
-  private History(List<Operation<C, R>> operations, int[] calls, int[] ends) {
+  private History(List<Operation<C, R>> operations, int[] calls, int[] ends, boolean isShortened) {
     this.operations = List.copyOf(operations);
     this.calls = calls;
     this.ends = ends;
+    this.isShortened = isShortened;
   }
 
   /**
@@ -60,7 +68,7 @@ public final class History<C, R> {
         }
       }
     }
-    return recorder.history();
+    return recorder.history(trace.hasShortenedHistory());
   }
 
   /**
@@ -96,13 +104,30 @@ public final class History<C, R> {
       int moment = moments.get(place);
       (moment < size ? calls : ends)[moment % size] = place;
     }
-    return new History<>(operations, calls, ends);
+    return new History<>(operations, calls, ends, false);
   }
 
   private static <C, R> Duration at(List<Operation<C, R>> operations, int moment) {
     return moment < operations.size()
         ? operations.get(moment).called()
         : operations.get(moment - operations.size()).returned();
+  }
+
+  /**
+   * True if it comes from a trace that {@linkplain Trace#hasShortenedHistory has forgotten calls}.
+   * A forgotten call may explain a strange result, or be the violation. So {@link Linearizability}
+   * says "unknown", and the other checks refuse it. A history that you build from its {@link
+   * #operations} does not know this.
+   */
+  public boolean isShortened() {
+    return isShortened;
+  }
+
+  /** For a check that cannot answer "unknown". */
+  void requireWhole(String answer) {
+    if (isShortened) {
+      throw new IllegalArgumentException(answer + " is unknown: " + SHORTENED);
+    }
   }
 
   /** All operations, in the order in which they were given or called. */
@@ -154,7 +179,7 @@ public final class History<C, R> {
       someCalls[i] = calls[indexes[i]];
       someEnds[i] = ends[indexes[i]];
     }
-    return new History<>(some, someCalls, someEnds);
+    return new History<>(some, someCalls, someEnds, isShortened);
   }
 
   /** Is told of begins and ends of operations. */
@@ -230,8 +255,13 @@ public final class History<C, R> {
 
     /** The recorded history. */
     public History<C, R> history() {
+      return history(false);
+    }
+
+    private History<C, R> history(boolean isShortened) {
       int size = operations.size();
-      return new History<>(operations, Arrays.copyOf(calls, size), Arrays.copyOf(ends, size));
+      return new History<>(
+          operations, Arrays.copyOf(calls, size), Arrays.copyOf(ends, size), isShortened);
     }
   }
 

@@ -33,12 +33,15 @@ public final class Linearizability {
    * @param mostSteps the maximum number of attempts to place an operation, per key; the same
    *     history needs the same number on every machine
    * @return the failure of the first key that fails; otherwise unknown if the search gave up on a
-   *     key
+   *     key. A history that {@link History#isShortened} is always unknown
    */
   public static <S, C, R> Verdict check(
       History<C, R> history, Model<S, C, R> model, long mostSteps) {
     if (mostSteps < 1) {
       throw new IllegalArgumentException("a search needs 1 step or more, but got " + mostSteps);
+    }
+    if (history.isShortened()) {
+      return new Verdict.Unknown(History.SHORTENED);
     }
     Verdict verdict = new Verdict.Linearizable();
     for (Map.Entry<String, int[]> one : history.indexesByKey(model::key).entrySet()) {
@@ -71,13 +74,15 @@ public final class Linearizability {
    * @param failure its verdict
    * @param mostSteps the maximum number of attempts for all searches together; if it is not
    *     sufficient, the result is larger than necessary, and says so
-   * @throws IllegalArgumentException if the verdict does not belong to this history
+   * @throws IllegalArgumentException if the verdict does not belong to this history, or if that is
+   *     shortened
    */
   public static <S, C, R> OffendingPart<C, R> offendingPart(
       History<C, R> history,
       Model<S, C, R> model,
       Verdict.NotLinearizable failure,
       long mostSteps) {
+    history.requireWhole("the offending part");
     int[] ofKey = history.indexesByKey(model::key).get(failure.key());
     if (ofKey == null) {
       throw new IllegalArgumentException("this history has no key " + Shown.of(failure.key()));

@@ -24,9 +24,11 @@ public final class NoLostWrite {
    * @param history the operations of the clients
    * @param found the final value of each key; a key that is missing here has none
    * @return one line for each lost write, in the order of the history
+   * @throws IllegalArgumentException if the history {@link History#isShortened}
    */
   public static List<String> violations(
       History<Command, String> history, Map<String, String> found) {
+    history.requireWhole("whether a write was lost");
     List<String> violations = new ArrayList<>();
     history.byKey(Command::key).forEach((key, ofKey) -> {
       String value = found.get(key);

@@ -70,10 +70,12 @@ public final class Sessions {
    *
    * @param order for each key its values in the order in which they took effect, oldest first and
    *     without duplicates
-   * @throws IllegalArgumentException if a value was read or acknowledged that is not in this order
+   * @throws IllegalArgumentException if a value was read or acknowledged that is not in this order,
+   *     or if the history {@link History#isShortened}
    */
   public static List<Violation> violations(
       History<Command, String> history, Map<String, List<String>> order) {
+    history.requireWhole("whether the sessions kept their guarantees");
     Sessions sessions = new Sessions(history, order);
     sessions.judge();
     return sessions.violations;

@@ -65,9 +65,9 @@ public sealed interface Verdict {
   }
 
   /**
-   * The search gave up, so the history may or may not be linearizable.
+   * The search gave up or the history is shortened, so it may or may not be linearizable.
    *
-   * @param reason which key, and after how much work
+   * @param reason which key, and after how much work; or that calls are missing
    */
   record Unknown(String reason) implements Verdict {
     @Override

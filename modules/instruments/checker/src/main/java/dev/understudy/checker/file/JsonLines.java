@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.checker.History;
 import dev.understudy.checker.Operation;
 import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.internal.Traces;
 import dev.understudy.cluster.trace.JsonLine;
 import dev.understudy.launch.internal.EditedText;
 import dev.understudy.storage.Command;
@@ -48,8 +49,16 @@ public final class JsonLines {
 
   private JsonLines() {}
 
-  /** Writes a history of the key-value store. Reading the text gives an equal history. */
+  /**
+   * Writes a history of the key-value store. Reading the text gives an equal history.
+   *
+   * @throws IllegalArgumentException if the history {@link History#isShortened}
+   */
   public static String text(History<Command, String> history) {
+    if (history.isShortened()) {
+      throw new IllegalArgumentException("the history is shortened, so its verdict is unknown,"
+          + " and a file of it would pass for the whole: " + Traces.ADVICE);
+    }
     StringBuilder text = new StringBuilder();
     text.append(MAPPER.createObjectNode().put("schema", SCHEMA)).append('\n');
     Map<String, Integer> running = new LinkedHashMap<>();
