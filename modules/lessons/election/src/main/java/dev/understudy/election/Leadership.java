@@ -1,5 +1,6 @@
 package dev.understudy.election;
 
+import dev.understudy.cluster.internal.Traces;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.cluster.trace.TraceEvent.FaultBegan;
@@ -22,8 +23,13 @@ import java.util.TreeMap;
  * @param to when it stepped down or crashed; the end of the trace if it did not
  */
 public record Leadership(String node, long term, Duration from, Duration to) {
-  /** Every leadership of a trace, in the order in which they began. */
+  /**
+   * Every leadership of a trace, in the order in which they began.
+   *
+   * @throws IllegalArgumentException if the trace {@link Trace#hasShortenedHistory}
+   */
   public static List<Leadership> of(Trace trace) {
+    Traces.requireHistory(trace, "who led when");
     List<Leadership> all = new ArrayList<>();
     SortedMap<String, Leadership> standing = new TreeMap<>(); // by node
     Duration now = Duration.ZERO;

@@ -3,6 +3,7 @@ package dev.understudy.quorum;
 import dev.understudy.checker.History;
 import dev.understudy.checker.Operation;
 import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.internal.Traces;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.storage.Command;
 import java.util.ArrayList;
@@ -20,8 +21,13 @@ import java.util.TreeMap;
  *     before they began
  */
 public record Staleness(int reads, int stale, int backwards) {
-  /** Counts the reads in a trace. */
+  /**
+   * Counts the reads in a trace.
+   *
+   * @throws IllegalArgumentException if the trace {@link Trace#hasShortenedHistory}
+   */
   public static Staleness of(Trace trace) {
+    Traces.requireHistory(trace, "the number of stale reads");
     Count count = new Count(History.of(trace));
     return new Staleness(count.reads, count.stale, count.backwards);
   }

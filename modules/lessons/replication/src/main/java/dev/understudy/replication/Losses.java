@@ -3,6 +3,7 @@ package dev.understudy.replication;
 import dev.understudy.checker.History;
 import dev.understudy.checker.Operation;
 import dev.understudy.cluster.ClientMessage.Done;
+import dev.understudy.cluster.internal.Traces;
 import dev.understudy.cluster.trace.Replaced;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
@@ -25,6 +26,7 @@ final class Losses {
    * @return the keys by name; none if no replica was promoted
    */
   static List<String> notReplicated(Trace trace) {
+    Traces.requireAllEvents(trace, "what the promoted leader had saved");
     String leader = lastPromoted(trace);
     if (leader.isEmpty()) {
       return List.of();

@@ -1,5 +1,6 @@
 package dev.understudy.stateless;
 
+import dev.understudy.cluster.internal.Traces;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.stateless.StatelessMessage.Work;
@@ -33,8 +34,13 @@ public record Served(
   /** A shorter wait is not an outage, because a client waits about this long before it retries. */
   public static final Duration TOLERATED = Duration.ofMillis(200);
 
-  /** Evaluates a trace. */
+  /**
+   * Evaluates a trace.
+   *
+   * @throws IllegalArgumentException if it has forgotten events; retries are counted from messages
+   */
   public static Served of(Trace trace) {
+    Traces.requireAllEvents(trace, "how the clients were served");
     List<Trace.Call> calls = trace.calls();
     List<TraceEvent> events = trace.events();
     return new Served(
