@@ -1,5 +1,6 @@
 package dev.understudy.display;
 
+import dev.understudy.cluster.internal.Traces;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.display.Scene.Band;
@@ -29,6 +30,7 @@ final class Composer {
   private static final int MANY = 8; // repetitions of one kind of message
 
   private final Trace trace;
+  private final List<String> forgotten;
   private final DiagramOptions options;
   private final Selection selection;
   private final List<Band> bands;
@@ -40,7 +42,9 @@ final class Composer {
   private boolean hasStarts = true;
 
   Composer(Trace whole, DiagramOptions options, Selection selection) {
-    this.trace = options.word().isEmpty() ? whole : CallsAbout.only(whole, options.word());
+    Trace drawable = Traces.drawable(whole);
+    this.trace = options.word().isEmpty() ? drawable : CallsAbout.only(drawable, options.word());
+    this.forgotten = Traces.forgotten(whole);
     this.options = options;
     this.selection = selection;
     this.bands = new ArrayList<>(Leases.of(trace));
@@ -244,7 +248,8 @@ final class Composer {
         notDrawn.add(Text.number(n) + " " + (n == 1 ? name : name.replace("message", "messages"))));
     notDrawn.addAll(
         new LaneChooser(scene, selection, arrow).choose(earlier + later > 0, mostLanes));
-    return Composition.of(scene, arrow, gaps, new Scene.Outside(earlier, later, notDrawn));
+    return Composition.of(
+        scene, arrow, gaps, new Scene.Outside(earlier, later, notDrawn, forgotten));
   }
 
   private boolean isCause(String node, long at) {

@@ -136,7 +136,7 @@ final class DiagramPainter {
   }
 
   private static List<String> leftOut(Scene scene) {
-    List<String> parts = new ArrayList<>();
+    List<String> parts = new ArrayList<>(scene.outside().forgotten());
     parts.add(events(scene.outside().earlier(), "earlier"));
     parts.add(events(scene.outside().later(), "later"));
     scene.lanes().stream()

@@ -23,9 +23,12 @@ record Scene(
     List<Fold> folds,
     Outside outside) {
 
-  /** The number of events before and after the window, and what is not drawn within it. */
-  record Outside(int earlier, int later, List<String> notDrawn) {
-    static final Outside NOTHING = new Outside(0, 0, List.of());
+  /**
+   * The number of events before and after the window, what is not drawn within it, and what the
+   * trace has forgotten.
+   */
+  record Outside(int earlier, int later, List<String> notDrawn, List<String> forgotten) {
+    static final Outside NOTHING = new Outside(0, 0, List.of(), List.of());
   }
 
   /** The column of a node or client, or of several. */

@@ -3,6 +3,7 @@ package dev.understudy.display;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.understudy.cluster.internal.Traces;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.cluster.trace.TraceEvent.ClientCalled;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * The data in the page of a {@link TraceViewer}. An event is an array of its time, kind, lane and
@@ -44,6 +46,7 @@ final class ViewerData {
   private static final int SHORT = 90;
 
   private final Trace trace;
+  private final List<String> forgotten;
   private final Duration moment;
   private final List<TraceEvent> kept;
   private final List<Lane> lanes;
@@ -51,8 +54,9 @@ final class ViewerData {
   private final Map<String, Integer> laneNumbers = new TreeMap<>();
   private final Map<String, Integer> bodies = new LinkedHashMap<>();
 
-  ViewerData(Trace trace, int mostEvents, Duration moment) {
-    this.trace = trace;
+  ViewerData(Trace whole, int mostEvents, Duration moment) {
+    this.trace = Traces.drawable(whole);
+    this.forgotten = Traces.forgotten(whole);
     this.kept = kept(trace.events(), mostEvents);
     this.moment = moment;
     this.lanes = Lanes.of(trace);
@@ -125,7 +129,8 @@ final class ViewerData {
         + Text.number(trace.events().size()) + " events"
         + (missing > 0
             ? "  ·  … " + Text.number(missing) + " earlier events are not in this page"
-            : "");
+            : "")
+        + forgotten.stream().map(words -> "  ·  " + words).collect(Collectors.joining());
   }
 
   private void writeLooks(JsonGenerator json) throws IOException {
