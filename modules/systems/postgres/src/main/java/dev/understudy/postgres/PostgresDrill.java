@@ -2,6 +2,7 @@ package dev.understudy.postgres;
 
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
+import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.detection.FailureDetector;
 import dev.understudy.detection.FixedTimeout;
 import dev.understudy.failover.Observer;
@@ -72,6 +73,7 @@ public final class PostgresDrill implements AutoCloseable {
     PostgresServer athens = servers.get("athens");
     athens.create();
     join(servers.get("byzantium"), athens);
+    cluster.keep(Keep.EVENTS); // a drill is short, and a failed wait shows the last events
     cluster.startEach(
         name -> new ServerNode(servers.get(name), mode), servers.keySet().toArray(String[]::new));
     cluster.attach(() -> new Observer(INTERVAL, this::detector), "observer");

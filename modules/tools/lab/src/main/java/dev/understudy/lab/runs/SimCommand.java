@@ -8,6 +8,7 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Scenario;
+import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.display.Display;
@@ -120,6 +121,7 @@ public final class SimCommand implements Callable<Integer> {
       throw new WrongInput(name + " needs virtual time, because " + reason + ": leave out --local");
     });
     try (Cluster cluster = Cluster.local()) {
+      cluster.keep(Keep.EVENTS); // a scenario is short, and its verdict may count messages
       Scenario.Verdict verdict;
       try {
         verdict = play(scenario, cluster);
