@@ -73,6 +73,7 @@ final class Waits {
         }
         world.runFor(GLANCE);
       }
+      world.throwFailure(); // a node's end may be what has made the condition hold
       return true;
     });
   }

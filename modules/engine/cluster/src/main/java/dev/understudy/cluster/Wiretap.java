@@ -1,5 +1,7 @@
 package dev.understudy.cluster;
 
+import dev.understudy.cluster.internal.Traces;
+import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.cluster.trace.TraceEvent.Delivered;
 import dev.understudy.cluster.trace.TraceEvent.Sent;
@@ -19,7 +21,7 @@ public final class Wiretap {
 
   /** The messages that were not cleared, oldest first. */
   public Stream<Sent> stream() {
-    List<TraceEvent> events = cluster.trace().events();
+    List<TraceEvent> events = events();
     return events.subList(forgotten, events.size()).stream()
         .filter(event -> event instanceof Sent sent && sent.from().equals(node))
         .map(Sent.class::cast);
@@ -27,16 +29,22 @@ public final class Wiretap {
 
   /** Forgets the messages so far. */
   public void clear() {
-    forgotten = cluster.trace().events().size();
+    forgotten = events().size();
   }
 
   /** Forgets the messages that the node sent before it last got one. */
   public void clearUntilLastDelivery() {
-    List<TraceEvent> events = cluster.trace().events();
+    List<TraceEvent> events = events();
     for (int i = forgotten; i < events.size(); i++) {
       if (events.get(i) instanceof Delivered delivered && delivered.to().equals(node)) {
         forgotten = i;
       }
     }
+  }
+
+  private List<TraceEvent> events() {
+    Trace trace = cluster.trace();
+    Traces.requireAllEvents(trace, "what '" + node + "' has sent");
+    return trace.events();
   }
 }
