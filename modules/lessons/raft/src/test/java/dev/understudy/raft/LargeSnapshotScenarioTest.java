@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.OffloadTime;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.raft.Snapshots.Piece;
@@ -20,7 +21,10 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** A store of more than 1 MiB is encoded on another thread, which takes 400 ms of virtual time. */
+/**
+ * A store of more than 1 MiB is encoded on another thread. Here that always takes 400 ms, so that a
+ * test can act in the middle of it.
+ */
 class LargeSnapshotScenarioTest {
   private static final String BALLAST = "x".repeat(100_000);
   private static final RaftOptions OPTIONS = RaftOptions.defaults()
@@ -29,7 +33,7 @@ class LargeSnapshotScenarioTest {
       .withFounders(VOTERS);
 
   @AutoClose
-  private final Cluster cluster = Cluster.simulated(1);
+  private final Cluster cluster = Cluster.simulated(1).offloadTime(OffloadTime.FIXED);
 
   private final Map<String, RaftServer> nodes = new TreeMap<>();
   private Client alice;

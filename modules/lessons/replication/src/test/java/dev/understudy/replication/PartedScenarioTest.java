@@ -5,6 +5,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.Client;
+import dev.understudy.cluster.OffloadTime;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.replication.standby.Standby;
@@ -71,6 +72,7 @@ class PartedScenarioTest extends WithReplicas {
   @Test
   @DisplayName("A large snapshot is dropped if entries in it are cut while it is taken")
   void cutWhileTaken() {
+    cluster.offloadTime(OffloadTime.FIXED);
     cluster.start(
         () -> new Bounded(Mode.ASYNC, new LogBounds(40, 0, 1 << 16, 4)),
         "athens",
