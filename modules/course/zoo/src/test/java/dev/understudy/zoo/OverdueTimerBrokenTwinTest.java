@@ -9,6 +9,7 @@ import dev.understudy.chaos.Shrinking;
 import dev.understudy.chaos.Subject;
 import dev.understudy.chaos.Swarm;
 import dev.understudy.chaos.Violation;
+import dev.understudy.cluster.OffloadTime;
 import dev.understudy.sim.WakeOrder;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -45,6 +46,17 @@ class OverdueTimerBrokenTwinTest {
         .isPresent();
     assertThat(ChaosRun.of(twin.broken(), file.read(unnamed, Zoo::broken)).violation())
         .isEmpty();
+  }
+
+  @Test
+  @DisplayName("The correct class plays a twin's schedule with its wake order and offload time")
+  void sound() {
+    Schedule old = Swarm.draw(twin.broken(), 1)
+        .withWakeOrder(WakeOrder.MESSAGES_FIRST)
+        .withOffloadTime(OffloadTime.FIXED);
+    assertThat(twin.soundSchedule(old))
+        .extracting(Schedule::wakeOrder, Schedule::offloadTime)
+        .containsExactly(WakeOrder.MESSAGES_FIRST, OffloadTime.FIXED);
   }
 
   @Test

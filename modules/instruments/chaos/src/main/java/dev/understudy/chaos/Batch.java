@@ -48,7 +48,8 @@ public record Batch(Subject subject, List<Result> results) {
               "again",
               "./lab soak " + subject.name() + " --seeds 1 --seed "
                   + run.schedule().seed() + " --wake-order "
-                  + run.schedule().wakeOrder().word())
+                  + run.schedule().wakeOrder().word() + " --offload-time "
+                  + run.schedule().offloadTime().word())
           .text());
     }
     neverSeen()

@@ -78,7 +78,7 @@ public final class ChaosRun {
 
   /**
    * Plays a schedule in an empty cluster of the caller. The cluster's seed replaces that of the
-   * schedule, and the schedule's wake order that of the cluster.
+   * schedule, and the schedule's wake order and offload time those of the cluster.
    */
   public static Result in(Cluster cluster, Subject subject, Schedule schedule) {
     ChaosRun run = new ChaosRun(subject, schedule, cluster);
@@ -100,7 +100,7 @@ public final class ChaosRun {
   }
 
   private void playBothPhases() {
-    cluster.wakeOrder(schedule.wakeOrder());
+    cluster.wakeOrder(schedule.wakeOrder()).offloadTime(schedule.offloadTime());
     play = subject.start(cluster, schedule.nodes(), sometimes);
     breakThings();
     healThings();

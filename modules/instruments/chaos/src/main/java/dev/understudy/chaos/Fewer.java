@@ -38,7 +38,8 @@ final class Fewer {
             .filter(fault -> !fault.nodes().contains(node))
             .toList(),
         steps,
-        schedule.wakeOrder());
+        schedule.wakeOrder(),
+        schedule.offloadTime());
   }
 
   private static Optional<Fault> without(String node, Fault fault) {

@@ -1,5 +1,6 @@
 package dev.understudy.chaos;
 
+import dev.understudy.cluster.OffloadTime;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.fault.Fault.BitRot;
 import dev.understudy.cluster.fault.Fault.Crash;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
  * @param forGood the permanent faults afterwards: crashes, pauses and isolations of a minority
  * @param steps what happens before that, earliest first
  * @param wakeOrder what a node runs first after a pause or an overload
+ * @param offloadTime how long the work takes that a node offloads
  */
 public record Schedule(
     String subject,
@@ -34,7 +36,8 @@ public record Schedule(
     Duration length,
     List<Fault> forGood,
     List<Step> steps,
-    WakeOrder wakeOrder) {
+    WakeOrder wakeOrder,
+    OffloadTime offloadTime) {
 
   /** The longest time during which faults may happen. */
   public static final Duration LONGEST = Duration.ofHours(1);
@@ -69,7 +72,19 @@ public record Schedule(
     }
   }
 
-  /** Creates a schedule with the {@linkplain WakeOrder#byDefault default wake order}. */
+  /** Creates a schedule with the {@linkplain OffloadTime#byDefault default offload time}. */
+  public Schedule(
+      String subject,
+      long seed,
+      List<String> nodes,
+      Duration length,
+      List<Fault> forGood,
+      List<Step> steps,
+      WakeOrder wakeOrder) {
+    this(subject, seed, nodes, length, forGood, steps, wakeOrder, OffloadTime.byDefault());
+  }
+
+  /** Creates a schedule that also has the {@linkplain WakeOrder#byDefault default wake order}. */
   public Schedule(
       String subject,
       long seed,
@@ -119,12 +134,12 @@ public record Schedule(
 
   /** A copy with other steps. */
   public Schedule withSteps(List<Step> others) {
-    return new Schedule(subject, seed, nodes, length, forGood, others, wakeOrder);
+    return new Schedule(subject, seed, nodes, length, forGood, others, wakeOrder, offloadTime);
   }
 
   /** A copy with another seed. */
   public Schedule withSeed(long other) {
-    return new Schedule(subject, other, nodes, length, forGood, steps, wakeOrder);
+    return new Schedule(subject, other, nodes, length, forGood, steps, wakeOrder, offloadTime);
   }
 
   /** A copy with another length. Steps after the new end are moved to it. */
@@ -132,16 +147,21 @@ public record Schedule(
     List<Step> within = steps.stream()
         .map(step -> step.at().compareTo(other) > 0 ? step.at(other) : step)
         .toList();
-    return new Schedule(subject, seed, nodes, other, forGood, within, wakeOrder);
+    return new Schedule(subject, seed, nodes, other, forGood, within, wakeOrder, offloadTime);
   }
 
   /** A copy with other permanent faults. */
   public Schedule withForGood(List<Fault> others) {
-    return new Schedule(subject, seed, nodes, length, others, steps, wakeOrder);
+    return new Schedule(subject, seed, nodes, length, others, steps, wakeOrder, offloadTime);
   }
 
   /** A copy with another wake order. */
   public Schedule withWakeOrder(WakeOrder other) {
-    return new Schedule(subject, seed, nodes, length, forGood, steps, other);
+    return new Schedule(subject, seed, nodes, length, forGood, steps, other, offloadTime);
+  }
+
+  /** A copy with another offload time. */
+  public Schedule withOffloadTime(OffloadTime other) {
+    return new Schedule(subject, seed, nodes, length, forGood, steps, wakeOrder, other);
   }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.understudy.cluster.OffloadTime;
 import dev.understudy.cluster.RecordCodec;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.trace.JsonLine;
@@ -21,7 +22,8 @@ import java.util.function.Function;
 /**
  * Converts schedules to text and back. Each line is a JSON object: the first one describes the
  * whole, each further one a step. Reading the text gives an equal schedule. A file has the field
- * {@code wakeOrder} unless its order is {@link WakeOrder#MESSAGES_FIRST}.
+ * {@code wakeOrder} unless its order is {@link WakeOrder#MESSAGES_FIRST}, and {@code offloadTime}
+ * unless that is {@link OffloadTime#FIXED}.
  */
 public final class ScheduleFile {
   /** The version of the format, which is in the first line of a file. */
@@ -32,6 +34,7 @@ public final class ScheduleFile {
 
   private static final int MOST_STEPS = 100_000;
   private static final WakeOrder UNNAMED_ORDER = WakeOrder.MESSAGES_FIRST;
+  private static final OffloadTime UNNAMED_TIME = OffloadTime.FIXED;
 
   private record FirstLine(
       String schema,
@@ -40,7 +43,8 @@ public final class ScheduleFile {
       List<String> nodes,
       Duration length,
       List<Fault> forGood,
-      @JsonInclude(JsonInclude.Include.NON_NULL) String wakeOrder) {}
+      @JsonInclude(JsonInclude.Include.NON_NULL) String wakeOrder,
+      @JsonInclude(JsonInclude.Include.NON_NULL) String offloadTime) {}
 
   private record BreakLine(Duration at, Fault fault, Duration lasting) {}
 
@@ -59,7 +63,8 @@ public final class ScheduleFile {
         schedule.nodes(),
         schedule.length(),
         schedule.forGood(),
-        schedule.wakeOrder() == UNNAMED_ORDER ? null : schedule.wakeOrder().word())));
+        schedule.wakeOrder() == UNNAMED_ORDER ? null : schedule.wakeOrder().word(),
+        schedule.offloadTime() == UNNAMED_TIME ? null : schedule.offloadTime().word())));
     for (Step step : schedule.steps()) {
       lines.append('\n').append(line(subject, step));
     }
@@ -121,7 +126,8 @@ public final class ScheduleFile {
             head.length(),
             head.forGood(),
             steps,
-            WakeOrder.of(head.wakeOrder())));
+            WakeOrder.of(head.wakeOrder()),
+            OffloadTime.of(head.offloadTime())));
   }
 
   private static void checkNodes(List<String> nodes, Subject subject) {
@@ -162,6 +168,7 @@ public final class ScheduleFile {
           "its schema is '" + schema + "', and only " + SCHEMA + " can be read");
     }
     ((ObjectNode) line).putIfAbsent("wakeOrder", TextNode.valueOf(UNNAMED_ORDER.word()));
+    ((ObjectNode) line).putIfAbsent("offloadTime", TextNode.valueOf(UNNAMED_TIME.word()));
     FirstLine head = codec.decode(Buffer.buffer(line.toString()), FirstLine.class);
     present(head.subject(), "subject");
     present(head.length(), "length");

@@ -45,7 +45,8 @@ public record Exhibit(
         schedule.length(),
         schedule.forGood(),
         schedule.steps(),
-        schedule.wakeOrder());
+        schedule.wakeOrder(),
+        schedule.offloadTime());
   }
 
   /** The name of the subject with this twin, for files. */

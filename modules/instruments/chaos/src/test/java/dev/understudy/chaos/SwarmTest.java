@@ -9,6 +9,7 @@ import dev.understudy.cluster.ClientMessage.Done;
 import dev.understudy.cluster.ClientMessage.NotLeader;
 import dev.understudy.cluster.ClientMessage.Rejected;
 import dev.understudy.cluster.ClientMessage.Request;
+import dev.understudy.cluster.OffloadTime;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.fault.Fault.BitRot;
 import dev.understudy.cluster.fault.Fault.Bridge;
@@ -64,6 +65,7 @@ class SwarmTest {
   void drawsAsEver() {
     ScheduleFile file = new ScheduleFile();
     String all = SCHEDULES.stream()
+        .map(schedule -> schedule.withOffloadTime(OffloadTime.FIXED))
         .map(schedule -> file.write(SUBJECT, schedule.withWakeOrder(WakeOrder.MESSAGES_FIRST)))
         .collect(Collectors.joining());
     assertThat(all.hashCode()).isEqualTo(1714947924);

@@ -2,8 +2,10 @@ package dev.understudy.zoo.soak;
 
 import dev.understudy.chaos.ChaosRun;
 import dev.understudy.chaos.Failure;
+import dev.understudy.chaos.Schedule;
 import dev.understudy.chaos.Subject;
 import dev.understudy.chaos.Swarm;
+import dev.understudy.cluster.OffloadTime;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.cluster.trace.TraceEvent;
@@ -42,6 +44,7 @@ public final class Soak {
   private final SoakFigures figures;
   private final SortedMap<String, Integer> failures = new TreeMap<>(); // by subject and invariant
   private WakeOrder wakeOrder = WakeOrder.byDefault();
+  private OffloadTime offloadTime = OffloadTime.byDefault();
 
   /**
    * Creates a soak.
@@ -64,6 +67,11 @@ public final class Soak {
   /** Sets the wake order of the subjects' schedules. A scenario plays as in {@code ./lab sim}. */
   public void wakeOrder(WakeOrder order) {
     wakeOrder = order;
+  }
+
+  /** Sets the offload time of the subjects' schedules, like {@link #wakeOrder}. */
+  public void offloadTime(OffloadTime time) {
+    offloadTime = time;
   }
 
   /** The figures so far. */
@@ -110,8 +118,9 @@ public final class Soak {
   }
 
   private Runnable run(Subject subject, long seed) {
-    ChaosRun.Result result =
-        ChaosRun.of(subject, Swarm.draw(subject, seed).withWakeOrder(wakeOrder), Keep.NOTHING);
+    Schedule schedule =
+        Swarm.draw(subject, seed).withWakeOrder(wakeOrder).withOffloadTime(offloadTime);
+    ChaosRun.Result result = ChaosRun.of(subject, schedule, Keep.NOTHING);
     return () -> take(subject, seed, result);
   }
 

@@ -2,9 +2,11 @@ package dev.understudy.lab.runs;
 
 import dev.understudy.chaos.Failure;
 import dev.understudy.chaos.Subject;
+import dev.understudy.cluster.OffloadTime;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.lab.cli.AtomicFile;
 import dev.understudy.lab.cli.Console;
+import dev.understudy.lab.cli.EnumNames;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Folders;
 import dev.understudy.lab.cli.Interruption;
@@ -76,6 +78,13 @@ public final class SoakCommand implements Callable<Integer> {
   private WakeOrderOption wakeOrder;
 
   @Option(
+      names = "--offload-time",
+      paramLabel = "TIME",
+      description = "how long a node's offloaded work takes: seeded, or fixed at 400 ms; unless"
+          + " given, fixed for the run of one --seed, and otherwise seeded")
+  private String offloadTime;
+
+  @Option(
       names = "--out",
       paramLabel = "FOLDER",
       description = "save failing schedules there; .lab/soak unless given")
@@ -122,9 +131,8 @@ public final class SoakCommand implements Callable<Integer> {
         failure -> keep(failure, folder),
         console::tell,
         first);
-    boolean isReplay = names.size() == 1 && seed != null && seeds != null && seeds == 1;
-    soak.wakeOrder(
-        wakeOrder.value(isReplay && named(scenarios, Scenario::name).isEmpty(), console));
+    soak.wakeOrder(wakeOrder.value(isReplay(), console));
+    soak.offloadTime(offloadTime());
     Duration length =
         Duration.ofMillis((long) ((minutes == null ? MOST_MINUTES : minutes) * 60_000));
     try (Stoppable stoppable = new Stoppable(interruption)) {
@@ -139,6 +147,21 @@ public final class SoakCommand implements Callable<Integer> {
       output.answer(() -> figures.json(wall), () -> figures.text(wall));
       return stoppable.exit(figures.holds());
     }
+  }
+
+  /** Whether the options are those of a subject's replay line. */
+  private boolean isReplay() {
+    boolean isOneRun = names.size() == 1 && seed != null && seeds != null && seeds == 1;
+    return isOneRun && named(scenarios, Scenario::name).isEmpty();
+  }
+
+  /** A replay line that names no time is from a release that had only the fixed one. */
+  private OffloadTime offloadTime() {
+    if (offloadTime != null) {
+      return EnumNames.named("offload time", offloadTime, OffloadTime.values());
+    }
+    boolean isChosen = System.getProperty(OffloadTime.PROPERTY) != null;
+    return isReplay() && !isChosen ? OffloadTime.FIXED : OffloadTime.byDefault();
   }
 
   private void check() {
