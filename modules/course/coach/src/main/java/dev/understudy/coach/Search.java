@@ -1,6 +1,8 @@
 package dev.understudy.coach;
 
+import dev.understudy.chaos.Schedule;
 import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.OffloadTime;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.sim.WakeOrder;
 import java.util.Optional;
@@ -15,8 +17,9 @@ final class Search implements AutoCloseable {
   /** JUnit stands between a search and {@link Trial}, so no parameter can carry it. */
   private static final ThreadLocal<Search> OPEN = new ThreadLocal<>();
 
-  /** Every release judges in this order, so that a finished solution keeps its mark. */
-  static final WakeOrder WAKE_ORDER = WakeOrder.MESSAGES_FIRST;
+  // Every release judges by these rules, so that a finished solution keeps its mark.
+  private static final WakeOrder WAKE_ORDER = WakeOrder.MESSAGES_FIRST;
+  private static final OffloadTime OFFLOAD_TIME = OffloadTime.FIXED;
 
   /** Ends a test whose replayed run has kept all promises. */
   static final class Held extends RuntimeException {
@@ -61,10 +64,20 @@ final class Search implements AutoCloseable {
 
   /** A cluster whose turns count as progress of this thread. */
   static Cluster cluster(long seed, Keep keep) {
-    Cluster cluster = Cluster.simulated(seed).wakeOrder(WAKE_ORDER);
+    Cluster cluster = judged(Cluster.simulated(seed));
     cluster.keep(keep);
     cluster.afterEachTurn(current().progress::incrementAndGet);
     return cluster;
+  }
+
+  /** Gives a cluster the rules by which every release judges. */
+  static Cluster judged(Cluster cluster) {
+    return cluster.wakeOrder(WAKE_ORDER).offloadTime(OFFLOAD_TIME);
+  }
+
+  /** The same for a schedule, whose rules replace those of its cluster. */
+  static Schedule judged(Schedule schedule) {
+    return schedule.withWakeOrder(WAKE_ORDER).withOffloadTime(OFFLOAD_TIME);
   }
 
   boolean isReplay() {

@@ -96,9 +96,7 @@ public final class Stories implements AutoCloseable {
 
   static void hear(long seed, Trial.Story story) {
     Printed.sayNewRun();
-    LISTENER
-        .get()
-        .accept(new Told(seed, cluster -> story.tell(cluster.wakeOrder(Search.WAKE_ORDER))));
+    LISTENER.get().accept(new Told(seed, cluster -> story.tell(Search.judged(cluster))));
   }
 
   private void compile(UnaryOperator<byte[]> rewrite) throws IOException {

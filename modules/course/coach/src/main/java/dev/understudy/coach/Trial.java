@@ -73,7 +73,7 @@ public final class Trial {
   public static void underChaos(int many, Subject subject) {
     Search search = Search.current();
     Function<Long, Shrinkable> draw = seed -> {
-      Schedule whole = Swarm.draw(subject, seed).withWakeOrder(Search.WAKE_ORDER);
+      Schedule whole = Search.judged(Swarm.draw(subject, seed));
       return new Shrinkable.OfChaos(subject, whole, whole, 0);
     };
     try (Lookahead<Long, Optional<Shrinkable.Broken>> ahead = new Lookahead<>(

@@ -12,6 +12,7 @@ import dev.understudy.chaos.keyvalue.KeyValueSubject;
 import dev.understudy.checker.History;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.InvariantBroken;
+import dev.understudy.cluster.OffloadTime;
 import dev.understudy.coach.Trial;
 import dev.understudy.sim.WakeOrder;
 import dev.understudy.storage.Command;
@@ -74,7 +75,8 @@ public abstract class BreakItSuite {
   }
 
   private void expectLoss(Cluster cluster) {
-    Schedule schedule = schedule().withWakeOrder(WakeOrder.MESSAGES_FIRST);
+    Schedule schedule =
+        schedule().withWakeOrder(WakeOrder.MESSAGES_FIRST).withOffloadTime(OffloadTime.FIXED);
     expectFair(schedule);
     Optional<Violation> violation = ChaosRun.in(cluster, SUBJECT, schedule).violation();
     boolean isLost =

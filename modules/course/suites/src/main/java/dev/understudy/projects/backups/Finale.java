@@ -5,6 +5,7 @@ import static dev.understudy.projects.backups.Caller.STORE;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Node;
+import dev.understudy.cluster.OffloadTime;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.projects.backups.BackupMessage.Change;
 import dev.understudy.projects.backups.BackupMessage.Data;
@@ -54,7 +55,7 @@ final class Finale {
     for (int i = 1; i <= ROUNDS; i++) {
       moves.add(new Move(7 * 60, Load.FULL, Scene.LOSS_BEFORE_A_RETRY, i));
     }
-    try (Cluster cluster = Cluster.simulated(1)) {
+    try (Cluster cluster = Cluster.simulated(1).offloadTime(OffloadTime.FIXED)) {
       cluster.keep(Keep.NOTHING);
       Stage stage = new Stage(cluster, store, Scene.LOSS.level, line -> {});
       stage.play(moves);

@@ -2,6 +2,7 @@ package dev.understudy.projects.basket;
 
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
+import dev.understudy.cluster.OffloadTime;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.projects.basket.Shop.Wish;
 import java.time.Duration;
@@ -31,7 +32,7 @@ final class Scorecard {
   }
 
   private static String row(String name, Supplier<Node> basket) {
-    try (Cluster cluster = Cluster.simulated(1)) {
+    try (Cluster cluster = Cluster.simulated(1).offloadTime(OffloadTime.FIXED)) {
       cluster.keep(Keep.NOTHING);
       Run run = new Run(cluster, basket, line -> {});
       String region = Shop.REGIONS.get(0);

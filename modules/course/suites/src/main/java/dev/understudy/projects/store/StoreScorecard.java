@@ -9,6 +9,7 @@ import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Node;
+import dev.understudy.cluster.OffloadTime;
 import dev.understudy.cluster.RecordCodec;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.raft.KeyValueMachine;
@@ -96,7 +97,7 @@ final class StoreScorecard {
 
   /** Each client repeats the command without a pause. Their search for the leader is not counted. */
   private static Sample sample(Supplier<Node> store, int clients, Command command) {
-    try (Cluster cluster = Cluster.simulated(1)) {
+    try (Cluster cluster = Cluster.simulated(1).offloadTime(OffloadTime.FIXED)) {
       cluster.start(store, NODES.toArray(String[]::new));
       List<Client> all = IntStream.range(0, clients)
           .mapToObj(number -> cluster.client("client" + number))
@@ -122,7 +123,7 @@ final class StoreScorecard {
   private static List<Double> outages(Supplier<Node> store) {
     List<Double> millis = new ArrayList<>();
     for (int seed = 1; seed <= CRASHES; seed++) {
-      try (Cluster cluster = Cluster.simulated(seed)) {
+      try (Cluster cluster = Cluster.simulated(seed).offloadTime(OffloadTime.FIXED)) {
         cluster.start(store, NODES.toArray(String[]::new));
         probe(cluster, 1);
         cluster.runFor(Duration.ofSeconds(1)); // so that the first election is over everywhere

@@ -1,6 +1,7 @@
 package dev.understudy.systems.suite;
 
 import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.OffloadTime;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.coach.Lookahead;
 import dev.understudy.sim.WakeOrder;
@@ -36,7 +37,9 @@ record Season(List<Incident> incidents) {
   }
 
   private static Incident suffer(long seed, Function<Cluster, Town> towns, Disaster disaster) {
-    try (Cluster cluster = Cluster.simulated(seed).wakeOrder(WakeOrder.MESSAGES_FIRST)) {
+    try (Cluster cluster = Cluster.simulated(seed)
+        .wakeOrder(WakeOrder.MESSAGES_FIRST)
+        .offloadTime(OffloadTime.FIXED)) {
       cluster.keep(Keep.NOTHING);
       return towns.apply(cluster).suffer(disaster);
     }
