@@ -2,6 +2,7 @@ package dev.understudy.explorer;
 
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Envelope;
+import dev.understudy.cluster.OffloadTime;
 import dev.understudy.cluster.Situation;
 import dev.understudy.cluster.Steps;
 import dev.understudy.cluster.trace.Trace;
@@ -17,7 +18,8 @@ import java.util.List;
 final class Stage implements Moment, AutoCloseable {
   private static final long SEED = 1;
 
-  private final Cluster cluster = Cluster.simulated(SEED);
+  // A drawn time would be state that no situation shows.
+  private final Cluster cluster = Cluster.simulated(SEED).offloadTime(OffloadTime.FIXED);
   private final List<Act> script;
   private final Steps steps;
 

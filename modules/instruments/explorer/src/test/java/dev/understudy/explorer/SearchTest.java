@@ -3,13 +3,19 @@ package dev.understudy.explorer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.Handlers;
+import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Situation;
 import dev.understudy.explorer.Report.Ending;
 import dev.understudy.explorer.Tiny.Memory;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +57,30 @@ class SearchTest {
   void prunesSoundly(Pruning pruning, boolean reducing) {
     assertThat(ENDS_OF_EVERY_PATH).hasSizeGreaterThan(20);
     assertThat(ends(pruning, reducing)).isEqualTo(ENDS_OF_EVERY_PATH);
+  }
+
+  @Test
+  @DisplayName("Offloaded work takes the fixed time, because no situation shows a drawn one")
+  void offloadsInFixedTime() {
+    List<Long> ended = new ArrayList<>();
+    Supplier<Node> worker = () -> new Node() {
+      @Override
+      protected Handlers handlers() {
+        return Handlers.of();
+      }
+
+      @Override
+      protected void onStart() {
+        Duration began = now();
+        offload(() -> "done", done -> ended.add(now().minus(began).toMillis()));
+      }
+    };
+    Function<Cluster, List<Act>> opening = cluster -> {
+      cluster.start(worker, "athens").runFor(Duration.ofSeconds(1));
+      return List.of();
+    };
+    new Stage(new Subject("worker", "", opening, List.of(), keeper().bounds())).close();
+    assertThat(ended).containsExactly(400L);
   }
 
   @Test
