@@ -16,6 +16,7 @@ final class JavaCell {
       import dev.understudy.chaos.Sometimes;
       import dev.understudy.cluster.Cluster;
       import dev.understudy.cluster.ClusterProbe;
+      import dev.understudy.cluster.OffloadTime;
       import dev.understudy.cluster.fault.Fault;
       import dev.understudy.sim.WakeOrder;
       import dev.understudy.zoo.Lessons;
@@ -23,7 +24,7 @@ final class JavaCell {
       import java.time.Duration;
       import java.util.List;
 
-      Cluster cluster = Cluster.simulated(%s).wakeOrder(WakeOrder.%s);
+      Cluster cluster = Cluster.simulated(%s).wakeOrder(WakeOrder.%s).offloadTime(OffloadTime.%s);
       var game = %s;
       var match = game.start(cluster, %s, new Sometimes());
       void until(double millis) {
@@ -53,7 +54,8 @@ final class JavaCell {
   String text(Link.Setup setup, String game, List<String> nodes, String last) {
     String statements =
         Stream.concat(lines.stream(), Stream.of(last)).collect(Collectors.joining("\n"));
-    return CELL.formatted(setup.seed(), setup.order(), game, source(nodes), statements);
+    return CELL.formatted(
+        setup.seed(), setup.order(), setup.offload(), game, source(nodes), statements);
   }
 
   /** An expression that creates a fault or a part of one. */

@@ -1,5 +1,6 @@
 package dev.understudy.playground;
 
+import dev.understudy.cluster.OffloadTime;
 import dev.understudy.sim.WakeOrder;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +12,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * A moment of a run, written as {@code game=raft&seed=1&order=seeded&at=900&moves=500:crash:athens,800:heal}.
+ * A moment of a run, written as
+ * {@code game=raft&seed=1&order=seeded&offload=seeded&at=900&moves=500:crash:athens,800:heal}.
  *
  * @param moves those up to this moment, earliest first
  */
@@ -25,8 +27,10 @@ record Link(Setup setup, Duration at, List<Move> moves) {
    * @param mission "" for free play
    * @param nodes the number of members; 0 for the game's usual one
    * @param order messages first if the link names none; a {@link Replay} has its own
+   * @param offload fixed if the link names none; a {@link Replay} has its own
    */
-  record Setup(String game, String mission, long seed, int nodes, WakeOrder order) {}
+  record Setup(
+      String game, String mission, long seed, int nodes, WakeOrder order, OffloadTime offload) {}
 
   static Link parse(String text) {
     Map<String, String> fields = new TreeMap<>();
@@ -50,7 +54,8 @@ record Link(Setup setup, Duration at, List<Move> moves) {
         fields.getOrDefault("mission", ""),
         number(fields.getOrDefault("seed", "1")),
         number(fields.getOrDefault("nodes", "0")),
-        WakeOrder.of(fields.getOrDefault("order", WakeOrder.MESSAGES_FIRST.word())));
+        WakeOrder.of(fields.getOrDefault("order", WakeOrder.MESSAGES_FIRST.word())),
+        OffloadTime.of(fields.getOrDefault("offload", OffloadTime.FIXED.word())));
     return new Link(setup, at, moves);
   }
 

@@ -36,7 +36,7 @@ final class LiveRun {
     }
     this.game = game;
     this.goal = goal;
-    cluster = Cluster.simulated(setup.seed()).wakeOrder(setup.order());
+    cluster = Cluster.simulated(setup.seed()).wakeOrder(setup.order()).offloadTime(setup.offload());
     match = game.start(cluster, game.names().subList(0, size), new Sometimes());
     player = new Player(cluster, cell);
     camera = new Camera(cluster, Optional.of(match));

@@ -1,4 +1,4 @@
-// A run is a game, a seed, a wake order, timed moves and a moment. This is all that a link holds.
+// A run is a game, a seed, a wake order, an offload time, timed moves and a moment. This is all that a link holds.
 import { isRecorded } from './recording.js';
 
 export const END = 9_999_999_999; // milliseconds, like all times here; later than the end of any replay
@@ -23,15 +23,17 @@ export class Run {
     this.seed = link.get('seed') ?? this.mission?.seed ?? 1;
     this.nodes = Number(link.get('nodes') ?? this.mission?.nodes ?? this.game.sizes[0] ?? 0);
     this.moves = (isRecorded ? this.mission.solution : link.get('moves') ?? '').split(',').filter(Boolean);
-    // Moves without an order were made when messages always came first, and the server plays them so.
-    this.order = link.get('order') ?? (this.moves.length || this.game.isReplay ? '' : 'seeded');
+    // A link with moves or an order keeps its run: the server plays the older rule for each field that it lacks.
+    const unnamed = this.moves.length || link.has('order') || this.game.isReplay ? '' : 'seeded';
+    this.order = link.get('order') ?? unnamed;
+    this.offload = link.get('offload') ?? unnamed;
     this.goTo(Number(link.get('at') ?? (this.game.isReplay ? END : 0)) || 0);
   }
 
   /** The link of this run, or of one with some fields changed. */
   link(changes) {
-    const { mission, game, nodes, seed, order, now, moves } = this;
-    const fields = { mission: mission?.name, game: game.name, nodes, seed, order, at: now, moves, ...changes };
+    const { mission, game, nodes, seed, order, offload, now, moves } = this;
+    const fields = { mission: mission?.name, game: game.name, nodes, seed, order, offload, at: now, moves, ...changes };
     return Object.entries(fields).filter(([, value]) => String(value ?? ''))
       .map(([name, value]) => `${name}=${encodeURI(value)}`).join('&');
   }

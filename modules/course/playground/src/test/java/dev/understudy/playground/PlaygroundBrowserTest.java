@@ -199,11 +199,14 @@ class PlaygroundBrowserTest {
   }
 
   @Test
-  @DisplayName("The link of a new run records the wake order, and one with older moves gains none")
+  @DisplayName(
+      "A new link records the wake order and the offload time, and an older one gains none")
   void wakeOrder() throws Exception {
     open("game=bully&at=900&moves=500:pause:athens");
     assertThat(rememberedLink()).contains("seed=1&at=900");
     open("game=bully&at=900");
+    assertThat(rememberedLink()).contains("seed=1&order=seeded&offload=seeded&at=900");
+    open("game=bully&order=seeded&at=900");
     assertThat(rememberedLink()).contains("seed=1&order=seeded&at=900");
   }
 

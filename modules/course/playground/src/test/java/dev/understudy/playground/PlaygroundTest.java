@@ -7,6 +7,9 @@ import dev.understudy.cluster.NodeView;
 import dev.understudy.sim.RandomStream;
 import dev.understudy.zoo.Lessons;
 import dev.understudy.zoo.games.Game;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -14,6 +17,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -49,6 +53,22 @@ class PlaygroundTest {
     assertThat(table.scene(link).hash())
         .isEqualTo("1967184895631913488")
         .isNotEqualTo(table.scene(link + "&order=seeded").hash());
+  }
+
+  @Test
+  @DisplayName("A link without an offload time has the fixed one, and so has its cell")
+  void offloadTime(@TempDir Path folder) throws IOException {
+    String node = Table.node("offload(() -> \"done\", job -> traceRole(job.result(), 1));");
+    Path file = Files.writeString(folder.resolve("Mine.java"), node);
+    String old = "game=yours&order=seeded&at=1000";
+    try (Table own = new Table(Guest.node(file), Table.PATIENCE)) {
+      assertThat(own.scene(old).hash())
+          .isEqualTo(own.scene(old + "&offload=fixed").hash())
+          .isNotEqualTo(own.scene(old + "&offload=seeded").hash());
+      assertThat(own.playground.asJava(Link.parse(old))).contains("(OffloadTime.FIXED)");
+      assertThat(own.playground.asJava(Link.parse(old + "&offload=seeded")))
+          .contains("(OffloadTime.SEEDED)");
+    }
   }
 
   @Test
