@@ -85,7 +85,11 @@ final class Digests {
   }
 
   void onDigest(String sender, Digest digest) {
-    if (digest.isAnswer() && isHashing) {
+    boolean isAwaited =
+        awaited != null && awaited.index() == digest.index() && asker.equals(sender);
+    if (digest.isAnswer() && isAwaited) {
+      awaited = digest; // the leader has hashed its state before this member reached the index
+    } else if (digest.isAnswer() && isHashing) {
       answers.put(sender, digest);
     } else if (digest.isAnswer()) {
       compare(sent, sender, digest);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.OffloadTime;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -64,6 +65,20 @@ class DigestScenarioTest {
   @ValueSource(strings = {"oslo", "riga", "bern", "none"})
   @DisplayName("States that are hashed on another thread are compared too, while writes continue")
   void immutable(String odd) {
+    expectWarnings(cluster.offloadTime(OffloadTime.FIXED), odd);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
+  @DisplayName("A follower also compares a digest that arrives before it has reached the index")
+  void early(long seed) {
+    try (Cluster own = Cluster.simulated(seed).offloadTime(OffloadTime.SEEDED)) {
+      expectWarnings(own, "riga");
+    }
+  }
+
+  /** Writes continue during the first round of digests, in which one member may differ. */
+  private static void expectWarnings(Cluster cluster, String odd) {
     Map<String, RaftServer> servers = new TreeMap<>();
     for (String name : List.of("oslo", "riga", "bern")) {
       Fees fees = new Fees(name.equals(odd) ? 2 : 1, new TreeMap<>());
