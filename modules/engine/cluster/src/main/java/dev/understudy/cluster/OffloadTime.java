@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
 public enum OffloadTime {
   /**
    * The seed decides for each job: from 1 to 400 ms, and about half of the jobs take at most 10 ms.
-   * So a job may end before one that its node began earlier. This is the default.
+   * As in real time, a node's jobs end in the order in which they began. This is the default.
    */
   SEEDED,
 

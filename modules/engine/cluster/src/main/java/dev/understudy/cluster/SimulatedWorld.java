@@ -38,6 +38,7 @@ final class SimulatedWorld implements ClusterWorld {
   private final Map<String, String> addresses = new LinkedHashMap<>(); // by node; saves time
   private final List<Runnable> checks = new ArrayList<>();
   private final Map<String, RandomStream> offloads = new TreeMap<>(); // by node
+  private final Map<String, Long> offloadsEnd = new TreeMap<>(); // in nanoseconds of each node
 
   OffloadTime offloadTime = OffloadTime.byDefault();
 
@@ -230,7 +231,10 @@ final class SimulatedWorld implements ClusterWorld {
   @Override
   public <T> Future<T> offload(String node, Vertx home, Supplier<T> work) {
     RandomStream random = offloads.computeIfAbsent(node, key -> world.random("offload of " + key));
-    long millis = offloadTime.drawMillis(random);
+    long now = nanosOf(node).getAsLong();
+    long ofEarlierJobs = (offloadsEnd.getOrDefault(node, now) - now + 999_999) / 1_000_000;
+    long millis = Math.max(offloadTime.drawMillis(random), ofEarlierJobs);
+    offloadsEnd.put(node, now + millis * 1_000_000);
     return Future.<Void>future(due -> home.setTimer(millis, id -> due.complete()))
         .map(due -> work.get());
   }

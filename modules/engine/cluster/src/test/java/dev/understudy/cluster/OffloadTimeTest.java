@@ -93,6 +93,24 @@ class OffloadTimeTest {
   }
 
   @Test
+  @DisplayName("The jobs of a node end in order, as on its one thread in real time, and in 400 ms")
+  void inOrder() {
+    for (long seed = 1; seed <= 20; seed++) {
+      try (Cluster cluster = Cluster.simulated(seed)) {
+        Puppet puppet = cluster.join("athens", new Puppet());
+        List<Integer> ended = new ArrayList<>();
+        for (int i = 0; i < JOBS; i++) {
+          int job = i;
+          puppet.begin(unused -> puppet.offload(() -> job, done -> ended.add(done.result())));
+          cluster.runFor(Duration.ofNanos(2_300_000));
+        }
+        cluster.runFor(Duration.ofMillis(400));
+        assertThat(ended).hasSize(JOBS).isSorted();
+      }
+    }
+  }
+
+  @Test
   @DisplayName("The same seed gives the same times, and another seed or node gives others")
   void repeats() {
     Run run = run(Cluster.simulated(1), JOBS);
