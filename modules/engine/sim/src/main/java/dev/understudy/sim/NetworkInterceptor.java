@@ -2,6 +2,7 @@ package dev.understudy.sim;
 
 import dev.understudy.sim.Network.Fate;
 import dev.understudy.sim.internal.WorldWords;
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryContext;
 import io.vertx.core.eventbus.DeliveryOptions;
@@ -17,7 +18,8 @@ import java.util.function.Consumer;
 /**
  * Puts the network between the nodes of a world. It intercepts each message as it leaves, lets the
  * network decide its fate for each receiver, and delivers it when it is due. Senders and receivers
- * are identified by their event loops.
+ * are identified by their event loops. The outbound interceptors of an application belong to the
+ * sender, so they run before this one, whenever they were added.
  *
  * <p>A message with one receiver is handed to the event bus on arrival, so the handler that is
  * registered by then gets it. A message that is published, or whose receiver Vert.x chooses among
@@ -29,6 +31,7 @@ final class NetworkInterceptor {
   private final Network network;
   private final AddressBook addresses;
   private final TurnedLoop wire;
+  private final Handler<DeliveryContext<Object>> onLeaving = this::leaving;
 
   /** Messages with a delay, by sender, in the order in which they left. */
   private final Map<String, ArrayDeque<Flight>> underWay = new TreeMap<>();
@@ -48,7 +51,7 @@ final class NetworkInterceptor {
     this.addresses = addresses;
     this.wire = wire;
     random = world.random("crash");
-    vertx.eventBus().addOutboundInterceptor(this::leaving);
+    vertx.eventBus().addOutboundInterceptor(onLeaving);
     network.onDelayEnded(this::hasten);
   }
 
@@ -72,12 +75,15 @@ final class NetworkInterceptor {
   }
 
   private void leaving(DeliveryContext<Object> delivery) {
+    if (VertxInternals.yieldsToLater(onLeaving, delivery)) {
+      return;
+    }
     TurnedLoop current = world.current();
     if (current == wire && world.gate.isOpen()) {
       delivery.next(); // a duplicate that sendAgain has addressed to one receiver
       return;
     }
-    TurnedLoop sender = current != null && world.isNode(current) ? current : null;
+    TurnedLoop sender = senderOf(delivery, current);
     if (sender != null && sender.isDead()) {
       return; // it crashed in this task, before it sent the message
     }
@@ -99,6 +105,15 @@ final class NetworkInterceptor {
       VertxInternals.keepAsSent(delivery.message());
       travel(new Flight(this, delivery, sender.name, receiver));
     }
+  }
+
+  /** The sending node, or null. Another interceptor may pass a message on from any task. */
+  private TurnedLoop senderOf(DeliveryContext<Object> delivery, TurnedLoop current) {
+    TurnedLoop origin = VertxInternals.interceptedSender(delivery);
+    if (origin != null && world.isNode(origin)) {
+      return origin;
+    }
+    return current != null && world.isNode(current) ? current : null;
   }
 
   /** Decides the fate of the message for each receiver. */
@@ -239,8 +254,15 @@ final class NetworkInterceptor {
     }
   }
 
-  /** Sends a message again, from the wire and so past the network. A reply to this copy is lost. */
+  /**
+   * Sends a message again, from the wire and so past the sender's interceptors and the network. A
+   * reply to this copy is lost.
+   */
   void sendAgain(Flight flight) {
+    VertxInternals.sendOnlyThrough(onLeaving, vertx.eventBus(), () -> sendCopy(flight));
+  }
+
+  private void sendCopy(Flight flight) {
     Message<Object> message = flight.delivery.message();
     Object body = flight.delivery.body();
     DeliveryOptions options = VertxInternals.optionsOf(message);

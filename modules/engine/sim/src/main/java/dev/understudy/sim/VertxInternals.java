@@ -13,9 +13,12 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.dns.AddressResolverOptions;
+import io.vertx.core.eventbus.DeliveryContext;
 import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageCodec;
+import io.vertx.core.eventbus.impl.EventBusImpl;
 import io.vertx.core.eventbus.impl.MessageImpl;
 import io.vertx.core.impl.VertxImpl;
 import io.vertx.core.impl.VertxThread;
@@ -40,6 +43,8 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
 import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
 import java.util.ServiceLoader;
@@ -55,6 +60,13 @@ import java.util.concurrent.TimeUnit;
 final class VertxInternals {
   private static final VarHandle SENT_BODY = of(MessageImpl.class, "sentBody", Object.class);
   private static final VarHandle HEADERS = of(MessageImpl.class, "headers", MultiMap.class);
+
+  private static final VarHandle OUTBOUND =
+      of(EventBusImpl.class, "outboundInterceptors", Handler[].class);
+  private static final Class<?> DELIVERY =
+      classOf("io.vertx.core.eventbus.impl.DeliveryContextImpl");
+  private static final VarHandle CHAIN = of(DELIVERY, "interceptors", Handler[].class);
+  private static final VarHandle SENDER = of(DELIVERY, "context", ContextInternal.class);
 
   private static final Class<?> TIMER =
       classOf("io.vertx.core.impl.VertxImpl$InternalTimerHandler");
@@ -96,6 +108,41 @@ final class VertxInternals {
     MultiMap headers = (MultiMap) HEADERS.get(sent);
     if (headers != null && !headers.isEmpty()) {
       HEADERS.set(sent, MultiMap.caseInsensitiveMultiMap().addAll(headers));
+    }
+  }
+
+  /**
+   * Moves the running interceptor to the end of the chain, and runs the one that takes its place.
+   * Returns false if it is the last already. The bus has the same array, so the new order stays.
+   */
+  @SuppressWarnings("unchecked")
+  static boolean yieldsToLater(Handler<?> running, DeliveryContext<Object> delivery) {
+    Handler<?>[] chain = (Handler<?>[]) CHAIN.get(delivery);
+    if (chain[chain.length - 1] == running) {
+      return false;
+    }
+    List<Handler<?>> all = Arrays.asList(chain);
+    int place = all.indexOf(running);
+    Collections.rotate(all.subList(place, chain.length), -1);
+    ((Handler<DeliveryContext<Object>>) chain[place]).handle(delivery);
+    return true;
+  }
+
+  /** The loop that sent a message which other interceptors have had first; otherwise null. */
+  static TurnedLoop interceptedSender(DeliveryContext<?> delivery) {
+    return ((Handler<?>[]) CHAIN.get(delivery)).length > 1
+            && ((ContextInternal) SENDER.get(delivery)).nettyEventLoop() instanceof TurnedLoop loop
+        ? loop
+        : null;
+  }
+
+  /** Runs an action whose messages pass no outbound interceptor but this one. */
+  static void sendOnlyThrough(Handler<?> interceptor, EventBus bus, Runnable sending) {
+    Handler<?>[] all = (Handler<?>[]) OUTBOUND.getAndSet(bus, new Handler<?>[] {interceptor});
+    try {
+      sending.run();
+    } finally {
+      OUTBOUND.setVolatile(bus, all);
     }
   }
 
