@@ -20,6 +20,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * A walk through a record. It finds the parts that can change, copies them as a network or a disk
@@ -29,7 +30,18 @@ final class RecordWalk {
   /** A collection, array or other object that can change, and its {@link #contentsOf} when found. */
   record Part(Slot slot, Object value, Object contents) {}
 
-  private static final int MAX_DEPTH = 200; // as in JSON
+  /** The copy of a map or a set without an order. It is linked only so that runs repeat. */
+  interface Unordered {}
+
+  private static final class UnorderedMap extends LinkedHashMap<Object, Object> implements Unordered {
+    private static final long serialVersionUID = 1;
+  }
+
+  private static final class UnorderedSet extends LinkedHashSet<Object> implements Unordered {
+    private static final long serialVersionUID = 1;
+  }
+
+  static final int MAX_DEPTH = 200; // as in JSON
   private static final int WEIGHED_ELEMENTS = 8; // of a collection that cannot change
   private static final int ELEMENT_BYTES = 8;
 
@@ -37,6 +49,7 @@ final class RecordWalk {
   long partBytes; // the size of the parts, without what their elements hold
   long textBytes; // the size of the rest, roughly, if it is weighing
   boolean isWeighing; // looks also into what cannot change
+  Predicate<Object> hasOrder = CodecOrder::isDefined; // is asked for each map and set that is copied
   private Object lastLongText; // it takes no more memory if it comes again
 
   /** The record itself if nothing in it can change, otherwise a copy. */
@@ -163,11 +176,11 @@ final class RecordWalk {
 
   /** A collection with these contents that has the order and the interfaces of the original. */
   @SuppressWarnings("unchecked") // a comparator gets the same elements as before
-  private static Object like(Object original, Object[] contents) {
+  private Object like(Object original, Object[] contents) {
     if (original instanceof Map) {
       Map<Object, Object> map = original instanceof SortedMap<?, ?> sorted
           ? new TreeMap<>((Comparator<Object>) sorted.comparator())
-          : new LinkedHashMap<>();
+          : hasOrder.test(original) ? new LinkedHashMap<>() : new UnorderedMap();
       Object[] keys = (Object[]) contents[0];
       for (int i = 0; i < keys.length; i++) {
         map.put(keys[i], ((Object[]) contents[1])[i]);
@@ -178,7 +191,7 @@ final class RecordWalk {
     if (original instanceof Set) {
       copy = original instanceof SortedSet<?> sorted
           ? new TreeSet<>((Comparator<Object>) sorted.comparator())
-          : new LinkedHashSet<>();
+          : hasOrder.test(original) ? new LinkedHashSet<>() : new UnorderedSet();
     } else if (original instanceof Queue) {
       copy = original instanceof ArrayDeque ? new ArrayDeque<>() : new LinkedList<>();
     } else {

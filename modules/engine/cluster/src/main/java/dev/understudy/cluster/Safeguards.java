@@ -1,8 +1,11 @@
 package dev.understudy.cluster;
 
+import java.util.List;
+
 /**
  * Protects a cluster in one process from two mistakes of a node: messages or timers that multiply,
- * and messages that change. It does nothing among processes, which must not stop under load.
+ * and messages that change. It does nothing among processes, which must not stop under load. A
+ * simulation also warns of maps and sets that would lose their order.
  */
 final class Safeguards {
   /** While all messages are small, only one in so many is weighed. */
@@ -12,6 +15,7 @@ final class Safeguards {
   private final MessageLimit limit;
   private final boolean isOn;
   private final ChangeWatch watch = new ChangeWatch();
+  private final OrderWatch order; // null in real time
   private final Growth timers = new Growth();
   private final Growth realTurns = new Growth(); // in real time nobody knows what is in flight
   private final RecordWalk sending = new RecordWalk();
@@ -25,6 +29,10 @@ final class Safeguards {
     limit = setting.limit();
     isOn = setting.placement().isEmpty();
     timers.expect(MessageLimit.NORMAL);
+    order = setting.strict() ? new OrderWatch(setting.warnings()) : null;
+    if (order != null) {
+      sending.hasOrder = order::promisesOrder;
+    }
   }
 
   /** Counts a message, and returns it in a form that later changes by the node do not reach. */
@@ -44,6 +52,10 @@ final class Safeguards {
     sinceLarge = size > 0 ? 0 : sinceLarge + 1;
     sent += 1 + size;
     watch.add(envelope, sending);
+    boolean mayLeaveTheProcess = !node.self().equals(envelope.to());
+    if (order != null && mayLeaveTheProcess && envelope.message() instanceof Record message) {
+      order.check(message);
+    }
     if (copy != envelope.message()) {
       limit.hasCopied = true;
     }
@@ -56,6 +68,20 @@ final class Safeguards {
   /** The message for the handler, which may change it: a duplicate and the trace keep their own. */
   Object receives(Envelope envelope) {
     return limit.hasCopied ? RecordWalk.copyOf(envelope.message()) : envelope.message();
+  }
+
+  void stores(Record record) {
+    if (order != null) {
+      order.check(record);
+    }
+  }
+
+  /** Notes the records that the node gets from its disk, and returns them. */
+  <R extends Record> List<R> loads(List<R> records) {
+    if (order != null) {
+      records.forEach(order::loaded);
+    }
+    return records;
   }
 
   void handlesEvent() {

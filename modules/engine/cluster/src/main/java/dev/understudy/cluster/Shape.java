@@ -44,7 +44,8 @@ record Shape(boolean isFrozen, boolean isFixed, boolean isPlain, List<Slot> slot
       return new Shape(
           isFrozen(type, new ArrayList<>()),
           FIXED.matcher(type.getName()).matches(),
-          PLAIN.matcher(type.getName()).matches(),
+          PLAIN.matcher(type.getName()).matches()
+              || RecordWalk.Unordered.class.isAssignableFrom(type),
           type.isRecord() || hasNoText(type) ? slotsOf(type) : List.of());
     }
   };
@@ -69,7 +70,7 @@ record Shape(boolean isFrozen, boolean isFixed, boolean isPlain, List<Slot> slot
     }
   }
 
-  private static List<Slot> slotsOf(Class<?> type) {
+  static List<Slot> slotsOf(Class<?> type) {
     List<Slot> slots = new ArrayList<>();
     for (Field field : type.getDeclaredFields()) {
       boolean holdsFrozen = field.getGenericType() instanceof ParameterizedType generic

@@ -1,5 +1,6 @@
 package dev.understudy.cluster;
 
+import java.lang.reflect.Field;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,6 +30,18 @@ final class Warnings {
           .formatted(
               node.self(), node.getClass().getName(), type.getSimpleName(), envelope.from()));
     }
+  }
+
+  /** {@link OrderWatch} calls this once for each field. */
+  void orderLost(Field field, boolean isMap) {
+    String cure = isMap
+        ? "If the order matters, use a List of records. If not, use a TreeMap without a comparator,"
+            + " and declare it as a SortedMap."
+        : "Declare it as a LinkedHashSet or a List, which keep any order, or as a SortedSet without"
+            + " a comparator.";
+    warn("the " + (isMap ? "map" : "set") + " in " + field.getDeclaringClass().getSimpleName() + "."
+        + field.getName() + " has another order after a restart, and when another process receives"
+        + " it. " + cure);
   }
 
   private static void warn(String text) {
