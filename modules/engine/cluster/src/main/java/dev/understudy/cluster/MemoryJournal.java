@@ -16,6 +16,9 @@ import java.util.TreeMap;
  * A journal in memory. It keeps the records themselves, or copies of those that can change, and
  * flushes immediately, without encoding them or waiting for a disk. As with any journal, a crash loses what was not flushed. A
  * snapshot is durable with the next flush, or immediately if there is nothing to flush.
+ *
+ * <p>A record passes the codec when it is loaded, so its collections have the classes and the order
+ * that a disk gives them. A record that the codec refuses is copied.
  */
 final class MemoryJournal implements Journal {
   /** The records that replace all entries up to an index. */
@@ -216,7 +219,7 @@ final class MemoryJournal implements Journal {
       implements Recovered {
     @Override
     public <R> Optional<R> state(String label, Class<R> type) {
-      return Optional.ofNullable(type.cast(RecordWalk.copyOf(states.get(new Key(label, type)))));
+      return Optional.ofNullable(states.get(new Key(label, type))).map(state -> read("state", state, type));
     }
 
     @Override
@@ -245,7 +248,7 @@ final class MemoryJournal implements Journal {
       if (record.getClass() != type) {
         throw Journal.otherType(from, record.getClass().getSimpleName(), type);
       }
-      return type.cast(RecordWalk.copyOf(record));
+      return type.cast(RoundTrip.of(record).orElseGet(() -> RecordWalk.copyOf(record)));
     }
   }
 }
