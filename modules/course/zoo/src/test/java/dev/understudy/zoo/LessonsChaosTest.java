@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.chaos.Batch;
 import dev.understudy.chaos.Subject;
+import dev.understudy.cluster.OrderWarnings;
 import dev.understudy.raft.chaos.RaftProtocol;
 import dev.understudy.replication.lesson.chaos.LogReplicaProtocol;
+import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -43,7 +45,8 @@ class LessonsChaosTest {
   @ParameterizedTest(allowZeroInvocations = true)
   @MethodSource("subjects")
   @DisplayName("Whatever breaks, a subject keeps its promises, and afterwards it works again")
-  void keepsItsPromises(Subject subject, int seeds) {
+  void keepsItsPromises(Subject subject, int seeds) throws IOException {
     assertThat(Batch.of(subject, 1, seeds).problems()).isEmpty();
+    assertThat(OrderWarnings.logged()).as("our records keep their order").isEmpty();
   }
 }

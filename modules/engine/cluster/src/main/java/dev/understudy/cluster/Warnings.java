@@ -9,6 +9,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Logs the mistakes with which a cluster still runs, each once. Any thread may call it. */
 final class Warnings {
+  static final String ORDER_LOST = " has another order after a restart";
+
   private final AtomicBoolean hasWarnedOfPeers = new AtomicBoolean();
   private final Set<Class<?>> unhandled = Collections.synchronizedSet(new LinkedHashSet<>());
 
@@ -40,8 +42,7 @@ final class Warnings {
         : "Declare it as a LinkedHashSet or a List, which keep any order, or as a SortedSet without"
             + " a comparator.";
     warn("the " + (isMap ? "map" : "set") + " in " + field.getDeclaringClass().getSimpleName() + "."
-        + field.getName() + " has another order after a restart, and when another process receives"
-        + " it. " + cure);
+        + field.getName() + ORDER_LOST + ", and when another process receives it. " + cure);
   }
 
   private static void warn(String text) {

@@ -2,6 +2,7 @@ package dev.understudy.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -21,7 +22,7 @@ public abstract class ScenarioContract extends WithCluster {
         .map(scenario -> DynamicTest.dynamicTest(scenario.name(), () -> judge(scenario, 1)));
   }
 
-  private static void judge(Scenario scenario, long seed) {
+  private static void judge(Scenario scenario, long seed) throws IOException {
     String command = "./lab sim " + scenario.name() + " --seed " + seed;
     Scenario.Run run = scenario.run(seed);
     assertThat(run.verdict().holds()).as(command + ": " + run.verdict().seen()).isTrue();
@@ -29,5 +30,6 @@ public abstract class ScenarioContract extends WithCluster {
     assertThat(scenario.run(seed).trace().hash())
         .as(command)
         .isEqualTo(run.trace().hash());
+    assertThat(OrderWarnings.logged()).as("our records keep their order").isEmpty();
   }
 }
