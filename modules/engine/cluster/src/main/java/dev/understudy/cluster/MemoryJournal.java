@@ -219,7 +219,8 @@ final class MemoryJournal implements Journal {
       implements Recovered {
     @Override
     public <R> Optional<R> state(String label, Class<R> type) {
-      return Optional.ofNullable(states.get(new Key(label, type))).map(state -> read("state", state, type));
+      return Optional.ofNullable(states.get(new Key(label, type)))
+          .map(state -> read("state", state, type));
     }
 
     @Override

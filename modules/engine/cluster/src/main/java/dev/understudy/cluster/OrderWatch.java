@@ -8,10 +8,12 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -25,6 +27,11 @@ import java.util.stream.Stream;
  * new fields.
  */
 final class OrderWatch {
+  /** After this many records of a class, a long search looks only at one in {@link #SAMPLE}. */
+  static final int FULLY_CHECKED = 10_000;
+
+  static final int SAMPLE = 17;
+
   /** A field of a record that may lead to a map or a set. */
   private record Watched(Slot slot, AtomicBoolean isSettled) {}
 
@@ -49,6 +56,13 @@ final class OrderWatch {
     }
   };
 
+  private static final ClassValue<AtomicLong> COUNTS = new ClassValue<>() {
+    @Override
+    protected AtomicLong computeValue(Class<?> type) {
+      return new AtomicLong();
+    }
+  };
+
   private final Warnings warnings;
   private final List<Object> loadedMaps = new ArrayList<>();
 
@@ -59,7 +73,7 @@ final class OrderWatch {
   /** Notes the maps of a loaded record. They are linked because of the codec, not of the node. */
   void loaded(Record record) {
     walk(record, found -> {
-      if (found.declared() == Map.class) {
+      if (found.declared() == Map.class && found.value() instanceof LinkedHashMap) {
         loadedMaps.add(found.value());
       }
     });
@@ -67,12 +81,18 @@ final class OrderWatch {
 
   /** True if the node has chosen a class with an order for this map or set. */
   boolean promisesOrder(Object mapOrSet) {
-    return CodecOrder.isDefined(mapOrSet) && loadedMaps.stream().noneMatch(map -> map == mapOrSet);
+    boolean isLoaded =
+        mapOrSet instanceof LinkedHashMap && loadedMaps.stream().anyMatch(map -> map == mapOrSet);
+    return !isLoaded && CodecOrder.isDefined(mapOrSet);
   }
 
   /** Warns of each field that loses its order, in this record and in those inside it. */
   void check(Record record) {
     if (FIELDS.get(record.getClass()).isEmpty()) {
+      return;
+    }
+    long count = COUNTS.get(record.getClass()).incrementAndGet();
+    if (count > FULLY_CHECKED && count % SAMPLE != 0) {
       return;
     }
     List<Found> suspects = new ArrayList<>();
@@ -109,7 +129,8 @@ final class OrderWatch {
     walk(record, record.getClass(), null, 0, visitor);
   }
 
-  private static void walk(Object value, Type type, Watched in, int depth, Consumer<Found> visitor) {
+  private static void walk(
+      Object value, Type type, Watched in, int depth, Consumer<Found> visitor) {
     if (depth > RecordWalk.MAX_DEPTH) {
       return;
     } else if (value instanceof Record) {

@@ -33,7 +33,8 @@ final class RecordWalk {
   /** The copy of a map or a set without an order. It is linked only so that runs repeat. */
   interface Unordered {}
 
-  private static final class UnorderedMap extends LinkedHashMap<Object, Object> implements Unordered {
+  private static final class UnorderedMap extends LinkedHashMap<Object, Object>
+      implements Unordered {
     private static final long serialVersionUID = 1;
   }
 
@@ -49,7 +50,8 @@ final class RecordWalk {
   long partBytes; // the size of the parts, without what their elements hold
   long textBytes; // the size of the rest, roughly, if it is weighing
   boolean isWeighing; // looks also into what cannot change
-  Predicate<Object> hasOrder = CodecOrder::isDefined; // is asked for each map and set that is copied
+  Predicate<Object> hasOrder =
+      CodecOrder::isDefined; // is asked for each map and set that is copied
   private Object lastLongText; // it takes no more memory if it comes again
 
   /** The record itself if nothing in it can change, otherwise a copy. */

@@ -73,6 +73,7 @@ class CodecOrderLawsTest {
     record AsEnumSet(EnumSet<TimeUnit> value) {}
   }
 
+  private static final List<TimeUnit> UNITS = List.of(TimeUnit.values());
   private static final List<RecordCodec> CODECS =
       List.of(new RecordCodec(), new RecordCodec().binary());
 
@@ -87,7 +88,7 @@ class CodecOrderLawsTest {
       compare(seed, Texts.class, ordered(texts));
       List<Integer> numbers = keys(random, n -> n);
       compare(seed, Numbers.class, ordered(numbers));
-      List<TimeUnit> units = keys(random, n -> TimeUnit.values()[n % 7]);
+      List<TimeUnit> units = keys(random, n -> UNITS.get(n % UNITS.size()));
       compare(seed, Constants.class, ordered(units));
       compare(seed, Constants.class, List.of(EnumSet.copyOf(units)));
       compare(seed, Constants.class, List.of(filled(new EnumMap<>(TimeUnit.class), units)));

@@ -133,7 +133,8 @@ class OrderWatchTest extends WithCluster {
         new Box<>(new TreeSet<>(NAMES)),
         backwards,
         filled(new TreeMap<>()))));
-    assertThat(fields()).containsExactly("Joined.names", "Outer.groups", "Box.content", "Outer.backwards");
+    assertThat(fields())
+        .containsExactly("Joined.names", "Outer.groups", "Box.content", "Outer.backwards");
   }
 
   @Test
@@ -174,6 +175,22 @@ class OrderWatchTest extends WithCluster {
       calls++;
       names = new TreeSet<>(names);
     }
+  }
+
+  @Test
+  @DisplayName("A long search looks at a sample, and so still finds a mistake that repeats")
+  void sampled() {
+    record Late(Map<String, Integer> names) {}
+    OrderWatch watch = new OrderWatch(new Warnings());
+    for (int i = 0; i < OrderWatch.FULLY_CHECKED; i++) {
+      watch.check(new Late(Map.of()));
+    }
+    watch.check(new Late(queue()));
+    assertThat(warnings).isEmpty();
+    for (int i = 1; i < OrderWatch.SAMPLE; i++) {
+      watch.check(new Late(queue()));
+    }
+    assertThat(fields()).containsExactly("Late.names");
   }
 
   record Add(String name) {}
