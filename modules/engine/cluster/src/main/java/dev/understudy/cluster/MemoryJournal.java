@@ -17,8 +17,7 @@ import java.util.TreeMap;
  * flushes immediately, without encoding them or waiting for a disk. As with any journal, a crash loses what was not flushed. A
  * snapshot is durable with the next flush, or immediately if there is nothing to flush.
  *
- * <p>A record passes the codec when it is loaded, so its collections have the classes and the order
- * that a disk gives them. A record that the codec refuses is copied.
+ * <p>The collections of a loaded record can be changed, as if it came from a disk. They keep their order.
  */
 final class MemoryJournal implements Journal {
   /** The records that replace all entries up to an index. */
@@ -249,7 +248,7 @@ final class MemoryJournal implements Journal {
       if (record.getClass() != type) {
         throw Journal.otherType(from, record.getClass().getSimpleName(), type);
       }
-      return type.cast(RoundTrip.of(record).orElseGet(() -> RecordWalk.copyOf(record)));
+      return type.cast(RecordWalk.changeableCopyOf(record));
     }
   }
 }

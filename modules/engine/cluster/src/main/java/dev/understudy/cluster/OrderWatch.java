@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -31,6 +32,8 @@ final class OrderWatch {
   static final int FULLY_CHECKED = 10_000;
 
   static final int SAMPLE = 17;
+
+  private static final RecordCodec CODEC = DurableNode.CODEC.binary();
 
   /** A field of a record that may lead to a map or a set. */
   private record Watched(Slot slot, AtomicBoolean isSettled) {}
@@ -110,7 +113,7 @@ final class OrderWatch {
 
   private void settle(Record record, List<Found> suspects) {
     List<Found> read = new ArrayList<>();
-    RoundTrip.of(record).ifPresent(copy -> walk((Record) copy, read::add));
+    readBack(record).ifPresent(copy -> walk((Record) copy, read::add));
     for (Found found : suspects) {
       List<List<Object>> orders = read.stream()
           .filter(copy -> copy.hasPlaceOf(found) && copy.keys().equals(found.keys()))
@@ -122,6 +125,15 @@ final class OrderWatch {
       }
     }
     suspects.forEach(found -> found.field().isSettled().set(true));
+  }
+
+  /** The record as a disk or another process would return it; empty if the codec refuses it. */
+  private static Optional<Object> readBack(Record record) {
+    try {
+      return Optional.of(CODEC.decode(CODEC.encode(record), record.getClass()));
+    } catch (IllegalArgumentException refused) {
+      return Optional.empty();
+    }
   }
 
   /** Reports the maps and sets in all fields that are not settled. */

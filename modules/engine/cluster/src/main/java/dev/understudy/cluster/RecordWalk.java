@@ -52,6 +52,7 @@ final class RecordWalk {
   boolean isWeighing; // looks also into what cannot change
   Predicate<Object> hasOrder =
       CodecOrder::isDefined; // is asked for each map and set that is copied
+  private boolean isThawing; // copies also the collections that cannot change
   private Object lastLongText; // it takes no more memory if it comes again
 
   /** The record itself if nothing in it can change, otherwise a copy. */
@@ -60,7 +61,14 @@ final class RecordWalk {
     return canChange ? new RecordWalk().through(record) : record;
   }
 
-  /** The same for each record of a list. */
+  /** A copy whose collections can all be changed, as in a record that was read from a disk. */
+  static Object changeableCopyOf(Object record) {
+    RecordWalk walk = new RecordWalk();
+    walk.isThawing = true;
+    return walk.through(record);
+  }
+
+  /** The {@link #copyOf} each record of a list. */
   static List<Object> copiesOf(List<?> records) {
     return records.stream().map(RecordWalk::copyOf).toList();
   }
@@ -107,7 +115,7 @@ final class RecordWalk {
       return value;
     } else if (value instanceof Record) {
       return visitRecord(value, shape, depth + 1);
-    } else if (shape.isFixed() && slot.holdsFrozen()) {
+    } else if (shape.isFixed() && slot.holdsFrozen() && !isThawing) {
       if (isWeighing) {
         weigh(
             value instanceof Map<?, ?> map ? map.values() : (Collection<?>) value, slot, depth + 1);
@@ -147,7 +155,7 @@ final class RecordWalk {
   private Object visitPart(Object value, Shape shape, Slot slot, int depth) {
     int partsBefore = parts.size();
     Object contents = contentsOf(value);
-    if (!shape.isFixed()) {
+    if (!shape.isFixed() || isThawing) {
       parts.add(new Part(slot, value, contents));
     }
     Object copied = contents instanceof Object[] elements

@@ -1,8 +1,11 @@
 package dev.understudy.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.cluster.fault.Fault;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -10,6 +13,16 @@ class FailuresScenarioTest extends FailuresContract {
   @Override
   Cluster newCluster() {
     return Cluster.simulated(1);
+  }
+
+  @Test
+  @DisplayName("A snapshot that cannot be encoded fails the run, although no turn waits for it")
+  void snapshot() {
+    go(node -> {
+      node.append(new Pong());
+      node.compactLog(1, List.of(new Receipt(Optional.empty())));
+    });
+    assertThatThrownBy(() -> cluster.runFor(LONG)).hasMessageContaining("Optional");
   }
 
   @Test

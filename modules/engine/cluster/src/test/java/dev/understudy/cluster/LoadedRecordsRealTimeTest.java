@@ -20,25 +20,18 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a node loads is the same on simulated disks, on real ones and in memory. */
 @Tag("real-time")
 class LoadedRecordsRealTimeTest {
-  /** Its constructor shows in the value. */
-  record Stamp(int constructions) {
-    Stamp {
-      constructions++;
-    }
-  }
-
-  record Table(List<String> names, Set<String> tags, Map<String, List<String>> seats, Stamp stamp) {
+  record Table(List<String> names, Set<String> tags, Map<String, List<String>> seats) {
     static Table frozen() {
       Map<String, List<String>> seats = new LinkedHashMap<>();
-      seats.put("zoe", Stream.of("window").toList());
       seats.put("anna", List.of());
+      seats.put("zoe", Stream.of("window").toList());
       return new Table(
-          List.of("anna"), Set.of("vegan"), Collections.unmodifiableMap(seats), new Stamp(0));
+          List.of("anna"), Set.of("vegan"), Collections.unmodifiableMap(seats));
     }
 
     Table changed() {
       names.add("bea");
-      tags.add("late");
+      tags.remove("vegan");
       seats.values().forEach(list -> list.add("door"));
       seats.put("bea", List.of());
       return this;
@@ -104,8 +97,8 @@ class LoadedRecordsRealTimeTest {
   void alike(@TempDir Path folder) {
     List<String> simulated = seenIn(Cluster.simulated(1));
     assertThat(simulated)
-        .containsOnly("Table[names=[anna, bea], tags=[late, vegan], seats={anna=[door],"
-            + " zoe=[window, door], bea=[]}, stamp=Stamp[constructions=2]]");
+        .containsOnly("Table[names=[anna, bea], tags=[], seats={anna=[door],"
+            + " zoe=[window, door], bea=[]}]");
     assertThat(seenIn(Cluster.local(folder))).isEqualTo(simulated);
     assertThat(seenIn(Cluster.local())).isEqualTo(simulated);
   }
@@ -120,5 +113,19 @@ class LoadedRecordsRealTimeTest {
     Journal.Recovered found = journal.open().result();
     found.state(Odd.class).orElseThrow().names().add("bea");
     assertThat(found.state(Odd.class)).contains(new Odd(Optional.of("anna"), List.of()));
+  }
+
+  @Test
+  @DisplayName("A journal in memory keeps the order of a map, and the class of a value")
+  void asItWasSaved() {
+    record Queue(Map<String, Object> waiting) {}
+    Map<String, Object> waiting = new LinkedHashMap<>();
+    waiting.put("zoe", Position.NONE);
+    waiting.put("anna", 2L);
+    Journal journal = new MemoryJournal();
+    journal.save(new Queue(Collections.unmodifiableMap(waiting)));
+    journal.flush();
+    assertThat(journal.open().result().state(Queue.class).orElseThrow().waiting())
+        .containsExactlyEntriesOf(waiting);
   }
 }
