@@ -2,6 +2,7 @@ package dev.understudy.storage;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
@@ -38,6 +39,16 @@ final class SimulatedContent {
         Arrays.fill(bytes, newSize, size, (byte) 0);
         size = newSize;
       }
+    }
+
+    /** A copy of a range, with zeros for the part after the end. */
+    byte[] copy(int offset, int length) {
+      return offset < size ? Arrays.copyOfRange(bytes, offset, offset + length) : new byte[length];
+    }
+
+    void become(Bytes other) {
+      truncate(0);
+      write(0, other.bytes, other.size);
     }
 
     void flip(int offset, int bitmask) {
@@ -94,7 +105,40 @@ final class SimulatedContent {
 
   void crash(UnsyncedLoss loss, RandomGenerator random) {
     unsynced.crash(loss, random);
-    visible.truncate(0);
-    visible.write(0, durable.bytes, durable.size);
+    visible.become(durable);
+  }
+
+  /**
+   * Decides about the unsynced changes before a {@link #crash}. The length and each sector stay as
+   * they were at a moment of their own since the last sync.
+   */
+  void reorder(int sectorBytes, RandomGenerator random) {
+    List<UnsyncedChanges.Change<Bytes>> changes = unsynced.takeAll();
+    if (changes.isEmpty()) {
+      return;
+    }
+    Bytes left = new Bytes();
+    left.become(durable);
+    changes.subList(0, moment(changes.size(), random)).forEach(change -> change.applyTo(left));
+    int[] moments = new int[-Math.floorDiv(-left.size(), sectorBytes)];
+    Arrays.setAll(moments, sector -> moment(changes.size(), random));
+    for (int now = 0; now <= changes.size(); now++) {
+      if (now > 0) {
+        changes.get(now - 1).applyTo(durable);
+      }
+      for (int sector = 0; sector < moments.length; sector++) {
+        if (moments[sector] == now) {
+          int offset = sector * sectorBytes;
+          int length = Math.min(sectorBytes, left.size() - offset);
+          left.write(offset, durable.copy(offset, length), length);
+        }
+      }
+    }
+    durable.become(left);
+  }
+
+  /** Draws how many changes were written. Often it is all, so that whole records follow a hole. */
+  private static int moment(int changes, RandomGenerator random) {
+    return random.nextBoolean() ? changes : random.nextInt(changes);
   }
 }

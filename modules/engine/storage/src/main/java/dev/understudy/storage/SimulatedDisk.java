@@ -2,8 +2,11 @@ package dev.understudy.storage;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -14,6 +17,9 @@ import java.util.random.RandomGenerator;
  * <p>File handles become invalid in a crash. Their appends, reads and truncations throw {@link
  * IllegalStateException}, their syncs fail with it, and syncs that were under way never complete.
  *
+ * <p>By default a crash keeps the order of the changes to each file, and of those to the directory.
+ * Real file systems need not, and after {@link #reorderUnsynced} this disk does not either.
+ *
  * <p>After a failed sync, the affected data stays visible but is never written. A later sync
  * through a new handle succeeds without writing it, as on Linux.
  *
@@ -21,6 +27,16 @@ import java.util.random.RandomGenerator;
  * faults can be called from any thread. No future is completed while the lock is held.
  */
 public final class SimulatedDisk implements Disk {
+
+  /** A creation, rename or delete, with the names that it affects. */
+  private record NameChange(List<String> names, Consumer<TreeMap<String, SimulatedContent>> effect)
+      implements UnsyncedChanges.Change<TreeMap<String, SimulatedContent>> {
+    @Override
+    public void applyTo(TreeMap<String, SimulatedContent> files) {
+      effect.accept(files);
+    }
+  }
+
   private final RandomGenerator random;
   private final SyncDelay delay;
   // Volatile, because names, like bytes, first live in the page cache.
@@ -31,6 +47,7 @@ public final class SimulatedDisk implements Disk {
       new UnsyncedChanges<>(durable);
   private SimulatedHandle directory = new SimulatedHandle("the directory", 0);
   private UnsyncedLoss loss = UnsyncedLoss.ALL;
+  private int sectorBytes; // 0 while crashes keep the order
   private long capacity = Long.MAX_VALUE;
   private boolean nextSyncFails;
   private long syncs;
@@ -60,7 +77,7 @@ public final class SimulatedDisk implements Disk {
     SimulatedContent content = visible.get(FileNames.checked(name));
     if (content == null) {
       SimulatedContent created = new SimulatedContent();
-      change(names -> names.put(name, created));
+      change(List.of(name), names -> names.put(name, created));
       content = created;
     }
     return new SimulatedFile(this, content, new SimulatedHandle(name, directory.incarnation()));
@@ -74,7 +91,7 @@ public final class SimulatedDisk implements Disk {
   @Override
   public synchronized void delete(String name) {
     if (exists(name)) {
-      change(names -> names.remove(name));
+      change(List.of(name), names -> names.remove(name));
     }
   }
 
@@ -82,7 +99,7 @@ public final class SimulatedDisk implements Disk {
   public synchronized void rename(String from, String to) {
     FileNames.checked(to);
     SimulatedContent content = content(from);
-    change(names -> {
+    change(List.of(from, to), names -> {
       names.remove(from, content);
       names.put(to, content);
     });
@@ -103,15 +120,49 @@ public final class SimulatedDisk implements Disk {
   }
 
   /**
+   * Sets the loss to {@link UnsyncedLoss#TORN}, and from now on lets that loss keep a later change
+   * without an earlier one (Pillai et al., "All File Systems Are Not Created Equal", 2014). Synced
+   * data stays, and the other losses keep their meaning.
+   *
+   * <ul>
+   *   <li>The sectors and the length of a file reach the disk independently. A sector that does not
+   *       has its old bytes, or zeros if it is new.
+   *   <li>Creations, renames and deletes reach the disk independently, unless they share a name. A
+   *       rename stays atomic.
+   * </ul>
+   *
+   * <p>For each file and for the directory, half of these crashes still keep the order.
+   *
+   * @param sectorBytes the unit of writing: 512 or 4096 on a real disk, less to test small files
+   * @throws IllegalArgumentException if it is less than 1
+   */
+  public synchronized void reorderUnsynced(int sectorBytes) {
+    if (sectorBytes < 1) {
+      throw new IllegalArgumentException(
+          "sectorBytes is " + sectorBytes + "; choose 1 or more, such as 512");
+    }
+    this.sectorBytes = sectorBytes;
+    loss = UnsyncedLoss.TORN;
+  }
+
+  /**
    * Simulates a power failure. Unsynced changes are lost as {@link #unsyncedLoss} says, all handles
    * become invalid, and syncs that are under way never complete.
    */
   public synchronized void crash() {
     directory = new SimulatedHandle(directory.name(), directory.incarnation() + 1);
+    if (drawsReordering()) {
+      reorderNames();
+    }
     unsynced.crash(loss, random);
     visible.clear();
     visible.putAll(durable);
-    visible.values().forEach(content -> content.crash(loss, random));
+    for (SimulatedContent content : visible.values()) {
+      if (drawsReordering()) {
+        content.reorder(sectorBytes, random);
+      }
+      content.crash(loss, random);
+    }
   }
 
   /**
@@ -255,7 +306,25 @@ public final class SimulatedDisk implements Disk {
     return content;
   }
 
-  private void change(UnsyncedChanges.Change<TreeMap<String, SimulatedContent>> change) {
+  private boolean drawsReordering() {
+    return sectorBytes > 0 && loss == UnsyncedLoss.TORN && random.nextBoolean();
+  }
+
+  /** A change is lost with an earlier one of the same name, or it could replace a synced file. */
+  private void reorderNames() {
+    TreeSet<String> stale = new TreeSet<>();
+    for (UnsyncedChanges.Change<TreeMap<String, SimulatedContent>> change : unsynced.takeAll()) {
+      List<String> names = ((NameChange) change).names();
+      if (Collections.disjoint(stale, names) && random.nextBoolean()) {
+        change.applyTo(durable);
+      } else {
+        stale.addAll(names);
+      }
+    }
+  }
+
+  private void change(List<String> names, Consumer<TreeMap<String, SimulatedContent>> effect) {
+    NameChange change = new NameChange(names, effect);
     unsynced.add(change);
     change.applyTo(visible);
   }

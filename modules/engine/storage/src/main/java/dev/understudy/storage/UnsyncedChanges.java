@@ -1,6 +1,7 @@
 package dev.understudy.storage;
 
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
@@ -59,7 +60,14 @@ final class UnsyncedChanges<T> {
     }
   }
 
-  /** Simulates a power failure. */
+  /** Removes all changes and returns them, for a power failure that does not keep their order. */
+  List<Change<T>> takeAll() {
+    List<Change<T>> all = List.copyOf(changes);
+    forget(newest());
+    return all;
+  }
+
+  /** Simulates a power failure that keeps the order of the changes. */
   void crash(UnsyncedLoss loss, RandomGenerator random) {
     settle(gone + loss.survivors(changes.size(), random));
     if (loss == UnsyncedLoss.TORN && !changes.isEmpty()) {

@@ -10,7 +10,8 @@ public enum UnsyncedLoss {
   NONE,
   /**
    * The oldest ones survive; the seed decides how many. The next append may be torn: cut at a
-   * random byte, possibly with garbage after it.
+   * random byte, possibly with garbage after it. {@link SimulatedDisk#reorderUnsynced} lets later
+   * ones survive without earlier ones.
    */
   TORN;
 

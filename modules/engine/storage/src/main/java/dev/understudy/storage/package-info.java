@@ -46,6 +46,10 @@
  *   <li>S4 The last record that a snapshot covers is durable.
  * </ul>
  *
+ * <p><b>Testing.</b> A {@link SimulatedDisk} loses unsynced changes in a crash, by default the newest
+ * ones of each file and of the directory. After {@code disk.reorderUnsynced(512)} it loses any of
+ * them: an append can survive after a hole, and a delete without the rename before it.
+ *
  * <p><b>Source.</b> Mohan et al., "ARIES", 1992, for the journal; Pillai et al., "All File Systems
  * Are Not Created Equal", 2014, for what a crash leaves; Rebello et al., "Can Applications Recover
  * from fsync Failures?", 2020, for W5; Alagappan et al., "Protocol-Aware Recovery for
