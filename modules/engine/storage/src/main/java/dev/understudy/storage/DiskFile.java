@@ -54,6 +54,16 @@ public interface DiskFile {
   default void reserve(int bytes) {}
 
   /**
+   * Writes the bytes from this offset on again, unchanged and in place, so that the next {@link
+   * #sync()} covers them. After a failed sync, even one of an earlier process, the page cache can
+   * show bytes that no sync would write otherwise. By default it does nothing, so a file in front
+   * of another one must pass the call on.
+   *
+   * @throws IllegalArgumentException if the offset is negative or greater than the size
+   */
+  default void rewrite(long offset) {}
+
+  /**
    * Writes the file to the disk.
    *
    * @return succeeds when everything that was appended or truncated before this call is durable. If

@@ -1,5 +1,6 @@
 package dev.understudy.storage;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,6 +28,9 @@ final class JournalScan {
   /** The first damage in the journal. */
   record Damage(Kind kind, int segment, int offset, String found) {}
 
+  /** Where a record begins. */
+  private record Place(long lsn, int segment, int offset) {}
+
   private final Disk disk;
   private final WriteAheadLog.Options options;
   private final JournalRules rules;
@@ -37,6 +41,7 @@ final class JournalScan {
   private final List<String> behindBase = new ArrayList<>();
   private final List<Segment> segments = new ArrayList<>();
   private final List<Extent> extents = new ArrayList<>();
+  private final ArrayDeque<Place> unconfirmed = new ArrayDeque<>(); // the records after lastMark
   private long lastLsn;
   private int lastChecksum;
   private long lastMark;
@@ -115,6 +120,15 @@ final class JournalScan {
     return lastMark;
   }
 
+  /** The offset in a segment from which no mark confirms its records; its size if there are none. */
+  long unconfirmedFrom(int segment) {
+    Place first = unconfirmed.peek();
+    if (first == null || segment < first.segment()) {
+      return segments.get(segment).file().size();
+    }
+    return segment == first.segment() ? first.offset() : 0;
+  }
+
   /** The source of {@link #highestMark()}. */
   String witness() {
     boolean isOfSnapshot = SnapshotNames.newestLsn(disk) == promised || base.lsn() == promised;
@@ -163,7 +177,7 @@ final class JournalScan {
     while (damage == null && offset < bytes.size()) {
       RecordHeader header = bytes.header(offset);
       if (isNext(header, index, offset)) {
-        offset = take(header, offset);
+        offset = take(header, index, offset);
       }
     }
     boolean isJoined = damage == null || damage.segment() == index;
@@ -255,11 +269,15 @@ final class JournalScan {
     return damage == null;
   }
 
-  private int take(RecordHeader header, int offset) {
+  private int take(RecordHeader header, int index, int offset) {
     reader.record(header.lsn(), bytes.payload(header, offset));
     lastLsn = header.lsn();
     lastChecksum = header.checksum();
     lastMark = header.durable();
+    while (!unconfirmed.isEmpty() && unconfirmed.peek().lsn() <= lastMark) {
+      unconfirmed.remove();
+    }
+    unconfirmed.add(new Place(lastLsn, index, offset));
     highestMark = Math.max(highestMark, header.durable());
     return offset + RecordHeader.BYTES + header.length();
   }

@@ -96,7 +96,7 @@ final class RealFile implements DiskFile {
       throw new UncheckedIOException(new AccessDeniedException(path.toString()));
     } catch (IOException e) {
       // The size is unchanged, so the next append overwrites the part that was written.
-      throw isFull(length) ? new DiskFullException(name, length, e) : refused(e);
+      throw isFull(length) ? new DiskFullException(name, length, e) : refused("append to", e);
     }
     size = end;
   }
@@ -116,6 +116,22 @@ final class RealFile implements DiskFile {
         reserved =
             Math.max(reserved, size + 1); // a part may be written; the next append tells the cause
       }
+    }
+  }
+
+  @Override
+  public void rewrite(long offset) {
+    FileRange.check(name, size, offset, 0);
+    ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(READ_AT_ONCE, size - offset));
+    try {
+      for (long next = offset; next < size; ) {
+        read(next, bytes.clear().limit((int) Math.min(bytes.capacity(), size - next)));
+        next += channel.write(bytes.flip(), next);
+      }
+    } catch (NonWritableChannelException writeProtected) {
+      // Such a file can still be read. An append to it fails, and names the cause.
+    } catch (IOException e) {
+      throw refused("write to", e);
     }
   }
 
@@ -145,10 +161,10 @@ final class RealFile implements DiskFile {
   }
 
   /** The exception for a quota, a limit of the process or a defective device. */
-  private UncheckedIOException refused(IOException cause) {
+  private UncheckedIOException refused(String action, IOException cause) {
     FileSystemException named = new FileSystemException(path.toString(), null, cause.getMessage());
     named.initCause(cause);
-    return new UncheckedIOException("cannot append to " + path + ": " + cause.getMessage(), named);
+    return new UncheckedIOException("cannot " + action + " " + path + ": " + cause.getMessage(), named);
   }
 
   private boolean isFull(long wanted) {

@@ -134,7 +134,10 @@ final class Recovery {
    */
   private Future<WriteAheadLog.Opened> recovered(
       List<JournalScan.Segment> segments, RecoveryReport report) {
-    Future<Void> durable = Future.succeededFuture();
+    Future<Void> durable = Future.<Void>succeededFuture().map(now -> {
+      rewriteUnconfirmed(segments);
+      return null;
+    });
     for (JournalScan.Segment segment : segments) {
       durable = durable.compose(done -> rules.syncRecovered(segment.file()));
     }
@@ -142,6 +145,16 @@ final class Recovery {
         .compose(done -> rules.syncDirectory(disk))
         .onFailure(cause -> scan.close())
         .map(done -> new WriteAheadLog.Opened(log(segments), report));
+  }
+
+  /**
+   * A sync alone skips the bytes of one that failed before the restart (Rebello et al.). They are
+   * overwritten, not cut and appended, because records after the last mark may be acknowledged.
+   */
+  private void rewriteUnconfirmed(List<JournalScan.Segment> segments) {
+    for (int i = 0; i < segments.size(); i++) {
+      segments.get(i).file().rewrite(scan.unconfirmedFrom(i));
+    }
   }
 
   private WriteAheadLog log(List<JournalScan.Segment> segments) {

@@ -83,6 +83,15 @@ final class SimulatedContent {
     }
   }
 
+  /** The end of a file once more. It includes the length, because a truncation can be lost too. */
+  private record Rewrite(int offset, byte[] chunk) implements UnsyncedChanges.Change<Bytes> {
+    @Override
+    public void applyTo(Bytes durable) {
+      durable.write(offset, chunk, chunk.length);
+      durable.truncate(offset + chunk.length);
+    }
+  }
+
   final Bytes visible = new Bytes(); // volatile, because readers see the page cache
   final Bytes durable = new Bytes(); // durable, because a completed sync put it there
   final UnsyncedChanges<Bytes> unsynced =
@@ -101,6 +110,13 @@ final class SimulatedContent {
   void truncate(int size) {
     unsynced.add(new Truncate(size));
     visible.truncate(size);
+  }
+
+  /** Unless a sync has failed, the bytes are durable or on their way, and nothing changes. */
+  void rewrite(int offset) {
+    if (unsynced.hasForgotten()) {
+      unsynced.add(new Rewrite(offset, visible.copy(offset, visible.size() - offset)));
+    }
   }
 
   void crash(UnsyncedLoss loss, RandomGenerator random) {

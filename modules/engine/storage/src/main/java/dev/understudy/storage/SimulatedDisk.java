@@ -21,7 +21,8 @@ import java.util.random.RandomGenerator;
  * Real file systems need not, and after {@link #reorderUnsynced} this disk does not either.
  *
  * <p>After a failed sync, the affected data stays visible but is never written. A later sync
- * through a new handle succeeds without writing it, as on Linux.
+ * through a new handle succeeds without writing it, as on Linux, unless {@link DiskFile#rewrite}
+ * came first. After a failed sync of the directory, all its syncs fail until the next crash.
  *
  * <p>A disk belongs to one node and is used from that node's event loop. The methods that cause
  * faults can be called from any thread. No future is completed while the lock is held.

@@ -51,6 +51,15 @@ final class SimulatedFile implements DiskFile {
   }
 
   @Override
+  public void rewrite(long offset) {
+    synchronized (disk) {
+      checkUsable();
+      FileRange.check(name(), content.visible.size(), offset, 0);
+      content.rewrite((int) offset);
+    }
+  }
+
+  @Override
   public Future<Void> sync() {
     synchronized (disk) {
       if (closed || disk.isOver(handle)) {

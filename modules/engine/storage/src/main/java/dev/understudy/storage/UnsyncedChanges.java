@@ -26,6 +26,7 @@ final class UnsyncedChanges<T> {
   private final T durable;
   private final ArrayDeque<Change<T>> changes = new ArrayDeque<>();
   private long gone; // how many changes have left the queue: gives every change its number
+  private boolean hasForgotten;
 
   /** @param durable what a sync makes the changes to */
   UnsyncedChanges(T durable) {
@@ -57,7 +58,13 @@ final class UnsyncedChanges<T> {
     while (gone < upTo) {
       changes.remove();
       gone++;
+      hasForgotten = true;
     }
+  }
+
+  /** True if a failed sync has dropped changes since the last power failure. */
+  boolean hasForgotten() {
+    return hasForgotten;
   }
 
   /** Removes all changes and returns them, for a power failure that does not keep their order. */
@@ -74,5 +81,6 @@ final class UnsyncedChanges<T> {
       changes.peek().tearOnto(durable, random);
     }
     forget(newest());
+    hasForgotten = false;
   }
 }

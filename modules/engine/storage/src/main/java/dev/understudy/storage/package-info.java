@@ -34,6 +34,8 @@
  *   <li>W4 A flush succeeds only after the sync of every file that it covers and, for a new
  *       segment, of the directory.
  *   <li>W5 After a failed flush, no append and no flush succeeds until the journal is opened again.
+ *       Recovery writes the records after the last mark again, because the page cache may show
+ *       bytes that the failed sync did not write.
  *   <li>W6 Recovering twice gives the same result as recovering once, even if a crash interrupts
  *       the first recovery.
  *   <li>W7 A state machine applies only commands that are durable in the journal, so everything
@@ -62,8 +64,6 @@
  *   <li>A journal that was cut exactly after an intact record, together with all later marks, looks
  *       like a shorter journal. Only a replica can tell the difference. The same holds if the last
  *       flushed record is corrupted later, since no later record confirms it.
- *   <li>If a sync fails and only the node restarts, not the machine, the node may read data from
- *       the page cache that never reached the disk.
  *   <li>The state has to fit into memory, and sessions never expire.
  *   <li>Snapshots are complete, never incremental, and are taken only on request.
  *   <li>If backups stop, the journal after the last one is kept indefinitely.

@@ -51,6 +51,22 @@ abstract class DiskContract {
   }
 
   @Test
+  @DisplayName("Writing bytes again changes neither them nor the place of the next append")
+  void rewrite() throws Exception {
+    Buffer text = Buffer.buffer("left paw, ".repeat(60_000));
+    DiskFile file = disk().open("paw.log");
+    file.append(text);
+    file.rewrite(3);
+    file.rewrite(text.length());
+    assertThatThrownBy(() -> file.rewrite(text.length() + 1L))
+        .isInstanceOf(IllegalArgumentException.class);
+    file.append(Buffer.buffer("ear"));
+    await(file.sync());
+    DiskFile again = disk().open("paw.log");
+    assertThat(again.read(0, (int) again.size())).isEqualTo(text.appendString("ear"));
+  }
+
+  @Test
   @DisplayName("After a truncation the next append continues at the cut")
   void truncate() throws Exception {
     DiskFile file = disk().open("paw.log");

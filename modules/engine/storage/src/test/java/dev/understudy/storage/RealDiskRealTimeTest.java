@@ -15,6 +15,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -147,7 +148,19 @@ class RealDiskRealTimeTest extends DiskContract {
     assumeThat(Files.isWritable(path)).as("permissions bind this user").isFalse();
     DiskFile file = new RealDisk(vertx, folder).open("paw.log");
     assertThat(file.read(0, 3)).isEqualTo(Buffer.buffer("paw"));
+    file.rewrite(0);
     assertThatThrownBy(() -> file.append(Buffer.buffer("paw")))
         .hasRootCauseInstanceOf(AccessDeniedException.class);
+  }
+
+  @Test
+  @DisplayName("Bytes that are written again reach the file system, which dates the file")
+  void rewriteWrites(@TempDir Path folder) throws IOException {
+    Path path = Files.writeString(folder.resolve("paw.log"), "paw");
+    Files.setLastModifiedTime(path, FileTime.fromMillis(0));
+    DiskFile file = new RealDisk(vertx, folder).open("paw.log");
+    file.rewrite(1);
+    file.close();
+    assertThat(Files.getLastModifiedTime(path).toMillis()).isPositive();
   }
 }

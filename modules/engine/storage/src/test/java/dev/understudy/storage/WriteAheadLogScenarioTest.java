@@ -115,6 +115,21 @@ class WriteAheadLogScenarioTest {
   }
 
   @Test
+  @DisplayName("A failed sync and a restart of the process leave no hole for a power cut to reveal")
+  void failedSyncAndRestart() {
+    WriteAheadLog log = append(WriteAheadLog.open(disk).result().log(), "promised");
+    log.flush();
+    disk.failNextSync();
+    assertThat(append(log, "only cached").flush().failed()).isTrue();
+
+    log = WriteAheadLog.open(disk).result().log();
+    assertThat(append(log, "later").flush().succeeded()).isTrue();
+    disk.crash();
+    assertThat(texts(WriteAheadLog.open(disk).result()))
+        .containsExactly("promised", "only cached", "later");
+  }
+
+  @Test
   @DisplayName("A torn tail is truncated and reported; the second recovery has nothing to report")
   void tornTail() {
     WriteAheadLog log = append(WriteAheadLog.open(disk).result().log(), "left paw", "right paw");

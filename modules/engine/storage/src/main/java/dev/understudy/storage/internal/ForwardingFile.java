@@ -21,6 +21,11 @@ public abstract class ForwardingFile implements DiskFile {
   }
 
   @Override
+  public void rewrite(long offset) {
+    file.rewrite(offset);
+  }
+
+  @Override
   public void close() {
     file.close();
   }
