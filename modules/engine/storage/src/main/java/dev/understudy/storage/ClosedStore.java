@@ -105,10 +105,10 @@ final class ClosedStore {
     String next = extents.get(0).file();
     for (int i = segments.indexOf(next) - 1; i >= 0; i--) {
       RecordHeader header = firstHeader(next);
-      if (header == null) {
+      String file = segments.get(i);
+      if (header == null || SegmentEnd.isBefore(disk, file, header.lsn() - 1)) {
         return;
       }
-      String file = segments.get(i);
       DiskFile segment = disk.open(file);
       extents.add(
           0,

@@ -56,11 +56,17 @@ record RecordHeader(
 
   /** Reads the header at an offset of a segment, or returns null if there is no intact one. */
   static RecordHeader read(ByteBuffer bytes, int offset, long segment, Checksum checksums) {
+    return read(bytes, offset, segment, offset, checksums);
+  }
+
+  /** The same for a part of a segment. {@code place} is the offset in the whole segment. */
+  static RecordHeader read(
+      ByteBuffer bytes, int offset, long segment, long place, Checksum checksums) {
     if (bytes.limit() - offset < BYTES || bytes.getInt(offset) != MAGIC) {
       return null;
     }
     int checksum = bytes.getInt(offset + COVERED);
-    if (checksum != checksums.placed(segment, offset, bytes.array(), offset, COVERED)) {
+    if (checksum != checksums.placed(segment, place, bytes.array(), offset, COVERED)) {
       return null;
     }
     return new RecordHeader(

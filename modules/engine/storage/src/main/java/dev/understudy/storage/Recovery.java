@@ -182,7 +182,7 @@ final class Recovery {
       String name = scan.behindBase().get(i);
       Integer checksum =
           nextLsn == base.lsn() + 1 ? Integer.valueOf(base.checksum()) : previousTo(nextLsn);
-      if (checksum == null) {
+      if (checksum == null || SegmentEnd.isBefore(disk, name, nextLsn - 1)) {
         break;
       }
       long firstLsn = SegmentNames.firstLsn(name);

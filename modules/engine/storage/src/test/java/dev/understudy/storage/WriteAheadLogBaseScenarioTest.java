@@ -46,6 +46,21 @@ class WriteAheadLogBaseScenarioTest {
   }
 
   @Test
+  @DisplayName("An old segment whose delete was lost is no extent if the one after it is gone")
+  void gapBehindBase() {
+    WriteAheadLog.Options large = new WriteAheadLog.Options(30_000, 20_000);
+    WriteAheadLog log = WriteAheadLog.open(disk, large).result().log();
+    for (int i = 0; i < 7; i++) {
+      append(log, "x".repeat(20_000));
+    }
+    disk.delete(SegmentNames.of(3));
+    log = WriteAheadLog.open(disk, large, bases.get(6), this::read).result().log();
+    assertThat(log.extents()).extracting(Extent::firstLsn).containsExactly(5L, 7L);
+    log.truncateBefore(7);
+    assertThat(disk.list()).containsExactly(SegmentNames.of(5), SegmentNames.of(7));
+  }
+
+  @Test
   @DisplayName("A journal is read after its base, and earlier records are ignored")
   void behindBase() {
     WriteAheadLog log = append(open(Base.START).result().log(), "a", "b", "c", "d");
