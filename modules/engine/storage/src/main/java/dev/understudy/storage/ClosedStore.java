@@ -1,12 +1,13 @@
 package dev.understudy.storage;
 
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The relevant files of a store that is not open. They are only read, never changed. */
+/** The relevant files of a store that is not open. Their content is never changed. */
 final class ClosedStore {
   /** The largest sizes, so that everything that a store can write can be read. */
   private static final WriteAheadLog.Options ANY = new WriteAheadLog.Options(1, 512 << 20);
@@ -47,13 +48,51 @@ final class ClosedStore {
   }
 
   /**
-   * Reads the end of the journal: the newest segment with an intact record. For the earlier
+   * Makes the journal durable as it is. The store's process may have ended before a sync or after a
+   * failed one, so the segments with records after a mark are written again, as in {@link Recovery}.
+   */
+  static Future<Void> sync(Disk disk) {
+    List<String> segments = SegmentNames.in(disk);
+    int first = Math.max(0, firstUnconfirmed(disk, segments));
+    Future<Void> synced = Future.succeededFuture();
+    for (String name : segments.subList(first, segments.size())) {
+      synced = synced.compose(done -> rewrite(disk.open(name)));
+    }
+    return synced.compose(done -> disk.syncDirectory());
+  }
+
+  private static Future<Void> rewrite(DiskFile file) {
+    return Future.<Void>succeededFuture()
+        .compose(now -> {
+          file.rewrite(0);
+          return file.sync();
+        })
+        .onComplete(done -> file.close());
+  }
+
+  /**
+   * The index of a segment before which all records are known to have been durable; -1 if there is
+   * none, as after a crash that kept the name of a new segment without that of the one before.
+   */
+  private static int firstUnconfirmed(Disk disk, List<String> segments) {
+    for (int i = segments.size() - 1; i >= 0; i--) {
+      RecordHeader first = firstHeader(disk, segments.get(i));
+      if (first != null) {
+        long lsn = Math.max(first.durable(), SnapshotNames.newestLsn(disk)) + 1;
+        return lsn < SegmentNames.firstLsn(segments.get(0)) ? -1 : SegmentNames.holding(segments, lsn);
+      }
+    }
+    return -1;
+  }
+
+  /**
+   * Reads the end of the journal: all segments that a crash may have torn. For the earlier
    * segments only the first header is read, which determines the end of the previous one. Checking
    * their content is left to the reader of the copy.
    */
   private void read(List<String> segments, WriteAheadLog.Base newest, long promised) {
-    for (int i = segments.size() - 1; i >= 0 && extents == null; i--) {
-      RecordHeader first = firstHeader(segments.get(i));
+    for (int i = firstUnconfirmed(disk, segments); i >= 0 && extents == null; i--) {
+      RecordHeader first = firstHeader(disk, segments.get(i));
       if (first != null) {
         readFrom(new WriteAheadLog.Base(first.lsn() - 1, first.previous()), newest, promised);
       }
@@ -104,7 +143,7 @@ final class ClosedStore {
     }
     String next = extents.get(0).file();
     for (int i = segments.indexOf(next) - 1; i >= 0; i--) {
-      RecordHeader header = firstHeader(next);
+      RecordHeader header = firstHeader(disk, next);
       String file = segments.get(i);
       if (header == null || SegmentEnd.isBefore(disk, file, header.lsn() - 1)) {
         return;
@@ -123,7 +162,7 @@ final class ClosedStore {
     }
   }
 
-  private RecordHeader firstHeader(String segment) {
+  private static RecordHeader firstHeader(Disk disk, String segment) {
     DiskFile file = disk.open(segment);
     try {
       SegmentBytes bytes = new SegmentBytes();

@@ -128,6 +128,7 @@ public final class DurableStore {
 
   /**
    * Completes a store whose files were copied to this disk. Without this call it cannot be opened.
+   * Sync the directory first, or a crash during this call can keep the id without some files.
    *
    * @param system the id of the store to which the files belong
    * @return succeeds when the id and the names of all files copied before are durable
@@ -144,7 +145,7 @@ public final class DurableStore {
    * @return a hold without the torn tail, if there is one, since its records were never
    *     acknowledged
    * @throws CorruptStoreException if there is no store
-   * @throws CorruptJournalException if acknowledged records in the newest segment are damaged;
+   * @throws CorruptJournalException if acknowledged records at the end of the journal are damaged;
    *     damage in earlier segments is found when a copy is opened
    */
   public static Hold holdClosed(Disk disk) {
@@ -153,12 +154,14 @@ public final class DurableStore {
 
   /**
    * Records that a backup contains the commits up to an LSN, like {@link #backedUpTo(long)}, but
-   * for a store that is not open.
+   * for a store that is not open. Its journal is made durable first, because a store refuses to
+   * open without the commits that a backup contains.
    *
    * @return succeeds when this is durable
    */
   public static Future<Void> backedUpTo(Disk disk, long lsn) {
-    return new BackupMark(disk).raise(lsn);
+    BackupMark mark = new BackupMark(disk);
+    return ClosedStore.sync(disk).compose(durable -> mark.raise(lsn));
   }
 
   /**

@@ -2,11 +2,13 @@ package dev.understudy.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.Future;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Random;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +33,45 @@ class ClosedStoreTest {
     assertThat(closed.snapshots()).as(as).isEqualTo(open.snapshots());
     assertThat(closed.extents()).as(as).isEqualTo(open.extents());
     open.close();
+  }
+
+  /** A store whose process ended with nine commands in several segments, none of them durable. */
+  private static SimulatedDisk withUnsyncedCommands(long seed) {
+    SlowSyncs syncs = new SlowSyncs();
+    boolean[] isSlow = {false};
+    SimulatedDisk disk = new SimulatedDisk(
+        new SplittableRandom(seed), () -> isSlow[0] ? syncs.delay() : Future.succeededFuture());
+    DurableStore store = open(disk);
+    isSlow[0] = true;
+    for (int i = 1; i <= 9; i++) {
+      store.execute("client", i, new Command.Put("cats/" + i, "x".repeat(50)));
+    }
+    isSlow[0] = false;
+    return disk;
+  }
+
+  @Test
+  @DisplayName("A closed store ends where its recovery ends, even if a later segment has survived")
+  void tornAcrossSegments() {
+    for (long seed = 0; seed < 300; seed++) {
+      SimulatedDisk disk = withUnsyncedCommands(seed);
+      disk.reorderUnsynced(512);
+      disk.crash();
+      long held = DurableStore.holdClosed(disk).lsn();
+      assertThat(held).as("seed %d", seed).isEqualTo(open(disk).lastLsn());
+    }
+  }
+
+  @Test
+  @DisplayName("Commits that a backup found in the page cache are durable before it is recorded")
+  void backedUpFromTheCache() {
+    SimulatedDisk disk = withUnsyncedCommands(1);
+    disk.failNextSync();
+    assertThat(disk.open(SegmentNames.of(1)).sync().failed()).isTrue();
+    long held = DurableStore.holdClosed(disk).lsn();
+    assertThat(DurableStore.backedUpTo(disk, held).succeeded()).isTrue();
+    disk.crash();
+    assertThat(open(disk).lastLsn()).isEqualTo(held).isEqualTo(9);
   }
 
   @Test
