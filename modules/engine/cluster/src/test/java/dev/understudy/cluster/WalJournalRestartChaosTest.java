@@ -101,7 +101,9 @@ class WalJournalRestartChaosTest {
         possible.add(new Memory(longer, newest().aside()));
         journal.append(word);
       }
-      flush = journal.flush().onSuccess(done -> possible.subList(0, possible.size() - 1).clear());
+      flush = journal
+          .flush()
+          .onSuccess(done -> possible.subList(0, possible.size() - 1).clear());
     }
 
     private void cut(int length) {
@@ -165,7 +167,8 @@ class WalJournalRestartChaosTest {
   }
 
   @Test
-  @DisplayName("W1, S1: a node finds what it flushed, and an entry that it cut is in a complete file")
+  @DisplayName(
+      "W1, S1: a node finds what it flushed, and an entry that it cut is in a complete file")
   void chaos() {
     Map<Seen, Integer> seen = new EnumMap<>(Seen.class);
     for (long seed = 0; seed < SEEDS; seed++) {

@@ -79,7 +79,9 @@ final class ClosedStore {
       RecordHeader first = firstHeader(disk, segments.get(i));
       if (first != null) {
         long lsn = Math.max(first.durable(), SnapshotNames.newestLsn(disk)) + 1;
-        return lsn < SegmentNames.firstLsn(segments.get(0)) ? -1 : SegmentNames.holding(segments, lsn);
+        return lsn < SegmentNames.firstLsn(segments.get(0))
+            ? -1
+            : SegmentNames.holding(segments, lsn);
       }
     }
     return -1;

@@ -164,7 +164,8 @@ final class RealFile implements DiskFile {
   private UncheckedIOException refused(String action, IOException cause) {
     FileSystemException named = new FileSystemException(path.toString(), null, cause.getMessage());
     named.initCause(cause);
-    return new UncheckedIOException("cannot " + action + " " + path + ": " + cause.getMessage(), named);
+    return new UncheckedIOException(
+        "cannot " + action + " " + path + ": " + cause.getMessage(), named);
   }
 
   private boolean isFull(long wanted) {

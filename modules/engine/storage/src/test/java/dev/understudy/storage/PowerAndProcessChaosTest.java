@@ -267,7 +267,9 @@ class PowerAndProcessChaosTest {
     for (Extent extent : extents) {
       SegmentBytes bytes = new SegmentBytes();
       bytes.load(disk.open(extent.file()), extent.bytes());
-      assertThat(bytes.find(extent.lastLsn(), 0)).as("W3: the end of %s", extent).isNotNegative();
+      assertThat(bytes.find(extent.lastLsn(), 0))
+          .as("W3: the end of %s", extent)
+          .isNotNegative();
     }
   }
 

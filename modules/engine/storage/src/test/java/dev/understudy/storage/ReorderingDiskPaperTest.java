@@ -64,7 +64,8 @@ class ReorderingDiskPaperTest {
   }
 
   @Test
-  @DisplayName("An append can outlive an earlier one: whole sectors are zeros, and synced bytes stay")
+  @DisplayName(
+      "An append can outlive an earlier one: whole sectors are zeros, and synced bytes stay")
   void holes() {
     assertThat(added(ReorderingDiskPaperTest::appendTwice))
         .containsExactlyInAnyOrder(
