@@ -82,7 +82,7 @@ public final class Backups {
           .compose(now -> {
             BackupWriter writer = new BackupWriter(kind, hold, newest);
             return writer.isEmpty()
-                ? Future.succeededFuture(newest)
+                ? target.sync().map(newest) // the job that published it may not have synced it
                 : writer.write(target, number, job, clock.instant());
           })
           .onComplete(done -> hold.close());
@@ -128,6 +128,9 @@ public final class Backups {
       List<Link> missing = missingIn(other);
       long bytes = missing.stream().mapToLong(link -> link.manifest().bytes()).sum();
       Chunks chunks = new Chunks(job, bytes);
+      if (missing.isEmpty()) {
+        return other.sync().map(missing); // an interrupted copy may not have synced its last link
+      }
       return Steps.each(missing, link -> copy(link, other, chunks)).map(missing);
     });
   }
@@ -183,11 +186,14 @@ public final class Backups {
     return leased(target, "prune", ids -> {
       Contents contents = list();
       List<Link> order = rules.inOrderOfDeletion(retention.dropped(contents), contents.links());
-      return Steps.each(order, link -> {
+      // The link that replaces these may be unsynced, and a crash could keep only the deletes.
+      Future<Void> durable = order.isEmpty() ? Future.succeededFuture() : target.sync();
+      return durable
+          .compose(synced -> Steps.each(order, link -> {
             target.delete(FileNames.verified(link.id()));
             target.delete(FileNames.manifest(link.id()));
             return target.sync();
-          })
+          }))
           .compose(deleted -> Contents.sweep(target))
           .map(order);
     });

@@ -114,25 +114,37 @@ public final class Restore {
   }
 
   private static Future<Restored> write(CheckedChain chain, Disk disk) {
-    return Future.<Void>succeededFuture()
-        .compose(now -> {
+    return mark(disk)
+        .compose(marked -> {
           clear(disk);
-          disk.open(MARKER).close();
-          return disk.syncDirectory();
+          return chain.writeTo(disk);
         })
-        .compose(marked -> chain.writeTo(disk))
         .compose(restored -> disk.syncDirectory()
             .compose(durable -> DurableStore.identify(disk, chain.system()))
-            .compose(isStore -> removeMarker(disk))
+            .compose(isStore -> remove(disk, MARKER))
             .map(restored))
         .recover(cause -> abandon(disk).transform(over -> Future.failedFuture(cause)));
   }
 
-  /** Leaves the disk empty. The marker goes last, because a crash may interrupt this too. */
+  /**
+   * Leaves the disk empty. A crash may keep any of the unsynced deletes, so the id goes first and
+   * the marker last, each with a sync of its own.
+   */
   private static Future<Void> abandon(Disk disk) {
-    disk.delete(DurableStore.SYSTEM_FILE);
-    clear(disk);
-    return disk.syncDirectory().compose(durable -> removeMarker(disk));
+    return mark(disk)
+        .transform(marked -> remove(disk, DurableStore.SYSTEM_FILE))
+        .compose(isNoStore -> {
+          clear(disk);
+          return disk.syncDirectory();
+        })
+        .compose(durable -> remove(disk, MARKER));
+  }
+
+  private static Future<Void> mark(Disk disk) {
+    return Future.<Void>succeededFuture().compose(now -> {
+      disk.open(MARKER).close();
+      return disk.syncDirectory();
+    });
   }
 
   private static void clear(Disk disk) {
@@ -141,8 +153,8 @@ public final class Restore {
         .forEach(disk::delete);
   }
 
-  private static Future<Void> removeMarker(Disk disk) {
-    disk.delete(MARKER);
+  private static Future<Void> remove(Disk disk, String name) {
+    disk.delete(name);
     return disk.syncDirectory();
   }
 }
