@@ -83,15 +83,6 @@ final class SimulatedContent {
     }
   }
 
-  /** The end of a file once more. It includes the length, because a truncation can be lost too. */
-  private record Rewrite(int offset, byte[] chunk) implements UnsyncedChanges.Change<Bytes> {
-    @Override
-    public void applyTo(Bytes durable) {
-      durable.write(offset, chunk, chunk.length);
-      durable.truncate(offset + chunk.length);
-    }
-  }
-
   final Bytes visible = new Bytes(); // volatile, because readers see the page cache
   final Bytes durable = new Bytes(); // durable, because a completed sync put it there
   final UnsyncedChanges<Bytes> unsynced =
@@ -115,7 +106,11 @@ final class SimulatedContent {
   /** Unless a sync has failed, the bytes are durable or on their way, and nothing changes. */
   void rewrite(int offset) {
     if (unsynced.hasForgotten()) {
-      unsynced.add(new Rewrite(offset, visible.copy(offset, visible.size() - offset)));
+      byte[] chunk = visible.copy(offset, visible.size() - offset);
+      unsynced.add(bytes -> {
+        bytes.write(offset, chunk, chunk.length);
+        bytes.truncate(offset + chunk.length); // the failed sync may have dropped a truncation
+      });
     }
   }
 

@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -30,7 +31,7 @@ import java.util.random.RandomGenerator;
 public final class SimulatedDisk implements Disk {
 
   /** A creation, rename or delete, with the names that it affects. */
-  private record NameChange(List<String> names, Consumer<TreeMap<String, SimulatedContent>> effect)
+  private record NameChange(List<String> names, Consumer<Map<String, SimulatedContent>> effect)
       implements UnsyncedChanges.Change<TreeMap<String, SimulatedContent>> {
     @Override
     public void applyTo(TreeMap<String, SimulatedContent> files) {
@@ -324,7 +325,7 @@ public final class SimulatedDisk implements Disk {
     }
   }
 
-  private void change(List<String> names, Consumer<TreeMap<String, SimulatedContent>> effect) {
+  private void change(List<String> names, Consumer<Map<String, SimulatedContent>> effect) {
     NameChange change = new NameChange(names, effect);
     unsynced.add(change);
     change.applyTo(visible);

@@ -15,9 +15,11 @@ import org.junit.jupiter.api.Test;
 
 class ReorderingDiskPaperTest {
   private static final int SEEDS = 1000;
-  private static final Consumer<SimulatedDisk> IN_ORDER =
-      disk -> disk.unsyncedLoss(UnsyncedLoss.TORN);
   private static final Consumer<SimulatedDisk> REORDERED = disk -> disk.reorderUnsynced(2);
+
+  private static Consumer<SimulatedDisk> losing(UnsyncedLoss loss) {
+    return disk -> disk.unsyncedLoss(loss);
+  }
 
   private static void write(Disk disk, String name, String text) {
     disk.open(name).append(Buffer.buffer(text));
@@ -53,7 +55,7 @@ class ReorderingDiskPaperTest {
   private static Set<String> added(Consumer<Disk> work) {
     Set<String> added = outcomes(REORDERED, work);
     added.removeIf(outcome -> !outcome.matches("f=[a-fXY_]*"));
-    added.removeAll(outcomes(IN_ORDER, work));
+    added.removeAll(outcomes(losing(UnsyncedLoss.TORN), work));
     return added;
   }
 
@@ -116,7 +118,8 @@ class ReorderingDiskPaperTest {
       disk.rename("tmp", "new");
       disk.delete("old");
     };
-    assertThat(outcomes(IN_ORDER, work)).containsOnly("old=1 tmp=2", "new=2 old=1", "new=2");
+    assertThat(outcomes(losing(UnsyncedLoss.TORN), work))
+        .containsOnly("old=1 tmp=2", "new=2 old=1", "new=2");
     assertThat(outcomes(REORDERED, work))
         .containsOnly("old=1 tmp=2", "new=2 old=1", "new=2", "tmp=2");
   }
@@ -137,9 +140,8 @@ class ReorderingDiskPaperTest {
   @DisplayName("The other losses keep their meaning, and a sector has at least one byte")
   void otherLosses() {
     Consumer<Disk> work = ReorderingDiskPaperTest::appendTwice;
-    assertThat(outcomes(REORDERED.andThen(disk -> disk.unsyncedLoss(UnsyncedLoss.ALL)), work))
-        .containsOnly("f=a");
-    assertThat(outcomes(REORDERED.andThen(disk -> disk.unsyncedLoss(UnsyncedLoss.NONE)), work))
+    assertThat(outcomes(REORDERED.andThen(losing(UnsyncedLoss.ALL)), work)).containsOnly("f=a");
+    assertThat(outcomes(REORDERED.andThen(losing(UnsyncedLoss.NONE)), work))
         .containsOnly("f=abcdef");
     assertThatThrownBy(() -> new SimulatedDisk(new Random(1)).reorderUnsynced(0))
         .isInstanceOf(IllegalArgumentException.class)
@@ -171,7 +173,7 @@ class ReorderingDiskPaperTest {
   @DisplayName("A journal with a commit marker but no checksum passes by default, and is caught")
   void learnersJournal() {
     for (UnsyncedLoss loss : UnsyncedLoss.values()) {
-      assertThat(wrongBatches(disk -> disk.unsyncedLoss(loss), false)).isZero();
+      assertThat(wrongBatches(losing(loss), false)).isZero();
     }
     assertThat(wrongBatches(disk -> disk.reorderUnsynced(512), false)).isGreaterThan(SEEDS / 20);
     assertThat(wrongBatches(disk -> disk.reorderUnsynced(512), true)).isZero();
