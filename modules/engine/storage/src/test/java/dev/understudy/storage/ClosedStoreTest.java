@@ -75,6 +75,21 @@ class ClosedStoreTest {
   }
 
   @Test
+  @DisplayName("An old segment whose delete was lost is not held if the one after it is gone")
+  void gapAmongOldSegments() {
+    SimulatedDisk disk = new SimulatedDisk(new Random(1));
+    DurableStore store = open(disk);
+    for (int i = 1; i <= 12; i++) {
+      store.execute("client", i, new Command.Put("cats/" + i, "x".repeat(50)));
+    }
+    store.snapshot();
+    List<Extent> extents = store.extents();
+    disk.delete(extents.get(1).file());
+    assertThat(DurableStore.holdClosed(disk).extents())
+        .isEqualTo(extents.subList(2, extents.size()));
+  }
+
+  @Test
   @DisplayName("The files of a closed store contain the same information as the open store")
   void sameAsOpen() {
     for (long seed = 0; seed < 200; seed++) {
