@@ -230,8 +230,8 @@ final class Tracebacks {
     String name = withoutWrapper(thrown.getClass().getName());
     String message = thrown.getMessage() == null ? "" : withoutWrapper(thrown.getMessage());
     String context = "while a " + withoutWrapper(value.getClass().getName()) + " was rendered";
-    List<String> lines =
-        new ArrayList<>(List.of(message.isEmpty() ? name : name + ": " + message, "    " + context));
+    List<String> lines = new ArrayList<>(
+        List.of(message.isEmpty() ? name : name + ": " + message, "    " + context));
     if (thrown.getCause() != null) {
       lines.add("Caused by: " + withoutWrapper(thrown.getCause().toString()));
     }

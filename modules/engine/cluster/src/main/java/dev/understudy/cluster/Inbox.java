@@ -40,7 +40,12 @@ final class Inbox {
     if (question == null && !needsHandler && !node.handlers.know(envelope.message())) {
       node.setting.warnings().noHandler(node, envelope);
       node.record(new TraceEvent.Dropped(
-          node.at(), envelope.id(), envelope.from(), node.self(), envelope.message(), "no handler"));
+          node.at(),
+          envelope.id(),
+          envelope.from(),
+          node.self(),
+          envelope.message(),
+          "no handler"));
       return;
     }
     if (node.isTraced()) {

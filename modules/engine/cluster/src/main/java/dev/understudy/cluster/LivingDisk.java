@@ -152,6 +152,15 @@ final class LivingDisk implements Disk {
     }
 
     @Override
+    public void rewrite(long offset) {
+      synchronized (LivingDisk.this) {
+        if (!isDead) {
+          file.rewrite(offset);
+        }
+      }
+    }
+
+    @Override
     public void close() {
       synchronized (LivingDisk.this) {
         if (opened.remove(file)) {

@@ -142,7 +142,8 @@ abstract class FailuresContract {
     }));
     assertThatThrownBy(() -> cluster.runFor(LONG)).hasRootCauseMessage(BUG);
     assertThat(cluster.trace().events())
-        .noneMatch(event -> event instanceof TraceEvent.Sent sent && sent.message() instanceof Receipt);
+        .noneMatch(
+            event -> event instanceof TraceEvent.Sent sent && sent.message() instanceof Receipt);
   }
 
   @Test
@@ -180,7 +181,8 @@ abstract class FailuresContract {
   @DisplayName("A question that cannot be asked is more than a failed future")
   void refusedQuestion() {
     go(node -> node.ask("bank", new Ping(), null, Pong.class).onSuccess(pong -> {}));
-    assertThatThrownBy(() -> cluster.runFor(LONG)).hasRootCauseInstanceOf(NullPointerException.class);
+    assertThatThrownBy(() -> cluster.runFor(LONG))
+        .hasRootCauseInstanceOf(NullPointerException.class);
   }
 
   @Test

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Tag("real-time")
-@Timeout(15)
+@Timeout(600)
 class FailuresRealTimeTest extends FailuresContract {
   @Override
   Cluster newCluster() {

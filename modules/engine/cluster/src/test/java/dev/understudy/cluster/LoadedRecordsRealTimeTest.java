@@ -25,8 +25,7 @@ class LoadedRecordsRealTimeTest {
       Map<String, List<String>> seats = new LinkedHashMap<>();
       seats.put("anna", List.of());
       seats.put("zoe", Stream.of("window").toList());
-      return new Table(
-          List.of("anna"), Set.of("vegan"), Collections.unmodifiableMap(seats));
+      return new Table(List.of("anna"), Set.of("vegan"), Collections.unmodifiableMap(seats));
     }
 
     Table changed() {

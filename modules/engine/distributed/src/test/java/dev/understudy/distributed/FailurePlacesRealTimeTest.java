@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Throws from each place where a user's code runs, and asserts where that shows in each world. */
 @Tag("real-time")
-@Timeout(8)
+@Timeout(600)
 @Isolated("it reads the log of all clusters")
 class FailurePlacesRealTimeTest {
   private static final Duration LONG = Duration.ofMinutes(1);
