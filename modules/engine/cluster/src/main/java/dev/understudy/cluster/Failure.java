@@ -83,14 +83,13 @@ record Failure(String node, Kind kind, Throwable thrown) {
   boolean repeats(Failure earlier) {
     return node.equals(earlier.node)
         && thrown.getClass() == earlier.thrown.getClass()
-        && line().equals(earlier.line());
+        && line().equals(earlier.line())
+        && (line().isPresent() || reason().equals(earlier.reason()));
   }
 
   /** The user's line nearest to the first cause; for a bug of ours, that of the protocol. */
   private Optional<StackTraceElement> line() {
-    return firstOutside(List.of("dev.understudy."))
-        .or(() -> firstOutside(ENGINE))
-        .or(() -> firstOutside(List.of()));
+    return firstOutside(List.of("dev.understudy.")).or(() -> firstOutside(ENGINE));
   }
 
   private Optional<StackTraceElement> firstOutside(List<String> ours) {

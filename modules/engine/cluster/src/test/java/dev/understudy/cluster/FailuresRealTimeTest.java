@@ -40,7 +40,7 @@ class FailuresRealTimeTest extends FailuresContract {
     till.endOfLife().onComplete(end -> stopped.countDown());
     go(node -> bug());
     stopped.await();
-    assertThat(log).singleElement().asString().startsWith("'till' stops after an exception at ");
+    assertThat(log).singleElement().asString().startsWith("'till' stops after an exception");
     assertThatThrownBy(() -> cluster.runUntil(() -> true, LONG)).hasRootCauseMessage(BUG);
   }
 }
