@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * @param node on whose behalf the code ran; empty for a timer or a future of the cluster itself
  */
 record Failure(String node, Kind kind, Throwable thrown) {
-  /** What became of the node. */
+  /** What it does to the node. */
   enum Kind {
     /** It ended a turn of the node. */
     STOPS("stops after an exception"),
@@ -23,8 +23,8 @@ record Failure(String node, Kind kind, Throwable thrown) {
     /** The machine has failed, and not the node's code. */
     DISK_FAILS("stops after an error of its disk"),
 
-    /** It was thrown by a callback, or outside a turn. */
-    KEEPS_RUNNING("keeps running after an exception in a callback");
+    /** It was thrown by a callback or outside a turn, and stops no node. */
+    IN_CALLBACK("has had an exception in a callback");
 
     private final String words;
 
@@ -34,6 +34,9 @@ record Failure(String node, Kind kind, Throwable thrown) {
   }
 
   private static final int MAX_CAUSES = 20; // a chain of causes may be a circle
+
+  /** What lies below these has only completed a future, and has not written its callback. */
+  private static final String FUTURES = "io.vertx.core.impl.future.";
 
   private static final List<String> LIBRARIES = List.of(
       "java.",
@@ -69,7 +72,7 @@ record Failure(String node, Kind kind, Throwable thrown) {
   /** What a waiting call throws. */
   IllegalStateException forCaller() {
     return new IllegalStateException(
-        (kind == Kind.KEEPS_RUNNING ? "a callback failed: " : "a node failed: ")
+        (kind == Kind.IN_CALLBACK ? "a callback failed: " : "a node failed: ")
             + reason()
             + (node.isEmpty() || kind == Kind.DOES_NOT_START ? "" : " [node '" + node + "']"),
         thrown);
@@ -96,6 +99,7 @@ record Failure(String node, Kind kind, Throwable thrown) {
     return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
         .limit(MAX_CAUSES)
         .flatMap(cause -> Stream.of(cause.getStackTrace())
+            .takeWhile(frame -> !frame.getClassName().startsWith(FUTURES))
             .filter(frame -> Stream.concat(LIBRARIES.stream(), ours.stream())
                 .noneMatch(frame.getClassName()::startsWith))
             .limit(1))

@@ -29,6 +29,7 @@ final class LocalFailures {
   /** For the futures of the cluster itself. */
   final Callbacks ofCallers = new Callbacks(this::ofNoNode);
 
+  private final Callbacks ofAwaited = new Callbacks(this::uncaught);
   private final boolean isInOneProcess;
 
   // Guarded by this.
@@ -47,7 +48,7 @@ final class LocalFailures {
   }
 
   private void ofNoNode(Throwable thrown) {
-    add(new Failure("", Kind.KEEPS_RUNNING, thrown), () -> {});
+    add(new Failure("", Kind.IN_CALLBACK, thrown), () -> {});
   }
 
   /** Watches the callbacks on this thread. Among processes, only those of nodes are ours. */
@@ -145,6 +146,9 @@ final class LocalFailures {
 
   /** Waits for a future, unless a failure has come or comes first; then it throws that. */
   <T> T await(Future<T> future, Duration limit) {
+    if (isInOneProcess) {
+      ofAwaited.adopt(future);
+    }
     CompletableFuture<T> result = future.toCompletionStage().toCompletableFuture();
     long endNanos = System.nanoTime() + limit.toNanos();
     do {

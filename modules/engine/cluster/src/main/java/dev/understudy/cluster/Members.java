@@ -81,7 +81,10 @@ final class Members {
   Member crashed(String name) {
     Member member = get(name);
     if (!member.hasCrashed()) {
-      throw new IllegalStateException("'" + name + "' is running: crash it first");
+      boolean hasFailed = member.node != null && member.node.life.failure().isComplete();
+      throw new IllegalStateException("'" + name
+          + (hasFailed ? "' has stopped by itself, and has not crashed" : "' is running")
+          + ": crash it first");
     }
     return member;
   }

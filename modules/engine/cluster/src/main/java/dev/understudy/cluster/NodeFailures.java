@@ -10,6 +10,7 @@ import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import java.io.UncheckedIOException;
 import java.util.ConcurrentModificationException;
+import java.util.NoSuchElementException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -60,6 +61,7 @@ final class NodeFailures {
         || cause instanceof Error
         || cause instanceof NullPointerException
         || cause instanceof IndexOutOfBoundsException
+        || cause instanceof NoSuchElementException
         || cause instanceof ClassCastException
         || cause instanceof ArithmeticException
         || cause instanceof UnsupportedOperationException
@@ -82,8 +84,10 @@ final class NodeFailures {
 
   /** Tells the world of an exception, and leaves the node running. */
   void report(Throwable thrown) {
-    if (!(thrown instanceof Failpoints.Reached)) {
-      node.setting.world().failed(new Failure(node.self(), Kind.KEEPS_RUNNING, thrown), () -> {});
+    if (node.setting == null) { // it has not been started
+      new Failure("", Kind.IN_CALLBACK, thrown).log();
+    } else if (!(thrown instanceof Failpoints.Reached)) {
+      node.setting.world().failed(new Failure(node.self(), Kind.IN_CALLBACK, thrown), () -> {});
     }
   }
 

@@ -157,6 +157,33 @@ abstract class FailuresContract {
   }
 
   @Test
+  @DisplayName("Awaiting a future does not hide the exception of its only callback")
+  void awaited() {
+    Promise<Void> later = Promise.promise();
+    later.future().onSuccess(done -> bug());
+    Thread test = Thread.currentThread();
+    boolean isRealTime = !cluster.world.isStrict();
+    go(node -> {
+      while (isRealTime && test.getState() != Thread.State.TIMED_WAITING) {
+        Thread.onSpinWait(); // until the test awaits it
+      }
+      later.complete();
+    });
+    assertThatThrownBy(() -> cluster.await(later.future())).hasRootCauseMessage(BUG);
+  }
+
+  @Test
+  @DisplayName("The first of two answers may complete a promise")
+  void firstAnswerWins() {
+    play(done -> {
+      Promise<Pong> first = Promise.promise();
+      Future.all(till.ping().onComplete(first), till.ping().onSuccess(first::complete))
+          .onSuccess(both -> done.complete());
+    });
+    assertThat(cluster.isRunning("till")).isTrue();
+  }
+
+  @Test
   @DisplayName("A callback that the test itself runs is logged, since no call may follow")
   void callbackOfCompleteFuture() {
     Future<Pong> answer = till.ping();
@@ -244,6 +271,8 @@ abstract class FailuresContract {
         throw new IllegalStateException(why);
       });
       assertThatThrownBy(() -> cluster.runFor(LONG)).hasRootCauseMessage(why);
+      assertThatThrownBy(() -> cluster.restart("till"))
+          .hasMessage("'till' has stopped by itself, and has not crashed: crash it first");
       cluster.crash("till");
       cluster.restart("till");
       till = cluster.read("till", Till.class, node -> node);

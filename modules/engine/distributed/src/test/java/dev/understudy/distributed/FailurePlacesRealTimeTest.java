@@ -252,7 +252,7 @@ class FailurePlacesRealTimeTest {
     Shop shop = cluster.await(deployed);
     go(cluster);
     if (place.isSurvivedByProcess()) {
-      assertLogged("keeps running");
+      assertLogged("has had an exception in a callback");
       cluster.await(shop.ping());
       assertThat(cluster.failure("oslo")).isEmpty();
     } else {

@@ -19,6 +19,8 @@ import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageCodec;
 import io.vertx.core.eventbus.impl.EventBusImpl;
+import io.vertx.core.eventbus.impl.HandlerHolder;
+import io.vertx.core.eventbus.impl.MessageConsumerImpl;
 import io.vertx.core.eventbus.impl.MessageImpl;
 import io.vertx.core.impl.VertxImpl;
 import io.vertx.core.impl.VertxThread;
@@ -46,9 +48,12 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.ServiceLoader;
 import java.util.concurrent.AbstractExecutorService;
+import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -157,11 +162,13 @@ final class VertxInternals {
         .setInternalBlockingPoolSize(1)
         .setMetricsOptions(new MetricsOptions().setEnabled(true));
     options.getFileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false);
+    Consumers consumers = new Consumers();
     Vertx vertx = Vertx.builder()
         .with(withoutDns(options))
         .withTransport(new VirtualTransport(world.loops(), sockets))
-        .withMetrics(new Hooks(addresses, world.gate, sockets))
+        .withMetrics(new Hooks(addresses, consumers, world.gate, sockets))
         .build();
+    consumers.bus = vertx.eventBus();
     replace(VertxImpl.class, "sharedData", vertx, new SharedMaps(world).guard(vertx.sharedData()));
     return confine(vertx, world);
   }
@@ -195,6 +202,11 @@ final class VertxInternals {
         .threadFactory(new Threads(threads))
         .init()
         .vertx();
+    Consumers consumers = new Consumers();
+    consumers.bus = vertx.eventBus().addInboundInterceptor(delivery -> {
+      consumers.watch(delivery.message().address());
+      delivery.next();
+    });
     return confine(vertx, loop.world);
   }
 
@@ -276,7 +288,7 @@ final class VertxInternals {
    * The public builder reaches the bootstrap through its metrics factory, and metrics are told of
    * every registered address, of every handler that is about to get a message, and of new clients.
    */
-  private record Hooks(AddressBook addresses, Gate gate, Sockets sockets)
+  private record Hooks(AddressBook addresses, Consumers consumers, Gate gate, Sockets sockets)
       implements VertxMetricsFactory {
     @Override
     public void init(VertxBootstrap bootstrap) {
@@ -301,6 +313,7 @@ final class VertxInternals {
           return new EventBusMetrics<AddressBook.Listener>() {
             @Override
             public AddressBook.Listener handlerRegistered(String address) {
+              consumers.watch(address);
               AddressBook.Listener listener = addresses.registered(address);
               ContextInternal context = ContextInternal.current();
               TurnedLoop loop = listener.loop();
@@ -322,6 +335,56 @@ final class VertxInternals {
           };
         }
       };
+    }
+  }
+
+  /** Vert.x 5.2 discards what the handler of a consumer throws. This reports it, as 5.1 does. */
+  private static final class Consumers {
+    private static final VarHandle BY_ADDRESS =
+        of(EventBusImpl.class, "handlerMap", ConcurrentMap.class);
+    private static final Optional<Field> PROCESSOR =
+        fieldOf(MessageConsumerImpl.class, "processor");
+
+    EventBus bus;
+
+    void watch(String address) {
+      if (PROCESSOR.isPresent()
+          && ((Map<?, ?>) BY_ADDRESS.get(bus)).get(address) instanceof Iterable<?> holders) {
+        for (Object holder : holders) {
+          if (((HandlerHolder<?>) holder).getHandler() instanceof MessageConsumerImpl<?> consumer) {
+            watch(consumer);
+          }
+        }
+      }
+    }
+
+    /** A processor of the user's own may fail its message by throwing, so it has no adapter. */
+    @SuppressWarnings("unchecked")
+    private static void watch(MessageConsumerImpl<?> consumer) {
+      try {
+        Object adapter = PROCESSOR.get().get(consumer);
+        if (adapter != null && adapter.getClass().getNestHost() == MessageConsumerImpl.class) {
+          Field handler = fieldOf(adapter.getClass(), "h").orElseThrow(NoSuchFieldException::new);
+          if (!(handler.get(adapter) instanceof Reporting)) {
+            handler.set(adapter, new Reporting((Handler<Object>) handler.get(adapter)));
+          }
+        }
+      } catch (ReflectiveOperationException changed) {
+        throw Refusal.unfitVertx(changed);
+      }
+    }
+
+    private static Optional<Field> fieldOf(Class<?> type, String name) {
+      return Arrays.stream(type.getDeclaredFields())
+          .filter(field -> field.getName().equals(name) && field.trySetAccessible())
+          .findFirst();
+    }
+
+    private record Reporting(Handler<Object> handler) implements Handler<Object> {
+      @Override
+      public void handle(Object message) {
+        ContextInternal.current().dispatch(message, handler);
+      }
     }
   }
 

@@ -3,6 +3,8 @@ package dev.understudy.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,6 +35,21 @@ class CallbacksTest {
     assertThatThrownBy(() -> world.runFor(SECOND))
         .isInstanceOf(SimulationFailure.class)
         .hasRootCauseMessage("a bug");
+  }
+
+  private static Future<?> throwInConsumer(Context context) {
+    context.owner().eventBus().consumer("orders", order -> {
+      throw new IllegalStateException("a bug");
+    });
+    context.owner().setTimer(1, id -> context.owner().eventBus().send("orders", "tea"));
+    return Future.succeededFuture();
+  }
+
+  @Test
+  @DisplayName("An exception in the handler of an event-bus consumer fails the run")
+  void consumer() {
+    world.node("shop").deploy(CallbacksTest::throwInConsumer);
+    assertThatThrownBy(() -> world.runFor(SECOND)).hasRootCauseMessage("a bug");
   }
 
   @Test

@@ -1,9 +1,7 @@
 package dev.understudy.raft;
 
 import dev.understudy.cluster.internal.CallingVerticle;
-import dev.understudy.sim.internal.Callbacks;
 import io.vertx.core.Context;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.logging.Level;
@@ -12,9 +10,6 @@ import java.util.logging.Logger;
 /** The code that has given a member a listener: a verticle, or a thread outside Vert.x. */
 final class Caller {
   private static final Logger LOG = Logger.getLogger(RaftServer.class.getName());
-
-  private static final Callbacks CALLBACKS =
-      new Callbacks(thrown -> Callbacks.reportOnContext(thrown, Caller::log));
 
   private final Context context; // null outside Vert.x
 
@@ -48,16 +43,7 @@ final class Caller {
     try {
       code.run();
     } catch (Throwable thrown) {
-      log(thrown);
+      LOG.log(Level.WARNING, "a listener of a member has failed", thrown);
     }
-  }
-
-  /** A promise to complete in {@link #run}, where its callbacks count as the caller's code. */
-  static <T> Promise<T> promise() {
-    return CALLBACKS.promise();
-  }
-
-  private static void log(Throwable thrown) {
-    LOG.log(Level.WARNING, "a listener of a member has failed", thrown);
   }
 }

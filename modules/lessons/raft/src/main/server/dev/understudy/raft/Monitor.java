@@ -5,7 +5,6 @@ import dev.understudy.raft.RaftNode.Role;
 import dev.understudy.raft.RaftServer.Health;
 import dev.understudy.raft.RaftServer.Status;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -56,9 +55,7 @@ final class Monitor {
 
   Future<Void> watch(Future<Void> end) {
     Caller caller = Caller.current();
-    Promise<Void> seen = Caller.promise();
-    end.onComplete(how -> caller.run(() -> seen.handle(how)));
-    return seen.future();
+    return Future.future(seen -> end.onComplete(how -> caller.run(() -> seen.handle(how))));
   }
 
   /** Reports a trouble with which the member goes on. It is logged once, until it is cleared. */

@@ -15,6 +15,7 @@ import dev.understudy.raft.RaftBackup;
 import dev.understudy.raft.RaftClient;
 import dev.understudy.raft.RaftServer;
 import dev.understudy.raft.RefusedException;
+import dev.understudy.sim.internal.Callbacks;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -62,6 +63,7 @@ public final class EmbeddedMember<C, R> implements MeterBinder {
   private final Cluster cluster;
   private final RaftServer server;
   private final Future<RaftServer> started; // open while a joining member waits for its operator
+  private final Future<?> ofServer; // the member logs what its callbacks throw
   private final RaftClient<C, R> commands;
   private final Optional<String> secret;
   private final List<String> candidates = new CopyOnWriteArrayList<>(); // deployments, for jobs
@@ -83,6 +85,7 @@ public final class EmbeddedMember<C, R> implements MeterBinder {
     this.cluster = cluster;
     this.server = server;
     this.started = started;
+    ofServer = server.stopped();
     this.commands = commands;
     this.secret = secret;
     // Here, because the meters outlive the verticle that calls bindTo, and its listeners do not.
@@ -119,8 +122,8 @@ public final class EmbeddedMember<C, R> implements MeterBinder {
 
   /** Ends the member before its verticle does. The future completes when port and folder are free. */
   public Future<Void> close() {
-    return Future.join(candidates.stream().map(vertx::undeploy).toList())
-        .transform(mayHaveEndedBefore -> cluster.shutdown());
+    return covered(Future.join(candidates.stream().map(vertx::undeploy).toList())
+        .transform(mayHaveEndedBefore -> cluster.shutdown()));
   }
 
   // Watching
@@ -159,7 +162,7 @@ public final class EmbeddedMember<C, R> implements MeterBinder {
   /** Completes when this member ends, and fails with the cause if it has stopped by itself. */
   public Future<Void> stopped() {
     Future<Void> end = server.stopped();
-    return started.compose(running -> end);
+    return covered(started.compose(running -> end));
   }
 
   /** Registers its meters, in place of those of an earlier start. */
@@ -191,7 +194,7 @@ public final class EmbeddedMember<C, R> implements MeterBinder {
 
   /** Replaces this member's log by a snapshot now. The result is the last entry that it covers. */
   public Future<Long> snapshot() {
-    return started.compose(RaftServer::snapshot);
+    return covered(started.compose(RaftServer::snapshot));
   }
 
   /** Writes a backup with every write that was acknowledged before this call. */
@@ -253,14 +256,19 @@ public final class EmbeddedMember<C, R> implements MeterBinder {
 
   private <T> Future<T> asOperator(BiFunction<Client, String, Future<T>> call) {
     if (secret.isEmpty()) {
-      return Future.failedFuture(new IllegalStateException(me.name()
-          + " has no operator's secret: give all members the same one with operator(...)"));
+      return covered(Future.failedFuture(new IllegalStateException(me.name()
+          + " has no operator's secret: give all members the same one with operator(...)")));
     }
     return cluster
         .deploy(new Client())
         .compose(client -> Future.succeededFuture()
             .compose(mayThrow -> call.apply(client, secret.get()))
             .eventually(() -> cluster.undeploy(client)));
+  }
+
+  /** Vert.x would discard what the callbacks of a future without a context throw. */
+  private <T> Future<T> covered(Future<T> future) {
+    return Callbacks.cover(future, ofServer);
   }
 
   private MemberList list() {

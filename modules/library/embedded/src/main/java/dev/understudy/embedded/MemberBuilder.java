@@ -144,13 +144,15 @@ public final class MemberBuilder {
   /** Joins as a client that is no member and has no folder. It ends with the calling verticle. */
   public <C, R> Future<RaftClient<C, R>> connect(
       Vertx vertx, Class<? extends StateMachine<C, R, ?>> machine) {
-    return Future.succeededFuture().compose(mayThrow -> {
+    try { // and not in a compose, whose future would have no context for its callbacks' exceptions
       Client client = newClient();
       RaftClient<C, R> commands = RaftClient.of(machine, client);
       return DistributedCluster.join(vertx, JoinOptions.guest(list()).with(tls).boundTo(bind))
           .compose(joined -> joined.deploy(client))
           .map(commands);
-    });
+    } catch (RuntimeException wrong) {
+      return Future.failedFuture(wrong);
+    }
   }
 
   /**

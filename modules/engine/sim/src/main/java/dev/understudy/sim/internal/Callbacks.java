@@ -3,17 +3,22 @@ package dev.understudy.sim.internal;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.FutureInternal;
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Catches what the callbacks of futures throw. Vert.x passes such an exception to the future's
@@ -25,6 +30,7 @@ import java.util.Deque;
  */
 public final class Callbacks {
   private static final String CLAIM = Callbacks.class.getName();
+  private static final String FUTURES = "io.vertx.core.impl.future.";
 
   /** The watchers of each thread, the newest first. A world may run inside a task of another. */
   private static final ThreadLocal<Deque<Handler<Throwable>>> WATCHERS =
@@ -38,7 +44,7 @@ public final class Callbacks {
       case "isRunningOnContext" -> true;
       case "beginDispatch", "endDispatch" -> null;
       case "reportException" -> {
-        onThrown.handle((Throwable) values[0]);
+        pass((Throwable) values[0], onThrown);
         yield null;
       }
       case "promise" -> InvocationHandler.invokeDefault(self, method, values);
@@ -56,6 +62,34 @@ public final class Callbacks {
   }
 
   /**
+   * A future with the same result, whose callbacks' exceptions go where those of the model go.
+   *
+   * @param model a future of a {@link #promise}
+   */
+  public static <T> Future<T> cover(Future<T> future, Future<?> model) {
+    if (contextOf(future) != null) {
+      return future;
+    }
+    Promise<T> covered = contextOf(model).promise();
+    future.onComplete(covered);
+    return covered.future();
+  }
+
+  /**
+   * Covers an open future of somebody else, before we add a callback to it. As the second one, ours
+   * would hide the exception of the first from a {@linkplain #watch watched} thread.
+   */
+  public void adopt(Future<?> future) {
+    if (future instanceof FutureInternal<?> open && open.context() == null && !open.isComplete()) {
+      ContextField.set(future, standIn);
+    }
+  }
+
+  private static ContextInternal contextOf(Future<?> future) {
+    return ((FutureInternal<?>) future).context();
+  }
+
+  /**
    * Covers the futures without a context that complete on this thread, but only those with a single
    * callback: Vert.x tells nobody of the others.
    *
@@ -65,7 +99,7 @@ public final class Callbacks {
   public static Runnable watch(Handler<Throwable> otherwise) {
     Thread thread = Thread.currentThread();
     Deque<Handler<Throwable>> watchers = WATCHERS.get();
-    Handler<Throwable> watcher = thrown -> route(thrown, otherwise);
+    Handler<Throwable> watcher = thrown -> pass(thrown, real -> route(real, otherwise));
     synchronized (watchers) {
       watchers.push(watcher);
       FutureInternal.exceptionHandler(thread, watcher);
@@ -99,6 +133,22 @@ public final class Callbacks {
     }
   }
 
+  /**
+   * Passes an exception on, unless a promise that is itself a callback was complete already. After
+   * {@code a.onComplete(first); b.onComplete(first)}, the first result wins and no code is cut short.
+   */
+  private static void pass(Throwable thrown, Handler<Throwable> onThrown) {
+    List<String> above = Stream.of(thrown.getStackTrace())
+        .map(StackTraceElement::getClassName)
+        .takeWhile(type -> !type.startsWith(FUTURES))
+        .toList();
+    boolean isSecondResult = above.indexOf(Promise.class.getName()) == 0
+        && above.stream().allMatch(type -> type.startsWith("io.vertx."));
+    if (!isSecondResult) {
+      onThrown.handle(thrown);
+    }
+  }
+
   /** Where {@code Future.timeout} waits if a future has no context. A world refuses it. */
   private static Object onSharedTimer(Object loop, Method method, Object[] values)
       throws Throwable {
@@ -111,5 +161,29 @@ public final class Callbacks {
 
   private static <T> T proxy(Class<T> type, InvocationHandler calls) {
     return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
+  }
+
+  /** The context of a future. On the module path it is hidden, and stays as it is. */
+  private static final class ContextField {
+    private static final Optional<Field> FIELD = find();
+
+    private static Optional<Field> find() {
+      try {
+        return Optional.of(Class.forName(FUTURES + "FutureBase").getDeclaredField("context"))
+            .filter(Field::trySetAccessible);
+      } catch (ReflectiveOperationException changed) {
+        return Optional.empty();
+      }
+    }
+
+    static void set(Future<?> future, ContextInternal context) {
+      try {
+        if (FIELD.isPresent() && FIELD.get().getDeclaringClass().isInstance(future)) {
+          FIELD.get().set(future, context);
+        }
+      } catch (IllegalAccessException impossible) {
+        throw new IllegalStateException("cannot set " + FIELD.get(), impossible);
+      }
+    }
   }
 }
