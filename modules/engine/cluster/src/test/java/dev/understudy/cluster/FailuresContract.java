@@ -2,6 +2,7 @@ package dev.understudy.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Named.named;
 
 import dev.understudy.cluster.trace.TraceEvent;
 import io.vertx.core.Future;
@@ -18,10 +19,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** What an exception does in a cluster in one process, in virtual and in real time. */
 @Isolated("it reads the log, which all clusters share")
@@ -55,27 +57,30 @@ abstract class FailuresContract {
   }
 
   /** The shapes of callbacks that count like a handler. */
-  enum Seen {
-    ON_SUCCESS(till -> till.ping().onSuccess(pong -> bug())),
-    TWO_CALLBACKS(till -> till.ping().onSuccess(pong -> bug()).onFailure(late -> {})),
-    DERIVED(till -> till.ping()
-        .compose(pong -> till.ping())
-        .map(pong -> 1)
-        .onSuccess(one -> bug())
-        .onFailure(late -> {})),
-    TIMEOUT(till ->
-        till.ask("nobody", new Ping(), Duration.ofMillis(1), Pong.class).onFailure(late -> bug())),
-    ALL_WITH_ONE_CALLBACK(till -> Future.all(till.ping(), till.ping()).onComplete(all -> bug())),
-    MAP_THAT_IS_READ(till -> till.ping().map(pong -> bug()).onFailure(cause -> {
-      throw new IllegalStateException(cause);
-    })),
-    MAP_IN_REPLY_WHEN(till -> till.replyWhen(till.ping().<Pong>map(pong -> bug())));
-
-    private final transient Consumer<Till> script;
-
-    Seen(Consumer<Till> script) {
-      this.script = script;
-    }
+  static List<Named<Consumer<Till>>> shapes() {
+    return List.of(
+        named("one callback", till -> till.ping().onSuccess(pong -> bug())),
+        named("two callbacks", till -> till.ping().onSuccess(pong -> bug()).onFailure(late -> {})),
+        named(
+            "a derived future",
+            till -> till.ping()
+                .compose(pong -> till.ping())
+                .map(pong -> 1)
+                .onSuccess(one -> bug())
+                .onFailure(late -> {})),
+        named(
+            "a timeout",
+            till -> till.ask("nobody", new Ping(), Duration.ofMillis(1), Pong.class)
+                .onFailure(late -> bug())),
+        named(
+            "all, with one callback",
+            till -> Future.all(till.ping(), till.ping()).onComplete(all -> bug())),
+        named(
+            "a map that is read",
+            till -> till.ping().map(pong -> bug()).onFailure(cause -> {
+              throw new IllegalStateException(cause);
+            })),
+        named("a map in replyWhen", till -> till.replyWhen(till.ping().map(pong -> bug()))));
   }
 
   @AutoClose
@@ -87,8 +92,9 @@ abstract class FailuresContract {
 
   abstract Cluster newCluster();
 
-  static <T> T bug() {
-    throw new InvariantBroken("no debts", "it is -1");
+  static Pong bug() {
+    InvariantBroken.unless(false, "no debts", "it is -1");
+    return new Pong();
   }
 
   @BeforeEach
@@ -114,10 +120,10 @@ abstract class FailuresContract {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource("shapes")
   @DisplayName("An exception in a callback stops the node and fails the run, once")
-  void callback(Seen shape) {
-    go(shape.script);
+  void callback(Consumer<Till> shape) {
+    go(shape);
     assertThatThrownBy(() -> cluster.runFor(LONG)).hasRootCauseMessage(BUG);
     assertThat(cluster.isRunning("till")).isFalse();
     cluster.runFor(Duration.ZERO);

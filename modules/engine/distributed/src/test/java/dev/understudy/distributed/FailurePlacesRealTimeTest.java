@@ -2,6 +2,7 @@ package dev.understudy.distributed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Handlers;
@@ -81,16 +82,12 @@ class FailurePlacesRealTimeTest {
     }
   }
 
-  private static <T> T bug() {
+  private static String bug() {
     throw new IllegalStateException(BUG);
   }
 
   private static int lineOfBug() {
-    try {
-      return bug();
-    } catch (IllegalStateException thrown) {
-      return thrown.getStackTrace()[0].getLineNumber();
-    }
+    return catchThrowable(FailurePlacesRealTimeTest::bug).getStackTrace()[0].getLineNumber();
   }
 
   private static final class Lodger extends Node {
