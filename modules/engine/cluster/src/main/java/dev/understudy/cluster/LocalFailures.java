@@ -92,7 +92,7 @@ final class LocalFailures {
   private static void addAmongProcesses(Failure failure, Runnable stop) {
     Context current = Vertx.currentContext();
     Handler<Throwable> handler =
-        failure.kind() == Kind.STOPS ? current.owner().exceptionHandler() : null;
+        failure.kind() == Kind.STOPS && current != null ? current.owner().exceptionHandler() : null;
     try {
       stop.run();
     } finally {
