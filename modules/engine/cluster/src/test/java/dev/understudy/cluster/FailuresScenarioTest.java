@@ -26,6 +26,20 @@ class FailuresScenarioTest extends FailuresContract {
   }
 
   @Test
+  @DisplayName("A snapshot that ends during a later flush is no failure")
+  void snapshotEndsDuringFlush() {
+    for (int entry = 1; entry <= 100; entry++) {
+      long last = entry;
+      cluster.await(till.begin(done -> {
+        till.append(new Pong());
+        till.compactLog(last, List.of(new Pong())); // unless the one before is being written
+        done.complete();
+      }));
+    }
+    assertThat(cluster.trace().text()).contains("its log begins behind entry");
+  }
+
+  @Test
   @DisplayName("A crash inside a callback is no failure, whatever its future makes of it")
   void failpoint() {
     cluster.begin(new Fault.Failpoint("till", Fault.Point.BEFORE_SAVE, 1));
