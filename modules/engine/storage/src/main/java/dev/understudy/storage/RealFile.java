@@ -28,6 +28,7 @@ final class RealFile implements DiskFile {
   private final GroupCommit syncs;
   private long size; // volatile, because the file system knows it after a crash
   private long reserved; // where the zeros after it end; volatile, because a crash ends the reserve
+  private long toRewrite = Long.MAX_VALUE; // the offset from which a rewrite is due; volatile
 
   RealFile(Vertx vertx, String name, Path path) throws IOException {
     this.vertx = vertx;
@@ -89,6 +90,7 @@ final class RealFile implements DiskFile {
     int length = bytes.remaining();
     long end = size;
     try {
+      finishRewrite();
       while (bytes.hasRemaining()) {
         end += channel.write(bytes, end);
       }
@@ -96,7 +98,7 @@ final class RealFile implements DiskFile {
       throw new UncheckedIOException(new AccessDeniedException(path.toString()));
     } catch (IOException e) {
       // The size is unchanged, so the next append overwrites the part that was written.
-      throw isFull(length) ? new DiskFullException(name, length, e) : refused("append to", e);
+      throw isFull(length) ? new DiskFullException(name, length, e) : refused(e);
     }
     size = end;
   }
@@ -119,20 +121,25 @@ final class RealFile implements DiskFile {
     }
   }
 
+  /** A full or write-protected file can still be read. The next append tries again, or says why not. */
   @Override
   public void rewrite(long offset) {
     FileRange.check(name, size, offset, 0);
-    ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(READ_AT_ONCE, size - offset));
+    toRewrite = Math.min(toRewrite, offset);
     try {
-      for (long next = offset; next < size; ) {
-        read(next, bytes.clear().limit((int) Math.min(bytes.capacity(), size - next)));
-        next += channel.write(bytes.flip(), next);
-      }
-    } catch (NonWritableChannelException writeProtected) {
-      // Such a file can still be read. An append to it fails, and names the cause.
-    } catch (IOException e) {
-      throw refused("write to", e);
+      finishRewrite();
+    } catch (NonWritableChannelException | IOException refused) {
+      return; // toRewrite stays
     }
+  }
+
+  private void finishRewrite() throws IOException {
+    while (toRewrite < size) {
+      ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(READ_AT_ONCE, size - toRewrite));
+      read(toRewrite, bytes);
+      toRewrite += channel.write(bytes.flip(), toRewrite);
+    }
+    toRewrite = Long.MAX_VALUE;
   }
 
   @Override
@@ -161,11 +168,10 @@ final class RealFile implements DiskFile {
   }
 
   /** The exception for a quota, a limit of the process or a defective device. */
-  private UncheckedIOException refused(String action, IOException cause) {
+  private UncheckedIOException refused(IOException cause) {
     FileSystemException named = new FileSystemException(path.toString(), null, cause.getMessage());
     named.initCause(cause);
-    return new UncheckedIOException(
-        "cannot " + action + " " + path + ": " + cause.getMessage(), named);
+    return new UncheckedIOException("cannot append to " + path + ": " + cause.getMessage(), named);
   }
 
   private boolean isFull(long wanted) {
