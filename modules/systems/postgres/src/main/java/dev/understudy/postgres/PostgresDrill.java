@@ -131,9 +131,15 @@ public final class PostgresDrill implements AutoCloseable {
     cluster.heal();
   }
 
-  void awaitWrites() {
+  private void awaitWrites() {
     long enough = writers.state().acknowledged() + WRITES;
     await("clients cannot write", () -> writers.state().acknowledged() >= enough);
+  }
+
+  /** Waits until an old primary has acknowledged a write after its successor did. */
+  void awaitTwoPrimaries() {
+    int expected = orchestrator().failovers().size() + 1;
+    await("only one server takes writes", () -> writers.state().services().size() > expected);
   }
 
   private void await(String otherwise, BooleanSupplier condition) {

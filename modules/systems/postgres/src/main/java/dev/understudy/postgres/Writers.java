@@ -19,7 +19,8 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Clients that insert one row after the other, and record which were acknowledged, by which server
- * and when. The router tells them where the primary is.
+ * and when. The router tells them where the primary is. The first client keeps its connection as long
+ * as it works, as a pool does, so an old primary that still takes writes is always seen.
  */
 final class Writers extends Node {
   private static final int ROWS = 500; // through one connection
@@ -50,7 +51,8 @@ final class Writers extends Node {
     first.execute("create table ledger (row text primary key)");
     for (int i = 0; i < count; i++) {
       String name = "client " + i;
-      threads.add(new Thread(() -> write(name), name));
+      long rows = i == 0 ? Long.MAX_VALUE : ROWS;
+      threads.add(new Thread(() -> write(name, rows), name));
     }
     threads.forEach(Thread::start);
   }
@@ -66,13 +68,13 @@ final class Writers extends Node {
   }
 
   /** Writes rows. If an insertion fails, its outcome is unknown, and it is not repeated. */
-  private void write(String client) {
+  private void write(String client, long rowsPerConnection) {
     long row = 0;
     while (!isOver) {
       String server = primary;
       try (Connection connection = servers.get(server).connect();
           PreparedStatement insert = connection.prepareStatement("insert into ledger values (?)")) {
-        for (int i = 0; i < ROWS && !isOver; i++) {
+        for (long i = 0; i < rowsPerConnection && !isOver; i++) {
           String key = client + " row " + ++row;
           long began = System.nanoTime();
           insert.setString(1, key);

@@ -76,7 +76,7 @@ class PostgresDrillRealTimeTest {
     try (PostgresDrill drill = new PostgresDrill(installation, folder, Mode.ASYNC)) {
       drill.start(new PowerSwitch(Duration.ofMillis(1), machine -> {}));
       drill.failOver(Failure.PARTITION);
-      drill.awaitWrites(); // by clients of both
+      drill.awaitTwoPrimaries();
       assertThat(drill.report().violations())
           .singleElement()
           .asString()
