@@ -108,6 +108,7 @@ class BoundedEventsTest {
 
   @Test
   @DisplayName("The bound is one of bytes, wherever a message holds them")
+  @SuppressWarnings("UnnecessaryStringBuilder") // it is one of the values that are weighed
   void weighs() {
     List<String> batch = new ArrayList<>(Collections.nCopies(20, "small"));
     batch.add(LARGE);
