@@ -70,15 +70,12 @@ final class NodeFailures {
     }
   }
 
-  /** Passes a result to a callback. If it is a failure that the callback ignores, takes that. */
+  /** Passes a result to a callback. If it is a failure that the callback does not read, takes that. */
   <T> void pass(AsyncResult<T> result, Consumer<AsyncResult<T>> then) {
     WatchedResult<T> watched = new WatchedResult<>(result);
-    try {
-      then.accept(watched);
-    } finally {
-      if (result.failed() && !watched.isExamined) {
-        inOwnCallback(result.cause());
-      }
+    then.accept(result.failed() ? watched : result);
+    if (result.failed() && !watched.isRead) {
+      inOwnCallback(result.cause());
     }
   }
 
@@ -133,10 +130,10 @@ final class NodeFailures {
     return node.setting.placement().isEmpty();
   }
 
-  /** A result that knows whether somebody has asked how it ended. */
+  /** A result that knows whether somebody has read it. */
   private static final class WatchedResult<T> implements AsyncResult<T> {
     private final AsyncResult<T> result;
-    private boolean isExamined;
+    private boolean isRead;
 
     WatchedResult(AsyncResult<T> result) {
       this.result = result;
@@ -144,12 +141,13 @@ final class NodeFailures {
 
     @Override
     public T result() {
+      isRead = true; // null may be how the callback recognizes a failure
       return result.result();
     }
 
     @Override
     public Throwable cause() {
-      isExamined = true;
+      isRead = true;
       return result.cause();
     }
 

@@ -234,6 +234,10 @@ abstract class FailuresContract {
       assertThat(result.cause()).hasMessage(BUG);
       done.complete();
     }));
+    play(done -> till.offload(FailuresContract::bug, result -> {
+      assertThat(result.result()).isNull();
+      done.complete();
+    }));
     Promise<Void> over = Promise.promise();
     go(node -> {
       node.replyWhen(Future.failedFuture(new TimeoutException()));
