@@ -3,7 +3,6 @@ package dev.understudy.cluster;
 import dev.understudy.cluster.Failure.Kind;
 import dev.understudy.cluster.internal.ClusterWords;
 import dev.understudy.sim.internal.Callbacks;
-import dev.understudy.storage.Disk;
 import dev.understudy.storage.DiskFullException;
 import dev.understudy.storage.SyncFailedException;
 import io.vertx.core.AsyncResult;
@@ -12,7 +11,6 @@ import java.io.UncheckedIOException;
 import java.util.ConcurrentModificationException;
 import java.util.NoSuchElementException;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Decides what an exception does to a node, and tells its world. In one process, an exception in a
@@ -113,17 +111,11 @@ final class NodeFailures {
     node.failStart(reason);
   }
 
-  /** True for a fault of the machine, which is no mistake of the node's code. */
+  /** True for an I/O error, which counts as a fault of the machine and stops only this node. */
   boolean isOfDisk(Throwable reason) {
     return reason instanceof DiskFullException
         || reason instanceof SyncFailedException
-        || (reason instanceof UncheckedIOException && (!isInOneProcess() || isOfStorage(reason)));
-  }
-
-  private static boolean isOfStorage(Throwable reason) {
-    return Stream.of(reason.getStackTrace())
-        .limit(1)
-        .anyMatch(frame -> frame.getClassName().startsWith(Disk.class.getPackageName() + "."));
+        || reason instanceof UncheckedIOException;
   }
 
   private boolean isInOneProcess() {

@@ -190,6 +190,18 @@ abstract class FailuresContract {
   }
 
   @Test
+  @DisplayName("A callback that completes a promise again is cut short, and the run goes on")
+  void lateAnswer() {
+    play(done -> {
+      Promise<Void> majority = Promise.promise();
+      List<Future<Pong>> answers = List.of(till.ping(), till.ping(), till.ping());
+      answers.forEach(answer -> answer.onSuccess(pong -> majority.complete()));
+      Future.all(answers).onSuccess(all -> done.complete());
+    });
+    assertThat(cluster.isRunning("till")).isTrue();
+  }
+
+  @Test
   @DisplayName("A callback that the test itself runs is logged, since no call may follow")
   void callbackOfCompleteFuture() {
     Future<Pong> answer = till.ping();
@@ -219,12 +231,13 @@ abstract class FailuresContract {
   }
 
   @Test
-  @DisplayName("A handler's own trouble with a file is no fault of the node's disk")
+  @DisplayName("A handler's own I/O error stops its node, and the run goes on")
   void ownFile() {
     go(node -> {
       throw new UncheckedIOException(new IOException("no prices"));
     });
-    assertThatThrownBy(() -> cluster.runFor(LONG)).hasRootCauseMessage("no prices");
+    cluster.runUntil(() -> cluster.failure("till").isPresent(), LONG);
+    assertThat(cluster.failure("till").orElseThrow()).hasRootCauseMessage("no prices");
   }
 
   @Test

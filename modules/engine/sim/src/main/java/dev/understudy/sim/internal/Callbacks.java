@@ -15,9 +15,12 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -35,6 +38,10 @@ public final class Callbacks {
   /** The watchers of each thread, the newest first. A world may run inside a task of another. */
   private static final ThreadLocal<Deque<Handler<Throwable>>> WATCHERS =
       ThreadLocal.withInitial(ArrayDeque::new);
+
+  /** The lines that have drawn their warning. A search would repeat it in each of its worlds. */
+  private static final Set<StackTraceElement> CUT_SHORT =
+      Collections.synchronizedSet(new LinkedHashSet<>());
 
   private final ContextInternal standIn;
 
@@ -134,19 +141,26 @@ public final class Callbacks {
   }
 
   /**
-   * Passes an exception on, unless a promise that is itself a callback was complete already. After
-   * {@code a.onComplete(first); b.onComplete(first)}, the first result wins and no code is cut short.
+   * Passes an exception on, unless it says that a promise was complete already: programs let the
+   * first of several answers win that way. If it has cut code short, that line draws one warning.
    */
   private static void pass(Throwable thrown, Handler<Throwable> onThrown) {
-    List<String> above = Stream.of(thrown.getStackTrace())
-        .map(StackTraceElement::getClassName)
-        .takeWhile(type -> !type.startsWith(FUTURES))
+    List<StackTraceElement> above = Stream.of(thrown.getStackTrace())
+        .takeWhile(frame -> !frame.getClassName().startsWith(FUTURES))
         .toList();
-    boolean isSecondResult = above.indexOf(Promise.class.getName()) == 0
-        && above.stream().allMatch(type -> type.startsWith("io.vertx."));
-    if (!isSecondResult) {
+    if (above.isEmpty() || !above.get(0).getClassName().equals(Promise.class.getName())) {
       onThrown.handle(thrown);
+      return;
     }
+    above.stream()
+        .filter(frame -> !frame.getClassName().startsWith("io.vertx."))
+        .findFirst()
+        .filter(CUT_SHORT::add)
+        .ifPresent(line -> System.getLogger(Callbacks.class.getName())
+            .log(
+                System.Logger.Level.WARNING,
+                line + " completes a promise that is complete already, so the rest of that callback"
+                    + " does not run. If the first result is meant to win, call tryComplete or tryFail."));
   }
 
   /** Where {@code Future.timeout} waits if a future has no context. A world refuses it. */
