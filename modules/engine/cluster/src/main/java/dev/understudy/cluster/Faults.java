@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The faults that are in effect in a cluster, by their numbers in the trace. Each begins and ends
@@ -69,6 +70,15 @@ final class Faults {
     });
   }
 
+  /** Begins or ends the fault with this name. */
+  void set(String name, boolean begins, Supplier<Fault> fault) {
+    if (begins) {
+      replace(name, fault.get());
+    } else {
+      end(name);
+    }
+  }
+
   /** Ends the fault that began under this name. */
   void end(String name) {
     world.atomically(() -> {
@@ -79,6 +89,31 @@ final class Faults {
     });
   }
 
+  /** Crashes a node that has not crashed. */
+  void crash(String name) {
+    if (members.get(name).hasCrashed()) {
+      throw new IllegalStateException("'" + name + "' has crashed already: restart it first."
+          + " The outlet of a power switch is powerOff(name), which works in any state");
+    }
+    begin(new Fault.Crash(name, null));
+  }
+
+  /** Takes a node's power away until {@link #restart}. A second call changes nothing. */
+  void powerOff(String name) {
+    world.atomically(() -> {
+      Member member = members.get(name);
+      if (member.client ? !member.hasCrashed() : !isSwitchedOff(member)) {
+        member.switchedOff = begin(new Fault.PowerOff(name));
+      }
+    });
+  }
+
+  private boolean isSwitchedOff(Member member) {
+    synchronized (running) {
+      return running.containsKey(member.switchedOff);
+    }
+  }
+
   /** Ends the crash of a node, whichever fault has caused it, and starts its next incarnation. */
   void restart(String name) {
     world.atomically(() -> {
@@ -87,12 +122,14 @@ final class Faults {
         throw new IllegalStateException(
             "'" + name + "' is not a member and cannot restart: join a new one");
       }
-      if (member.powerOffs > 0) {
+      if (member.powerOffs > (isSwitchedOff(member) ? 1 : 0)) {
         throw new IllegalStateException("'" + name
             + "' has no power and does not restart: end that fault, with the number that begin"
             + " returned");
       }
       take(member.crash);
+      take(member.switchedOff);
+      member.powerOffs = 0;
       revive(member, () -> members.launch(List.of(member)));
     });
   }
@@ -117,10 +154,11 @@ final class Faults {
     return faults;
   }
 
-  /** The first pause of this node that is in effect, or 0. */
-  long pauseOf(String node) {
+  /** Pauses a node unless it is paused, and returns the number of the pause in effect. */
+  long pause(String node) {
+    members.running(node);
     List<Long> pauses = pausesOf(node);
-    return pauses.isEmpty() ? 0 : pauses.get(0);
+    return pauses.isEmpty() ? begin(new Fault.Pause(node)) : pauses.get(0);
   }
 
   /** All pauses of this node that are in effect. */

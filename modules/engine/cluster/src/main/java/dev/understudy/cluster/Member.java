@@ -44,6 +44,7 @@ final class Member {
   final List<Double> rates = new ArrayList<>();
 
   int powerOffs;
+  long switchedOff; // the number of the one among them that a restart ends
 
   final Failpoints failpoints = new Failpoints();
   final Failpoints pausepoints = new Failpoints();

@@ -12,7 +12,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The participants of a cluster by name, and how they start. */
 final class Members {
@@ -125,6 +127,33 @@ final class Members {
     return member == null || member.node == null || !member.lastStarted().life.hasStarted();
   }
 
+  /** Adds participants that know each other, and waits until each has started. */
+  void launch(Member.Part part, Function<String, ? extends Node> factory, String... names) {
+    world.atomically(() -> launch(addAll(part, factory, names)));
+  }
+
+  /** Adds members that know each other, and starts them without waiting. */
+  Future<?> launchLater(Function<String, ? extends Node> factory, String... names) {
+    Promise<Object> started = world.promiseOnCallersContext();
+    try {
+      world
+          .deployLater(() -> world.change(() -> addAll(Member.Part.MEMBER, factory, names).stream()
+              .map(this::incarnate)
+              .toList()))
+          .onComplete(started::tryComplete, started::tryFail);
+    } catch (RuntimeException refused) { // a simulated world creates them at once
+      started.fail(refused);
+    }
+    return started.future();
+  }
+
+  private List<Member> addAll(
+      Member.Part part, Function<String, ? extends Node> factory, String... names) {
+    return Stream.of(names)
+        .map(name -> add(name, part, () -> factory.apply(name)))
+        .toList();
+  }
+
   /** Starts their next incarnations, and waits until each has started or is down again. */
   void launch(List<Member> starting) {
     world.enter();
@@ -175,7 +204,7 @@ final class Members {
   /** Adds and starts a member of the fixed list, or else a client, without waiting. */
   Future<?> deployLater(String name, Node node) {
     Member.Part part = world.members().contains(name) ? Member.Part.MEMBER : Member.Part.CLIENT;
-    return world.deployLater(name, () -> incarnate(add(name, part, () -> unused(node))));
+    return world.deployLater(() -> List.of(incarnate(add(name, part, () -> unused(node)))));
   }
 
   private static Node unused(Node node) {
@@ -226,13 +255,15 @@ final class Members {
   private NodeSetting setting(Member member) {
     List<String> peers =
         names().stream().filter(name -> !name.equals(member.name)).toList();
+    boolean isWithoutMembers = names().isEmpty()
+        && !(member.node instanceof Client); // a Client says so in the outcome of its calls
     return new NodeSetting(
         member.name,
         member.incarnation,
         Math.max(member.disk, world.placement().map(it -> it.disk(member.name)).orElse(1)),
         world.placement(),
         member.client,
-        new Peers(member.name, peers, warnings),
+        new Peers(member.name, peers, isWithoutMembers, warnings),
         world.nanosOf(member.name),
         world.wallClockOf(member.name),
         world.randomOf("node " + member.name + " " + member.incarnation),

@@ -6,13 +6,15 @@ import java.util.List;
 final class Peers {
   private final String node;
   private final List<String> names;
+  private final boolean isWithoutMembers;
   private final Warnings warnings;
   private volatile boolean isRead;
   private volatile String lacking; // null while the names are complete
 
-  Peers(String node, List<String> names, Warnings warnings) {
+  Peers(String node, List<String> names, boolean isWithoutMembers, Warnings warnings) {
     this.node = node;
     this.names = names;
+    this.isWithoutMembers = isWithoutMembers;
     this.warnings = warnings;
   }
 
@@ -30,7 +32,9 @@ final class Peers {
   }
 
   private void check() {
-    if (isRead && lacking != null) {
+    if (isRead && isWithoutMembers) {
+      warnings.noMembers(node);
+    } else if (isRead && lacking != null) {
       warnings.unknownPeer(node, names, lacking);
     }
   }

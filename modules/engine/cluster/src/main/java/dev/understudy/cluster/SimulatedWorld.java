@@ -1,13 +1,17 @@
 package dev.understudy.cluster;
 
+import dev.understudy.cluster.Failure.Kind;
 import dev.understudy.cluster.fault.Fault;
+import dev.understudy.cluster.internal.CallingVerticle;
 import dev.understudy.sim.Network;
 import dev.understudy.sim.RandomStream;
 import dev.understudy.sim.World;
+import dev.understudy.sim.internal.Callbacks;
 import dev.understudy.sim.internal.WorldWords;
 import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.time.Clock;
 import java.time.Duration;
@@ -129,9 +133,15 @@ final class SimulatedWorld implements ClusterWorld {
   }
 
   @Override
-  public Future<?> deployLater(String name, Supplier<Node> prepared) {
+  public Future<?> deployLater(Supplier<List<Node>> prepared) {
     enter();
-    return deploy(name, prepared.get());
+    return deployAll(prepared.get());
+  }
+
+  @Override
+  public <T> Promise<T> promiseOnCallersContext() {
+    return CallingVerticle.promise(
+        new Callbacks(thrown -> failed(new Failure("", Kind.IN_CALLBACK, thrown), () -> {})));
   }
 
   @Override

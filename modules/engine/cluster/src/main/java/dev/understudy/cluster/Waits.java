@@ -14,6 +14,7 @@ final class Waits {
   private static final Duration GLANCE = Duration.ofMillis(1); // between two checks of runUntil
   private static final Duration ELECTION = Duration.ofSeconds(5);
   private static final Duration REAL_ELECTION = Duration.ofSeconds(30); // the machine may be busy
+  private static final Duration FAILOVER = Duration.ofMinutes(1); // with detection and fences
 
   private final ClusterWorld world;
   private final Supplier<String> view;
@@ -41,11 +42,17 @@ final class Waits {
   }
 
   String awaitLeader(Supplier<List<String>> leaders) {
+    Duration limit = world instanceof SimulatedWorld ? ELECTION : REAL_ELECTION;
+    return awaitFirst("a node leads", leaders, limit);
+  }
+
+  String awaitSuccessor(String old, Supplier<List<String>> successors) {
+    return awaitFirst("a node other than " + old + " leads", successors, FAILOVER);
+  }
+
+  private String awaitFirst(String what, Supplier<List<String>> names, Duration limit) {
     List<String> found = new ArrayList<>();
-    runUntil(
-        "a node leads",
-        () -> found.addAll(leaders.get()),
-        world instanceof SimulatedWorld ? ELECTION : REAL_ELECTION);
+    runUntil(what, () -> found.addAll(names.get()), limit);
     return found.get(0);
   }
 

@@ -22,6 +22,16 @@ final class Warnings {
     }
   }
 
+  void noMembers(String node) {
+    if (!hasWarnedOfPeers.getAndSet(true)) {
+      warn(
+          "'" + node + "' looks for its peers(), but its cluster had no members when it started, so"
+              + " it acts alone. deploy, join and attach start nodes that are no members. Start the"
+              + " members first and in one call: start(factory, names), or on an event loop"
+              + " startAsync(factory, names).");
+    }
+  }
+
   void noHandler(Node node, Envelope envelope) {
     Class<?> type = envelope.message().getClass();
     boolean isOptional = envelope.message() instanceof SessionMessage;

@@ -3,6 +3,7 @@ package dev.understudy.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.DisplayName;
@@ -16,12 +17,12 @@ class AbandonedStartRealTimeTest {
   void abandoned() throws InterruptedException {
     LocalWorld world = new LocalWorld();
     CountDownLatch isPreparing = new CountDownLatch(1);
-    CompletableFuture<Node> never = new CompletableFuture<>();
-    Future<?> first = world.deployLater("athens", () -> {
+    CompletableFuture<List<Node>> never = new CompletableFuture<>();
+    Future<?> first = world.deployLater(() -> {
       isPreparing.countDown();
       return never.join();
     });
-    Future<?> queued = world.deployLater("byzantium", never::join);
+    Future<?> queued = world.deployLater(never::join);
     try {
       isPreparing.await();
       world.close();

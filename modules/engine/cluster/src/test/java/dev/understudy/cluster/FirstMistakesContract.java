@@ -73,6 +73,29 @@ abstract class FirstMistakesContract {
   }
 
   @Test
+  void deployedNodesThatLookForPeersWarnOnce() {
+    List.of("athens", "cyrene").forEach(name -> cluster.await(cluster.deploy(name, new Greeter())));
+    assertThat(warnings)
+        .singleElement()
+        .asString()
+        .contains("'athens'", "no members", "startAsync");
+  }
+
+  @Test
+  void attachedNodesThatLookForPeersWarnOnce() {
+    cluster.attach(Greeter::new, "athens", "cyrene");
+    assertThat(warnings).singleElement().asString().contains("no members");
+  }
+
+  @Test
+  void aLoneMemberAndNodesThatNeedNoPeersDoNotWarn() {
+    cluster.attach(() -> new Puppet(Hello.class), "storage");
+    assertThat(cluster.await(cluster.client("alice").get("toy")).isOk()).isFalse();
+    cluster.start(Greeter::new, "athens");
+    assertThat(warnings).isEmpty();
+  }
+
+  @Test
   void eachGreetingAtTheStartArrivesOrIsTracedAsDropped() {
     cluster.start(Greeter::new, "athens", "byzantium", "cyrene", "delphi", "ephesus");
     cluster.runUntil(

@@ -116,6 +116,55 @@ abstract class PowerContract {
   }
 
   @Test
+  @DisplayName("A node is powered off in any state, however often, and one restart brings it back")
+  void powerOff() {
+    cluster.await(inTurnOf("athens", it -> it.write("kept")));
+    List<Runnable> states = List.of(
+        () -> {},
+        () -> cluster.pause("athens"),
+        () -> cluster.crash("athens"),
+        () -> cluster.reboot("athens", Duration.ofHours(1)));
+    for (Runnable state : states) {
+      state.run();
+      order(() -> cluster.powerOff("athens"));
+      cluster.powerOff("athens");
+      assertThat(cluster.isRunning("athens")).isFalse();
+      cluster.restart("athens");
+    }
+    assertThat(cluster.faults.byNumber()).isEmpty();
+    assertThat(wordsOf("athens")).containsExactly("kept");
+  }
+
+  @Test
+  @DisplayName("The end of an earlier crash does not bring back a node that was powered off")
+  void powerOffOutlastsCrash() {
+    long crash = cluster.begin(new Fault.Crash("athens", null));
+    cluster.powerOff("athens");
+    cluster.end(crash);
+    cluster.outsider("bob");
+    cluster.powerOff("bob");
+    cluster.powerOff("bob");
+    outlastReboots();
+    assertThat(List.of("athens", "bob")).noneMatch(cluster::isRunning);
+    cluster.loseDisk("athens");
+    cluster.restart("athens");
+    assertThat(cluster.faults.byNumber()).isEmpty();
+    assertThat(wordsOf("athens")).isEmpty();
+  }
+
+  @Test
+  @DisplayName("A restart ends no loss of power but that of powerOff")
+  void powerOffAmongOthers() {
+    long outage = cluster.begin(new Fault.PowerOff("athens"));
+    cluster.powerOff("athens");
+    assertThatThrownBy(() -> cluster.restart("athens")).hasMessageContaining("has no power");
+    cluster.end(outage);
+    assertThat(starts("athens")).isEqualTo(1);
+    cluster.restart("athens");
+    assertThat(cluster.isRunning("athens")).isTrue();
+  }
+
+  @Test
   @DisplayName("A reboot ends a pause, and needs the node that ordered it no further")
   void rebootOfAPausedNode() {
     cluster.pause("athens");

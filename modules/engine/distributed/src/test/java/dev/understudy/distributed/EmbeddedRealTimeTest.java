@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.MemberRole;
 import dev.understudy.cluster.Node;
 import dev.understudy.raft.RaftMessage;
 import dev.understudy.raft.RaftNode;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -24,6 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("real-time")
 @Timeout(600)
 class EmbeddedRealTimeTest {
+  private static final Duration TIMEOUT = Duration.ofMillis(100);
+
   private final Vertx vertx = Vertx.vertx();
 
   @TempDir
@@ -81,6 +86,26 @@ class EmbeddedRealTimeTest {
       vertx.undeploy(id).await();
     }
     assertThat(vertx.deploymentIDs()).isEmpty();
+  }
+
+  @Test
+  @DisplayName("A verticle that has joined is told on its context when its member leads")
+  void role() {
+    JoinOptions options = alone("athens");
+    Promise<Boolean> isOnContext = Promise.promise();
+    vertx
+        .deployVerticle(context -> {
+          Consumer<MemberRole> onRole = role -> {
+            if (role.isLeading()) {
+              isOnContext.tryComplete(context.equals(Vertx.currentContext()));
+            }
+          };
+          return DistributedCluster.join(vertx, options)
+              .compose(cluster -> cluster.startAsync(() -> new RaftNode(TIMEOUT), "athens"))
+              .onSuccess(cluster -> cluster.onRole("athens", onRole));
+        })
+        .await();
+    assertThat(isOnContext.future().await()).isTrue();
   }
 
   @Test

@@ -1,10 +1,13 @@
 package dev.understudy.cluster.internal;
 
+import dev.understudy.sim.internal.Callbacks;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
+import java.util.concurrent.CompletableFuture;
 
 /** Ties what a verticle has begun to the life of that verticle. */
 public final class CallingVerticle {
@@ -36,6 +39,29 @@ public final class CallingVerticle {
         .compose(id -> hasEnded(caller, vertx)
             ? vertx.undeploy(id).transform(gone -> Future.failedFuture(ended()))
             : Future.succeededFuture(id));
+  }
+
+  /** A promise whose future calls back on the current context; without a context, one of these. */
+  public static <T> Promise<T> promise(Callbacks otherwise) {
+    Context caller = Vertx.currentContext();
+    if (caller == null) {
+      return otherwise.promise();
+    }
+    CompletableFuture<T> result = new CompletableFuture<>();
+    return new ForCaller<>(result, Future.fromCompletionStage(result, caller));
+  }
+
+  /** A promise whose future calls back on a given context. Vert.x has no public one. */
+  private record ForCaller<T>(CompletableFuture<T> result, Future<T> future) implements Promise<T> {
+    @Override
+    public boolean tryComplete(T value) {
+      return result.complete(value);
+    }
+
+    @Override
+    public boolean tryFail(Throwable cause) {
+      return result.completeExceptionally(cause);
+    }
   }
 
   /** The failure of something that an ended verticle has begun. */

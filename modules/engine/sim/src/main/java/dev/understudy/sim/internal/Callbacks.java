@@ -156,11 +156,13 @@ public final class Callbacks {
         .filter(frame -> !frame.getClassName().startsWith("io.vertx."))
         .findFirst()
         .filter(CUT_SHORT::add)
-        .ifPresent(line -> System.getLogger(Callbacks.class.getName())
-            .log(
-                System.Logger.Level.WARNING,
-                line + " completes a promise that is complete already, so the rest of that callback"
-                    + " does not run. If the first result is meant to win, call tryComplete or tryFail."));
+        .ifPresent(
+            line -> System.getLogger(Callbacks.class.getName())
+                .log(
+                    System.Logger.Level.WARNING,
+                    line
+                        + " completes a promise that is complete already, so the rest of that callback"
+                        + " does not run. If the first result is meant to win, call tryComplete or tryFail."));
   }
 
   /** Where {@code Future.timeout} waits if a future has no context. A world refuses it. */
