@@ -93,7 +93,7 @@ final class FenceQuestion {
     try (Cluster cluster = Cluster.simulated(1)) {
       cluster.start(() -> new Puppet(StorageMessage.class), "athens");
       cluster.attach(FencedStorage::new, "storage");
-      cluster.attach(() -> new PowerSwitch(Duration.ofMillis(delay), cluster::crash), "switch");
+      cluster.attach(() -> new PowerSwitch(Duration.ofMillis(delay), cluster::powerOff), "switch");
       cluster.join("network", new Puppet(StorageMessage.class, Fence.class));
       List<Integer> unsent = new ArrayList<>();
       for (int now = 0; now <= 1200; now += 50) {
