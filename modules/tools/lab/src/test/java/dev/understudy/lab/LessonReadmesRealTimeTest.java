@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The program in a lesson's README runs in a project that depends on that lesson alone. */
@@ -91,6 +92,17 @@ class LessonReadmesRealTimeTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, election", "1, raft fencing", "2, crdt"})
+  @Tag("thorough")
+  @DisplayName("Each program of the page on verticles prints what that page shows")
+  void inAVerticle(int number, String lessons) throws Exception {
+    String page = Files.readString(MODULES.resolve("../docs/VERTX.md")).replace("\r\n", "\n");
+    var programs = PROGRAM_AND_OUTPUT.matcher(page).results().toList();
+    assertThat(programs).hasSize(3);
+    assertRuns(lessons, programs.get(number).group());
+  }
+
   @Test
   @Tag("thorough")
   @DisplayName("Another output is noticed, and so is a class that the lesson does not bring")
@@ -146,10 +158,12 @@ class LessonReadmesRealTimeTest {
     }
   }
 
-  /** The part of this test's class path that Maven gives to a user of the lesson. */
-  private static String classPath(String lesson) throws Exception {
+  /** The part of this test's class path that Maven gives to a user of these lessons. */
+  private static String classPath(String lessons) throws Exception {
     Set<String> artifacts = new TreeSet<>();
-    addWithDependencies(OURS + lesson, artifacts);
+    for (String lesson : lessons.split(" ", -1)) {
+      addWithDependencies(OURS + lesson, artifacts);
+    }
     String[] all = JavaCommand.ofThisJvm().classPath().split(File.pathSeparator, -1);
     List<String> entries = new ArrayList<>();
     for (String artifact : artifacts) {
