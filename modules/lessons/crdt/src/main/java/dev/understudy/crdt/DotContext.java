@@ -3,8 +3,6 @@ package dev.understudy.crdt;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * All changes that a value includes, even if later changes have undone them.
@@ -40,20 +38,18 @@ public record DotContext(Map<String, Long> vector, Set<Dot> detached) {
 
   DotContext merge(DotContext other) {
     Map<String, Long> merged = Table.union(vector, other.vector, Math::max);
-    Set<Dot> inOrder = Table.union(detached, other.detached);
-    if (inOrder.isEmpty()) {
-      return new DotContext(merged, inOrder);
-    }
-    Map<String, Long> extended = new TreeMap<>(merged);
-    Set<Dot> rest = new TreeSet<>();
-    for (Dot dot : inOrder) {
-      if (dot.number() == last(extended, dot) + 1) {
-        extended.put(dot.replica(), dot.number());
-      } else if (dot.number() > last(extended, dot)) {
-        rest.add(dot);
+    Set<Dot> rest = Table.union(detached, other.detached);
+    Dot dot = Table.after(rest, null);
+    while (dot != null) {
+      if (dot.number() - 1 > last(merged, dot)) { // a gap: this replica's later dots stay detached
+        dot = Table.after(rest, new Dot(dot.replica(), Long.MAX_VALUE));
+      } else {
+        merged = Table.union(merged, Collections.singletonMap(dot.replica(), dot.number()), Math::max);
+        rest = Table.without(rest, dot);
+        dot = Table.after(rest, dot);
       }
     }
-    return new DotContext(extended, rest);
+    return new DotContext(merged, rest);
   }
 
   private static long last(Map<String, Long> vector, Dot dot) {

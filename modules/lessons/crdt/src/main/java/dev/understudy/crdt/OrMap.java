@@ -33,7 +33,7 @@ public record OrMap<V extends Crdt<V>>(
 
   public OrMap {
     values = Table.of(values);
-    versions = Table.of(versions);
+    versions = DottedTable.of(versions, all -> all.stream().map(Version::update).toList());
   }
 
   /** Creates a map without versions. */
@@ -95,9 +95,10 @@ public record OrMap<V extends Crdt<V>>(
     return new OrMap<V>(
         present.merge(other.present),
         Table.union(values, other.values, V::merge),
-        Table.merge(
+        DottedTable.merge(
             versions,
             other.versions,
+            other.present.context(),
             List.of(),
             (here, there) -> mergeVersions(here, there, other)));
   }

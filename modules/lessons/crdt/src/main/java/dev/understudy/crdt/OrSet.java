@@ -21,7 +21,7 @@ public record OrSet(Map<String, Set<Dot>> additions, DotContext context) impleme
   private static final Set<Dot> NONE = DotContext.EMPTY.detached();
 
   public OrSet {
-    additions = Table.of(additions);
+    additions = DottedTable.of(additions, dots -> dots);
   }
 
   public Set<String> elements() {
@@ -51,9 +51,10 @@ public record OrSet(Map<String, Set<Dot>> additions, DotContext context) impleme
   @Override
   public OrSet merge(OrSet other) {
     return new OrSet(
-        Table.merge(
+        DottedTable.merge(
             additions,
             other.additions,
+            other.context,
             NONE,
             (here, there) -> mergeDots(here, there, other.context)),
         context.merge(other.context));

@@ -2,36 +2,31 @@ package dev.understudy.crdt;
 
 import java.util.AbstractMap;
 import java.util.AbstractSet;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BinaryOperator;
-import java.util.function.IntFunction;
+import java.util.function.Function;
 
 /**
- * An immutable map, sorted by key, in two arrays. Merging two of them takes one pass and no hashing,
- * which is what makes this module fast. Nothing else in it depends on this class: any map and any set
- * would do.
+ * An immutable map, sorted by key, in a {@link Tree}. Merging a delta takes logarithmic time, and the
+ * result shares the rest with the old map, so a trace can keep every version. Only the cost depends
+ * on this class: any map and any set would do.
  */
 final class Table<K extends Comparable<? super K>, V> extends AbstractMap<K, V> {
-  private final Object[] keys;
-  private final Object[] values;
+  private final Tree<K, V> root;
 
-  private Table(Object[] keys, Object[] values) {
-    this.keys = keys;
-    this.values = values;
+  private Table(Tree<K, V> root) {
+    this.root = root;
   }
 
   /** Returns the same map as a table. */
   static <K extends Comparable<? super K>, V> Table<K, V> of(Map<K, V> map) {
-    if (map instanceof Table<K, V> table) {
-      return table;
-    }
-    Map<K, V> sorted = new TreeMap<>(map);
-    return new Table<>(sorted.keySet().toArray(), sorted.values().toArray());
+    return map instanceof Table<K, V> table ? table : sorted(new ArrayList<>(map.entrySet()));
   }
 
   /** Returns the same set as the keys of a table. */
@@ -44,8 +39,15 @@ final class Table<K extends Comparable<? super K>, V> extends AbstractMap<K, V> 
     if (set instanceof Table<?, ?>.Keys keys) {
       return (Table<E, Object>) keys.table();
     }
-    Object[] elements = set.stream().sorted().toArray();
-    return new Table<>(elements, elements);
+    List<Entry<E, Object>> entries = new ArrayList<>(set.size());
+    set.forEach(element -> entries.add(new SimpleEntry<>(element, true)));
+    return sorted(entries);
+  }
+
+  private static <K extends Comparable<? super K>, V> Table<K, V> sorted(
+      List<Entry<K, V>> entries) {
+    entries.sort(Entry.comparingByKey());
+    return new Table<>(Tree.of(entries));
   }
 
   /** Returns all elements of both sets. */
@@ -56,72 +58,45 @@ final class Table<K extends Comparable<? super K>, V> extends AbstractMap<K, V> 
   /** Returns all entries of both maps; the values of a common key are merged. */
   static <K extends Comparable<? super K>, V> Map<K, V> union(
       Map<K, V> left, Map<K, V> right, BinaryOperator<V> merge) {
-    return merge(left, right, null, merge);
+    return of(left)
+        .mergeWith(right, false, (key, here, there) -> here == null ? there : merge.apply(here, there));
   }
 
-  /**
-   * Merges two maps.
-   *
-   * @param absent stands for the value of a key that only one of the maps has; null if the value of
-   *     the other map is to be taken as it is
-   * @param merge returns the merged value of a key; null if the key is to be left out
-   */
-  static <K extends Comparable<? super K>, V> Map<K, V> merge(
-      Map<K, V> left, Map<K, V> right, V absent, BinaryOperator<V> merge) {
-    Table<K, V> here = of(left);
-    Table<K, V> there = of(right);
-    Object[] keys = new Object[here.keys.length + there.keys.length];
-    Object[] values = new Object[keys.length];
-    int size = 0;
-    int i = 0;
-    int j = 0;
-    while (i < here.keys.length || j < there.keys.length) {
-      int order = i == here.keys.length
-          ? 1
-          : j == there.keys.length ? -1 : compare(here.key(i), there.key(j));
-      V value;
-      if (order == 0) {
-        keys[size] = here.keys[i];
-        value = merge.apply(here.value(i++), there.value(j++));
-      } else if (order < 0) {
-        keys[size] = here.keys[i];
-        value = here.value(i++);
-        value = absent == null ? value : merge.apply(value, absent);
-      } else {
-        keys[size] = there.keys[j];
-        value = there.value(j++);
-        value = absent == null ? value : merge.apply(absent, value);
-      }
-      if (value != null) {
-        values[size++] = value;
-      }
-    }
-    return new Table<>(Arrays.copyOf(keys, size), Arrays.copyOf(values, size));
+  /** Returns the set without this element. */
+  static <E extends Comparable<? super E>> Set<E> without(Set<E> set, E element) {
+    return tableOf(set)
+        .mergeWith(Collections.singletonMap(element, true), false, (key, here, there) -> null)
+        .keySet();
   }
 
-  private static <K extends Comparable<? super K>> int compare(K here, K there) {
-    return here == there ? 0 : here.compareTo(there);
+  /** Returns the first element after this one, or null. All elements are after null. */
+  static <E extends Comparable<? super E>> E after(Set<E> set, E element) {
+    Tree<E, Object> next = Tree.after(tableOf(set).root, element);
+    return next == null ? null : next.getKey();
   }
 
-  @SuppressWarnings("unchecked") // only keys are put there
-  private K key(int index) {
-    return (K) keys[index];
+  /** See {@link Tree#merge}. Returns this table if nothing changes. */
+  @SuppressWarnings("ReferenceEquality") // an unchanged tree is the same object
+  Table<K, V> mergeWith(Map<K, V> other, boolean visitsAll, Tree.Rule<K, V> rule) {
+    Tree<K, V> merged = Tree.merge(root, of(other).root, visitsAll, rule);
+    return merged == root ? this : new Table<>(merged);
   }
 
-  @SuppressWarnings("unchecked") // only values are put there
-  private V value(int index) {
-    return (V) values[index];
-  }
-
+  @SuppressWarnings("unchecked") // as in a TreeMap, a key of another type is refused
   @Override
   public V get(Object key) {
-    int index = Arrays.binarySearch(keys, key);
-    return index >= 0 ? value(index) : null;
+    Tree<K, V> node = Tree.find(root, (K) key);
+    return node == null ? null : node.getValue();
   }
 
   @Override
   public boolean containsKey(Object key) {
-    return Arrays.binarySearch(keys, key) >= 0;
+    return get(key) != null;
+  }
+
+  @Override
+  public int size() {
+    return Tree.size(root);
   }
 
   @Override
@@ -134,23 +109,23 @@ final class Table<K extends Comparable<? super K>, V> extends AbstractMap<K, V> 
     return new AbstractSet<>() {
       @Override
       public Iterator<Entry<K, V>> iterator() {
-        return iterate(i -> Map.entry(key(i), value(i)));
+        return iterate(node -> node);
       }
 
       @Override
       public int size() {
-        return keys.length;
+        return Table.this.size();
       }
     };
   }
 
-  private <E> Iterator<E> iterate(IntFunction<E> element) {
+  private <E> Iterator<E> iterate(Function<Tree<K, V>, E> element) {
     return new Iterator<>() {
       private int next;
 
       @Override
       public boolean hasNext() {
-        return next < keys.length;
+        return next < size();
       }
 
       @Override
@@ -158,7 +133,7 @@ final class Table<K extends Comparable<? super K>, V> extends AbstractMap<K, V> 
         if (!hasNext()) {
           throw new NoSuchElementException();
         }
-        return element.apply(next++);
+        return element.apply(root.at(next++));
       }
     };
   }
@@ -166,7 +141,7 @@ final class Table<K extends Comparable<? super K>, V> extends AbstractMap<K, V> 
   @Override
   public boolean equals(Object other) {
     return other instanceof Table<?, ?> table
-        ? Arrays.equals(keys, table.keys) && Arrays.equals(values, table.values)
+        ? Tree.areEqual(root, table.root, true)
         : super.equals(other);
   }
 
@@ -182,12 +157,12 @@ final class Table<K extends Comparable<? super K>, V> extends AbstractMap<K, V> 
 
     @Override
     public Iterator<K> iterator() {
-      return iterate(Table.this::key);
+      return iterate(Tree::getKey);
     }
 
     @Override
     public int size() {
-      return keys.length;
+      return Table.this.size();
     }
 
     @Override
@@ -198,7 +173,7 @@ final class Table<K extends Comparable<? super K>, V> extends AbstractMap<K, V> 
     @Override
     public boolean equals(Object other) {
       return other instanceof Table<?, ?>.Keys set
-          ? Arrays.equals(keys, set.table().keys)
+          ? Tree.areEqual(root, set.table().root, false)
           : super.equals(other);
     }
 
