@@ -134,9 +134,9 @@ public class TextNode extends Node {
       requestDelta(peer); // an earlier delta was lost or is late
       return;
     }
-    State before = state();
+    SortedMap<String, Integer> before = text.version();
     text.merge(delta.operations());
-    if (!state().equals(before)) {
+    if (!text.version().equals(before)) {
       log.append(delta);
       observer.accept(text);
     }
