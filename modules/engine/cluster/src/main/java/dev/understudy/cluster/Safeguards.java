@@ -19,6 +19,7 @@ final class Safeguards {
   private final Growth timers = new Growth();
   private final Growth realTurns = new Growth(); // in real time nobody knows what is in flight
   private final RecordWalk sending = new RecordWalk();
+  private boolean hasHandledEvent;
   private long sinceLarge; // messages
   private long sent; // in this turn, like the next two; a large message counts as several
   private int events;
@@ -85,6 +86,10 @@ final class Safeguards {
   }
 
   void handlesEvent() {
+    if (!hasHandledEvent && node.setting.strict()) {
+      node.setting.warnings().ofMerge.offer();
+    }
+    hasHandledEvent = true;
     events++;
   }
 

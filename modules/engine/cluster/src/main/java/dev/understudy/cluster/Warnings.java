@@ -1,5 +1,6 @@
 package dev.understudy.cluster;
 
+import dev.understudy.cluster.internal.MergeWarning;
 import java.lang.reflect.Field;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -10,6 +11,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** Logs the mistakes with which a cluster still runs, each once. Any thread may call it. */
 final class Warnings {
   static final String ORDER_LOST = " has another order after a restart";
+
+  final MergeWarning ofMerge = new MergeWarning(Warnings::wrongMerge, RecordWalk::copyOf);
 
   private final AtomicBoolean hasWarnedOfPeers = new AtomicBoolean();
   private final Set<Class<?>> unhandled = Collections.synchronizedSet(new LinkedHashSet<>());
@@ -53,6 +56,12 @@ final class Warnings {
             + " a comparator.";
     warn("the " + (isMap ? "map" : "set") + " in " + field.getDeclaringClass().getSimpleName() + "."
         + field.getName() + ORDER_LOST + ", and when another process receives it. " + cure);
+  }
+
+  private static void wrongMerge(String brokenLaw) {
+    warn("the merge function " + brokenLaw + ". Replicas get values in any order and many times, so"
+        + " they may never agree. Merge with a maximum or a union, break ties by a fixed order, and"
+        + " count with a GCounter.");
   }
 
   private static void warn(String text) {

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.WithCluster;
+import dev.understudy.cluster.fault.Fault;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.DisplayName;
@@ -54,6 +57,46 @@ class MergingNodeScenarioTest extends WithCluster {
     Scores scores = cluster.state("cyrene", Scores.class);
     assertThat(scores.best()).isEqualTo(9);
     assertThat(scores.games().value()).isEqualTo(42);
+  }
+
+  @Test
+  @DisplayName("A listener gets the current value, and then each local and each merged change")
+  void listens() {
+    Map<String, CrdtNode<GCounter>> nodes =
+        Map.of("athens", new CrdtNode<>(GCounter.ZERO), "cyrene", new CrdtNode<>(GCounter.ZERO));
+    List<Long> early = new ArrayList<>();
+    List<Long> late = new ArrayList<>();
+    nodes.get("athens").onChange(counter -> early.add(counter.value()));
+    cluster.startEach(nodes::get, "athens", "cyrene");
+    cluster.runFor(Duration.ofSeconds(1));
+    assertThat(early).containsExactly(0L);
+
+    nodes.get("athens").update((counter, replica) -> counter.increment(replica, 1));
+    cluster.runFor(Duration.ofSeconds(1));
+    nodes.get("athens").onChange(counter -> late.add(counter.value()));
+    cluster.runFor(Duration.ofSeconds(1));
+    nodes.get("cyrene").update((counter, replica) -> counter.increment(replica, 2));
+    cluster.runFor(Duration.ofSeconds(1));
+
+    assertThat(early).containsExactly(0L, 1L, 3L);
+    assertThat(late).containsExactly(1L, 3L);
+  }
+
+  @Test
+  @DisplayName("A listener never gets a value that a crash takes back")
+  void onlyDurable() {
+    CrdtNode<GCounter> node = new CrdtNode<>(GCounter.ZERO);
+    List<Long> told = new ArrayList<>();
+    cluster.startEach(name -> node, "athens");
+    node.onChange(counter -> told.add(counter.value()));
+    cluster.runFor(Duration.ofSeconds(1));
+
+    cluster.begin(new Fault.Failpoint("athens", Fault.Point.BEFORE_FLUSH, 1));
+    node.onChange(counter -> told.add(counter.value()));
+    node.update((counter, replica) -> counter.increment(replica, 1));
+    cluster.runFor(Duration.ofSeconds(1));
+
+    assertThat(told).containsOnly(0L);
   }
 
   record Boxed<T>(T content) {}
