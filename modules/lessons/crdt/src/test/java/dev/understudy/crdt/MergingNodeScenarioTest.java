@@ -91,12 +91,15 @@ class MergingNodeScenarioTest extends WithCluster {
     node.onChange(counter -> told.add(counter.value()));
     cluster.runFor(Duration.ofSeconds(1));
 
-    cluster.begin(new Fault.Failpoint("athens", Fault.Point.BEFORE_FLUSH, 1));
-    node.onChange(counter -> told.add(counter.value()));
-    node.update((counter, replica) -> counter.increment(replica, 1));
+    cluster.begin(new Fault.Failpoint("athens", Fault.Point.BEFORE_FLUSH, 2));
+    node.update((counter, replica) -> {
+      node.update((later, same) -> later.increment(same, 1)); // in the turn that crashes
+      return counter.increment(replica, 1);
+    });
     cluster.runFor(Duration.ofSeconds(1));
 
-    assertThat(told).containsOnly(0L);
+    assertThat(cluster.isRunning("athens")).isFalse();
+    assertThat(told).startsWith(0L).doesNotContain(2L);
   }
 
   record Boxed<T>(T content) {}
