@@ -1,5 +1,6 @@
 package dev.understudy.cluster;
 
+import dev.understudy.cluster.internal.Persistent;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -8,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToLongBiFunction;
 
 /**
  * Estimates the bytes of heap that a traced value holds. It looks at every element, as the trace's
@@ -17,6 +19,8 @@ final class Footprint {
   private static final int OBJECT_BYTES = 16;
   private static final int FIELD_BYTES = 8;
   private static final int MAP_ENTRY_BYTES = 40;
+  private static final ToLongBiFunction<Object, Object> OF_ENTRY =
+      (key, value) -> MAP_ENTRY_BYTES + of(key) + of(value);
 
   private static final ClassValue<List<Shape.Slot>> FIELDS = new ClassValue<>() {
     @Override
@@ -42,6 +46,8 @@ final class Footprint {
       return text.length();
     } else if (value instanceof Record) {
       return ofFields(value);
+    } else if (value instanceof Persistent shared) {
+      return shared.sum(OF_ENTRY);
     } else if (value instanceof Collection<?> elements) {
       return ofAll(elements.toArray());
     } else if (value instanceof Map<?, ?> map) {

@@ -1,6 +1,7 @@
 package dev.understudy.cluster;
 
 import dev.understudy.cluster.Shape.Slot;
+import dev.understudy.cluster.internal.Persistent;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -143,7 +144,7 @@ final class OrderWatch {
 
   private static void walk(
       Object value, Type type, Watched in, int depth, Consumer<Found> visitor) {
-    if (depth > RecordWalk.MAX_DEPTH) {
+    if (depth > RecordWalk.MAX_DEPTH || value instanceof Persistent) {
       return;
     } else if (value instanceof Record) {
       for (Watched field : FIELDS.get(value.getClass())) {

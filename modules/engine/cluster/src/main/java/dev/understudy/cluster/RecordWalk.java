@@ -1,6 +1,7 @@
 package dev.understudy.cluster;
 
 import dev.understudy.cluster.Shape.Slot;
+import dev.understudy.cluster.internal.Persistent;
 import java.lang.reflect.Array;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -108,6 +109,9 @@ final class RecordWalk {
       lastLongText = text.length() > MessageLimit.MESSAGE_BYTES ? value : lastLongText;
       return value;
     } else if (value == null || depth > MAX_DEPTH) {
+      return value;
+    } else if (value instanceof Persistent shared) {
+      textBytes += (long) ELEMENT_BYTES * shared.size();
       return value;
     }
     Shape shape = Shape.of(value);

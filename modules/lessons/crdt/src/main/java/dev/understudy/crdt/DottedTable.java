@@ -1,5 +1,6 @@
 package dev.understudy.crdt;
 
+import dev.understudy.cluster.internal.Persistent;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,12 +11,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
+import java.util.function.ToLongBiFunction;
 
 /**
  * A {@link Table} whose values belong to dots. The delta of a removal names only dots, so this keeps
  * an index from dots to keys. Without it, each delta would have to visit every key.
  */
-final class DottedTable<V> extends AbstractMap<String, V> {
+final class DottedTable<V> extends AbstractMap<String, V> implements Persistent {
   /** The index pays only for a change of less than one in so many keys. */
   private static final int KEYS_PER_CHANGE = 8;
 
@@ -138,6 +140,11 @@ final class DottedTable<V> extends AbstractMap<String, V> {
   @Override
   public int size() {
     return table.size();
+  }
+
+  @Override
+  public long sum(ToLongBiFunction<Object, Object> term) {
+    return table.sum(term);
   }
 
   @Override

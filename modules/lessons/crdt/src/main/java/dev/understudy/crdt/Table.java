@@ -1,5 +1,6 @@
 package dev.understudy.crdt;
 
+import dev.understudy.cluster.internal.Persistent;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.ArrayList;
@@ -11,13 +12,15 @@ import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
+import java.util.function.ToLongBiFunction;
 
 /**
  * An immutable map, sorted by key, in a {@link Tree}. Merging a delta takes logarithmic time, and the
  * result shares the rest with the old map, so a trace can keep every version. Only the cost depends
  * on this class: any map and any set would do.
  */
-final class Table<K extends Comparable<? super K>, V> extends AbstractMap<K, V> {
+final class Table<K extends Comparable<? super K>, V> extends AbstractMap<K, V>
+    implements Persistent {
   private final Tree<K, V> root;
 
   private Table(Tree<K, V> root) {
@@ -100,6 +103,11 @@ final class Table<K extends Comparable<? super K>, V> extends AbstractMap<K, V> 
   }
 
   @Override
+  public long sum(ToLongBiFunction<Object, Object> term) {
+    return Tree.sum(root, term);
+  }
+
+  @Override
   public Set<K> keySet() {
     return new Keys();
   }
@@ -150,7 +158,7 @@ final class Table<K extends Comparable<? super K>, V> extends AbstractMap<K, V> 
     return super.hashCode();
   }
 
-  private final class Keys extends AbstractSet<K> {
+  private final class Keys extends AbstractSet<K> implements Persistent {
     Table<K, V> table() {
       return Table.this;
     }
@@ -163,6 +171,11 @@ final class Table<K extends Comparable<? super K>, V> extends AbstractMap<K, V> 
     @Override
     public int size() {
       return Table.this.size();
+    }
+
+    @Override
+    public long sum(ToLongBiFunction<Object, Object> term) {
+      return Tree.sum(root, term);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.understudy.crdt;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongBiFunction;
 
 /**
  * An immutable AVL tree; null is the empty one. A change copies only the path to its key, and shares
@@ -17,12 +18,16 @@ final class Tree<K extends Comparable<? super K>, V> implements Map.Entry<K, V> 
   private record Split<K extends Comparable<? super K>, V>(
       Tree<K, V> before, V value, Tree<K, V> after) {}
 
+  /** What {@link #sum} has found for one term, and for the others. */
+  private record Sum(Object term, long total, Sum next) {}
+
   private final Tree<K, V> left;
   private final K key;
   private final V value;
   private final Tree<K, V> right;
   private final int size;
   private final int height;
+  private Sum sums; // a thread that misses one only computes it again
 
   private Tree(Tree<K, V> left, K key, V value, Tree<K, V> right) {
     this.left = left;
@@ -52,6 +57,22 @@ final class Tree<K extends Comparable<? super K>, V> implements Map.Entry<K, V> 
 
   static int height(Tree<?, ?> tree) {
     return tree == null ? 0 : tree.height;
+  }
+
+  /** Adds up a term for each entry. Each node remembers its sum, so only new ones take time. */
+  static long sum(Tree<?, ?> tree, ToLongBiFunction<Object, Object> term) {
+    if (tree == null) {
+      return 0;
+    }
+    for (Sum known = tree.sums; known != null; known = known.next()) {
+      if (known.term().equals(term)) {
+        return known.total();
+      }
+    }
+    long total =
+        sum(tree.left, term) + term.applyAsLong(tree.key, tree.value) + sum(tree.right, term);
+    tree.sums = new Sum(term, total, tree.sums);
+    return total;
   }
 
   /** Returns the node with this key, or null. */

@@ -1,5 +1,6 @@
 package dev.understudy.cluster.trace;
 
+import dev.understudy.cluster.internal.Persistent;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToLongBiFunction;
 
 /**
  * Hashes values by content where {@code Object.hashCode} uses identity, so that equal values have
@@ -22,6 +24,10 @@ import java.util.Set;
  */
 final class StableHash {
   private static final long PRIME = 0x100000001B3L;
+  private static final ToLongBiFunction<Object, Object> OF_ENTRY =
+      (key, value) -> mix(mix(19, of(key)), of(value));
+  private static final ToLongBiFunction<Object, Object> OF_ELEMENT =
+      (element, none) -> mix(23, of(element));
 
   private static final ClassValue<Shape> SHAPES = new ClassValue<>() {
     @Override
@@ -96,16 +102,20 @@ final class StableHash {
   }
 
   private static long ofOther(Object value) {
-    if (value instanceof Map<?, ?> map) {
+    if (value instanceof Persistent shared) {
+      return value instanceof Map
+          ? mix(19, 19 + shared.sum(OF_ENTRY))
+          : mix(23, 23 + shared.sum(OF_ELEMENT));
+    } else if (value instanceof Map<?, ?> map) {
       long sum = 19;
       for (Map.Entry<?, ?> entry : map.entrySet()) {
-        sum += mix(mix(19, of(entry.getKey())), of(entry.getValue()));
+        sum += OF_ENTRY.applyAsLong(entry.getKey(), entry.getValue());
       }
       return mix(19, sum);
     } else if (value instanceof Set<?> set) {
       long sum = 23;
       for (Object element : set) {
-        sum += mix(23, of(element));
+        sum += OF_ELEMENT.applyAsLong(element, null);
       }
       return mix(23, sum);
     } else if (value instanceof Collection<?> collection) {
