@@ -2,6 +2,7 @@ package dev.understudy.crdt;
 
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Keeps the disk of a node that saves its whole value proportional to that value. A journal holds
@@ -11,12 +12,12 @@ final class ValueSaver {
   private static final int SAVES_PER_COMPACTION = 16;
 
   private final Consumer<Runnable> beforeFlush;
-  private final Consumer<Record> save;
+  private final Predicate<Record> save; // false if it has saved only deltas
   private final BooleanSupplier compact; // false while an earlier compaction is running
   private Record unsaved; // null if the value has not changed in this turn
   private int saves; // since the last compaction
 
-  ValueSaver(Consumer<Runnable> beforeFlush, Consumer<Record> save, BooleanSupplier compact) {
+  ValueSaver(Consumer<Runnable> beforeFlush, Predicate<Record> save, BooleanSupplier compact) {
     this.beforeFlush = beforeFlush;
     this.save = save;
     this.compact = compact;
@@ -36,9 +37,9 @@ final class ValueSaver {
   }
 
   private void saveNow() {
-    save.accept(unsaved);
+    boolean isWhole = save.test(unsaved);
     unsaved = null;
-    if (++saves >= SAVES_PER_COMPACTION && isCompacted()) {
+    if (isWhole && ++saves >= SAVES_PER_COMPACTION && isCompacted()) {
       saves = 0;
     }
   }

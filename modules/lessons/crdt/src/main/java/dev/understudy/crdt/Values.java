@@ -1,5 +1,6 @@
 package dev.understudy.crdt;
 
+import dev.understudy.cluster.internal.Persistent;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -11,12 +12,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToLongBiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Compares, weighs and prints a user's values for {@link MergeCheck}, also those with arrays. */
+/** Compares, weighs and prints a user's values, also those with arrays. */
 final class Values {
   private static final int LETTERS_PER_PART = 64;
+  private static final ToLongBiFunction<Object, Object> OF_ENTRY =
+      (key, value) -> weight(key) + weight(value);
 
   private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
     @Override
@@ -70,6 +74,9 @@ final class Values {
 
   /** The number of parts in a value, however deep. */
   static long weight(Object value) {
+    if (value instanceof Persistent shared) {
+      return 1 + shared.sum(OF_ENTRY);
+    }
     long weight = 1L + (value instanceof String text ? text.length() / LETTERS_PER_PART : 0);
     for (Object part : partsOf(value)) {
       weight += weight(part);
