@@ -16,6 +16,9 @@ import java.util.function.Supplier;
  *
  * <p>Only one job at a time can work in a target. A job that fails or is cancelled leaves no link,
  * and the next job deletes the files that a crash has left.
+ *
+ * <p>This class never makes a store keep its log. Snapshots delete log that the next incremental
+ * backup needs, unless you call {@link DurableStore#backedUpTo(long)} after each backup.
  */
 public final class Backups {
   private final BackupTarget target;
@@ -128,10 +131,11 @@ public final class Backups {
       List<Link> missing = missingIn(other);
       long bytes = missing.stream().mapToLong(link -> link.manifest().bytes()).sum();
       Chunks chunks = new Chunks(job, bytes);
-      if (missing.isEmpty()) {
-        return other.sync().map(missing); // an interrupted copy may not have synced its last link
-      }
-      return Steps.each(missing, link -> copy(link, other, chunks)).map(missing);
+      return Sightings.save(other, Sightings.savedIn(target))
+          .compose(saved -> missing.isEmpty()
+              ? other.sync() // an interrupted copy may not have synced its last link
+              : Steps.each(missing, link -> copy(link, other, chunks)))
+          .map(missing);
     });
   }
 
@@ -141,9 +145,11 @@ public final class Backups {
     for (String damage : here.damaged().values()) {
       throw new RefusedBackupException("%s: nothing was copied", damage);
     }
+    for (RefusedBackupException broken : Chain.broken(here, rules).values()) {
+      throw broken;
+    }
     List<Link> missing = new ArrayList<>();
     for (Link link : here.links()) {
-      Chain.endingWith(link, here, rules);
       String damage = there
           .damaged()
           .getOrDefault(FileNames.manifest(link.id()), there.incomplete().get(link.id()));
@@ -187,7 +193,9 @@ public final class Backups {
       Contents contents = list();
       List<Link> order = rules.inOrderOfDeletion(retention.dropped(contents), contents.links());
       // The link that replaces these may be unsynced, and a crash could keep only the deletes.
-      Future<Void> durable = order.isEmpty() ? Future.succeededFuture() : target.sync();
+      Future<Void> durable = order.isEmpty()
+          ? Future.succeededFuture()
+          : target.sync().compose(synced -> Reach.beforeDeleting(order, contents, target, job));
       return durable
           .compose(synced -> Steps.each(order, link -> {
             target.delete(FileNames.verified(link.id()));

@@ -3,23 +3,17 @@ package dev.understudy.backup;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 
 /**
  * The links that a restore needs: a full one, and those that build on it one after the other. This
  * is decided from the manifests and the sizes of files; the pieces are read later.
  */
 public final class Chain {
-  /** From the newest full link, over as few links as possible, and no farther than necessary. */
-  private static final Comparator<Chain> BEST = Comparator.comparingLong(
-          (Chain chain) -> -FileNames.number(chain.root().id()))
-      .thenComparingInt(chain -> chain.links().size())
-      .thenComparingLong(chain -> chain.tip().manifest().to().lsn());
-
   private final List<Link> links;
 
   private Chain(List<Link> links) {
@@ -42,7 +36,8 @@ public final class Chain {
   }
 
   /**
-   * Finds the best chain to a goal.
+   * Finds the best chain to a goal. Manifests do not show where a history has forked, so for a time
+   * a {@link Restore} may take another chain, or refuse.
    *
    * @throws RefusedBackupException if a necessary link is missing, reordered, foreign or altered;
    *     or if no chain reaches the goal. The message names the link, or says what can be reached
@@ -53,30 +48,29 @@ public final class Chain {
 
   static Chain to(Goal goal, Contents contents, BackupRules rules) {
     checkNewestIsKnown(goal, contents);
+    if (goal instanceof Goal.ToIndex || goal instanceof Goal.ToTime) {
+      return Reach.byManifests(goal, contents, rules);
+    }
     List<Chain> chains = new ArrayList<>();
     RefusedBackupException broken = null;
-    for (Link tip : tips(goal, contents.links())) {
+    for (Link tip : tips(goal, contents)) {
       try {
-        Chain chain = endingWith(tip, contents, rules);
-        Point begin = chain.root().manifest().from();
-        if (goal.includes(begin.lsn(), begin.time().toEpochMilli())) {
-          chains.add(chain);
-        }
+        chains.add(endingWith(tip, contents, rules));
       } catch (RefusedBackupException refused) {
         broken = broken == null ? refused : broken;
       }
     }
     if (chains.isEmpty()) {
-      throw broken == null ? outOfReach(goal, contents) : broken;
+      throw broken == null ? outOfReach(goal, contents, "") : broken;
     }
-    return Collections.min(chains, BEST);
+    return Collections.min(chains, Comparator.comparingInt(chain -> chain.links().size()));
   }
 
   /**
    * An unreadable manifest may be that of the newest link. It does not matter if it is older than
    * the newest full link, which builds on nothing.
    */
-  private static void checkNewestIsKnown(Goal goal, Contents contents) {
+  static void checkNewestIsKnown(Goal goal, Contents contents) {
     if (goal instanceof Goal.Latest || goal instanceof Goal.ToTime) {
       long newestFull = newestFull(contents.links());
       contents.damaged().forEach((manifest, damage) -> {
@@ -97,35 +91,17 @@ public final class Chain {
         .orElse(0);
   }
 
-  /** The links with which a chain to the goal can end. */
-  private static List<Link> tips(Goal goal, List<Link> links) {
+  /** The named link; or the newest link, and those since the newest full one with the same end. */
+  private static List<Link> tips(Goal goal, Contents contents) {
     if (goal instanceof Goal.ToLink to) {
-      return only(links, link -> link.id().equals(to.id()));
+      return contents.link(to.id()).stream().toList();
     }
-    if (goal instanceof Goal.ToIndex to) {
-      return only(links, link -> link.manifest().to().lsn() >= to.lsn());
-    }
-    if (goal instanceof Goal.ToTime to) {
-      // Only a later commit proves that no commit of this time is missing.
-      List<Link> later = only(links, link -> link.manifest().to().time().isAfter(to.time()));
-      return later.isEmpty()
-          ? newest(only(links, link -> link.manifest().to().time().equals(to.time())))
-          : later;
-    }
-    return newest(links);
-  }
-
-  /** Of the newest full link and those after it, the ones that reach farthest. */
-  private static List<Link> newest(List<Link> links) {
+    List<Link> links = contents.links();
     long newestFull = newestFull(links);
-    List<Link> newest = only(links, link -> FileNames.number(link.id()) >= newestFull);
-    long last =
-        newest.stream().mapToLong(link -> link.manifest().to().lsn()).max().orElse(0);
-    return only(newest, link -> link.manifest().to().lsn() == last);
-  }
-
-  private static List<Link> only(List<Link> links, Predicate<Link> which) {
-    return links.stream().filter(which).toList();
+    return links.stream()
+        .filter(link -> FileNames.number(link.id()) >= newestFull)
+        .filter(link -> link.manifest().to().isSame(links.get(links.size() - 1).manifest().to()))
+        .toList();
   }
 
   static Chain endingWith(Link tip, Contents contents, BackupRules rules) {
@@ -137,20 +113,44 @@ public final class Chain {
     }
     Collections.reverse(links);
     links.forEach(rules::checkNames);
-    for (Link needed : links) {
-      if (contents.incomplete().containsKey(needed.id())) {
-        throw RefusedBackupException.damaged("%s", contents.incomplete().get(needed.id()));
-      }
-    }
+    links.forEach(needed -> checkComplete(needed, contents));
     return new Chain(links);
   }
 
-  private static RefusedBackupException outOfReach(Goal goal, Contents contents) {
+  /** For each link whose chain is broken, the reason. Looks at each link once. */
+  static Map<String, RefusedBackupException> broken(Contents contents, BackupRules rules) {
+    Map<String, RefusedBackupException> broken = new LinkedHashMap<>();
+    for (Link link : contents.links()) {
+      try {
+        if (link.manifest().kind() != Kind.FULL) {
+          RefusedBackupException inherited = broken.get(rules.parentOf(link, contents).id());
+          if (inherited != null) {
+            throw inherited;
+          }
+        }
+        rules.checkNames(link);
+        checkComplete(link, contents);
+      } catch (RefusedBackupException refused) {
+        broken.put(link.id(), refused);
+      }
+    }
+    return broken;
+  }
+
+  private static void checkComplete(Link link, Contents contents) {
+    if (contents.incomplete().containsKey(link.id())) {
+      throw RefusedBackupException.damaged("%s", contents.incomplete().get(link.id()));
+    }
+  }
+
+  /** The refusal of a goal that no link has. The ranges are those around an index or a time. */
+  static RefusedBackupException outOfReach(Goal goal, Contents contents, String ranges) {
     List<Link> links = contents.links();
     if (!contents.damaged().isEmpty()) {
       return RefusedBackupException.damaged(
-          "%s; %s cannot be reached without it",
-          String.join("; ", contents.damaged().values()), goal);
+              "%s; %s cannot be reached without it",
+              String.join("; ", contents.damaged().values()), goal)
+          .followedBy(ranges);
     }
     if (links.isEmpty()) {
       return new RefusedBackupException("there is no backup here: make a full one first");
@@ -160,17 +160,7 @@ public final class Chain {
           "there is no link %s here; the newest one is %s",
           goal, links.get(links.size() - 1).id());
     }
-    Optional<Point> first = links.stream()
-        .filter(link -> link.manifest().kind() == Kind.FULL)
-        .map(link -> link.manifest().from())
-        .min(Comparator.comparingLong(Point::lsn));
-    Point last = links.stream()
-        .map(link -> link.manifest().to())
-        .max(Comparator.comparingLong(Point::lsn))
-        .orElseThrow();
-    return new RefusedBackupException(
-        "%s is out of reach: these backups reach from %s to %s",
-        goal, first.map(Point::toString).orElse("nowhere, since no full one is left,"), last);
+    return new RefusedBackupException("%s is out of reach: %s", goal, ranges);
   }
 
   /** The rule of B2. */

@@ -31,9 +31,9 @@ final class CheckedChain {
   private long lastEnd; // where that commit ends in it
   private Point reached;
 
-  CheckedChain(BackupTarget target, Goal goal, Job job, BackupRules rules) {
+  CheckedChain(BackupTarget target, Chain chain, Goal goal, Job job, BackupRules rules) {
     this.target = target;
-    this.chain = Chain.to(goal, Contents.of(target), rules);
+    this.chain = chain;
     this.goal = goal;
     this.rules = rules;
     this.replayed = rules.replayed(chain.links());
@@ -49,7 +49,7 @@ final class CheckedChain {
   private void add(Link link) {
     for (Piece piece : link.manifest().pieces()) {
       List<Part> parts = files.computeIfAbsent(piece.file(), file -> new ArrayList<>());
-      long end = parts.stream().mapToLong(part -> part.piece().bytes()).sum();
+      long end = parts.isEmpty() ? 0 : parts.get(parts.size() - 1).piece().end();
       if (piece.offset() != end) {
         throw RefusedBackupException.damaged(
             "%s does not fit: its piece of %s begins at offset %d, and the links before it end at %d",

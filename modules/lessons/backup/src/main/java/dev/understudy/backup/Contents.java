@@ -49,13 +49,14 @@ public record Contents(
   /** Reads all manifests of a target and the sizes of their data files, and changes nothing. */
   public static Contents of(BackupTarget target) {
     List<String> names = target.list();
+    Set<String> present = new TreeSet<>(names);
     List<Link> links = new ArrayList<>();
     Map<String, String> damaged = new LinkedHashMap<>();
     Map<String, Verified> restored = new TreeMap<>();
     for (String id : ids(names)) {
       try {
         links.add(read(target, id));
-        if (names.contains(FileNames.verified(id))) {
+        if (present.contains(FileNames.verified(id))) {
           readVerified(target, id).ifPresent(verified -> restored.put(id, verified));
         }
       } catch (RefusedBackupException refused) {
@@ -130,7 +131,19 @@ public record Contents(
 
   /** The link with this id. */
   public Optional<Link> link(String id) {
-    return links.stream().filter(link -> link.id().equals(id)).findFirst();
+    int low = 0;
+    int high = links.size();
+    while (id != null && high - low > 1) { // ids with the same number of digits sort by age
+      int middle = (low + high) >>> 1;
+      if (links.get(middle).id().compareTo(id) <= 0) {
+        low = middle;
+      } else {
+        high = middle;
+      }
+    }
+    return low < high && links.get(low).id().equals(id)
+        ? Optional.of(links.get(low))
+        : links.stream().filter(link -> link.id().equals(id)).findFirst();
   }
 
   /** The result of the last restore of a chain, unless one of its links has changed since. */

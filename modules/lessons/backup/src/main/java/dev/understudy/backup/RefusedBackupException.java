@@ -29,6 +29,13 @@ public final class RefusedBackupException extends RuntimeException {
         link.id(), why);
   }
 
+  /** The same refusal with a further clause, unless that is empty. */
+  RefusedBackupException followedBy(String more) {
+    return more.isEmpty()
+        ? this
+        : new RefusedBackupException(isDamage, "%s; %s", getMessage(), more);
+  }
+
   /** True if the backup is damaged or incomplete, false if the request was wrong. */
   public boolean isDamage() {
     return isDamage;

@@ -39,12 +39,12 @@ public final class Restore {
     return new Restore(target, new Goal.Latest(), Job.plain(), rules);
   }
 
-  /** Restores only the first {@code lsn} commits. */
+  /** Restores only the first {@code lsn} commits, from the newest link that has the last one. */
   public Restore toIndex(long lsn) {
     return to(new Goal.ToIndex(lsn));
   }
 
-  /** Restores only the commits up to and including this millisecond. */
+  /** Restores the commits up to and including this millisecond, of the history that ran then. */
   public Restore toTime(Instant time) {
     return to(new Goal.ToTime(time));
   }
@@ -109,8 +109,9 @@ public final class Restore {
   }
 
   private Future<CheckedChain> checked() {
-    CheckedChain chain = new CheckedChain(target, goal, job, rules);
-    return chain.check().map(chain);
+    return Reach.chainTo(goal, target, job, rules)
+        .map(chain -> new CheckedChain(target, chain, goal, job, rules))
+        .compose(chain -> chain.check().map(chain));
   }
 
   private static Future<Restored> write(CheckedChain chain, Disk disk) {

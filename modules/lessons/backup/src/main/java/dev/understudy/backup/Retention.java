@@ -1,9 +1,10 @@
 package dev.understudy.backup;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -40,29 +41,29 @@ public final class Retention {
         .toList();
     Set<String> kept =
         new TreeSet<>(fullIds.subList(Math.max(0, fullIds.size() - fulls), fullIds.size()));
-    List<Chain> chains = intact(contents);
-    chains.stream()
+    Map<String, String> roots = roots(contents);
+    List<Link> intact =
+        contents.links().stream().filter(link -> roots.containsKey(link.id())).toList();
+    childrenFirst(intact).stream()
+        .filter(link -> contents.restored().containsKey(link.id()))
+        .map(link -> Chain.endingWith(link, contents, BackupRules.KEPT))
         .filter(chain -> contents.verified(chain.links()).isPresent())
-        .map(chain -> chain.root().id())
-        .max(Comparator.comparingLong(FileNames::number))
-        .ifPresent(kept::add);
-    return chains.stream()
-        .filter(chain -> !kept.contains(chain.root().id()))
-        .map(Chain::tip)
-        .toList();
+        .findFirst()
+        .ifPresent(chain -> kept.add(chain.root().id()));
+    return intact.stream().filter(link -> !kept.contains(roots.get(link.id()))).toList();
   }
 
-  /** For each link its chain, unless that is broken. */
-  private static List<Chain> intact(Contents contents) {
-    List<Chain> chains = new ArrayList<>();
+  /** For each link the id of the full link of its chain, unless that chain is broken. */
+  private static Map<String, String> roots(Contents contents) {
+    Set<String> broken = Chain.broken(contents, BackupRules.KEPT).keySet();
+    Map<String, String> roots = new TreeMap<>();
     for (Link link : contents.links()) {
-      try {
-        chains.add(Chain.endingWith(link, contents, BackupRules.KEPT));
-      } catch (RefusedBackupException broken) {
-        continue; // it stays
+      if (!broken.contains(link.id())) {
+        Manifest manifest = link.manifest();
+        roots.put(link.id(), manifest.kind() == Kind.FULL ? link.id() : roots.get(manifest.parent()));
       }
     }
-    return chains;
+    return roots;
   }
 
   /** The rule of B5: a link is deleted after those that build on it, which have higher numbers. */
