@@ -77,9 +77,10 @@ public final class Backups {
    *     target belongs to another store, or if another job is running there
    */
   public Future<Link> create(Kind kind, Supplier<Hold> source) {
-    return leased(target, "make a backup", ids -> {
-      long number = ids.isEmpty() ? 1 : FileNames.number(ids.get(ids.size() - 1)) + 1;
-      Link newest = newest(kind, ids);
+    return leased(target, "make a backup", names -> {
+      String last = FileNames.newest(names, true);
+      long number = last == null ? 1 : FileNames.number(last) + 1;
+      Link newest = newest(kind, kind == Kind.INCREMENTAL ? FileNames.newest(names, false) : last);
       Hold hold = rules.held(source);
       return Future.<Void>succeededFuture()
           .compose(now -> {
@@ -93,11 +94,7 @@ public final class Backups {
   }
 
   /** The link to build on. A full backup builds on none, so earlier damage does not prevent it. */
-  private Link newest(Kind kind, List<String> ids) {
-    String id = ids.stream()
-        .filter(each -> kind != Kind.INCREMENTAL || FileNames.kind(each) != Kind.LOG)
-        .reduce((older, newer) -> newer)
-        .orElse(null);
+  private Link newest(Kind kind, String id) {
     if (id == null && kind != Kind.FULL) {
       throw new RefusedBackupException(
           "there is no backup here that one of kind %s could build on: make a full backup first",
@@ -127,7 +124,7 @@ public final class Backups {
    *     After any other failure the links that were copied completely stay
    */
   public Future<List<Link>> copyTo(BackupTarget other) {
-    return leased(other, "copy backups here", ids -> {
+    return leased(other, "copy backups here", names -> {
       List<Link> missing = missingIn(other);
       long bytes = missing.stream().mapToLong(link -> link.manifest().bytes()).sum();
       Chunks chunks = new Chunks(job, bytes);
@@ -189,7 +186,7 @@ public final class Backups {
    * @return the deleted links
    */
   public Future<List<Link>> prune(Retention retention) {
-    return leased(target, "prune", ids -> {
+    return leased(target, "prune", names -> {
       Contents contents = list();
       List<Link> order = rules.inOrderOfDeletion(retention.dropped(contents), contents.links());
       // The link that replaces these may be unsynced, and a crash could keep only the deletes.
@@ -208,7 +205,7 @@ public final class Backups {
   }
 
   /**
-   * Runs a job that writes to a target, and gives it the ids of the links there. Files without a
+   * Runs a job that writes to a target, and gives it the names of the files there. Files without a
    * manifest are deleted before the job, and again if it fails.
    */
   private static <T> Future<T> leased(

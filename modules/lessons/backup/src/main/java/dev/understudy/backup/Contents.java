@@ -113,18 +113,18 @@ public record Contents(
    * the files of a job that still runs look the same. Reads manifests only if there is something to
    * delete, so that making a backup does not take longer with each link.
    *
-   * @return the ids of all links that have a manifest, oldest first
+   * @return the names of the files that were there before
    */
   static Future<List<String>> sweep(BackupTarget target) {
     return Future.<Void>succeededFuture().compose(now -> {
       List<String> names = target.list();
-      if (unfinished(names, List.of()).isEmpty()) {
-        return Future.succeededFuture(ids(names));
+      if (FileNames.areAllFinished(names)) {
+        return Future.succeededFuture(names);
       }
       // First durable: a deleted manifest must not come back after a crash, without its pieces.
       return target.sync().map(durable -> {
         of(target).unfinished().forEach(target::delete);
-        return ids(names);
+        return names;
       });
     });
   }

@@ -1,5 +1,6 @@
 package dev.understudy.backup;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,11 +27,7 @@ final class FileNames {
 
   /** The number in an id, or in a name that begins with one. */
   static long number(String id) {
-    return Long.parseLong(id.substring(0, id.indexOf('-')));
-  }
-
-  static Kind kind(String id) {
-    return Kind.ofWord(id.substring(id.indexOf('-') + 1));
+    return Long.parseLong(id, 0, id.indexOf('-'), 10);
   }
 
   static String manifest(String id) {
@@ -53,6 +50,42 @@ final class FileNames {
   static String owner(String name) {
     Matcher file = OF_A_LINK.matcher(name);
     return file.matches() ? file.group(1) : null;
+  }
+
+  // Every backup asks the next two about all files of a target, so they allocate nothing per name.
+
+  /** The id of the newest link that has a manifest, or null if there is none. */
+  static String newest(List<String> names, boolean mayBeLog) {
+    Matcher manifest = MANIFEST.matcher("");
+    String newest = null;
+    for (String name : names) {
+      if (manifest.reset(name).matches()
+          && (mayBeLog || !name.endsWith("-log.json"))
+          && (newest == null || number(name) >= number(newest))) {
+        newest = name;
+      }
+    }
+    return newest == null ? null : owner(newest);
+  }
+
+  /** True if each file of a link among these sorted names is finished, and has its manifest. */
+  static boolean areAllFinished(List<String> names) {
+    Matcher file = OF_A_LINK.matcher("");
+    String previous = "";
+    boolean hasManifest = true; // the link of the previous name
+    for (String name : names) {
+      if (file.reset(name).matches()) {
+        int dot = file.end(1);
+        boolean isSameLink = name.regionMatches(0, previous, 0, dot + 1);
+        if (name.endsWith(DirectoryTarget.UNFINISHED) || (!isSameLink && !hasManifest)) {
+          return false;
+        }
+        boolean isManifest = name.endsWith(".json") && name.lastIndexOf('.') == dot;
+        hasManifest = isManifest || (isSameLink && hasManifest);
+        previous = name;
+      }
+    }
+    return hasManifest;
   }
 
   static boolean isSnapshot(String file) {

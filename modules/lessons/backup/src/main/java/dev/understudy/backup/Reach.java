@@ -109,8 +109,10 @@ final class Reach {
       surveyed.add(link.id());
       Point from = link.manifest().from();
       Point to = link.manifest().to();
-      if (goal instanceof Goal.ToIndex && link.manifest().kind() == Kind.FULL
-          || !sightings.anyBetween(from, to.time())) {
+      // An index needs no pauses. It reads a log only to find damage that an older link avoids,
+      // but an older full link may be of another history.
+      boolean isTakenAsIs = goal instanceof Goal.ToIndex && link.manifest().kind() == Kind.FULL;
+      if (isTakenAsIs || !sightings.anyBetween(from, to.time())) {
         new Walk(link, from).finish();
       } else if (read.lsn() <= from.lsn() && passed.contains(Sighting.of(to))) {
         new Walk(link, to).finish(); // a newer link has the same log

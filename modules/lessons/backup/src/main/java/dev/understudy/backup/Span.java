@@ -41,9 +41,10 @@ record Span(Link link, Point first, Instant since, Point last, Instant until, bo
 
   /** True if it begins after a goal, which is an index or a time. */
   boolean isAfter(Goal goal) {
-    long firstLsn = first.lsn() + (link.manifest().kind() == Kind.FULL ? 0 : 1);
+    boolean isFirstInParent =
+        link.manifest().kind() != Kind.FULL && first.equals(link.manifest().from());
     return goal instanceof Goal.ToIndex index
-        ? firstLsn > index.lsn()
+        ? first.lsn() + (isFirstInParent ? 1 : 0) > index.lsn()
         : since.isAfter(millisecondOf(goal));
   }
 

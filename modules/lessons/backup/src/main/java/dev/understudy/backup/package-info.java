@@ -15,8 +15,8 @@
  * <p><b>How it works.</b> A {@link dev.understudy.storage.Hold} keeps the store from deleting the
  * files that are being copied. The writer copies only their durable part. If a segment of the
  * journal has grown since the last backup, it copies only the new bytes, and a restore joins the
- * pieces again. {@link Chain} finds the links that lead to a commit or a time from the manifests
- * alone, and {@code CheckedChain} reads all their bytes. The restored files become a store in one
+ * pieces again. A {@link Chain} has the links that lead to a commit or a time, and {@code
+ * CheckedChain} reads all their bytes. The restored files become a store in one
  * step, when the file with the system's id gets its final name; a folder is first restored under a
  * hidden name next to its target. A {@link Job} sets the speed of a backup or a restore, reports
  * its progress, and can cancel it.
@@ -26,7 +26,9 @@
  * <ul>
  *   <li>B1 Restoring the backup of a state to an empty place gives that state, by its hash.
  *   <li>B2 A missing, reordered, foreign or altered link is refused by name, before any write.
- *   <li>B3 A restore to a time contains exactly the commits up to that time.
+ *   <li>B3 A restore to a time contains exactly the commits up to that time, of the history that
+ *       ran then. Otherwise it is refused with the ranges that the backups reach, and the nearest
+ *       points.
  *   <li>B4 A backup that is taken under load is a prefix of the commits, in their order.
  *   <li>B5 Retention never deletes what a remaining backup needs, wherever it is interrupted.
  *   <li>B6 Only a restore that was executed makes a backup a verified one.
@@ -34,6 +36,10 @@
  * </ul>
  *
  * <p>{@link BackupRules} has the rules behind them, one per method.
+ *
+ * <p><b>Forks.</b> A store that is restored to an earlier point and written to begins another
+ * history, which PostgreSQL calls a timeline. {@code Reach} finds out which one ran at a time. An
+ * index that several histories have means that of the newest link with such a commit.
  *
  * <p><b>Extensions.</b> {@link Verification} restores a backup to prove it. {@link Retention}
  * deletes old backups, and {@link Backups#copyTo} copies them to another region. {@link TableDump}
@@ -48,6 +54,7 @@
  * <p><b>Left out.</b> Encryption, compression and signatures: hashes detect damage, not forgery. If
  * the newest links of a chain disappear together with their manifests, the chain looks like a
  * shorter one, and only a copy in another region can tell. A restore to the current millisecond may
- * miss commits of that very millisecond that no backup has seen yet.
+ * miss commits of that very millisecond that no backup has seen yet. Commits that no backup ever
+ * saw leave no trace if their store is replaced by a restore of its last backup.
  */
 package dev.understudy.backup;

@@ -113,7 +113,9 @@ class BackupScenarioTest {
     assertThatThrownBy(() -> result(backups.incremental(source.store)))
         .isInstanceOf(RefusedBackupException.class)
         .hasMessageContaining("000001-full ends with record 4")
-        .hasMessageContaining("make a full backup");
+        .hasMessageContaining("make a full backup")
+        .hasMessageContaining("store.backedUpTo(");
+    assertThat(source.store.backedUpTo()).as("a backup does not pin the log").isEqualTo(-1);
     result(backups.full(source.store));
     assertThat(hashOf(Restore.from(target))).isEqualTo(source.hashAt(source.last()));
   }

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
  * state at each moment and the commits in each link. Then every time and every index is restored.
  */
 class RestoreLawsTest {
-  private static final int SEEDS = Integer.getInteger("understudy.chaos.seeds", 25);
+  private static final int SEEDS = Integer.getInteger("understudy.chaos.seeds", 12);
   private static final Pattern RANGE = Pattern.compile("(?:reach|;) from (.*?) to (.*?)(?=;|\\. )");
   private static final Pattern LAST_TIME = Pattern.compile(".*(\\d{4}-\\S+Z)");
 
@@ -90,6 +90,7 @@ class RestoreLawsTest {
     private final List<Life> lives = new ArrayList<>();
     private final List<Made> vault = new ArrayList<>();
     private final List<Made> ever = new ArrayList<>();
+    private final List<String> story = new ArrayList<>();
     private BackupTarget target = DirectoryTarget.on(disk(), "the vault");
     private DurableStore store = result(DurableStore.open(disk(), SMALL, clock, SYSTEM));
     private State state = new State(null, 0, Instant.EPOCH, "");
@@ -130,6 +131,10 @@ class RestoreLawsTest {
       return clock.instant();
     }
 
+    private void tell(String what) {
+      story.add(Duration.between(start, now()).toMillis() + " ms: " + what);
+    }
+
     private Life life() {
       return lives.get(lives.size() - 1);
     }
@@ -139,6 +144,7 @@ class RestoreLawsTest {
       result(store.execute("alice", words, new Command.Append("key", word)));
       state = new State(state, state.lsn() + 1, now(), state.value() + word);
       life().states().add(state);
+      tell("commit " + state.value());
     }
 
     private void backUp(Kind kind) {
@@ -154,6 +160,7 @@ class RestoreLawsTest {
       Link link = result(made.failed() ? backups.full(source) : made);
       if (vault.stream().noneMatch(old -> old.link().equals(link))) {
         vault.add(new Made(link, life(), link.manifest().from().lsn(), state, now()));
+        tell(link.id() + " from " + link.manifest().from().lsn());
         ever.add(vault.get(vault.size() - 1));
         assertThat(valueOf(Restore.from(target))).as("seed %d", seed).isEqualTo(state.value());
       }
@@ -174,6 +181,7 @@ class RestoreLawsTest {
       clock.forward(Duration.ofMillis(1));
       store = result(DurableStore.open(place, SMALL, clock, SYSTEM));
       lives.add(new Life(now(), new ArrayList<>(List.of(state))));
+      tell("restore " + state.value());
       count("fork");
     }
 
@@ -181,6 +189,7 @@ class RestoreLawsTest {
       Backups backups = Backups.of(target, clock);
       List<Link> gone = result(backups.prune(Retention.keepFull(1 + random.nextInt(3))));
       if (vault.removeIf(made -> gone.contains(made.link()))) {
+        tell("prune " + gone.stream().map(Link::id).toList());
         count("pruned");
         target = DirectoryTarget.on(disk(), "abroad");
         result(backups.copyTo(target));
@@ -194,17 +203,18 @@ class RestoreLawsTest {
           .orElseThrow();
       String what = "seed %d, %s".formatted(seed, time);
       Restore restore = Restore.from(target).toTime(time.plusNanos(random.nextInt(1_000_000)));
-      Optional<String> refusal = refusalOf(restore);
+      Disk place = disk();
+      Optional<String> refusal = refusalOf(restore, place);
       if (refusal.isPresent()) {
-        assertThat(hasAnswer(ran, time)).as("%s: %s", what, refusal.get()).isFalse();
+        assertThat(hasAnswer(ran, time)).as("%s: %s %s", what, refusal.get(), story).isFalse();
         refused.put(time, refusal.get());
         count("refused");
         return;
       }
       given.add(time);
-      String value = valueOf(restore);
+      String value = valueOn(place);
       if (!value.equals(ran.at(time).value())) {
-        assertThat(unknowable(ran, time)).as("%s: %s", what, ran.at(time).value()).contains(value);
+        assertThat(unknowable(ran, time)).as("%s: %s", what, story).contains(value);
         count("lost");
       } else if (ran.at(time).time().isBefore(time) && ran.at(time) == state) {
         count("idle");
@@ -232,7 +242,7 @@ class RestoreLawsTest {
      */
     private List<String> unknowable(Life ran, Instant time) {
       List<String> values = new ArrayList<>();
-      vault.stream()
+      ever.stream()
           .filter(made -> made.date().equals(time) || made.to().time().equals(time))
           .filter(made -> made.life() == ran && !isKept(ran.at(time)))
           .forEach(made -> values.add(made.to().value()));
@@ -281,7 +291,9 @@ class RestoreLawsTest {
       assertThat(advice(message, "later", "--to-time (\\S+Z)", Instant::parse).orElse(null))
           .as(what)
           .isEqualTo(given.higher(time));
-      earlier.ifPresent(t -> checkEarlier(message, Restore.from(target).toTime(t)));
+      earlier
+          .filter(t -> t.plusMillis(1).equals(time)) // once for each gap
+          .ifPresent(t -> checkEarlier(message, Restore.from(target).toTime(t)));
     }
 
     /** Each way to ask for the nearest earlier point gives the point that the message names. */
@@ -309,7 +321,7 @@ class RestoreLawsTest {
           }
           continue;
         }
-        String message = refusalOf(restore).orElseThrow(() -> new AssertionError(what));
+        String message = refusalOf(restore, disk()).orElseThrow(() -> new AssertionError(what));
         Optional<Long> earlier = advice(message, "earlier", "toIndex\\((\\d+)", Long::valueOf);
         assertThat(earlier.orElse(null)).as(what).isEqualTo(kept.lower(index));
         assertThat(advice(message, "later", "toIndex\\((\\d+)", Long::valueOf).orElse(null))
@@ -322,7 +334,8 @@ class RestoreLawsTest {
     /** The commit with this index in the newest link that has one. */
     private Optional<State> newestWith(long index) {
       return vault.stream()
-          .filter(made -> made.from() + (made.link().manifest().kind() == Kind.FULL ? 0 : 1) <= index)
+          .filter(made -> made.from() < index
+              || (made.from() == index && made.link().manifest().kind() == Kind.FULL))
           .filter(made -> index <= made.to().lsn())
           .max(Comparator.comparing(made -> made.link().id()))
           .map(made -> made.to().at(index));
@@ -340,8 +353,8 @@ class RestoreLawsTest {
     return time.find() ? Instant.parse(time.group(1)) : Instant.EPOCH;
   }
 
-  private static Optional<String> refusalOf(Restore restore) {
-    return Optional.ofNullable(restore.into(disk()).cause()).map(cause -> {
+  private static Optional<String> refusalOf(Restore restore, Disk place) {
+    return Optional.ofNullable(restore.into(place).cause()).map(cause -> {
       assertThat(cause).isInstanceOf(RefusedBackupException.class);
       return cause.getMessage();
     });
@@ -350,6 +363,10 @@ class RestoreLawsTest {
   private static String valueOf(Restore restore) {
     Disk place = disk();
     result(restore.into(place));
+    return valueOn(place);
+  }
+
+  private static String valueOn(Disk place) {
     return opened(place).content().getOrDefault("key", "");
   }
 

@@ -13,6 +13,9 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.replication.Mode;
 import dev.understudy.storage.SimulatedDisk;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -90,6 +93,39 @@ class BackupScenarioTest {
       backups.full(next.cluster);
     }
     assertHas(Restore.from(vault), "owl");
+  }
+
+  @Test
+  @DisplayName("The time of a backup is restored, and a time between two names the earlier one")
+  void toATime() {
+    SettableClock clock = new SettableClock();
+    Instant first = clock.instant();
+    for (String toy : List.of("fox", "owl", "elk")) {
+      assertThat(stage.putsAt("a", toy)).isTrue();
+      BlueprintBackups.of("shop", vault, clock).full(stage.cluster);
+      clock.forward(Duration.ofHours(1));
+    }
+    assertHas(Restore.from(vault).toTime(first), "fox");
+    assertHas(Restore.from(vault).toTime(first.plus(Duration.ofHours(1))), "owl");
+    Restore between = Restore.from(vault).toTime(first.plus(Duration.ofMinutes(90)));
+    assertThatThrownBy(() -> Stage.design(Mode.SYNC).restoring(between))
+        .hasMessageContaining("toLink(\"000002-full\")")
+        .hasMessageNotContaining("reach from");
+    assertHas(Restore.from(vault).toLink("000002-full"), "owl");
+  }
+
+  @Test
+  @DisplayName("Of backups with the same date, a restore to that time takes the newest")
+  void sameTime() {
+    for (int i = 0; i < 3; i++) {
+      backups.full(stage.cluster);
+    }
+    try (Stage next = new Stage(Stage.design(Mode.SYNC).restoring(Restore.from(vault)), 1)) {
+      next.elect("a");
+      assertThat(next.putsAt("a", "owl")).isTrue();
+      backups.full(next.cluster);
+    }
+    assertHas(Restore.from(vault).toTime(new SettableClock().instant()), "owl");
   }
 
   @Test
