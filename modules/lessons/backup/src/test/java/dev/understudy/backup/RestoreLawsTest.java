@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
@@ -196,7 +197,7 @@ class RestoreLawsTest {
       }
     }
 
-    private void checkTime(Instant time, TreeSet<Instant> given, Map<Instant, String> refused) {
+    private void checkTime(Instant time, NavigableSet<Instant> given, Map<Instant, String> refused) {
       Life ran = lives.stream()
           .filter(life -> !life.began().isAfter(time))
           .reduce((older, newer) -> newer)
@@ -216,7 +217,7 @@ class RestoreLawsTest {
       if (!value.equals(ran.at(time).value())) {
         assertThat(unknowable(ran, time)).as("%s: %s", what, story).contains(value);
         count("lost");
-      } else if (ran.at(time).time().isBefore(time) && ran.at(time) == state) {
+      } else if (ran.at(time).time().isBefore(time) && ran.at(time).equals(state)) {
         count("idle");
       } else if (!state.value().startsWith(value)) {
         count("abandoned");
@@ -226,14 +227,14 @@ class RestoreLawsTest {
     /** The store that ran then made a link then or later, and is known to have run by then. */
     private boolean hasAnswer(Life ran, Instant time) {
       State wanted = ran.at(time);
-      List<Made> own = vault.stream().filter(made -> made.life() == ran).toList();
-      boolean isKnownToRun = ran == lives.get(0)
-          || wanted != ran.states().get(0)
+      List<Made> own = vault.stream().filter(made -> made.life().equals(ran)).toList();
+      boolean isKnownToRun = ran.equals(lives.get(0))
+          || !wanted.equals(ran.states().get(0))
           || own.stream().anyMatch(made -> !made.date().isAfter(time));
-      return own.stream().anyMatch(made -> made.date().equals(time))
-          || isKnownToRun
-              && own.stream()
-                  .anyMatch(made -> made.from() <= wanted.lsn() && !made.date().isBefore(time));
+      boolean isCovered = own.stream()
+          .anyMatch(made -> made.from() <= wanted.lsn() && !made.date().isBefore(time));
+      return (isKnownToRun && isCovered)
+          || own.stream().anyMatch(made -> made.date().equals(time));
     }
 
     /**
@@ -244,9 +245,9 @@ class RestoreLawsTest {
       List<String> values = new ArrayList<>();
       ever.stream()
           .filter(made -> made.date().equals(time) || made.to().time().equals(time))
-          .filter(made -> made.life() == ran && !isKept(ran.at(time)))
+          .filter(made -> made.life().equals(ran) && !isKept(ran.at(time)))
           .forEach(made -> values.add(made.to().value()));
-      if (ever.stream().noneMatch(made -> made.life() == ran && !made.date().isBefore(time))) {
+      if (ever.stream().noneMatch(made -> made.life().equals(ran) && !made.date().isBefore(time))) {
         for (Made made : vault) {
           State last = made.to();
           while (last.time().isAfter(time)) {
@@ -256,8 +257,10 @@ class RestoreLawsTest {
               .filter(old -> !old.date().isAfter(time))
               .reduce((older, newer) -> newer)
               .orElse(null);
-          if (newest == null || last == newest.to() || !last.time().isBefore(newest.date())
-              || !vault.contains(newest) && last.value().startsWith(newest.to().value())) {
+          if (newest == null
+              || last.equals(newest.to())
+              || !last.time().isBefore(newest.date())
+              || (!vault.contains(newest) && last.value().startsWith(newest.to().value()))) {
             values.add(last.value());
           }
         }
@@ -272,12 +275,12 @@ class RestoreLawsTest {
 
     private boolean isKept(State wanted) {
       return vault.stream()
-          .anyMatch(made -> made.from() <= wanted.lsn() && made.to().at(wanted.lsn()) == wanted);
+          .anyMatch(made -> made.from() <= wanted.lsn() && made.to().at(wanted.lsn()).equals(wanted));
     }
 
     /** The ranges have exactly the times that can be restored, and the advice is the nearest. */
     private void checkRefusal(
-        Instant time, String message, TreeSet<Instant> given, Map<Instant, String> refused) {
+        Instant time, String message, NavigableSet<Instant> given, Map<Instant, String> refused) {
       String what = "seed %d: %s".formatted(seed, message);
       for (Matcher range = RANGE.matcher(message); range.find(); ) {
         Instant since = timeIn(range.group(1));
@@ -316,7 +319,7 @@ class RestoreLawsTest {
           State wanted = newestWith(index).orElseThrow();
           assertThat(valueOf(restore)).as(what).isEqualTo(wanted.value());
           if (vault.stream()
-              .anyMatch(made -> made.to().lsn() == wanted.lsn() && made.to() != wanted)) {
+              .anyMatch(made -> made.to().lsn() == wanted.lsn() && !made.to().equals(wanted))) {
             count("shared index");
           }
           continue;

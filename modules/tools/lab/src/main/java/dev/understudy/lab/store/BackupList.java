@@ -62,12 +62,28 @@ final class BackupList implements Callable<Integer> {
    * @param restored the result of the last test restore
    */
   private record Row(Link link, Optional<String> broken, Optional<Verified> restored) {
-    static Row of(Link link, Contents contents) {
+    /** The chain to a link also has the chains to the links before it, so the newest goes first. */
+    static List<Row> allOf(Contents contents) {
+      Map<String, Row> rows = new TreeMap<>();
+      for (int i = contents.links().size() - 1; i >= 0; i--) {
+        Link link = contents.links().get(i);
+        if (!rows.containsKey(link.id())) {
+          addChainTo(link, contents, rows);
+        }
+      }
+      return contents.links().stream().map(link -> rows.get(link.id())).toList();
+    }
+
+    private static void addChainTo(Link tip, Contents contents, Map<String, Row> rows) {
       try {
-        Chain chain = Chain.to(new Goal.ToLink(link.id()), contents);
-        return new Row(link, Optional.empty(), contents.verified(chain.links()));
+        List<Link> chain = Chain.to(new Goal.ToLink(tip.id()), contents).links();
+        for (int i = chain.size(); i > 0 && !rows.containsKey(chain.get(i - 1).id()); i--) {
+          Link link = chain.get(i - 1);
+          Optional<Verified> restored = contents.verified(chain.subList(0, i));
+          rows.put(link.id(), new Row(link, Optional.empty(), restored));
+        }
       } catch (RefusedBackupException refused) {
-        return new Row(link, Optional.of(refused.getMessage()), Optional.empty());
+        rows.put(tip.id(), new Row(tip, Optional.of(refused.getMessage()), Optional.empty()));
       }
     }
 
@@ -90,8 +106,7 @@ final class BackupList implements Callable<Integer> {
           dump -> TableDump.in(target).damage(dump).ifPresent(why -> damagedDumps.put(dump, why)));
       return Future.succeededFuture(Contents.of(target));
     });
-    List<Row> rows =
-        contents.links().stream().map(link -> Row.of(link, contents)).toList();
+    List<Row> rows = Row.allOf(contents);
     output.answer(() -> json(contents, rows), () -> text(contents, rows));
     boolean isWhole = contents.damaged().isEmpty()
         && damagedDumps.isEmpty()
