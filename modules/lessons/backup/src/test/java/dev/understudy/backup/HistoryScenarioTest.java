@@ -91,6 +91,19 @@ class HistoryScenarioTest {
   }
 
   @Test
+  @DisplayName("B3: a fork between two commits of one millisecond does not hide the second one")
+  void forkInAMillisecond() {
+    Instant wanted = later();
+    result(store.execute("bob", 1, new Command.Append("key", "a")));
+    result(store.execute("bob", 2, new Command.Append("key", "b")));
+    result(backups.full(store));
+    continueFrom(restore.toIndex(1));
+    write("x");
+    result(backups.full(store));
+    assertThat(valueOf(restore.toTime(wanted))).isEqualTo("ab");
+  }
+
+  @Test
   @DisplayName("B3: the times of a pruned history are refused, also in a copy")
   void pruned() {
     Instant wanted = fork();
