@@ -6,6 +6,7 @@ import dev.understudy.storage.Hold;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -81,13 +82,14 @@ public final class Backups {
       String last = FileNames.newest(names, true);
       long number = last == null ? 1 : FileNames.number(last) + 1;
       Link newest = newest(kind, kind == Kind.INCREMENTAL ? FileNames.newest(names, false) : last);
+      Instant created = clock.instant(); // first, since the link claims every commit until then
       Hold hold = rules.held(source);
       return Future.<Void>succeededFuture()
           .compose(now -> {
             BackupWriter writer = new BackupWriter(kind, hold, newest);
             return writer.isEmpty()
                 ? target.sync().map(newest) // the job that published it may not have synced it
-                : writer.write(target, number, job, clock.instant());
+                : writer.write(target, number, job, created);
           })
           .onComplete(done -> hold.close());
     });
