@@ -141,6 +141,7 @@ public class Operator extends Node {
     String rejoining = rejoining();
     removeLost(answers);
     answers.values().removeIf(standing -> !standing.promised());
+    removeRejoining();
     if (answers.size() < answersNeeded(peers().size())) {
       again("only " + answers.size() + " of " + peers().size() + " promise" + rejoining);
       epoch = Math.max(epoch, latest); // a member may follow a later epoch
@@ -151,6 +152,17 @@ public class Operator extends Node {
       again("nobody of " + configuration(answers).members() + " promises");
     } else {
       promote(choice(candidates), first(candidates));
+    }
+  }
+
+  /**
+   * A member that lost its disk may have forgotten an acknowledged write, so it is no part of a
+   * majority. If there is none without it, all must answer: then no better log exists.
+   */
+  private void removeRejoining() {
+    long joined = answers.values().stream().filter(it -> it.disks().joined()).count();
+    if (joined >= answersNeeded(peers().size()) || answers.size() < peers().size()) {
+      answers.values().removeIf(standing -> !standing.disks().joined());
     }
   }
 

@@ -1,8 +1,8 @@
 /**
  * Start here: {@link dev.understudy.replication.lesson.LogReplica}. It is asynchronous, synchronous
  * and quorum replication of a log in one class, with epochs, promotion and the repair of logs that
- * diverged. {@link Replica} is the full implementation: it adds snapshots, members that join, leave
- * and lose their disks, a mode that changes at run time, and limits for everything that waits.
+ * diverged. {@link Replica} is the full implementation: it adds snapshots, members that join and
+ * leave, a mode that changes at run time, and limits for everything that waits.
  *
  * <p><b>Problem.</b> A store on one node is lost with that node. A copy helps only if it contains
  * what clients were told is safe, and if everybody agrees which copy is the current one.

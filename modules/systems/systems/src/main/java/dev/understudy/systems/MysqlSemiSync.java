@@ -105,6 +105,12 @@ public final class MysqlSemiSync implements RealSystem {
       super(Mode.SEMI_SYNC);
     }
 
+    /** The model leaves out what MySQL does about a lost disk, and shows the harm. */
+    @Override
+    protected boolean noticesLostDisk() {
+      return false;
+    }
+
     @Override
     protected void beginsToLead() {
       awaited = 0;

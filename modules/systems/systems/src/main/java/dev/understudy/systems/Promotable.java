@@ -27,6 +27,12 @@ abstract class Promotable extends LogReplica {
     return super.handlers().on(Standing.class, this::onStanding).answers(Promoted.class);
   }
 
+  /** The models leave out what the real systems do about a lost disk, and show the harm. */
+  @Override
+  protected boolean noticesLostDisk() {
+    return false;
+  }
+
   /** Handles the answer to a {@link Survey} that a subclass has sent. */
   void onStanding(String member, Standing standing) {}
 

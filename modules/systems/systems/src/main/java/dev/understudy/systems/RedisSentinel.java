@@ -135,6 +135,12 @@ public final class RedisSentinel implements RealSystem {
       super(Mode.ASYNC);
     }
 
+    /** A primary that restarts empty before the Sentinels notice stays the primary. */
+    @Override
+    protected boolean noticesLostDisk() {
+      return false;
+    }
+
     @Override
     protected void heardFrom(String replica, long index) {
       heardAt.put(replica, now());
