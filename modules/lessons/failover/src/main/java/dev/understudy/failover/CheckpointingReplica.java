@@ -57,12 +57,11 @@ public final class CheckpointingReplica extends LogReplica {
   }
 
   private void lead() {
-    State state = state();
-    if (state.isLeader()) {
-      long epoch = state.epoch().number();
+    if (lastAcceptedEpoch().leader().equals(self())) {
+      long epoch = lastAcceptedEpoch().number();
       leaseServers.forEach(server -> send(server, new Renew(epoch, now())));
       if (mayAct()) {
-        send(storage, new Write(epoch, state.commitIndex()));
+        send(storage, new Write(epoch, lastCommittedIndex()));
       }
     }
     setTimer("lead", INTERVAL, this::lead);

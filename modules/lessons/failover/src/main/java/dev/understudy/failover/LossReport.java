@@ -40,16 +40,19 @@ record LossReport(Map<String, Standing> standings, int members, String candidate
     Standing own = standings.get(candidate);
     Standing other = standings.get(member);
     return other != null
+        && other.disks().joined()
         && other.lastEpoch() == own.lastEpoch()
         && other.lastIndex() == own.lastIndex();
   }
 
   /**
    * SYNC needs this too, because a majority can change the mode or the in-sync members without the
-   * candidate. An empty log does not count: its member may have lost its disk.
+   * candidate. A member that lost its disk does not count, nor an empty log, which may be a lost one.
    */
   private boolean meetsEveryQuorum() {
-    long answers = standings.values().stream().filter(it -> it.lastIndex() > 0).count();
+    long answers = standings.values().stream()
+        .filter(it -> it.disks().joined() && it.lastIndex() > 0)
+        .count();
     return answers > members - Mode.QUORUM.copies(members, 0)
         && standings.values().stream().map(Standing::configuration).allMatch(this::losesNothing);
   }

@@ -42,7 +42,9 @@ public final class Orchestrator extends Node {
   private static final Duration INTERVAL = Duration.ofMillis(100);
   private static final Duration PATIENCE = Duration.ofMillis(300);
   private static final Comparator<Standing> BY_LOG =
-      Comparator.comparingLong(Standing::lastEpoch).thenComparingLong(Standing::lastIndex);
+      Comparator.comparingLong(Standing::lastEpoch)
+          .thenComparingLong(Standing::lastIndex)
+          .thenComparing(standing -> standing.disks().joined());
 
   /** The phases of a failover; the orchestrator is in one of them. */
   public enum Phase {
@@ -327,6 +329,10 @@ public final class Orchestrator extends Node {
 
   /** Chooses the member with the most recent log; if too much would be lost, asks again. */
   private void choose() {
+    if (standings.size() < peers().size()) {
+      // A leader that lost its disk says nothing about the writes that it has acknowledged.
+      standings.computeIfPresent(leader, (name, it) -> it.disks().joined() ? it : null);
+    }
     if (!successor.isEmpty() && !standings.containsKey(leader)) {
       awaitLeader();
       return;
