@@ -8,6 +8,7 @@ import dev.understudy.cluster.WithCluster;
 import dev.understudy.replication.Configuration;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Operator;
+import dev.understudy.replication.ReplicationMessage.Flushed;
 import dev.understudy.replication.ReplicationMessage.Promote;
 import dev.understudy.replication.ReplicationMessage.Survey;
 import io.vertx.core.Future;
@@ -134,6 +135,26 @@ class LostDiskScenarioTest extends WithCluster {
     start(Mode.ASYNC, "a");
     put("bear");
     loseDisk("a");
+    assertToy(null);
+  }
+
+  @Test
+  @DisplayName("A subclass that does not notice a lost disk leads on, and shows the harm")
+  void notNoticed() {
+    cluster.start(
+        () -> new LogReplica(Mode.ASYNC) {
+          @Override
+          protected boolean noticesLostDisk() {
+            return false;
+          }
+        },
+        "a",
+        "b");
+    alice = cluster.client("alice");
+    put("bear");
+    loseDisk("a");
+    cluster.tell("b", "a", new Flushed(1, 2)); // was in flight
+    cluster.runFor(SECOND);
     assertToy(null);
   }
 
