@@ -80,6 +80,7 @@ public class RaftNode extends Node {
   Role role = Role.FOLLOWER;
   String leader = ""; // "" if unknown
   private Duration leaderHeardAt = Duration.ZERO;
+  private long reportedTerm = -1; // the last in which it reported that it follows
   long commitIndex;
   private final ExactlyOnceStore store = new ExactlyOnceStore(); // has applied up to commitIndex
 
@@ -170,7 +171,8 @@ public class RaftNode extends Node {
   }
 
   void becomeFollower(String newLeader) {
-    if (role != Role.FOLLOWER || !leader.equals(newLeader)) {
+    if (reportedTerm != currentTerm && (role != Role.FOLLOWER || !leader.equals(newLeader))) {
+      reportedTerm = currentTerm;
       traceRole("follower", currentTerm);
     }
     role = Role.FOLLOWER;
@@ -425,9 +427,8 @@ public class RaftNode extends Node {
   }
 
   /**
-   * Applies a committed request and returns the answer, or null if there is none. The store recognises
-   * a request that was repeated, and returns its first result (§8). Another state machine overrides
-   * this method and {@link #data}.
+   * Applies a committed request and returns the answer, or null if there is none. A repeated request
+   * gets its first result (§8). Another state machine overrides this method and {@link #data}.
    */
   protected Record apply(Request request, Position position) {
     Answer answer = store.apply(request.client(), request.sequence(), request.command());
