@@ -32,6 +32,8 @@ public final class BullyNode extends Node {
 
   // Volatile. Nothing is durable: a node that restarts holds an election.
   private String coordinator = ""; // "" during an election
+  private Duration heardAt = Duration.ZERO; // when the coordinator last spoke
+  private String reportedRole = "";
 
   /** Creates a node that takes others for failed if they are silent for this long. */
   public BullyNode(Duration timeout) {
@@ -52,27 +54,28 @@ public final class BullyNode extends Node {
     startElection();
   }
 
-  /**
-   * Asks all higher nodes. If there are none, or none answers in time, this node has won. A
-   * coordinator goes on with its heartbeats, or its followers would time out and ask it again.
-   */
+  /** Asks all higher nodes. If there are none, or none answers in time, this node has won. */
   private void startElection() {
     coordinator = "";
     List<String> higher = peers().stream().filter(this::isHigher).toList();
     if (higher.isEmpty()) {
       becomeCoordinator();
     } else {
-      traceRole("candidate", 0);
+      report("candidate");
       higher.forEach(peer -> send(peer, new Election()));
       setTimer("election", timeout, this::becomeCoordinator);
     }
   }
 
-  /** Takes the election over from a lower node. */
+  /**
+   * Takes the election over from a lower node, unless there is a coordinator that works. Otherwise
+   * each late {@link Election} would start another election, with late messages of its own.
+   */
   private void onElection(String lower, Election message) {
     reply(new Answer());
-    boolean isElecting = coordinator.isEmpty();
-    if (!isElecting) {
+    if (coordinator.equals(self())) {
+      reply(new Coordinator());
+    } else if (!coordinator.isEmpty() && hasMissedHeartbeat()) {
       startElection();
     }
   }
@@ -86,7 +89,7 @@ public final class BullyNode extends Node {
 
   private void becomeCoordinator() {
     coordinator = self();
-    traceRole("coordinator", 0);
+    report("coordinator");
     sendToLower(new Coordinator());
     setTimer("heartbeat", timeout.dividedBy(3), this::sendHeartbeats);
   }
@@ -98,12 +101,23 @@ public final class BullyNode extends Node {
 
   /** Only higher nodes announce themselves here, so the receiver never objects. */
   private void follow(String higher) {
-    if (!coordinator.equals(higher)) {
-      traceRole("follower", 0);
-    }
     coordinator = higher;
+    heardAt = now();
+    report("follower");
     cancelTimer("heartbeat");
     setTimer("election", timeout, this::startElection);
+  }
+
+  /** A heartbeat is due after a third of the timeout, and counts as missed after half of it. */
+  private boolean hasMissedHeartbeat() {
+    return now().minus(heardAt).compareTo(timeout.dividedBy(2)) > 0;
+  }
+
+  private void report(String role) {
+    if (!role.equals(reportedRole)) {
+      reportedRole = role;
+      traceRole(role, 0);
+    }
   }
 
   private void sendToLower(BullyMessage message) {

@@ -32,6 +32,7 @@ public class TermBullyNode extends Node {
   // Volatile.
   private String coordinator = ""; // "" if none is known
   private boolean isListening = true; // it has not heard of a coordinator yet
+  private String reported = ""; // the last role, with its term
 
   /** Creates a node that takes others for failed if they are silent for this long. */
   public TermBullyNode(Duration timeout) {
@@ -61,7 +62,7 @@ public class TermBullyNode extends Node {
     if (higher.isEmpty()) {
       becomeCoordinator();
     } else {
-      traceRole("candidate", term);
+      report("candidate");
       higher.forEach(peer -> send(peer, new Election(term)));
       setTimer("election", timeout, this::becomeCoordinator);
     }
@@ -90,7 +91,8 @@ public class TermBullyNode extends Node {
   private void becomeCoordinator() {
     coordinator = self();
     saveTerm(nextTerm(term));
-    traceRole("coordinator", term);
+    report("coordinator");
+    cancelTimer("election"); // the highest node may win while it still watches its predecessor
     sendHeartbeats();
   }
 
@@ -107,9 +109,7 @@ public class TermBullyNode extends Node {
     if (message.term() > term) {
       saveTerm(message.term());
     }
-    if (!coordinator.equals(sender)) {
-      traceRole("follower", term);
-    }
+    report("follower");
     coordinator = sender;
     isListening = false;
     cancelTimer("heartbeat");
@@ -129,6 +129,13 @@ public class TermBullyNode extends Node {
   private void saveTerm(long newTerm) {
     term = newTerm;
     save(new Term(newTerm)); // durable: a restarted node must not use a term twice
+  }
+
+  private void report(String role) {
+    if (!reported.equals(role + term)) {
+      reported = role + term;
+      traceRole(role, term);
+    }
   }
 
   private boolean isHigher(String node) {

@@ -56,7 +56,7 @@ class BullyPaperTest extends WithCluster {
   }
 
   @Test
-  @DisplayName("An Election that crosses the announcement costs one more election, and no more")
+  @DisplayName("An Election that crosses the announcement starts no further election")
   void crossing() {
     cluster.network().latency(Duration.ofMillis(5), Duration.ofMillis(5));
     cluster.start(() -> new BullyNode(TIMEOUT), "athens", "byzantium", "cyrene");
@@ -65,10 +65,36 @@ class BullyPaperTest extends WithCluster {
     cluster.runFor(TIMEOUT.minusMillis(1));
     cluster.restart("athens");
     cluster.runFor(SETTLED);
-    int before = Leadership.of(cluster.trace()).size();
-    cluster.runFor(SETTLED);
-    assertThat(Leadership.of(cluster.trace())).hasSize(before);
+    assertThat(Leadership.of(cluster.trace()))
+        .filteredOn(leadership -> leadership.node().equals("byzantium"))
+        .hasSize(1);
     assertThat(state("athens").coordinator()).isEqualTo("byzantium");
+  }
+
+  @Test
+  @DisplayName("A follower that has missed a heartbeat takes over the election of a lower node")
+  void takesElectionOver() {
+    Duration longer = TIMEOUT.multipliedBy(30);
+    cluster.startEach(
+        name -> new BullyNode(name.equals("athens") ? TIMEOUT : longer),
+        "athens",
+        "byzantium",
+        "cyrene");
+    cluster.runFor(TIMEOUT.dividedBy(2));
+    cluster.crash("cyrene");
+    cluster.runFor(longer.multipliedBy(2).dividedBy(3));
+    assertThat(state("byzantium").coordinator()).isEmpty();
+  }
+
+  @Test
+  @DisplayName("The highest node with terms wins once when its predecessor falls silent")
+  void winsOnce() {
+    Puppet athens = startDelphiAndPuppet();
+    cluster.await(athens.tell("delphi", new Coordinator(2)));
+    cluster.runFor(Duration.ofMillis(50));
+    cluster.await(athens.tell("delphi", new Election(4)));
+    cluster.runFor(SETTLED);
+    assertThat(Leadership.of(cluster.trace())).hasSize(1);
   }
 
   @Test
