@@ -12,8 +12,13 @@ import java.util.Deque;
  * cases, at phi 2 in 1 %, and so on. Pauses and broken links are not distributed like that: see the
  * acceptable pause.
  *
- * <p>An interval that was suspicious is not learned, so that the length of an outage does not count
- * as rhythm. The price: heartbeats that become much slower from one moment to the next stay suspicious.
+ * <p>An interval that was suspected is not learned, because the detector cannot tell a slower rhythm
+ * from an outage. One outage of a minute among 1,000 intervals of a second would raise the deviation
+ * to almost two seconds. At phi 8 the next crash would then be noticed after about 11 seconds instead
+ * of 1.5, and each further outage would delay it more.
+ *
+ * <p>The price: heartbeats that become much slower from one moment to the next are suspected in every
+ * interval. If you change the interval, create a new detector.
  */
 public final class PhiAccrual implements FailureDetector {
   private static final int MAX_SAMPLES = 1000;
