@@ -10,9 +10,12 @@ import dev.understudy.quorum.QuorumMessage.Store;
 import dev.understudy.quorum.QuorumMessage.Stored;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The part of a node that makes copies equal in the background. It hands over hints, compares its
@@ -26,7 +29,8 @@ final class Caretaker {
   private final Rules rules;
   private final Shelf shelf;
   private final List<String> peers;
-  private final Map<String, MerkleTree> trees = new TreeMap<>(); // by peer, until a copy changes
+  private final Map<String, MerkleTree> trees = new TreeMap<>(); // by peer
+  private final Set<String> changed = new TreeSet<>(); // keys that the trees do not reflect yet
   private long compared;
 
   Caretaker(Keeper keeper, Rules rules, Shelf shelf, List<String> peers) {
@@ -34,6 +38,7 @@ final class Caretaker {
     this.rules = rules;
     this.shelf = shelf;
     this.peers = peers;
+    changed.addAll(shelf.copies().keySet());
   }
 
   void start() {
@@ -46,7 +51,7 @@ final class Caretaker {
   }
 
   private void handOver() {
-    shelf.hints().stream().limit(MOST_HANDED_OVER).forEach(this::handOver);
+    shelf.hints(MOST_HANDED_OVER).forEach(this::handOver);
     keeper.after("hand over", HAND_OVER_EVERY, this::handOver);
   }
 
@@ -75,7 +80,7 @@ final class Caretaker {
   }
 
   private void dropOldTombstones() {
-    shelf.copies().values().stream()
+    shelf.tombstones().stream()
         .filter(this::isToBeDropped)
         .forEach(copy -> keeper.write(new Dropped(copy.key())));
   }
@@ -84,23 +89,38 @@ final class Caretaker {
     return copy.isTombstone() && keeper.mayDrop(copy, keeper.age(copy));
   }
 
-  /** Forgets the trees if this change outdates them. */
+  /** Notes the key whose copy has changed. The trees follow at the next comparison. */
   void onChange(Change change) {
-    if (change instanceof Copy || change instanceof Dropped) {
-      trees.clear();
+    if (change instanceof Copy copy) {
+      changed.add(copy.key());
+    } else if (change instanceof Dropped dropped) {
+      changed.add(dropped.key());
     }
   }
 
   /** The Merkle tree of the keys that this node and the peer both own. */
   private MerkleTree tree(String peer) {
-    return trees.computeIfAbsent(peer, this::buildTree);
+    changed.forEach(this::updateTrees);
+    changed.clear();
+    return treeAsItIs(peer);
   }
 
-  private MerkleTree buildTree(String peer) {
-    List<Copy> shared = shelf.copies().values().stream()
-        .filter(copy -> keeper.owns(peer, copy.key()) && keeper.owns(keeper.self(), copy.key()))
-        .toList();
-    return new MerkleTree(shared, keeper::leafHash);
+  private void updateTrees(String key) {
+    List<String> owners = new ArrayList<>(keeper.ring(key).subList(0, rules.n()));
+    if (!owners.remove(keeper.self())) {
+      return;
+    }
+    for (String peer : owners) {
+      if (shelf.has(key)) {
+        treeAsItIs(peer).put(shelf.copy(key));
+      } else {
+        treeAsItIs(peer).remove(key);
+      }
+    }
+  }
+
+  private MerkleTree treeAsItIs(String peer) {
+    return trees.computeIfAbsent(peer, p -> new MerkleTree(List.of(), keeper::leafHash));
   }
 
   void onBranches(String peer, Branches branches) {
@@ -128,8 +148,9 @@ final class Caretaker {
   void onLeaves(String peer, Leaves leaves) {
     leaves.copies().stream().filter(this::isWelcome).forEach(keeper::keep);
     if (leaves.isFirst()) {
+      Set<Copy> theirs = new LinkedHashSet<>(leaves.copies());
       List<Copy> newer = in(tree(peer), leaves.paths()).stream()
-          .filter(copy -> !leaves.copies().contains(copy))
+          .filter(copy -> !theirs.contains(copy))
           .toList();
       if (!newer.isEmpty()) {
         keeper.tell(peer, new Leaves(leaves.paths(), newer, false));

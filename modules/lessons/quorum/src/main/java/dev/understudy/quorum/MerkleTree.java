@@ -6,8 +6,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
 
 /**
  * Hashes over copies, with which two nodes find their differences. If the hashes of a branch are
@@ -19,27 +22,63 @@ public final class MerkleTree {
   /** The length of a leaf's path, in digits. */
   public static final int DEPTH = 3;
 
-  private final SortedMap<String, List<Copy>> leaves = new TreeMap<>();
+  private final ToLongFunction<Copy> leafHash;
+  private final SortedMap<String, SortedMap<String, Copy>> leaves = new TreeMap<>(); // path, key
   private final List<SortedMap<String, Long>> levels =
       new ArrayList<>(); // hashes by path, for each path length
+  private final SortedSet<String> stale = new TreeSet<>(); // leaves whose hashes are out of date
 
   /** Creates the tree of these copies, which are in the order of their keys. */
   public MerkleTree(Collection<Copy> copies, ToLongFunction<Copy> leafHash) {
+    this.leafHash = leafHash;
     for (int length = 0; length <= DEPTH; length++) {
       levels.add(new TreeMap<>());
     }
-    for (Copy copy : copies) {
-      String path = Digest.hex(copy.key()).substring(0, DEPTH);
-      leaves.computeIfAbsent(path, p -> new ArrayList<>()).add(copy);
-      levels.get(DEPTH).merge(path, leafHash.applyAsLong(copy), MerkleTree::combined);
-    }
+    copies.forEach(this::put);
+    rehash();
+  }
+
+  /** Adds a copy, or replaces the one of its key. */
+  void put(Copy copy) {
+    changeLeaf(copy.key()).put(copy.key(), copy);
+  }
+
+  /** Removes the copy of a key, if there is one. */
+  void remove(String key) {
+    changeLeaf(key).remove(key);
+  }
+
+  private SortedMap<String, Copy> changeLeaf(String key) {
+    String path = Digest.hex(key).substring(0, DEPTH);
+    stale.add(path);
+    return leaves.computeIfAbsent(path, p -> new TreeMap<>());
+  }
+
+  /** Hashes the changed leaves and the branches above them. Nobody asks for the root's hash. */
+  private void rehash() {
     for (int length = DEPTH; length > 0; length--) {
-      SortedMap<String, Long> above = levels.get(length - 1);
-      levels
-          .get(length)
-          .forEach((path, hash) -> above.merge(
-              path.substring(0, path.length() - 1), own(path, hash), MerkleTree::combined));
+      SortedMap<String, Long> level = levels.get(length);
+      List<String> paths = List.copyOf(stale);
+      stale.clear();
+      for (String path : paths) {
+        parts(path)
+            .reduce(MerkleTree::combined)
+            .ifPresentOrElse(hash -> level.put(path, hash), () -> level.remove(path));
+        stale.add(path.substring(0, length - 1));
+      }
     }
+    stale.clear();
+  }
+
+  /** The hashes that make up the hash of a leaf or a branch. */
+  private LongStream parts(String path) {
+    return path.length() == DEPTH
+        ? leaves.get(path).values().stream().mapToLong(leafHash)
+        : branches(path).entrySet().stream().mapToLong(it -> own(it.getKey(), it.getValue()));
+  }
+
+  private SortedMap<String, Long> branches(String path) {
+    return levels.get(path.length() + 1).subMap(path, path + "~");
   }
 
   /**
@@ -66,7 +105,8 @@ public final class MerkleTree {
 
   /** The hashes of the branches directly below a path, by path. Empty branches are omitted. */
   public SortedMap<String, Long> below(String path) {
-    return new TreeMap<>(levels.get(path.length() + 1).subMap(path, path + "~"));
+    rehash();
+    return new TreeMap<>(branches(path));
   }
 
   /** The paths directly below this one at which the peer's hashes differ from ours. */
@@ -81,6 +121,6 @@ public final class MerkleTree {
 
   /** The copies in a leaf. */
   public List<Copy> leaf(String path) {
-    return List.copyOf(leaves.getOrDefault(path, List.of()));
+    return leaves.containsKey(path) ? List.copyOf(leaves.get(path).values()) : List.of();
   }
 }

@@ -17,6 +17,7 @@ final class Shelf {
 
   // Volatile, because applying the journal restores it.
   private final SortedMap<String, Copy> copies = new TreeMap<>();
+  private final SortedMap<String, Copy> tombstones = new TreeMap<>(); // those among the copies
   private final SortedMap<String, Claim> claims = new TreeMap<>();
   private final SortedMap<String, SortedMap<String, Copy>> hints = new TreeMap<>();
 
@@ -24,6 +25,7 @@ final class Shelf {
   void apply(Change change) {
     if (change instanceof Copy copy) {
       copies.put(copy.key(), copy);
+      tombstones.compute(copy.key(), (key, before) -> copy.isTombstone() ? copy : null);
     } else if (change instanceof Claim claim) {
       claims.put(claim.client(), claim);
     } else if (change instanceof Hint hint) {
@@ -32,6 +34,7 @@ final class Shelf {
       handedOver(done);
     } else if (change instanceof Dropped dropped) {
       copies.remove(dropped.key());
+      tombstones.remove(dropped.key());
     }
   }
 
@@ -49,6 +52,15 @@ final class Shelf {
   /** This node's own copy of a key. */
   Copy copy(String key) {
     return copies.getOrDefault(key, Copy.absent(key));
+  }
+
+  boolean has(String key) {
+    return copies.containsKey(key);
+  }
+
+  /** The copies that are tombstones, in the order of their keys. */
+  List<Copy> tombstones() {
+    return List.copyOf(tombstones.values());
   }
 
   /** The newest copy of a key on this node, whether it is its own or a hint. */
@@ -111,8 +123,15 @@ final class Shelf {
 
   /** All hints, by owner and key. */
   List<Hint> hints() {
-    List<Hint> all = new ArrayList<>();
-    hints.forEach((owner, kept) -> kept.values().forEach(copy -> all.add(new Hint(owner, copy))));
-    return all;
+    return hints(Integer.MAX_VALUE);
+  }
+
+  /** The first hints, by owner and key. */
+  List<Hint> hints(int limit) {
+    List<Hint> first = new ArrayList<>();
+    hints.forEach((owner, kept) -> kept.values().stream()
+        .limit(limit - first.size())
+        .forEach(copy -> first.add(new Hint(owner, copy))));
+    return first;
   }
 }
