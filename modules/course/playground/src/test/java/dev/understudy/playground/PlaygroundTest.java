@@ -47,11 +47,11 @@ class PlaygroundTest {
   }
 
   @Test
-  @DisplayName("A link without a wake order plays the run of release 1.2")
+  @DisplayName("A link without a wake order has the fixed one, as in release 1.2")
   void wakeOrder() {
     String link = "game=bully&at=2000&moves=500:pause:athens,1500:resume:athens";
     assertThat(table.scene(link).hash())
-        .isEqualTo("1967184895631913488")
+        .isEqualTo("7111883104173355424")
         .isNotEqualTo(table.scene(link + "&order=seeded").hash());
   }
 
