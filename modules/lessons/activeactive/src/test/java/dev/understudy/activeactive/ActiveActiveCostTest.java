@@ -54,7 +54,8 @@ class ActiveActiveCostTest {
         cluster.tell("alice", "athens", new Write("k" + key, "v", Context.NONE));
       }
       cluster.runFor(Duration.ofSeconds(2));
-      assertThat(cluster.state("cyrene", ActiveActiveNode.State.class).versions()).hasSize(keys);
+      assertThat(cluster.state("cyrene", ActiveActiveNode.State.class).versions())
+          .hasSize(keys);
       long before = threads.getCurrentThreadAllocatedBytes();
       cluster.runFor(Duration.ofSeconds(2));
       return threads.getCurrentThreadAllocatedBytes() - before;

@@ -63,7 +63,8 @@ public final class Chain {
     if (chains.isEmpty()) {
       throw broken == null ? outOfReach(goal, contents, "") : broken;
     }
-    return Collections.min(chains, Comparator.comparingInt(chain -> chain.links().size()));
+    return Collections.min(
+        chains, Comparator.comparingInt(chain -> chain.links().size()));
   }
 
   /**
@@ -100,7 +101,8 @@ public final class Chain {
     long newestFull = newestFull(links);
     return links.stream()
         .filter(link -> FileNames.number(link.id()) >= newestFull)
-        .filter(link -> link.manifest().to().isSame(links.get(links.size() - 1).manifest().to()))
+        .filter(link ->
+            link.manifest().to().isSame(links.get(links.size() - 1).manifest().to()))
         .toList();
   }
 
@@ -123,7 +125,8 @@ public final class Chain {
     for (Link link : contents.links()) {
       try {
         if (link.manifest().kind() != Kind.FULL) {
-          RefusedBackupException inherited = broken.get(rules.parentOf(link, contents).id());
+          RefusedBackupException inherited =
+              broken.get(rules.parentOf(link, contents).id());
           if (inherited != null) {
             throw inherited;
           }

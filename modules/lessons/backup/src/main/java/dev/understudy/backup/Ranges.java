@@ -32,8 +32,8 @@ final class Ranges {
   }
 
   private List<Range> merged(List<Span> spans) {
-    Comparator<Span> byEnd = Comparator.comparingLong(this::end)
-        .thenComparing(isIndex ? Span.NEWEST : Span.FULLEST);
+    Comparator<Span> byEnd =
+        Comparator.comparingLong(this::end).thenComparing(isIndex ? Span.NEWEST : Span.FULLEST);
     List<Range> ranges = new ArrayList<>();
     for (Span span : spans.stream()
         .sorted(Comparator.comparingLong(this::begin).thenComparing(Span.NEWEST))

@@ -60,7 +60,8 @@ public final class Retention {
     for (Link link : contents.links()) {
       if (!broken.contains(link.id())) {
         Manifest manifest = link.manifest();
-        roots.put(link.id(), manifest.kind() == Kind.FULL ? link.id() : roots.get(manifest.parent()));
+        roots.put(
+            link.id(), manifest.kind() == Kind.FULL ? link.id() : roots.get(manifest.parent()));
       }
     }
     return roots;

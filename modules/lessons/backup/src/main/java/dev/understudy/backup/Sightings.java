@@ -71,7 +71,8 @@ final class Sightings {
   /** The sightings after a commit and before a time, oldest first. */
   List<Sighting> between(Point commit, Instant time) {
     return anyBetween(commit, time)
-        ? List.copyOf(all.subSet(Sighting.of(commit), false, new Sighting(time, Point.START), false))
+        ? List.copyOf(
+            all.subSet(Sighting.of(commit), false, new Sighting(time, Point.START), false))
         : List.of();
   }
 
@@ -86,7 +87,8 @@ final class Sightings {
       return List.of();
     }
     try {
-      return SealedJson.read(FILE, Contents.whole(target, FILE), SCHEMA, Saved.class).sightings();
+      return SealedJson.read(FILE, Contents.whole(target, FILE), SCHEMA, Saved.class)
+          .sightings();
     } catch (RefusedBackupException damaged) {
       throw RefusedBackupException.damaged(
           "%s; it says when abandoned histories ran: copy it from another region, or delete it",

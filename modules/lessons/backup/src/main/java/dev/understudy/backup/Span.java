@@ -11,7 +11,8 @@ import java.util.Comparator;
  * @param last the last commit at the time {@code until}
  * @param isForkedAtEnd true if another history continued after {@code last}
  */
-record Span(Link link, Point first, Instant since, Point last, Instant until, boolean isForkedAtEnd) {
+record Span(
+    Link link, Point first, Instant since, Point last, Instant until, boolean isForkedAtEnd) {
   static final Comparator<Span> NEWEST =
       Comparator.comparingLong(span -> FileNames.number(span.link().id()));
 

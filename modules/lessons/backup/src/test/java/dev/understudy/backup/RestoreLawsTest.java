@@ -197,7 +197,8 @@ class RestoreLawsTest {
       }
     }
 
-    private void checkTime(Instant time, NavigableSet<Instant> given, Map<Instant, String> refused) {
+    private void checkTime(
+        Instant time, NavigableSet<Instant> given, Map<Instant, String> refused) {
       Life ran = lives.stream()
           .filter(life -> !life.began().isAfter(time))
           .reduce((older, newer) -> newer)
@@ -207,7 +208,9 @@ class RestoreLawsTest {
       Disk place = disk();
       Optional<String> refusal = refusalOf(restore, place);
       if (refusal.isPresent()) {
-        assertThat(hasAnswer(ran, time)).as("%s: %s %s", what, refusal.get(), story).isFalse();
+        assertThat(hasAnswer(ran, time))
+            .as("%s: %s %s", what, refusal.get(), story)
+            .isFalse();
         refused.put(time, refusal.get());
         count("refused");
         return;
@@ -247,7 +250,8 @@ class RestoreLawsTest {
           .filter(made -> made.date().equals(time) || made.to().time().equals(time))
           .filter(made -> made.life().equals(ran) && !isKept(ran.at(time)))
           .forEach(made -> values.add(made.to().value()));
-      if (ever.stream().noneMatch(made -> made.life().equals(ran) && !made.date().isBefore(time))) {
+      if (ever.stream()
+          .noneMatch(made -> made.life().equals(ran) && !made.date().isBefore(time))) {
         for (Made made : vault) {
           State last = made.to();
           while (last.time().isAfter(time)) {
@@ -275,7 +279,8 @@ class RestoreLawsTest {
 
     private boolean isKept(State wanted) {
       return vault.stream()
-          .anyMatch(made -> made.from() <= wanted.lsn() && made.to().at(wanted.lsn()).equals(wanted));
+          .anyMatch(
+              made -> made.from() <= wanted.lsn() && made.to().at(wanted.lsn()).equals(wanted));
     }
 
     /** The ranges have exactly the times that can be restored, and the advice is the nearest. */
@@ -285,7 +290,9 @@ class RestoreLawsTest {
       for (Matcher range = RANGE.matcher(message); range.find(); ) {
         Instant since = timeIn(range.group(1));
         Instant until = timeIn(range.group(2));
-        assertThat(refused.keySet()).as(what).noneMatch(t -> !t.isBefore(since) && !t.isAfter(until));
+        assertThat(refused.keySet())
+            .as(what)
+            .noneMatch(t -> !t.isBefore(since) && !t.isAfter(until));
       }
       Optional<Instant> earlier = advice(message, "earlier", "--to-time (\\S+Z)", Instant::parse);
       assertThat(earlier.filter(t -> !t.isBefore(start)).orElse(null))
@@ -347,7 +354,8 @@ class RestoreLawsTest {
 
   private static <T> Optional<T> advice(
       String message, String side, String pattern, Function<String, T> parse) {
-    Matcher found = Pattern.compile("nearest " + side + "(?:(?!nearest).)*?" + pattern).matcher(message);
+    Matcher found =
+        Pattern.compile("nearest " + side + "(?:(?!nearest).)*?" + pattern).matcher(message);
     return found.find() ? Optional.of(parse.apply(found.group(1))) : Optional.empty();
   }
 

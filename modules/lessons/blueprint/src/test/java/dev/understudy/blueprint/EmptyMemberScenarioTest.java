@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EmptyMemberScenarioTest {
   @ParameterizedTest
   @MethodSource("dev.understudy.blueprint.Combination#all")
-  @DisplayName("After its leader lost the disk, a cluster serves again, with its data, in a new epoch")
+  @DisplayName(
+      "After its leader lost the disk, a cluster serves again, with its data, in a new epoch")
   void recovers(Combination design) {
     try (Cluster cluster = design.blueprint().start(Cluster.simulated(1), "a", "b", "c")) {
       Client alice = cluster.client("alice");

@@ -44,7 +44,8 @@ public record DotContext(Map<String, Long> vector, Set<Dot> detached) {
       if (dot.number() - 1 > last(merged, dot)) { // a gap: this replica's later dots stay detached
         dot = Table.after(rest, new Dot(dot.replica(), Long.MAX_VALUE));
       } else {
-        merged = Table.union(merged, Collections.singletonMap(dot.replica(), dot.number()), Math::max);
+        merged =
+            Table.union(merged, Collections.singletonMap(dot.replica(), dot.number()), Math::max);
         rest = Table.without(rest, dot);
         dot = Table.after(rest, dot);
       }

@@ -62,7 +62,8 @@ final class Table<K extends Comparable<? super K>, V> extends AbstractMap<K, V>
   static <K extends Comparable<? super K>, V> Map<K, V> union(
       Map<K, V> left, Map<K, V> right, BinaryOperator<V> merge) {
     return of(left)
-        .mergeWith(right, false, (key, here, there) -> here == null ? there : merge.apply(here, there));
+        .mergeWith(
+            right, false, (key, here, there) -> here == null ? there : merge.apply(here, there));
   }
 
   /** Returns the set without this element. */

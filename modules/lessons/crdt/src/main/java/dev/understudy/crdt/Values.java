@@ -42,7 +42,8 @@ final class Values {
     } else if (one instanceof Map<?, ?> map && other instanceof Map<?, ?> otherMap) {
       return differ(map.keySet(), otherMap.keySet())
           || map.keySet().stream()
-              .anyMatch(key -> otherMap.containsKey(key) && differ(map.get(key), otherMap.get(key)));
+              .anyMatch(
+                  key -> otherMap.containsKey(key) && differ(map.get(key), otherMap.get(key)));
     } else if (one instanceof Set<?> set && other instanceof Set<?> otherSet) {
       return hasMore(set, otherSet) || hasMore(otherSet, set);
     } else if (one instanceof Record && one.getClass() != other.getClass()) {

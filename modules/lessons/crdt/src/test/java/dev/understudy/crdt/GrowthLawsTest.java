@@ -49,7 +49,8 @@ class GrowthLawsTest {
         (map, replica, item) -> map.remove(item));
     check(
         OrMap.<OrSet>empty(),
-        (map, replica, item) -> map.update(replica, "k", OrSet.EMPTY, set -> set.add(replica, item)),
+        (map, replica, item) ->
+            map.update(replica, "k", OrSet.EMPTY, set -> set.add(replica, item)),
         (map, replica, item) -> map.update(replica, "k", OrSet.EMPTY, set -> set.remove(item)));
   }
 
@@ -72,7 +73,8 @@ class GrowthLawsTest {
     assertLinear(items -> {
       S value = empty;
       for (int i = 0; i < 2 * items; i++) {
-        value = value.merge((i < items ? first : second).delta(value, "r" + i % 3, "e" + i % items));
+        value =
+            value.merge((i < items ? first : second).delta(value, "r" + i % 3, "e" + i % items));
       }
     });
   }

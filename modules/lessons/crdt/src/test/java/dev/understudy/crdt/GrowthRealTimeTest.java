@@ -24,7 +24,8 @@ class GrowthRealTimeTest {
         () -> new CrdtNode<>(OrSet.EMPTY),
         (node, i) -> node.update((set, replica) -> set.add(replica, "e" + i)));
     assertLinear(
-        TombstoneNode::new, (node, i) -> i % 3 < 2 ? node.add("e" + i) : node.remove("e" + (i - 1)));
+        TombstoneNode::new,
+        (node, i) -> i % 3 < 2 ? node.add("e" + i) : node.remove("e" + (i - 1)));
   }
 
   private static <N extends Node> void assertLinear(
@@ -48,6 +49,7 @@ class GrowthRealTimeTest {
 
   private static long allocated() {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    return Arrays.stream(threads.getThreadAllocatedBytes(threads.getAllThreadIds())).sum();
+    return Arrays.stream(threads.getThreadAllocatedBytes(threads.getAllThreadIds()))
+        .sum();
   }
 }

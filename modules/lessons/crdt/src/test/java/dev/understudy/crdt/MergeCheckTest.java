@@ -124,7 +124,8 @@ class MergeCheckTest extends WithCluster {
     useSeed(2);
     write(start(zero, (a, b) -> slots(a, b, Long::sum)), first, second);
     assertOneWarning("Slots[[2, 0]]", "Slots[[1, 0]]");
-    assertThat(Values.differ(Set.of(first), Set.of(slots(first, zero, Math::max)))).isFalse();
+    assertThat(Values.differ(Set.of(first), Set.of(slots(first, zero, Math::max))))
+        .isFalse();
     assertThat(Values.differ(new AtomicInteger(), new AtomicInteger())).isFalse();
   }
 
@@ -164,8 +165,7 @@ class MergeCheckTest extends WithCluster {
     });
     cluster.startEach(name -> node, "a");
     Items delta = new Items(new ArrayList<>(List.of("x")));
-    assertThat(cluster.await(node.update((value, replica) -> delta)).all())
-        .containsExactly("x");
+    assertThat(cluster.await(node.update((value, replica) -> delta)).all()).containsExactly("x");
     assertOneWarning("not idempotent");
   }
 

@@ -31,7 +31,8 @@ class TableLawsTest {
       }
       Tree<Integer, Integer> old = tree;
       Map<Integer, Integer> oldModel = new TreeMap<>(model);
-      tree = Tree.merge(tree, treeOf(change), false, (key, here, there) -> there < 0 ? null : there);
+      tree =
+          Tree.merge(tree, treeOf(change), false, (key, here, there) -> there < 0 ? null : there);
       model.putAll(change);
       model.values().removeIf(value -> value < 0);
 
@@ -50,7 +51,8 @@ class TableLawsTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  @DisplayName("D3 A large set merges by the plain rule, also if deltas are late or dots are reused")
+  @DisplayName(
+      "D3 A large set merges by the plain rule, also if deltas are late or dots are reused")
   void index(long seed) {
     Random random = new Random(seed);
     List<OrSet> sets = new ArrayList<>(Collections.nCopies(3, OrSet.EMPTY));
@@ -74,10 +76,14 @@ class TableLawsTest {
     Map<String, Set<Dot>> merged = new TreeMap<>();
     for (List<OrSet> sides : List.of(List.of(one, other), List.of(other, one))) {
       OrSet there = sides.get(1);
-      sides.get(0).additions().forEach((element, dots) -> dots.stream()
-          .filter(dot -> !there.context().contains(dot)
-              || there.additions().getOrDefault(element, Set.of()).contains(dot))
-          .forEach(dot -> merged.computeIfAbsent(element, key -> new TreeSet<>()).add(dot)));
+      sides
+          .get(0)
+          .additions()
+          .forEach((element, dots) -> dots.stream()
+              .filter(dot -> !there.context().contains(dot)
+                  || there.additions().getOrDefault(element, Set.of()).contains(dot))
+              .forEach(
+                  dot -> merged.computeIfAbsent(element, key -> new TreeSet<>()).add(dot)));
     }
     return merged;
   }

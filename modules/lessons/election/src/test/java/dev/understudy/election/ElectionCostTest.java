@@ -50,8 +50,8 @@ class ElectionCostTest {
   @Test
   @DisplayName("A candidate that has to ask again does not report its role again")
   void asksAgain() {
-    for (Supplier<Node> node : List.<Supplier<Node>>of(
-        () -> new BullyNode(TIMEOUT), () -> new TermBullyNode(TIMEOUT))) {
+    for (Supplier<Node> node :
+        List.<Supplier<Node>>of(() -> new BullyNode(TIMEOUT), () -> new TermBullyNode(TIMEOUT))) {
       try (Cluster cluster = Cluster.simulated(1)) {
         cluster.start(node, names(3));
         cluster.runFor(SETTLED);

@@ -41,10 +41,9 @@ import java.util.TreeSet;
 public final class Orchestrator extends Node {
   private static final Duration INTERVAL = Duration.ofMillis(100);
   private static final Duration PATIENCE = Duration.ofMillis(300);
-  private static final Comparator<Standing> BY_LOG =
-      Comparator.comparingLong(Standing::lastEpoch)
-          .thenComparingLong(Standing::lastIndex)
-          .thenComparing(standing -> standing.disks().joined());
+  private static final Comparator<Standing> BY_LOG = Comparator.comparingLong(Standing::lastEpoch)
+      .thenComparingLong(Standing::lastIndex)
+      .thenComparing(standing -> standing.disks().joined());
 
   /** The phases of a failover; the orchestrator is in one of them. */
   public enum Phase {

@@ -32,7 +32,8 @@ class EmptyLeaderScenarioTest extends WithCluster {
       cluster.runFor(SECOND);
       String next = deployment.orchestrator().leader();
       assertThat(next).isNotEqualTo(old);
-      assertThat(deployment.replica(old).log()).isEqualTo(deployment.replica(next).log());
+      assertThat(deployment.replica(old).log())
+          .isEqualTo(deployment.replica(next).log());
     }
   }
 

@@ -66,13 +66,13 @@ final class Rejoin {
 
   /** A peer that is rejoining too proves nothing. But once all have answered, nobody knows more. */
   private boolean hasEnoughAnswers() {
-    long witnesses = answers.values().stream().filter(peer -> peer.disks().joined()).count();
-    int needed =
-        switch (mode) {
-          case ASYNC -> 1; // its acknowledgements commit nothing
-          case SEMI_SYNC, QUORUM -> Mode.QUORUM.copies(peers.size() + 1, 1); // a majority
-          case SYNC -> peers.size(); // nothing is committed without all of them anyway
-        };
+    long witnesses =
+        answers.values().stream().filter(peer -> peer.disks().joined()).count();
+    int needed = switch (mode) {
+      case ASYNC -> 1; // its acknowledgements commit nothing
+      case SEMI_SYNC, QUORUM -> Mode.QUORUM.copies(peers.size() + 1, 1); // a majority
+      case SYNC -> peers.size(); // nothing is committed without all of them anyway
+    };
     return witnesses >= needed || answers.size() == peers.size();
   }
 }
