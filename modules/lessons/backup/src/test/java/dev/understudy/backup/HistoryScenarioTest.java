@@ -19,8 +19,10 @@ import java.time.ZoneOffset;
 import java.util.Random;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Forks, holes and pauses, one at a time. {@link RestoreLawsTest} combines them. */
+@Isolated("it counts allocated bytes")
 class HistoryScenarioTest {
   private final SettableClock clock = new SettableClock();
   private final SimulatedDisk elsewhere = disk();

@@ -18,10 +18,12 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A value that is large enough to be saved as deltas. */
+@Isolated("it counts allocated bytes")
 class DeltaSaverScenarioTest {
   private static final int LARGE = 300;
 

@@ -20,7 +20,6 @@ import dev.understudy.replication.ReplicationMessage.Survey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -41,9 +40,6 @@ import java.util.TreeSet;
 public final class Orchestrator extends Node {
   private static final Duration INTERVAL = Duration.ofMillis(100);
   private static final Duration PATIENCE = Duration.ofMillis(300);
-  private static final Comparator<Standing> BY_LOG = Comparator.comparingLong(Standing::lastEpoch)
-      .thenComparingLong(Standing::lastIndex)
-      .thenComparing(standing -> standing.disks().joined());
 
   /** The phases of a failover; the orchestrator is in one of them. */
   public enum Phase {
@@ -328,17 +324,12 @@ public final class Orchestrator extends Node {
 
   /** Chooses the member with the most recent log; if too much would be lost, asks again. */
   private void choose() {
-    if (standings.size() < peers().size()) {
-      // A leader that lost its disk says nothing about the writes that it has acknowledged.
-      standings.computeIfPresent(leader, (name, it) -> it.disks().joined() ? it : null);
-    }
+    Standings.dropEmptiedLeader(standings, leader, peers().size());
     if (!successor.isEmpty() && !standings.containsKey(leader)) {
       awaitLeader();
       return;
     }
-    Comparator<String> byLog = Comparator.comparing(standings::get, BY_LOG);
-    Optional<String> best =
-        standings.keySet().stream().max(byLog.thenComparing(member -> member.equals(successor)));
+    Optional<String> best = Standings.mostRecent(standings, successor);
     long missing = best.map(this::lossWith).orElse(Long.MAX_VALUE);
     if (best.isPresent() && missing <= settings.lossBudget()) {
       LossReport report = new LossReport(standings, peers().size(), best.get());

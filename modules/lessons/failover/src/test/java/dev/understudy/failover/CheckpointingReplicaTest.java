@@ -12,7 +12,9 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("it counts allocated bytes")
 class CheckpointingReplicaTest extends WithCluster {
   @Test
   @DisplayName("A checkpoint allocates no more for a large store than for an empty one")

@@ -16,7 +16,9 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("it counts allocated bytes")
 class KeeperCostTest {
   private static final Rules RULES = Rules.of(2, 2, 2).compareEvery(Duration.ofMillis(100));
 

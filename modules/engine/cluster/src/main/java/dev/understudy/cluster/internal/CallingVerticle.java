@@ -7,7 +7,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
-import java.util.concurrent.CompletableFuture;
 
 /** Ties what a verticle has begun to the life of that verticle. */
 public final class CallingVerticle {
@@ -18,14 +17,17 @@ public final class CallingVerticle {
    * start. False for null, and for a context without a verticle.
    */
   public static boolean hasEnded(Context context) {
-    return context != null
-        && context.deploymentID() != null
-        && ((ContextInternal) context).closeFuture().isClosed();
+    return context != null && context.deploymentID() != null && isClosed(context);
   }
 
   /** True if the verticle has ended and was one of this Vertx. That of another one is no parent. */
   public static boolean hasEnded(Context context, Vertx vertx) {
     return hasEnded(context) && context.owner().equals(vertx);
+  }
+
+  /** True if this context's verticle has ended or, without one, its Vertx. */
+  static boolean isClosed(Context context) {
+    return ((ContextInternal) context).closeFuture().isClosed();
   }
 
   /**
@@ -43,25 +45,9 @@ public final class CallingVerticle {
 
   /** A promise whose future calls back on the current context; without a context, one of these. */
   public static <T> Promise<T> promise(Callbacks otherwise) {
-    Context caller = Vertx.currentContext();
-    if (caller == null) {
-      return otherwise.promise();
-    }
-    CompletableFuture<T> result = new CompletableFuture<>();
-    return new ForCaller<>(result, Future.fromCompletionStage(result, caller));
-  }
-
-  /** A promise whose future calls back on a given context. Vert.x has no public one. */
-  private record ForCaller<T>(CompletableFuture<T> result, Future<T> future) implements Promise<T> {
-    @Override
-    public boolean tryComplete(T value) {
-      return result.complete(value);
-    }
-
-    @Override
-    public boolean tryFail(Throwable cause) {
-      return result.completeExceptionally(cause);
-    }
+    return Vertx.currentContext() instanceof ContextInternal caller
+        ? caller.promise()
+        : otherwise.promise();
   }
 
   /** The failure of something that an ended verticle has begun. */

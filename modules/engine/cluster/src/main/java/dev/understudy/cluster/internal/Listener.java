@@ -3,7 +3,6 @@ package dev.understudy.cluster.internal;
 import dev.understudy.cluster.Require;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.ContextInternal;
 import java.util.function.Consumer;
 
 /** A listener that is called on the context on which it was added, until that verticle ends. */
@@ -24,7 +23,7 @@ public final class Listener<T> {
 
   /** True once its verticle has ended, or its Vertx. Its owner then drops it. */
   public boolean hasEnded() {
-    return context instanceof ContextInternal internal && internal.closeFuture().isClosed();
+    return context != null && CallingVerticle.isClosed(context);
   }
 
   /**
