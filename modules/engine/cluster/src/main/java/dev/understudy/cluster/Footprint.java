@@ -19,6 +19,8 @@ final class Footprint {
   private static final int OBJECT_BYTES = 16;
   private static final int FIELD_BYTES = 8;
   private static final int MAP_ENTRY_BYTES = 40;
+
+  @SuppressWarnings("UnnecessaryLambda") // a shared part remembers its sum for this very object
   private static final ToLongBiFunction<Object, Object> OF_ENTRY =
       (key, value) -> MAP_ENTRY_BYTES + of(key) + of(value);
 

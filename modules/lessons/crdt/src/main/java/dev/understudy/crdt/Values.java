@@ -19,6 +19,8 @@ import java.util.stream.IntStream;
 /** Compares, weighs and prints a user's values, also those with arrays. */
 final class Values {
   private static final int LETTERS_PER_PART = 64;
+
+  @SuppressWarnings("UnnecessaryLambda") // a shared part remembers its sum for this very object
   private static final ToLongBiFunction<Object, Object> OF_ENTRY =
       (key, value) -> weight(key) + weight(value);
 
