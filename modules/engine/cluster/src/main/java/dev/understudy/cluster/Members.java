@@ -57,8 +57,10 @@ final class Members {
   synchronized Member get(String name) {
     Member member = byName.get(name);
     if (member == null) {
-      throw new IllegalArgumentException(
-          "there is no '" + name + "' here, only " + String.join(", ", byName.keySet()));
+      throw new IllegalArgumentException("there is no '" + name + "' here"
+          + (byName.isEmpty()
+              ? " yet: start it first"
+              : ", only " + String.join(", ", byName.keySet())));
     }
     return member;
   }

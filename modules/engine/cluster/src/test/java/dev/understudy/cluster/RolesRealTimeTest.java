@@ -82,6 +82,21 @@ class RolesRealTimeTest extends RolesContract {
   }
 
   @Test
+  @DisplayName("A verticle may create a cluster of its own, start it and shut it down")
+  void ownCluster() {
+    application
+        .deployVerticle(context -> {
+          Cluster own = Cluster.local();
+          assertThatThrownBy(() -> own.onRole("delphi", this::note))
+              .hasMessage("there is no 'delphi' here yet: start it first");
+          return own.startAsync(Actor::new, "delphi")
+              .expecting(started -> started.isRunning("delphi"))
+              .eventually(own::shutdown);
+        })
+        .await();
+  }
+
+  @Test
   @DisplayName("A start that would block an event loop names the call that does not")
   void blockingStart() {
     Future<String> deployed = application.deployVerticle(

@@ -137,6 +137,17 @@ class DeltaSaverScenarioTest {
   }
 
   @Test
+  @DisplayName("The node from before a restart refuses an update, instead of never answering")
+  void staleNode() {
+    try (Cluster cluster = Cluster.simulated(1).start(this::newNode, "athens")) {
+      CrdtNode<OrSet> old = node;
+      restart(cluster);
+      assertThat(old.update((set, replica) -> set.add(replica, "bear")).cause())
+          .hasMessageContaining("'athens' has crashed");
+    }
+  }
+
+  @Test
   @DisplayName("A guest, which can stage nothing, saves its whole value")
   void guest() {
     class Host extends Node {
