@@ -10,6 +10,9 @@ import java.util.function.Consumer;
  * the copy, a new copy replaces them. So a change writes, on average, a few times its own size.
  */
 final class DeltaSaver<S extends Record> {
+  /** Says that the staged records are deltas. Otherwise they belong to a subclass of the node. */
+  record StagedDeltas(boolean arePresent) {}
+
   private static final long MIN_WEIGHT = 1000; // a smaller value is always saved whole
 
   private final Consumer<Record> save;
@@ -28,13 +31,11 @@ final class DeltaSaver<S extends Record> {
     this.unstage = unstage;
   }
 
-  /** Returns the value of a copy and its deltas, and saves it as the new copy. */
+  /** Returns the value of a copy and its staged deltas, and saves it as the new copy. */
   S restore(S copy, List<S> deltas, BinaryOperator<S> merge) {
     S value = deltas.stream().reduce(copy, merge);
-    hasStaged = !deltas.isEmpty();
-    if (hasStaged) {
-      saveWhole(value);
-    }
+    hasStaged = true;
+    saveWhole(value);
     return value;
   }
 
@@ -54,15 +55,21 @@ final class DeltaSaver<S extends Record> {
 
   private boolean staged() {
     room -= unsaved.stream().mapToLong(Values::weight).sum();
-    if (room <= 0) {
+    if (room <= 0 || !(hasStaged || beginsStaging())) {
       return false;
     }
+    unsaved.forEach(stage);
+    return true;
+  }
+
+  private boolean beginsStaging() {
     try {
-      unsaved.forEach(stage);
+      unstage.run();
     } catch (IllegalStateException isGuest) {
       mayStage = false;
       return false;
     }
+    save.accept(new StagedDeltas(true));
     hasStaged = true;
     return true;
   }
@@ -72,6 +79,7 @@ final class DeltaSaver<S extends Record> {
     save.accept(value);
     if (hasStaged) {
       unstage.run();
+      save.accept(new StagedDeltas(false));
       hasStaged = false;
     }
     long weight = mayStage ? Values.weight(value) : 0;

@@ -137,6 +137,39 @@ class DeltaSaverScenarioTest {
   }
 
   @Test
+  @DisplayName("What a subclass stages is its own, even on a disk that had deltas")
+  void subclassStages() {
+    record Part(String text) {}
+    class Collector extends CrdtNode<OrSet> {
+      List<Part> found = List.of();
+
+      Collector() {
+        super(OrSet.EMPTY);
+      }
+
+      @Override
+      protected void onStart() {
+        super.onStart();
+        if (load(Part.class).isPresent()) {
+          found = loadStaged(Part.class);
+        } else {
+          stage(new Part("paw"));
+          save(new Part("begun"));
+        }
+      }
+    }
+    try (Cluster cluster = Cluster.simulated(1).start(this::newNode, "athens")) {
+      fill(cluster, LARGE);
+      factory = Collector::new;
+      restart(cluster);
+      restart(cluster);
+      assertThat(node.state().elements()).hasSize(LARGE);
+      List<Part> found = cluster.read("athens", Collector.class, it -> it.found);
+      assertThat(found).containsExactly(new Part("paw"));
+    }
+  }
+
+  @Test
   @DisplayName("The node from before a restart refuses an update, instead of never answering")
   void staleNode() {
     try (Cluster cluster = Cluster.simulated(1).start(this::newNode, "athens")) {
