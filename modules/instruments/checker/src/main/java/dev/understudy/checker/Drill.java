@@ -12,9 +12,11 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Measures the cost of a failure from a trace, as clients saw it: data loss (RPO) and downtime
@@ -26,17 +28,37 @@ import java.util.TreeMap;
  * finds no value or another value for its key. Other commands than Put, and puts of the auditor,
  * are not measured.
  *
+ * <p>The RTO is the longest time without service after the failure. Service is the acknowledgement
+ * of a write that was called after the failure and was not lost. The first such time begins with the
+ * failure. A later one begins when a writing client calls again, so a time in which nobody writes is
+ * no outage. If service ends again and does not return, the outage lasts as long as a client calls in
+ * vain.
+ *
  * <p>If the auditor could not read a key, or did not try, that write does not count as lost,
  * because it may be there. But the run does not count as recovered either, since a cluster that had
  * recovered would have answered. Such a run has no RTO, and may have lost more writes than those
  * that were found to be lost.
  */
 public final class Drill {
+  /**
+   * A time without service, in the cluster's time.
+   *
+   * @param until when a write was acknowledged again, or the last client gave up
+   */
+  public record Downtime(Duration from, Duration until) {
+    /** How long it lasted. */
+    public Duration length() {
+      return until.minus(from);
+    }
+  }
+
   private record OfNode(String node, Aside aside) {}
 
   private final Trace trace;
   private final String auditor;
   private final Duration failure;
+  private final Duration end;
+  private final List<Operation<Command, String>> ofWriters = new ArrayList<>(); // by time of call
   private final SortedMap<String, Operation<Command, String>> acknowledged = new TreeMap<>();
   private final SortedMap<String, Outcome<String>> found = new TreeMap<>();
 
@@ -49,6 +71,7 @@ public final class Drill {
         .map(fault -> Duration.ofNanos(fault.atNanos()))
         .orElseThrow(() -> new IllegalArgumentException(
             "nothing failed in this trace: a drill needs a fault to measure from"));
+    end = Duration.ofNanos(trace.events().get(trace.events().size() - 1).atNanos());
     readTrace();
   }
 
@@ -65,9 +88,20 @@ public final class Drill {
     return new Drill(trace, auditor).run();
   }
 
+  /**
+   * The longest time without service, whose length is the RTO; empty if service never returned.
+   *
+   * @throws IllegalArgumentException as {@link #measure} does
+   */
+  public static Optional<Downtime> longestDowntime(Trace trace, String auditor) {
+    Traces.requireHistory(trace, "the cost of the failure");
+    return new Drill(trace, auditor).longestDowntime();
+  }
+
   private void readTrace() {
     Map<String, Operation<Command, String>> written = new LinkedHashMap<>();
-    for (Operation<Command, String> operation : History.of(trace).operations()) {
+    List<Operation<Command, String>> operations = History.of(trace).operations();
+    for (Operation<Command, String> operation : operations) {
       String key = operation.command().key();
       boolean isAudit = operation.client().equals(auditor);
       if (isAudit && operation.command() instanceof Command.Get) {
@@ -84,20 +118,24 @@ public final class Drill {
         }
       }
     }
+    List<String> writers = written.values().stream().map(Operation::client).distinct().toList();
+    operations.stream()
+        .filter(operation -> writers.contains(operation.client()))
+        .sorted(Comparator.comparing(Operation::called))
+        .forEach(ofWriters::add);
   }
 
   private DrillRun run() {
     List<String> lost = acknowledged.keySet().stream().filter(this::isLost).toList();
     boolean isAudited = acknowledged.keySet().stream().allMatch(this::isRead);
-    List<TraceEvent> events = trace.events();
     return new DrillRun(
         trace.seed(),
         acknowledged.size(),
         lost,
         setAside(),
         rpo(lost),
-        isAudited ? rto() : Optional.empty(),
-        Duration.ofNanos(events.get(events.size() - 1).atNanos()),
+        isAudited ? longestDowntime().map(Downtime::length) : Optional.empty(),
+        end,
         List.of());
   }
 
@@ -130,16 +168,51 @@ public final class Drill {
       return Duration.ZERO;
     }
     returned.sort(Comparator.naturalOrder());
-    Duration latest = returned.get(returned.size() - 1);
-    Duration end = latest.compareTo(failure) > 0 ? latest : failure;
-    return end.minus(returned.get(0));
+    return later(returned.get(returned.size() - 1), failure).minus(returned.get(0));
   }
 
-  private Optional<Duration> rto() {
-    return acknowledged.entrySet().stream()
-        .filter(write -> write.getValue().called().compareTo(failure) > 0)
-        .filter(write -> !isLost(write.getKey()))
-        .map(write -> write.getValue().returned().minus(failure))
-        .min(Comparator.naturalOrder());
+  private Optional<Downtime> longestDowntime() {
+    NavigableSet<Duration> served = new TreeSet<>();
+    acknowledged.values().stream()
+        .filter(write -> write.called().compareTo(failure) > 0 && !isInVain(write))
+        .forEach(write -> served.add(write.returned()));
+    if (served.isEmpty()) {
+      return Optional.empty();
+    }
+    List<Downtime> downtimes = new ArrayList<>(List.of(new Downtime(failure, served.first())));
+    Duration since = served.first(); // clients have asked without a break, and without service
+    Duration busyUntil = since;
+    boolean hasFailed = false; // a break after a call in vain does not end an outage
+    for (Operation<Command, String> call : ofWriters) {
+      Duration returned = call.returned() == null ? end : call.returned();
+      Duration lastServed = served.floor(call.called());
+      if (lastServed != null) {
+        boolean isAfterBreak = !hasFailed && call.called().compareTo(busyUntil) > 0;
+        if (lastServed.compareTo(since) > 0 || isAfterBreak) {
+          since = call.called();
+          busyUntil = since;
+          hasFailed = false;
+        }
+        busyUntil = later(busyUntil, returned);
+        hasFailed |= isInVain(call);
+        Duration nextServed = served.higher(call.called());
+        if (nextServed != null && (hasFailed || call.command() instanceof Command.Put)) {
+          downtimes.add(new Downtime(since, nextServed));
+        }
+      }
+      if (isInVain(call) && returned.compareTo(served.last()) > 0) {
+        downtimes.add(new Downtime(later(since, served.last()), returned));
+      }
+    }
+    return downtimes.stream().max(Comparator.comparing(Downtime::length));
+  }
+
+  private boolean isInVain(Operation<Command, String> call) {
+    return !call.outcome().isOk()
+        || (call.command() instanceof Command.Put && isLost(call.command().key()));
+  }
+
+  private static Duration later(Duration one, Duration other) {
+    return one.compareTo(other) > 0 ? one : other;
   }
 }

@@ -15,8 +15,8 @@ import java.util.Optional;
  *     may include lost writes as well as some that were never acknowledged
  * @param rpo the time from the earliest lost acknowledgement to the failure, or to the latest lost
  *     one if that is later; zero if nothing was lost, or only one write after the failure
- * @param rto the time from the failure to the return of the first acknowledged write that was
- *     called after the failure and was not lost; empty if the cluster did not recover
+ * @param rto the longest time without service after the failure, as {@link Drill} defines it; empty
+ *     if the cluster did not recover
  * @param simulated how long the run took in virtual time
  * @param violations broken promises, in words; a loss that the mode allows is not one
  */

@@ -153,6 +153,67 @@ class DrillTest {
     assertThat(run.rto()).contains(ms(600));
   }
 
+  private static Story servedAtOnce() {
+    return new Story().failure().write("a", 1001, 1014).audit("a", HERE);
+  }
+
+  private static Command put(String key) {
+    return new Command.Put(key, "here");
+  }
+
+  @Test
+  @DisplayName("An outage that begins after the first answer is the RTO, if it is the longest")
+  void laterOutage() {
+    Story story = servedAtOnce().write("b", 1014, 2000).write("c", 2000, 8000);
+    assertThat(story.audit("b", HERE).audit("c", HERE).measure().rto()).contains(ms(6000));
+    assertThat(Drill.longestDowntime(new Trace(7, story.events, 0), "auditor"))
+        .contains(new Drill.Downtime(ms(2000), ms(8000)));
+  }
+
+  @Test
+  @DisplayName("A write that is lost does not interrupt an outage, nor does a break after it")
+  void lostInBetween() {
+    Story story = servedAtOnce().write("b", 1014, 3000).write("c", 4000, 5014);
+    assertThat(story.audit("b", GONE).audit("c", HERE).measure().rto()).contains(ms(4000));
+  }
+
+  @Test
+  @DisplayName("A client that waits for another command than a put is without service too")
+  void waitsForARead() {
+    Story story = servedAtOnce()
+        .operation("alice", 1014, 5000, new Command.Get("tally"), HERE)
+        .write("b", 5000, 5014);
+    assertThat(story.audit("b", HERE).measure().rto()).contains(ms(4000));
+  }
+
+  @Test
+  @DisplayName("A time in which nobody writes is no outage, in the middle or at the end")
+  void nobodyWrites() {
+    Story story = servedAtOnce()
+        .operation("alice", 2000, 2005, new Command.Get("a"), HERE)
+        .operation("reader", 1014, 5000, new Command.Get("a"), HERE)
+        .write("b", 5000, 5010);
+    assertThat(story.audit("b", HERE).measure().rto()).contains(ms(14));
+  }
+
+  @Test
+  @DisplayName("The late answer to one client, after the others have stopped, is no outage")
+  void straggler() {
+    Story story = servedAtOnce().operation("bob", 1002, 3000, put("b"), Outcome.ok(null));
+    assertThat(story.audit("b", HERE).measure().rto()).contains(ms(14));
+  }
+
+  @Test
+  @DisplayName("A client that calls in vain until the end is an outage, and the RTO is present")
+  void inVainUntilTheEnd() {
+    Story story = servedAtOnce()
+        .operation("alice", 1014, 4000, put("b"), Outcome.unknown("silence"))
+        .operation("alice", 4100, 7014, put("c"), Outcome.fail("no leader"));
+    assertThat(story.measure().rto()).contains(ms(6000));
+    story.events.add(new ClientCalled(Story.nanos(7014), "alice", 99, put("d")));
+    assertThat(story.measure().rto()).as("still waiting").contains(ms(9001 - 1014));
+  }
+
   @Test
   @DisplayName("A key that the auditor could not read is not lost, but the cluster did not recover")
   void unreadable() {
