@@ -33,6 +33,9 @@ import java.util.stream.Stream;
  * wait. After {@link #DEADLINE} the client gives up: a read has then failed, and the outcome of a
  * write is unknown.
  *
+ * <p>Members without a leader cannot ask each other what was applied. They give each write a {@link
+ * Stamp ticket}, and its outcome is unknown at once if the member that gave it is lost.
+ *
  * <p>An answer is a single value. A protocol that answers with several values and a causal context,
  * which the next write must return, needs its own client class.
  */
@@ -372,7 +375,7 @@ public final class Client extends Node {
     void onStamp(String from, Stamp given) {
       if (stamp == null) {
         stamp = given;
-        lastStamp = given;
+        lastStamp = given.index() < 0 ? null : given; // a ticket is for one operation
         stampedAt = now();
         wasStamped = true;
         target = Math.max(0, targets().indexOf(from));

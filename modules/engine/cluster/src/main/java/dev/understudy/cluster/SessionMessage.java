@@ -11,7 +11,10 @@ import java.util.Optional;
  * could be executed. If it has forgotten nothing after that index, the request is new.
  */
 public sealed interface SessionMessage {
-  /** Not executed: send the request again, {@link Stamped} with this index. */
+  /**
+   * Not executed: send the request again, {@link Stamped} with this index. A negative index is a
+   * ticket: it is for this operation only, and only the member that gave it executes the request.
+   */
   record Stamp(long sequence, long index) implements SessionMessage {}
 
   /** Not executed now, and the cluster no longer knows what became of earlier attempts. */
