@@ -9,6 +9,7 @@ import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
+import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -30,9 +31,11 @@ final class Customers {
   private int calls;
 
   /** Alice and bob ask the members in opposite orders, so they tend to find both of two leaders. */
-  Customers(Cluster cluster) {
+  Customers(Cluster cluster, boolean keepsHistory) {
     this.cluster = cluster;
-    cluster.listen(events::add);
+    if (keepsHistory) {
+      cluster.listen(events::add);
+    }
     String[] backwards =
         cluster.members().stream().sorted(Comparator.reverseOrder()).toArray(String[]::new);
     idle.add(cluster.client("alice"));
@@ -60,6 +63,17 @@ final class Customers {
   void checkService(String promise) {
     Outcome<String> outcome = cluster.await(cluster.client("auditor").put("probe", "" + ++calls));
     InvariantBroken.unless(outcome.isOk(), promise, () -> "a write ends with " + outcome);
+  }
+
+  /** Throws unless each of these clients has a write acknowledged. They write at the same time. */
+  void checkService(String promise, List<Client> clients) {
+    SortedMap<String, Future<Outcome<String>>> writes = new TreeMap<>();
+    clients.forEach(client -> writes.put(client.self(), client.put(client.self(), "" + ++calls)));
+    writes.forEach((client, write) -> {
+      Outcome<String> outcome = cluster.await(write);
+      InvariantBroken.unless(
+          outcome.isOk(), promise, () -> "a write of " + client + " ends with " + outcome);
+    });
   }
 
   /** Throws unless every acknowledged write can be read. */
