@@ -22,7 +22,7 @@ class StandInReplica extends FencedReplica {
   private boolean isNominated;
   private boolean isDeclining;
   private long committedBefore; // at the previous nomination
-  private boolean hasWarned;
+  private String lastMiss = ""; // what a fence has failed to do, for reports
 
   StandInReplica(Design design) {
     super(design);
@@ -79,14 +79,17 @@ class StandInReplica extends FencedReplica {
   /** Once a member has led, the likely cause is a fault, and a remark in the trace is enough. */
   @Override
   void missed(FenceKind fence, String symptom) {
-    String cause = design.own().nameOf(fence, design.times()) + " " + symptom;
-    boolean hasNobodyLed = epochAt(lastIndex()) <= BlueprintBackups.EPOCH;
-    if (design.own().has(fence) && hasNobodyLed && !hasWarned) {
-      hasWarned = true;
-      warn(cause);
+    boolean isFirst = lastMiss.isEmpty() && epochAt(lastIndex()) <= BlueprintBackups.EPOCH;
+    lastMiss = design.own().nameOf(fence, design.times()) + " " + symptom;
+    if (design.own().has(fence) && isFirst && hasWon()) {
+      warn(lastMiss);
     } else {
-      trace("fence: " + cause);
+      trace("fence: " + lastMiss);
     }
+  }
+
+  String lastMiss() {
+    return lastMiss;
   }
 
   // The winner
