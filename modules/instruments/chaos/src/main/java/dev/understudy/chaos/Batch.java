@@ -42,6 +42,9 @@ public record Batch(Subject subject, List<Result> results) {
    */
   public List<String> problems() {
     List<String> problems = new ArrayList<>();
+    if (results.isEmpty()) {
+      problems.add("the verdict is unknown, because nothing was run: give 1 seed or more");
+    }
     for (Result run : failed()) {
       problems.add(new Report(subject, run.schedule(), run.violation().orElseThrow())
           .with(

@@ -1,5 +1,6 @@
 package dev.understudy.chaos;
 
+import dev.understudy.chaos.internal.Undecided;
 import dev.understudy.chaos.store.StoreDemand;
 import dev.understudy.chaos.store.StoreLevel;
 import dev.understudy.checker.History;
@@ -10,6 +11,8 @@ import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.fault.Fault;
+import dev.understudy.cluster.internal.Traces;
+import dev.understudy.storage.Command;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -167,9 +170,11 @@ public final class Chaos {
           InvariantBroken.unless(read.isOk(), answers, "alice's last read gives " + read);
         }))
         .with(new Check(linearizable, false, cluster -> {
-          Verdict verdict = Linearizability.check(History.of(cluster.trace()));
-          InvariantBroken.unless(
-              verdict instanceof Verdict.Linearizable, linearizable, verdict::text);
+          History<Command, String> history = History.of(cluster.trace());
+          Verdict verdict = history.operations().isEmpty() // it must have alice's last read
+              ? new Verdict.Unknown("the trace has no calls: " + Traces.ADVICE)
+              : Linearizability.check(history);
+          Undecided.requireLinearizable(verdict, linearizable);
         }));
   }
 

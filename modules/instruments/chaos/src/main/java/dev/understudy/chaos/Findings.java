@@ -1,5 +1,6 @@
 package dev.understudy.chaos;
 
+import dev.understudy.chaos.internal.Undecided;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.display.ClusterPicture;
 import dev.understudy.display.Display;
@@ -83,7 +84,7 @@ public final class Findings implements Rendered {
     return runs;
   }
 
-  /** The number of runs that broke a promise. */
+  /** The number of runs that broke a promise, or that the checker could not judge. */
   public int failures() {
     return violations.size();
   }
@@ -98,9 +99,14 @@ public final class Findings implements Rendered {
     Map<String, Integer> counts = new LinkedHashMap<>();
     violations.forEach(broken -> counts.merge(broken.promise(), 1, Integer::sum));
     return counts.entrySet().stream()
-        .map(count ->
-            count.getValue() + " of " + runs + " runs broke the promise: " + count.getKey() + ".")
+        .map(count -> sentence(count.getKey(), count.getValue()))
         .collect(Collectors.joining("\n"));
+  }
+
+  private String sentence(String promise, int failed) {
+    return promise.equals(Undecided.PROMISE)
+        ? "The verdict on " + failed + " of " + runs + " runs is unknown: the checker gave up."
+        : failed + " of " + runs + " runs broke the promise: " + promise + ".";
   }
 
   /** The {@link #summary} and the steps of the shrunk run, without pictures. */
@@ -142,7 +148,7 @@ public final class Findings implements Rendered {
     return this;
   }
 
-  /** For tests: throws an {@link AssertionError} with the shrunk run if a promise was broken. */
+  /** For tests: throws an {@link AssertionError} with the shrunk run if there are {@link #failures}. */
   public void assertKept() {
     if (!violations.isEmpty()) {
       throw new AssertionError(text());

@@ -8,6 +8,7 @@ import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.fault.Fault;
+import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.storage.KeyValueStore;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -144,5 +145,27 @@ class OwnNodesChaosTest {
     assertThatThrownBy(() -> counters.search(0)).hasMessageContaining("give 1 to");
     assertThatThrownBy(() -> counters.faults(Fault.Bridge.class).search(1))
         .hasMessageContaining("start more nodes");
+  }
+
+  @Test
+  @DisplayName("A history that was not kept is neither linearizable nor a broken promise")
+  void unjudgedHistory() {
+    Findings findings = Chaos.of(cluster -> {
+          cluster.keep(Keep.NOTHING);
+          cluster.start(Store::new, "a");
+        })
+        .keyValueClients()
+        .faults(Fault.Crash.class)
+        .search(5);
+    assertThat(findings.summary())
+        .isEqualTo("The verdict on 5 of 5 runs is unknown: the checker gave up.");
+    assertThatThrownBy(findings::assertKept).hasMessageContaining("the trace has no calls");
+  }
+
+  @Test
+  @DisplayName("A batch without runs has a problem")
+  void noRuns() {
+    assertThat(Batch.of(new KeeperSubject(Keeper::new), 1, 0).problems())
+        .anyMatch(problem -> problem.contains("unknown, because nothing was run"));
   }
 }

@@ -5,6 +5,7 @@ import static dev.understudy.cluster.InvariantBroken.unless;
 import dev.understudy.chaos.Sometimes;
 import dev.understudy.chaos.Subject;
 import dev.understudy.chaos.Within;
+import dev.understudy.chaos.internal.Undecided;
 import dev.understudy.chaos.keyvalue.KeyValueAct.Ask;
 import dev.understudy.chaos.keyvalue.KeyValueAct.Help;
 import dev.understudy.checker.History;
@@ -131,7 +132,7 @@ final class KeyValuePlay implements Subject.Play {
     if (protocol.keepsAcknowledgedWrites()) {
       unless(lost.isEmpty(), KEPT, () -> lost.get(0));
       Verdict verdict = Linearizability.check(history, new KeyValueModel(), MOST_STEPS);
-      unless(verdict instanceof Verdict.Linearizable, LINEARIZABLE, verdict::text);
+      Undecided.requireLinearizable(verdict, LINEARIZABLE);
     } else {
       sometimes.saw(KeyValueSubject.LOST, lost.size());
     }

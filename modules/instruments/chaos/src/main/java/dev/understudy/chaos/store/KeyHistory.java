@@ -2,6 +2,7 @@ package dev.understudy.chaos.store;
 
 import dev.understudy.chaos.Shrinker;
 import dev.understudy.chaos.StorylineRun;
+import dev.understudy.chaos.internal.Undecided;
 import dev.understudy.checker.History;
 import dev.understudy.checker.KeyValueModel;
 import dev.understudy.checker.Linearizability;
@@ -79,23 +80,34 @@ final class KeyHistory {
   }
 
   void check() {
-    if (!isInAnswerOrder && contradict(answers, Linearizability.MOST_STEPS)) {
+    check(Linearizability.MOST_STEPS);
+  }
+
+  void check(long maxSteps) {
+    if (isInAnswerOrder) {
+      return;
+    }
+    Verdict verdict = judge(answers, maxSteps);
+    Undecided.requireVerdict(verdict);
+    if (verdict instanceof Verdict.NotLinearizable) {
       throw contradiction();
     }
   }
 
-  /** True if these answers are wrong even if each other write may or may not have happened. */
-  private boolean contradict(List<Answer> some, long maxSteps) {
+  /** The verdict on these answers, if each other write may or may not have happened. */
+  private Verdict judge(List<Answer> some, long maxSteps) {
     Map<String, Operation<Command, String>> operations = new LinkedHashMap<>(writes);
     some.forEach(answer -> operations.put(id(answer.operation()), answer.operation()));
     History<Command, String> history = History.of(List.copyOf(operations.values()));
     Model<?, Command, String> model = isRegister ? new RegisterModel() : new KeyValueModel();
-    return Linearizability.check(history, model, maxSteps) instanceof Verdict.NotLinearizable;
+    return Linearizability.check(history, model, maxSteps);
   }
 
   private InvariantBroken contradiction() {
     List<Answer> few = new Shrinker<Answer>(
-            answer -> List.of(), some -> contradict(some, MAX_SHRINK_STEPS), MAX_SHRINK_TRIES)
+            answer -> List.of(),
+            some -> judge(some, MAX_SHRINK_STEPS) instanceof Verdict.NotLinearizable,
+            MAX_SHRINK_TRIES)
         .shrink(answers);
     List<Answer> told = withTheirWrites(few);
     int omitted = Math.max(0, told.size() - MAX_SHOWN_ANSWERS);

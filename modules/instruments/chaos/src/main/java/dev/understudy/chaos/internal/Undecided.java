@@ -1,0 +1,34 @@
+package dev.understudy.chaos.internal;
+
+import dev.understudy.checker.Verdict;
+import dev.understudy.cluster.InvariantBroken;
+
+/**
+ * A run whose history the checker could not judge. It does not pass, and it does not count against
+ * the protocol: it ends with a promise of its own, which reports turn into "unknown".
+ */
+public final class Undecided {
+  /** The promise that such a run ends with. */
+  public static final String PROMISE = "the checker reaches a verdict";
+
+  private Undecided() {}
+
+  /** Throws unless the history is linearizable, with {@code promise} only if it is known not to be. */
+  public static void requireLinearizable(Verdict verdict, String promise) {
+    requireVerdict(verdict);
+    InvariantBroken.unless(verdict instanceof Verdict.Linearizable, promise, verdict::text);
+  }
+
+  /** Throws if the verdict is unknown. */
+  public static void requireVerdict(Verdict verdict) {
+    if (verdict instanceof Verdict.Unknown unknown) {
+      throw new InvariantBroken(
+          PROMISE, "it is unknown whether the history is linearizable: " + unknown.reason());
+    }
+  }
+
+  /** True if this report of a failed run is about such a run. */
+  public static boolean isReport(String report) {
+    return report.startsWith(PROMISE);
+  }
+}
