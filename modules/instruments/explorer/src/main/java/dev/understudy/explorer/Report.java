@@ -15,7 +15,7 @@ import java.util.Optional;
  *     them count repeatedly
  * @param steps the total number of steps, including those to known states
  * @param executed the number of executed steps of nodes
- * @param counterexample a broken promise, if one was found
+ * @param counterexample a broken promise, if one was found; without one, ask {@link #holds}
  */
 public record Report(
     Bounds bounds,
@@ -40,6 +40,14 @@ public record Report(
     STOPPED,
     /** There was no room for more states. */
     FULL
+  }
+
+  /**
+   * True if the search reached its bounds and no promise broke. A search that was stopped or ran
+   * out of room has no counterexample either, but its verdict is unknown.
+   */
+  public boolean holds() {
+    return ending == Ending.EVERYTHING || ending == Ending.DEPTH;
   }
 
   /** Exactly what the search has shown, in words. */

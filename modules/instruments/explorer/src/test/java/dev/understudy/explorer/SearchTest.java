@@ -148,6 +148,8 @@ class SearchTest {
     assertThat(new Search(subject, subject.bounds().depth(7)).run().ending())
         .isEqualTo(Ending.EVERYTHING);
     assertThat(new Search(subject).mostStates(10).run().ending()).isEqualTo(Ending.FULL);
+    assertThat(new Search(subject).mostStates(10).run().holds()).isFalse();
+    assertThat(new Search(subject).run().holds()).isTrue();
   }
 
   @Test
@@ -159,6 +161,7 @@ class SearchTest {
         .onProgress(told::add)
         .run();
     assertThat(report.ending()).isEqualTo(Ending.STOPPED);
+    assertThat(report.holds()).isFalse();
     assertThat(report.claim()).startsWith("stopped: no promise breaks within ");
     assertThat(told.get(told.size() - 1).states()).isEqualTo(report.met());
   }

@@ -43,8 +43,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
         For the notebooks: --embedded (no Jupyter), --jupyter, --port P, --no-browser""",
     optionListHeading = "%n./lab help COMMAND explains one. ./lab alone opens the notebooks:%n",
     footer = {
-      "%nExit code: 0 holds or done, 1 does not hold, 2 wrong input, 3 unknown outcome",
-      "(client, check-history) or full heap (node), 70 error of lab, 130 interrupted"
+      "%nExit code: 0 holds or done, 1 does not hold, 2 wrong input, 3 unknown (a search",
+      "or client gave up) or full heap (node), 70 error of lab, 130 interrupted"
     })
 public final class Lab implements Callable<Integer> {
   @Mixin

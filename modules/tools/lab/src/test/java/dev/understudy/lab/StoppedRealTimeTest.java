@@ -66,7 +66,9 @@ class StoppedRealTimeTest extends InEmptyProject {
     try (LabProcess soak = LabProcess.start(folder, "soak", "--minutes", "9", "--json")) {
       awaitComplaint("soak: from seed");
       assertThat(soak.interrupt()).isEqualTo(Exit.INTERRUPTED);
-      assertThat(json(soak.rest()).path("worlds").asInt()).isPositive();
+      JsonNode answer = json(soak.rest());
+      assertThat(answer.path("worlds").asInt()).isPositive();
+      assertThat(answer.path("verdict").asText()).isEqualTo("unknown");
       assertThat(complaints()).endsWith("lab: interrupted; the figures are about what was done\n");
     }
   }

@@ -15,6 +15,18 @@ import java.util.Locale;
 record ExploreAnswer(Subject subject, Report report, Duration wall) {
   static final String SCHEMA = "understudy-explore-1";
 
+  Judgement judgement() {
+    return Judgement.of(report.counterexample().isPresent(), report.holds());
+  }
+
+  private String advice() {
+    return switch (report.ending()) {
+      case STOPPED -> "; give smaller bounds, or more --seconds";
+      case FULL -> "; give smaller bounds";
+      case EVERYTHING, DEPTH, BROKEN -> "";
+    };
+  }
+
   private String faults() {
     return switch (report.faults()) {
       case 0 -> "none of them a fault";
@@ -37,7 +49,7 @@ record ExploreAnswer(Subject subject, Report report, Duration wall) {
     return String.format(
         Locale.ROOT,
         "explore: %s; %s%n%s%,d states, %,d steps, %,d of them executed; %.1f s, %,d states per"
-            + " second%n%s: %s",
+            + " second%n%s",
         subject.name(),
         report.bounds().words(),
         steps,
@@ -46,15 +58,14 @@ record ExploreAnswer(Subject subject, Report report, Duration wall) {
         report.executed(),
         seconds(),
         perSecond(),
-        report.counterexample().isPresent() ? "DOES NOT HOLD" : "holds",
-        report.claim());
+        judgement().line(report.claim() + advice()));
   }
 
   ObjectNode json() {
     Bounds bounds = report.bounds();
     ObjectNode object = Output.object(SCHEMA)
         .put("subject", subject.name())
-        .put("holds", report.counterexample().isEmpty())
+        .put("holds", report.holds())
         .put("ending", report.ending().name().toLowerCase(Locale.ROOT))
         .put("claim", report.claim());
     object
@@ -77,7 +88,7 @@ record ExploreAnswer(Subject subject, Report report, Duration wall) {
         .counterexample()
         .map(Counterexample::choices)
         .ifPresent(choices -> choices.stream().map(Choice::words).forEach(counterexample::add));
-    return object;
+    return object.put("verdict", judgement().json());
   }
 
   private double seconds() {

@@ -36,7 +36,8 @@ import picocli.CommandLine.Parameters;
       "",
       "A bound that is not given is the subject's own.",
       "",
-      "Exit code: 0 no promise breaks as far as it went, 1 one breaks, 2 wrong usage, 130 interrupted."
+      "Exit code: 0 no promise breaks within the bounds, 1 one breaks, 2 wrong usage, 3 unknown"
+          + " (time or memory ran out first), 130 interrupted."
     })
 public final class ExploreCommand implements Callable<Integer> {
   private static final int MOST_SECONDS = 86_400;
@@ -73,7 +74,7 @@ public final class ExploreCommand implements Callable<Integer> {
       paramLabel = "S",
       defaultValue = "60",
       description =
-          "stop after this time, and report what was shown; ${DEFAULT-VALUE} unless given")
+          "give up after this time, with the verdict unknown; ${DEFAULT-VALUE} unless given")
   private int seconds;
 
   @Option(
@@ -124,8 +125,26 @@ public final class ExploreCommand implements Callable<Integer> {
       if (search.isStopped()) {
         console.tell("lab: interrupted; the report is about what was done");
       }
-      return search.exit(answer.report().counterexample().isEmpty());
+      return search.isStopped() ? Exit.INTERRUPTED : answer.judgement().exit();
+    } catch (OutOfMemoryError full) {
+      return outOfMemory(subject);
     }
+  }
+
+  /** The figures of the search were lost with its states. */
+  private int outOfMemory(Subject subject) {
+    String claim = "no room for more states in the " + (Runtime.getRuntime().maxMemory() >> 20)
+        + " MiB that Java has";
+    output.answer(
+        () -> Output.object(ExploreAnswer.SCHEMA)
+            .put("subject", subject.name())
+            .put("holds", false)
+            .put("ending", "full")
+            .put("claim", claim)
+            .put("verdict", Judgement.UNKNOWN.json()),
+        () -> Judgement.UNKNOWN.line(
+            claim + "; give smaller bounds, or more memory by JAVA_TOOL_OPTIONS=-Xmx8g"));
+    return Exit.UNKNOWN;
   }
 
   private ExploreAnswer explore(Subject subject, Bounds bounds, Stoppable search) {

@@ -13,6 +13,7 @@ import dev.understudy.lab.cli.WrongInput;
 import dev.understudy.museum.Incident;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -80,11 +81,23 @@ public final class IncidentCommand implements Callable<Integer> {
     Incident.Run shown = showsRepaired ? repaired : asItHappened;
     String title = incident.name() + (showsRepaired ? ", repaired" : "") + ", seed " + seed.value();
     output.write(svg, () -> Display.diagram(shown.trace(), title).svg());
+    Optional<String> objection = objection(asItHappened.harm(), repaired.harm());
     output.answer(
         () -> json(incident, asItHappened, repaired, shown),
-        () -> (trace ? shown.trace().text() : "") + text(incident, asItHappened, repaired));
-    boolean isAsTold = !asItHappened.harm().isNone() && repaired.harm().isNone();
-    return Exit.of(isAsTold);
+        () -> (trace ? shown.trace().text() : "")
+            + text(incident, asItHappened, repaired)
+            + objection.map(why -> "\n" + Judgement.BROKEN.line(why)).orElse(""));
+    return Exit.of(objection.isEmpty());
+  }
+
+  /** Why the two runs do not show what the incident teaches; empty if they do. */
+  private static Optional<String> objection(Incident.Harm mistake, Incident.Harm repair) {
+    if (mistake.count() == 0) {
+      return Optional.of("the mistake did no harm in this run: " + mistake);
+    }
+    return repair.isNone()
+        ? Optional.empty()
+        : Optional.of("this run does not show that the repair prevents the harm: " + repair);
   }
 
   private ObjectNode listJson() {

@@ -7,6 +7,7 @@ import dev.understudy.chaos.Schedule;
 import dev.understudy.chaos.ScheduleFile;
 import dev.understudy.chaos.Subject;
 import dev.understudy.chaos.Violation;
+import dev.understudy.chaos.internal.Undecided;
 import dev.understudy.display.Display;
 import dev.understudy.display.TraceViewer;
 import dev.understudy.lab.cli.AtomicFile;
@@ -31,7 +32,11 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "replay",
     description = "Replays a schedule of faults, and says whether the promise breaks again.",
-    footer = {"", "Exit code: 0 the promise holds, 1 it breaks again, 2 wrong usage or file."})
+    footer = {
+      "",
+      "Exit code: 0 the promise holds, 1 it breaks again, 2 wrong usage or file, 3 unknown (the"
+          + " checker gave up)."
+    })
 public final class ReplayCommand implements Callable<Integer> {
   private static final String SCHEMA = "understudy-replay-1";
 
@@ -68,7 +73,12 @@ public final class ReplayCommand implements Callable<Integer> {
     output.write(svg, () -> Display.diagram(run.trace(), title).inFull().svg());
     output.write(html, () -> TraceViewer.html(run.trace(), title, moment(run)));
     output.answer(() -> json(run), () -> (trace ? run.trace().text() : "") + verdict(subject, run));
-    return Exit.of(run.violation().isEmpty());
+    return judgement(run).exit();
+  }
+
+  private static Judgement judgement(ChaosRun.Result run) {
+    boolean isUndecided = run.violation().map(Violation::words).filter(Undecided::isReport).isPresent();
+    return Judgement.of(run.violation().isPresent() && !isUndecided, !isUndecided);
   }
 
   static Schedule read(Path file, Function<String, Optional<Subject>> subjects) {
@@ -98,9 +108,12 @@ public final class ReplayCommand implements Callable<Integer> {
   private String verdict(Subject subject, ChaosRun.Result run) {
     Schedule schedule = run.schedule();
     if (run.violation().isPresent()) {
-      return new Report(subject, schedule, run.violation().get())
+      String report = new Report(subject, schedule, run.violation().get())
           .with("replay", Report.replayOf(file.toString()))
           .text();
+      return judgement(run) == Judgement.UNKNOWN
+          ? report + "\n" + Judgement.UNKNOWN.line("the checker gave up on this run")
+          : report;
     }
     return String.format(
         Locale.ROOT,
@@ -123,6 +136,6 @@ public final class ReplayCommand implements Callable<Integer> {
         .put("seen", run.violation().map(Violation::words).orElse(null))
         .put("traceHash", String.format(Locale.ROOT, "%016x", run.trace().hash()))
         .put("virtualSeconds", run.simulated().toMillis() / 1000.0);
-    return object;
+    return object.put("verdict", judgement(run).json());
   }
 }

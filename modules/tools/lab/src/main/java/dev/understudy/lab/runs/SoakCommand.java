@@ -23,6 +23,7 @@ import dev.understudy.zoo.soak.SoakFigures;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -39,12 +40,14 @@ import picocli.CommandLine.Parameters;
           + "a number of runs. Reduces the schedules that fail, and saves them for ./lab "
           + "replay.",
       "",
-      "An interrupted soak reports the runs that were completed."
+      "An interrupted soak reports the runs that were completed. Unless one of them failed, its"
+          + " verdict is unknown."
     },
     footer = {
       "",
       "Exit code: 0 every promise held, 1 one did not, or what is hoped for was never seen, 2 wrong"
-          + " usage, 130 interrupted."
+          + " usage, 3 unknown (the time ended before --seeds, or the checker gave up), 130"
+          + " interrupted."
     })
 public final class SoakCommand implements Callable<Integer> {
   private static final double MOST_MINUTES = 100_000;
@@ -58,13 +61,13 @@ public final class SoakCommand implements Callable<Integer> {
   @Option(
       names = "--minutes",
       paramLabel = "M",
-      description = "how long; may be a fraction such as 0.5")
+      description = "how long, but without --seeds at least one seed of each; may be a fraction")
   private Double minutes;
 
   @Option(
       names = "--seeds",
       paramLabel = "N",
-      description = "how many seeds of each; with --minutes too, whichever ends first")
+      description = "how many seeds of each; --minutes is then a time limit")
   private Long seeds;
 
   @Option(
@@ -140,13 +143,23 @@ public final class SoakCommand implements Callable<Integer> {
       Progress progress = new Progress(console);
       soak.run(() -> !stoppable.isStopped() && mayGoOn(soak.figures(), progress, length));
       Duration wall = progress.elapsed();
-      if (stoppable.isStopped()) {
+      boolean isStopped = stoppable.isStopped();
+      if (isStopped) {
         console.tell("lab: interrupted; the figures are about what was done");
       }
-      SoakFigures figures = soak.figures();
-      output.answer(() -> figures.json(wall), () -> figures.text(wall));
-      return stoppable.exit(figures.holds());
+      SoakAnswer answer = new SoakAnswer(soak.figures(), wall, shortfall(soak.figures(), isStopped));
+      output.answer(answer::json, answer::text);
+      return isStopped ? Exit.INTERRUPTED : answer.judgement().exit();
     }
+  }
+
+  private Optional<String> shortfall(SoakFigures figures, boolean isStopped) {
+    if (isStopped) {
+      return Optional.of("interrupted");
+    }
+    return seeds == null || figures.completeSeeds() >= seeds
+        ? Optional.empty()
+        : Optional.of("--minutes ended after " + figures.completeSeeds() + " of " + seeds + " seeds");
   }
 
   /** Whether the options are those of a subject's replay line. */
@@ -200,7 +213,10 @@ public final class SoakCommand implements Callable<Integer> {
         : figures.completeSeeds() + " of " + seeds + " seeds";
     progress.report(() -> "soak: " + figures.worlds() + " worlds, "
         + figures.failures().size() + " failed, " + howFar);
-    return since.compareTo(length) < 0 && (seeds == null || figures.completeSeeds() < seeds);
+    boolean hasTime = since.compareTo(length) < 0;
+    return seeds == null
+        ? hasTime || figures.completeSeeds() == 0 // the verdict is about all of them
+        : hasTime && figures.completeSeeds() < seeds;
   }
 
   /** Saves the schedule and the picture of a failure, and returns its report. */

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.explorer.Act;
+import dev.understudy.explorer.Always;
+import dev.understudy.explorer.Report;
 import dev.understudy.explorer.Subject;
 import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.Screen;
@@ -13,10 +15,14 @@ import dev.understudy.zoo.Lessons;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 class ExploreCommandTest extends InEmptyProject {
@@ -34,7 +40,8 @@ class ExploreCommandTest extends InEmptyProject {
     "executed",
     "wallSeconds",
     "statesPerSecond",
-    "counterexample"
+    "counterexample",
+    "verdict"
   };
 
   @Test
@@ -97,12 +104,43 @@ class ExploreCommandTest extends InEmptyProject {
   }
 
   @Test
-  @DisplayName("A search that runs out of time says what it has shown, and no more")
+  @DisplayName("A search that runs out of time has no verdict, and says what it has shown")
   void time() {
     var result =
         lab.call("explore", "replication", "--seconds", "1", "--drops", "9", "--crashes", "9");
-    assertThat(result.lastLine()).startsWith("holds: stopped: no promise breaks within ");
-    assertThat(result.status()).isEqualTo(Exit.HOLDS);
+    assertThat(result.lastLine())
+        .startsWith("unknown: stopped: no promise breaks within ")
+        .endsWith("more --seconds");
+    assertThat(result.status()).isEqualTo(Exit.UNKNOWN);
+  }
+
+  @ParameterizedTest
+  @DisplayName("Only a search that has reached its bounds holds, in words, JSON and exit code")
+  @CsvSource({"EVERYTHING, holds, 0", "DEPTH, holds, 0", "STOPPED, unknown, 3", "FULL, unknown, 3"})
+  void endings(Report.Ending ending, String word, int exit) {
+    Subject subject = Lessons.searches().get(0);
+    Report report = new Report(subject.bounds(), ending, 0, 1, 1, 1, 1, 1, Optional.empty());
+    ExploreAnswer answer = new ExploreAnswer(subject, report, Duration.ZERO);
+    assertThat(answer.text().lines()).last().asString().startsWith(word + ": ");
+    assertThat(answer.json().path("verdict").asText()).isEqualTo(word);
+    assertThat(answer.json().path("holds").asBoolean()).isEqualTo(exit == Exit.HOLDS);
+    assertThat(answer.judgement().exit()).isEqualTo(exit);
+  }
+
+  @Test
+  @DisplayName("A search that fills the heap has no verdict")
+  void memory() {
+    Subject replication = Lessons.searches().get(0);
+    Always greedy = moment -> {
+      throw new OutOfMemoryError("Java heap space");
+    };
+    Subject large =
+        new Subject("large", "-", replication.opening(), List.of(greedy), replication.bounds());
+    Screen screen = new Screen();
+    ExploreCommand command =
+        new ExploreCommand(screen.console(), new Interruption(screen.console()), List.of(large));
+    assertThat(new CommandLine(command).execute("large")).isEqualTo(Exit.UNKNOWN);
+    assertThat(screen.out()).startsWith("unknown: no room for more states").contains("-Xmx");
   }
 
   @Test
@@ -130,7 +168,7 @@ class ExploreCommandTest extends InEmptyProject {
         .execute("watched");
     user.join();
     assertThat(status).isEqualTo(Exit.INTERRUPTED);
-    assertThat(screen.out()).contains("holds: stopped: no promise breaks");
+    assertThat(screen.out()).contains("unknown: stopped: no promise breaks");
     assertThat(screen.err()).contains("lab: interrupted");
   }
 }

@@ -217,4 +217,16 @@ class GuardRealTimeTest extends InEmptyProject {
     assertThat(json.path("schema").asText()).isEqualTo("understudy-guard-1");
     assertThat(json.path("stories")).map(JsonNode::asText).isEqualTo(lines);
   }
+
+  @Test
+  @DisplayName("A story that does not repeat fails the command, and is not counted")
+  void commandFails() {
+    List<Scenario> leaky = List.of(
+        LeakyTeller.scenario("counter", node -> "" + LeakyTeller.COUNTER.incrementAndGet()));
+    String home = System.getProperty("java.home");
+    var result = lab.call(leaky, "guard", "counter", "--seeds", "1", "--java", home);
+    assertThat(result.out()).contains("counter DOES NOT REPEAT with seed 1");
+    assertThat(result.lastLine()).startsWith("0 of 1 stories repeat");
+    assertThat(result.status()).isEqualTo(Exit.DOES_NOT_HOLD);
+  }
 }

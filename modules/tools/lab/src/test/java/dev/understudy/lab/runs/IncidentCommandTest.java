@@ -4,13 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.lab.InEmptyProject;
+import dev.understudy.lab.Screen;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.museum.Incident;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 class IncidentCommandTest extends InEmptyProject {
 
@@ -74,5 +79,27 @@ class IncidentCommandTest extends InEmptyProject {
     assertThat(Files.readString(picture))
         .startsWith("<svg")
         .contains("lock-2016, repaired, seed 1");
+  }
+
+  @ParameterizedTest
+  @DisplayName("A mistake without harm, or a repair with harm or without evidence, does not hold")
+  @CsvSource({
+    "0, 5, 0, 5, the mistake did no harm in this run: 0 of 5 writes",
+    "0, 0, 0, 5, the mistake did no harm in this run: 0 of 0 writes",
+    "2, 5, 1, 5, the repair prevents the harm: 1 of 5 writes",
+    "2, 5, 0, 0, the repair prevents the harm: 0 of 0 writes"
+  })
+  void doesNotHold(int harmed, int of, int harmedAfter, int ofAfter, String reason) {
+    Incident incident =
+        new Incident("odd", 2000, "-", "-", telling(harmed, of), telling(harmedAfter, ofAfter));
+    Screen screen = new Screen();
+    int status =
+        new CommandLine(new IncidentCommand(screen.console(), List.of(incident))).execute("odd");
+    assertThat(screen.out().lines()).last().asString().startsWith("DOES NOT HOLD: ").endsWith(reason);
+    assertThat(status).isEqualTo(Exit.DOES_NOT_HOLD);
+  }
+
+  private static Incident.Telling telling(int harmed, int of) {
+    return new Incident.Telling("-", cluster -> new Incident.Harm(harmed, of, "writes"));
   }
 }

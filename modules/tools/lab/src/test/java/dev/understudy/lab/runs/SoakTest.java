@@ -108,11 +108,11 @@ class SoakTest extends InEmptyProject {
   @Test
   @DisplayName("The command prints its figures, as text and as JSON")
   void command() throws IOException {
-    var text = lab.call("soak", "--minutes", "0.001", "--seed", "5");
+    var text = lab.call("soak", "replication-quorum", "--minutes", "0.001", "--seed", "5");
     assertThat(text.status()).as(text.out()).isEqualTo(Exit.HOLDS);
     assertThat(text.err()).contains("soak: from seed 5 on");
     assertThat(text.lastLine()).startsWith("holds: ");
-    var json = lab.call("soak", "--minutes", "0.001", "--json");
+    var json = lab.call("soak", "replication-quorum", "--minutes", "0.001", "--json");
     JsonNode object = json.json();
     assertThat(object.path("schema").asText()).isEqualTo("understudy-soak-1");
     assertThat(object.path("worlds").asLong()).isPositive();

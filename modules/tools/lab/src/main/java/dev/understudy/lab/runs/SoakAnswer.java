@@ -1,0 +1,54 @@
+package dev.understudy.lab.runs;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.understudy.chaos.internal.Undecided;
+import dev.understudy.zoo.soak.SoakFigures;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The figures of a soak, and its verdict. The figures alone do not know how much was asked for.
+ *
+ * @param shortfall why the soak did less than was asked for; empty if it did all
+ */
+record SoakAnswer(SoakFigures figures, Duration wall, Optional<String> shortfall) {
+  Judgement judgement() {
+    return Judgement.of(broken() > 0 || lacksHope(), shortfall.isEmpty() && undecided() == 0);
+  }
+
+  String text() {
+    String text = figures.text(wall);
+    return text.substring(0, text.lastIndexOf('\n') + 1) + judgement().line(reason());
+  }
+
+  ObjectNode json() {
+    return figures
+        .json(wall)
+        .put("holds", judgement() == Judgement.HOLDS)
+        .put("verdict", judgement().json());
+  }
+
+  private String reason() {
+    String worlds = figures.worlds() + " worlds";
+    if (broken() > 0) {
+      return broken() + " of " + worlds + " broke a promise";
+    } else if (lacksHope()) {
+      return "what must happen in some run was never seen in " + worlds;
+    } else if (undecided() > 0) {
+      return "the checker gave up on " + undecided() + " of " + worlds;
+    }
+    return shortfall.map(why -> why + "; until then ").orElse("") + worlds + " broke no promise";
+  }
+
+  private long undecided() {
+    return figures.failures().stream().filter(Undecided::isReport).count();
+  }
+
+  private long broken() {
+    return figures.failures().size() - undecided();
+  }
+
+  private boolean lacksHope() {
+    return figures.failures().isEmpty() && !figures.holds();
+  }
+}
