@@ -29,7 +29,7 @@ final class RunExercise implements Callable<Integer> {
       names = "--seed",
       paramLabel = "S",
       converter = SeedConverter.class,
-      description = "run every test with this seed alone")
+      description = "run every test with this seed alone; a pass is not recorded")
   private Long seed;
 
   @Option(
@@ -73,8 +73,15 @@ final class RunExercise implements Callable<Integer> {
     }
     Verdict verdict =
         new Jobs(desk.interruption()).run(() -> desk.judge(judge, exercise, text, question));
+    if (verdict.passed() && seed != null) { // a wrong class may pass with one seed
+      desk.console()
+          .answer(Report.of(exercise, verdict) + desk.aids(exercise, verdict) + "\nOnly the seed "
+              + seed + " was played, so no progress is recorded. ./lab exercises run "
+              + exercise.number() + " plays all runs.");
+      return Exit.HOLDS;
+    }
     desk.announce(exercise, text, verdict);
-    if (verdict.passed() && desk.isWholeProject(exercise) && seed == null) {
+    if (verdict.passed() && desk.isWholeProject(exercise)) {
       return Exit.of(finale.play(judge, exercise, text));
     }
     return Exit.of(verdict.passed());

@@ -292,4 +292,47 @@ class ExercisesCommandTest extends InEmptyProject {
         .isEqualTo("1 exercises: 1 stubs fail, 1 solutions pass, 1 mutants killed");
     assertThat(alive.status()).isEqualTo(Exit.DOES_NOT_HOLD);
   }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("A pass with one seed is no pass of the exercise")
+  void oneSeed() {
+    tiny.learnerWrites(RIGHT);
+    var result = exercises("run", "01", "--seed", "7");
+    assertThat(result.lastLine()).startsWith("Only the seed 7 was played");
+    assertThat(result.status()).isEqualTo(Exit.HOLDS);
+    assertThat(exercises().out()).contains("0 passed");
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("A sweep fails if a mutant lives, and refuses to judge nothing")
+  void sweep() {
+    TinyExercise project = TinyExercise.projectIn(folder);
+    project.write("stub/Tiny.java", TinyExercise.STUB);
+    project.mutant(2, "number << 1", "never");
+    exercises("check", "p1", "--sweep", "--only", "stub").assertRefused("matches only stubs");
+
+    var alive = exercises("check", "p1", "--sweep", "--only", "<<");
+    assertThat(alive.out()).contains("fails with 0 of 10 seeds: NOT AS IT MUST BE");
+    assertThat(alive.lastLine()).isEqualTo("0 of 1 sources fare as they must");
+    assertThat(alive.status()).isEqualTo(Exit.DOES_NOT_HOLD);
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("A project whose levels pass and whose finale fails says so, and exits with 1")
+  void finale() {
+    TinyExercise.projectIn(folder).learnerWrites(RIGHT).write("suite/TinyFinale.java", """
+        import org.junit.jupiter.api.*;
+
+        class TinyFinale {
+          @Test @Tag("finale") @DisplayName("It works for real")
+          void real() { throw new IllegalStateException("it does not"); }
+        }
+        """);
+    var result = exercises("run", "p1");
+    assertThat(result.out()).contains("This failed, which costs no points: It works for real");
+    assertThat(result.status()).isEqualTo(Exit.DOES_NOT_HOLD);
+  }
 }
