@@ -102,9 +102,7 @@ public final class PostgresFailovers {
     Interruption.Duty duty = interruption.duty(() -> end(drill, folder));
     try {
       Report report = play(drill, failure, count);
-      String title = installation.version() + ", " + EnumNames.word(mode);
-      console.answer(json ? json(title, failure, report) : text(title, failure, report, mode));
-      return report.violations().isEmpty() ? Exit.HOLDS : Exit.DOES_NOT_HOLD;
+      return answer(installation.version(), mode, failure, report, json);
     } catch (IOException | SQLException | IllegalStateException failed) {
       interruption.check(); // it may be the reason
       throw new BrokenPromise("the drill cannot continue: " + failed.getMessage());
@@ -112,6 +110,13 @@ public final class PostgresFailovers {
       end(drill, folder);
       duty.done();
     }
+  }
+
+  /** Prints the report, and returns the exit code. */
+  int answer(String version, Mode mode, Failure failure, Report report, boolean json) {
+    String title = version + ", " + EnumNames.word(mode);
+    console.answer(json ? json(title, failure, report) : text(title, failure, report, mode));
+    return Exit.of(report.violations().isEmpty());
   }
 
   private static void end(PostgresDrill drill, Path folder) {

@@ -1,6 +1,7 @@
 package dev.understudy.lab.processes;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.understudy.checker.Verdict;
 import dev.understudy.drills.ProcessDrill;
 import dev.understudy.drills.ProcessDrill.Plan;
 import dev.understudy.drills.ProcessDrill.Report;
@@ -21,6 +22,9 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code ./lab drill} for real processes, and the drill that they ask for. */
 public final class ProcessDrillOptions {
+  /** How a violation begins if the checker gave up instead of finding one. */
+  private static final String GAVE_UP = new Verdict.Unknown("").text();
+
   @Option(
       names = "--processes",
       description = "kill, pause, wipe and restart three real processes instead; with --mode raft,"
@@ -93,7 +97,7 @@ public final class ProcessDrillOptions {
         output.answer(
             () -> json(plan, word, report, mayLose).put("class", member),
             () -> "CLASS  " + member + "\n" + text(report, mayLose));
-        return Exit.of(mayLose || report.violations().isEmpty());
+        return exit(report, mayLose);
       }
     });
   }
@@ -120,8 +124,27 @@ public final class ProcessDrillOptions {
     answer.put("repeats", report.repeats().size());
     report.repeats().forEach(answer.putArray("repeatReasons")::add);
     answer.putArray("violations");
-    report.violations().forEach(answer.withArray(mayLose ? "allowedLosses" : "violations")::add);
+    wrongKeys(report).forEach(answer.withArray(mayLose ? "allowedLosses" : "violations")::add);
+    unjudged(report).forEach(answer.putArray("unknown")::add);
     return answer;
+  }
+
+  private static List<String> wrongKeys(Report report) {
+    return report.violations().stream().filter(one -> !one.startsWith(GAVE_UP)).toList();
+  }
+
+  /** Why a part of the drill has no verdict, in sentences that begin with "unknown". */
+  private static List<String> unjudged(Report report) {
+    return report.acknowledged() == 0
+        ? List.of(GAVE_UP + "no acknowledged write could be checked")
+        : report.violations().stream().filter(one -> one.startsWith(GAVE_UP)).toList();
+  }
+
+  static int exit(Report report, boolean mayLose) {
+    if (!mayLose && !wrongKeys(report).isEmpty()) {
+      return Exit.DOES_NOT_HOLD;
+    }
+    return unjudged(report).isEmpty() ? Exit.HOLDS : Exit.UNKNOWN;
   }
 
   static String text(Report report, boolean mayLose) {
@@ -129,16 +152,19 @@ public final class ProcessDrillOptions {
     report.outages().forEach(one -> lines.add(one.text()));
     lines.add("orders and reads repeated after a timeout: " + report.repeats().size());
     report.repeats().forEach(one -> lines.add("REPEATED " + one));
-    report.violations().forEach(one -> lines.add((mayLose ? "LOST " : "BROKEN ") + one));
+    List<String> wrong = wrongKeys(report);
+    wrong.forEach(one -> lines.add((mayLose ? "LOST " : "BROKEN ") + one));
     if (mayLose) {
       lines.add("this mode may lose acknowledged writes in a failover; after "
-          + report.acknowledged() + " writes, " + report.violations().size()
+          + report.acknowledged() + " writes, " + wrong.size()
           + " checks saw a loss. One that a later write overwrites is not seen");
-    } else if (report.violations().isEmpty()) {
+    }
+    lines.addAll(unjudged(report));
+    if (exit(report, mayLose) == Exit.DOES_NOT_HOLD) {
+      lines.add("DOES NOT HOLD: " + wrong.size() + " keys are wrong");
+    } else if (!mayLose && unjudged(report).isEmpty()) {
       lines.add("holds: none of " + report.acknowledged()
           + " acknowledged writes was lost, and all that clients saw is linearizable");
-    } else {
-      lines.add("DOES NOT HOLD: " + report.violations().size() + " keys are wrong");
     }
     return String.join("\n", lines);
   }

@@ -17,6 +17,7 @@ import dev.understudy.recovery.Step;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -64,7 +65,14 @@ final class BackupRestoreDrill implements Callable<Integer> {
   @Option(names = "--svg", paramLabel = "FILE", description = "draw the stacked bars")
   private Path svg;
 
+  private final BiFunction<RestoreDrill.Setting, Long, RestoreRun> drill;
+
   BackupRestoreDrill(Console console) {
+    this(console, RestoreDrill::run);
+  }
+
+  BackupRestoreDrill(Console console, BiFunction<RestoreDrill.Setting, Long, RestoreRun> drill) {
+    this.drill = drill;
     output = new Output(console);
   }
 
@@ -89,7 +97,7 @@ final class BackupRestoreDrill implements Callable<Integer> {
   }
 
   private RestoreRun run(int mebibytes) {
-    return RestoreDrill.run(
+    return drill.apply(
         RestoreDrill.Setting.ofBytes(mebibytes * MEBIBYTE).withBytesPerSecond(rate * MEBIBYTE),
         seed.value());
   }

@@ -3,13 +3,17 @@ package dev.understudy.lab.processes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.understudy.checker.Verdict;
 import dev.understudy.drills.ProcessDrill.Plan;
 import dev.understudy.drills.ProcessDrill.Report;
 import dev.understudy.service.ProcessProtocol;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ProcessDrillOptionsTest {
   private static final String STALL = "replace athens: no member leads after 10 s";
@@ -42,5 +46,33 @@ class ProcessDrillOptionsTest {
         .extracting(JsonNode::asText)
         .containsExactly(STALL, STALL);
     assertThat(json(SMOOTH).toString()).contains("\"repeats\":0,\"repeatReasons\":[]");
+  }
+
+  @ParameterizedTest
+  @DisplayName("A wrong key fails unless the mode allows it, and what was not judged is unknown")
+  @CsvSource({
+    "9, false, false, false, 0, holds: none of 9 acknowledged writes was lost",
+    "9, true, false, false, 1, DOES NOT HOLD: 1 keys are wrong",
+    "9, true, true, false, 1, DOES NOT HOLD: 1 keys are wrong",
+    "9, true, false, true, 0, this mode may lose acknowledged writes",
+    "9, false, true, false, 3, unknown: too long",
+    "9, false, true, true, 3, unknown: too long",
+    "0, false, false, false, 3, unknown: no acknowledged write could be checked",
+    "0, true, false, false, 1, DOES NOT HOLD: 1 keys are wrong"
+  })
+  void verdicts(
+      long acknowledged, boolean isWrong, boolean gaveUp, boolean mayLose, int exit, String line) {
+    List<String> violations = new ArrayList<>();
+    if (isWrong) {
+      violations.add("key 'a' is not linearizable");
+    }
+    if (gaveUp) {
+      violations.add(new Verdict.Unknown("too long").text());
+    }
+    Report report = new Report(List.of(), acknowledged, violations);
+    assertThat(ProcessDrillOptions.text(report, mayLose).lines()).last().asString().startsWith(line);
+    assertThat(ProcessDrillOptions.exit(report, mayLose)).isEqualTo(exit);
+    assertThat(json(report).path("violations")).hasSize(isWrong ? 1 : 0);
+    assertThat(json(report).path("unknown").isEmpty()).isEqualTo(!gaveUp && acknowledged > 0);
   }
 }

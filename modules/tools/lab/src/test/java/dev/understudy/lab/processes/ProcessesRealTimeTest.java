@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.understudy.lab.CommandLineOnTrial.Result;
 import dev.understudy.lab.Screen;
 import dev.understudy.lab.Stalls;
+import dev.understudy.lab.cli.BrokenPromise;
 import dev.understudy.lab.cli.Complaints;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
@@ -13,6 +14,8 @@ import dev.understudy.lab.cli.Interruption;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.PathConverter;
 import dev.understudy.lab.cli.WrongInput;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -73,6 +76,13 @@ class ProcessesRealTimeTest {
     assertThat(result.status()).as(printed()).isZero();
   }
 
+  private void clientFails(int exit, String words, String... arguments) {
+    Stalls.repeatCommand(
+            "client " + String.join(" ", arguments),
+            () -> new Result(client(arguments), screen.out(), screen.err()))
+        .assertFailed(exit, words);
+  }
+
   @AfterEach
   void stop() {
     cluster("stop");
@@ -90,6 +100,8 @@ class ProcessesRealTimeTest {
     assertThat(cluster("pause", "athens")).isEqualTo(Exit.WRONG_INPUT);
     assertThat(printed()).contains("athens does not run: ./lab node athens").hasLineCount(1);
     clientDoes("put", "paw", "right");
+    clientFails(Exit.DOES_NOT_HOLD, "nothing was changed", "put", "paw", "up", "--if", "left");
+    clientFails(Exit.DOES_NOT_HOLD, "there is no such key", "get", "tail");
     assertThat(cluster("transfer", "athens")).as(printed()).isEqualTo(Exit.DOES_NOT_HOLD);
     assertThat(cluster("cut", "byzantium", "sparta")).isEqualTo(Exit.WRONG_INPUT);
     assertThat(cluster("cut", "byzantium", "cyrene")).as(printed()).isZero();
@@ -172,5 +184,40 @@ class ProcessesRealTimeTest {
         .contains("wiped, replaced: slowest write", "rolling restart: slowest write")
         .containsPattern("orders and reads repeated after a timeout: [0-9]+")
         .containsPattern("holds: none of [1-9][0-9]* acknowledged writes was lost");
+  }
+
+  @Test
+  @Tag("thorough")
+  @Tag("exhaustive")
+  @DisplayName("Without a majority the outcome of a write is unknown, and a load is not done")
+  void noMajority() {
+    assertThat(cluster("start", "--nodes", "2", "--timeout", "2s")).as(printed()).isZero();
+    assertThat(cluster("kill", "athens")).isZero();
+    assertThat(client("put", "paw", "left")).as(printed()).isEqualTo(Exit.UNKNOWN);
+    assertThat(printed()).containsIgnoringCase("unknown").doesNotContain("done: paw");
+    assertThat(client("load", "--records", "1", "--concurrency", "1"))
+        .isEqualTo(Exit.DOES_NOT_HOLD);
+    assertThat(printed()).startsWith("0 of 1 writes acknowledged");
+  }
+
+  @Test
+  @Tag("thorough")
+  @Tag("exhaustive")
+  @DisplayName("A store that does not replicate fails the tour")
+  void ownStoreTourFails(@TempDir Path sources) throws IOException {
+    Path source = Files.writeString(sources.resolve("Store.java"), """
+        import dev.understudy.cluster.*;
+        import dev.understudy.cluster.ClientMessage.*;
+
+        public class Store extends Node {
+          @Override
+          protected Handlers handlers() {
+            return Handlers.of().on(Request.class, (from, it) -> reply(new Done(it.sequence(), null)));
+          }
+        }
+        """);
+    assertThatThrownBy(() -> new OwnStoreTour(console, data).run(source))
+        .isInstanceOf(BrokenPromise.class)
+        .hasMessageContainingAll("as processes, the store read", "not hello");
   }
 }

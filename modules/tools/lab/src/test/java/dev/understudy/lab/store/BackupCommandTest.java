@@ -222,4 +222,18 @@ class BackupCommandTest extends InEmptyProject {
     none.set(4, "dump-of-nobody");
     call("backup", none).assertRefused("there is no dump dump-of-nobody");
   }
+
+  @Test
+  @DisplayName("A damaged newest manifest fails the list, and no older backup is verified instead")
+  void damagedManifest() throws IOException {
+    store("put", "a", "1");
+    create();
+    store("put", "b", "1");
+    create();
+    Files.writeString(target.resolve("000002-incremental.json"), "junk");
+    backup("verify").assertFailed(Exit.DOES_NOT_HOLD, "NOT VERIFIED", "000002-incremental");
+    var list = backup("list");
+    assertThat(list.out()).contains("DAMAGED: 000002-incremental.json");
+    assertThat(list.status()).isEqualTo(Exit.DOES_NOT_HOLD);
+  }
 }
