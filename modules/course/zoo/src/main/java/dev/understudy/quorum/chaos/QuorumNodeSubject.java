@@ -1,11 +1,10 @@
 package dev.understudy.quorum.chaos;
 
-import static dev.understudy.cluster.InvariantBroken.unless;
-
 import dev.understudy.chaos.Budget;
 import dev.understudy.chaos.Sometimes;
 import dev.understudy.chaos.Subject;
 import dev.understudy.chaos.Within;
+import dev.understudy.chaos.internal.Undecided;
 import dev.understudy.checker.Linearizability;
 import dev.understudy.checker.RegisterModel;
 import dev.understudy.checker.Verdict;
@@ -96,10 +95,7 @@ public record QuorumNodeSubject(String name, Supplier<? extends Node> nodes) imp
       within.until(() -> answered.stream().allMatch(doings::areDone), ANSWERED);
       Verdict verdict =
           Linearizability.check(doings.asRegisters(), new RegisterModel(), MOST_STEPS);
-      unless(
-          !(verdict instanceof Verdict.NotLinearizable),
-          "K1 reads and writes are linearizable",
-          verdict::text);
+      Undecided.requireLinearizable(verdict, "K1 reads and writes are linearizable");
       doings.ended().stream()
           .filter(operation -> operation.outcome().isOk())
           .forEach(operation -> sometimes.saw(

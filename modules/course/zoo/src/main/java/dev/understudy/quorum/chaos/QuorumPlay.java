@@ -5,6 +5,7 @@ import static dev.understudy.cluster.InvariantBroken.unless;
 import dev.understudy.chaos.Sometimes;
 import dev.understudy.chaos.Subject;
 import dev.understudy.chaos.Within;
+import dev.understudy.chaos.internal.Undecided;
 import dev.understudy.checker.Convergence;
 import dev.understudy.checker.Linearizability;
 import dev.understudy.checker.Operation;
@@ -74,7 +75,7 @@ final class QuorumPlay implements Subject.Play {
     doings.ended().stream().skip(before).forEach(this::judgeAfterwards);
     doings.ended().stream().filter(read -> read.command().isReadOnly()).forEach(this::judgeDeletes);
     Verdict verdict = Linearizability.check(doings.asRegisters(), new RegisterModel(), MOST_STEPS);
-    unless(!(verdict instanceof Verdict.NotLinearizable), LINEARIZABLE, verdict::text);
+    Undecided.requireLinearizable(verdict, LINEARIZABLE);
     count();
   }
 
