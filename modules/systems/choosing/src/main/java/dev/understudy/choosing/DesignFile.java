@@ -12,6 +12,7 @@ import dev.understudy.failover.drill.Fencing;
 import dev.understudy.replication.Mode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -89,8 +90,19 @@ final class DesignFile {
 
   private static Map<String, String> sites(Fields fields) {
     Map<String, String> sites = new LinkedHashMap<>();
-    fields.names().forEach(site -> sites.put(site, fields.text(site, "the region of this site")));
+    for (String site : fields.names()) {
+      String region = fields.text(site, "the region of this site").strip();
+      // As two regions, "Greece" and "greece" would seem to survive the loss of one.
+      sites.put(site, spellings(region, sites.values()).stream().findFirst().orElse(region));
+    }
     return sites;
+  }
+
+  /** Those names that differ from this one at most in case and in the spaces around them. */
+  private static List<String> spellings(String name, Collection<String> names) {
+    return names.stream()
+        .filter(other -> other.strip().equalsIgnoreCase(name.strip()))
+        .toList();
   }
 
   private static List<Member> members(Fields all, Map<String, String> sites) {
@@ -124,14 +136,15 @@ final class DesignFile {
     List<String> known = List.copyOf(sites.keySet());
     String expected = "one of 'sites': " + String.join(", ", known);
     String site = fields.text("site", expected);
-    if (!sites.containsKey(site)) {
+    List<String> meant = sites.containsKey(site) ? List.of(site) : spellings(site, known);
+    if (meant.size() != 1) {
       throw new WrongDesignException(
           fields.line("site"),
           "'site' is '%s' and has to be %s".formatted(site, expected),
           site,
           known);
     }
-    return site;
+    return meant.get(0);
   }
 
   private static Automatic automatic(Fields fields, Map<String, String> sites, boolean isInSync) {

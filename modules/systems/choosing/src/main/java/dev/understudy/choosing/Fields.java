@@ -9,6 +9,7 @@ import dev.understudy.checker.Durations;
 import dev.understudy.launch.internal.EditedText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
@@ -17,11 +18,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** The fields of a JSON object with their lines, so that an error message can name the line. */
+/**
+ * The fields of a JSON object with their lines, so that an error message can name the line. A value
+ * may be spelled in any way that has only one meaning.
+ */
 final class Fields {
   private static final JsonFactory JSON =
       JsonFactory.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
+
+  /** In many countries, 50.000 is fifty thousand. */
+  private static final Pattern AMBIGUOUS = Pattern.compile("\\+?[1-9]\\d{0,2}\\.000");
 
   /**
    * A text, a number, a boolean, a {@code List<Value>}, {@link Fields}, or another value, which is never
@@ -86,27 +96,48 @@ final class Fields {
       }
       case VALUE_STRING -> parser.getText();
       case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
-      case VALUE_NUMBER_INT ->
-        parser.getNumberType() == JsonParser.NumberType.INT
-            ? parser.getIntValue()
-            : JsonToken.NOT_AVAILABLE;
+      case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> whole(parser.getText());
       default -> JsonToken.NOT_AVAILABLE;
     };
     return new Value(content, at);
   }
 
-  /** Refuses every other field. */
+  /** The number as an {@code Integer} if it is one, as 50.0 is. */
+  private static Object whole(String number) {
+    if (AMBIGUOUS.matcher(number).matches()) {
+      return JsonToken.NOT_AVAILABLE;
+    }
+    try {
+      return new BigDecimal(number).intValueExact();
+    } catch (ArithmeticException | NumberFormatException other) {
+      return JsonToken.NOT_AVAILABLE;
+    }
+  }
+
+  /** A word without what people spell differently: case, spaces, hyphens and underscores. */
+  private static String plain(String word) {
+    return word.toLowerCase(Locale.ROOT).replaceAll("[\\h_-]", "");
+  }
+
+  /** Gives the known fields these spellings, and refuses every other field. */
   Fields only(String... known) {
-    for (Map.Entry<String, Value> field : values.entrySet()) {
-      if (!List.of(known).contains(field.getKey())) {
+    Map<String, Value> written = new LinkedHashMap<>(values);
+    values.clear();
+    written.forEach((field, value) -> {
+      Optional<String> meant =
+          Stream.of(known).filter(one -> plain(one).equals(plain(field))).findFirst();
+      if (meant.isEmpty()) {
         throw new WrongDesignException(
-            field.getValue().line(),
-            "%s has no field '%s', only %s"
-                .formatted(name, field.getKey(), String.join(", ", known)),
-            field.getKey(),
+            value.line(),
+            "%s has no field '%s', only %s".formatted(name, field, String.join(", ", known)),
+            field,
             List.of(known));
       }
-    }
+      if (values.put(meant.get(), value) != null) {
+        throw new WrongDesignException(
+            value.line(), "%s has '%s' twice: remove one".formatted(name, meant.get()));
+      }
+    });
     return this;
   }
 
@@ -156,7 +187,7 @@ final class Fields {
   int choice(String field, List<String> words) {
     String expected = "one of " + String.join(", ", words);
     String text = text(field, expected);
-    int index = words.indexOf(text);
+    int index = words.stream().map(Fields::plain).toList().indexOf(plain(text));
     if (index < 0) {
       throw new WrongDesignException(
           line(field),
@@ -168,7 +199,11 @@ final class Fields {
   }
 
   boolean flag(String field) {
-    return get(field, Boolean.class, "true or false, without quotes");
+    return switch (has(field) ? plain(values.get(field).content().toString()) : "") {
+      case "true" -> true;
+      case "false" -> false;
+      default -> throw wrong(field, "true or false");
+    };
   }
 
   static String word(Enum<?> value) {
@@ -181,7 +216,12 @@ final class Fields {
       return Duration.ZERO;
     }
     String expected = "a time such as \"30s\", with ms, s, m, h or d, or \"0\"";
-    return Durations.parse(text(field, expected)).orElseThrow(() -> wrong(field, expected));
+    String text = text(field, expected).strip();
+    if (text.matches("\\d+ ?M")) {
+      throw wrong(field, "a time with m for minutes or d for days: M could mean months");
+    }
+    String plain = text.toLowerCase(Locale.ROOT).replaceFirst("^(\\d+)(\\.00?)? ?(?=\\D*$)", "$1");
+    return Durations.parse(plain).orElseThrow(() -> wrong(field, expected));
   }
 
   /** A time from {@code least} to {@code most}. */
@@ -196,9 +236,9 @@ final class Fields {
   /** A day, or {@link Design#NEVER}. */
   LocalDate day(String field) {
     String expected = "a day such as \"2026-03-31\", or \"never\"";
-    String text = text(field, expected);
+    String text = text(field, expected).strip();
     try {
-      return text.equals("never") ? Design.NEVER : LocalDate.parse(text);
+      return text.equalsIgnoreCase("never") ? Design.NEVER : LocalDate.parse(text);
     } catch (DateTimeParseException problem) {
       throw wrong(field, expected);
     }
@@ -206,8 +246,11 @@ final class Fields {
 
   int number(String field, int least, int most) {
     String expected = "a whole number from " + least + " to " + most;
-    int number = get(field, Integer.class, expected);
-    if (number < least || number > most) {
+    Object content = get(field, Object.class, expected);
+    if (content instanceof String text) {
+      content = whole(text.strip());
+    }
+    if (!(content instanceof Integer number) || number < least || number > most) {
       throw wrong(field, expected);
     }
     return number;

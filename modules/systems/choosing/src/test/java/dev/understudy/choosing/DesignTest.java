@@ -29,6 +29,17 @@ class DesignTest {
           "patras", "role" -> "patra", "role" | line 7: 'site' is 'patra' and has to be one of 'sites': piraeus, patras, volos, dublin
           "epoch" -> "epoch", "site": "volos" | line 13: 'site' places a single observer, but a majority
           "majority" -> "observer", "site": "x" | line 13: 'site' is 'x' and has to be one of 'sites'
+          50 -> 50.5                     | line 11: 'gigabytes' has to be a whole number
+          50 -> "50.5"                   | line 11: 'gigabytes' has to be a whole number
+          50 -> "fifty"                  | line 11: 'gigabytes' has to be a whole number
+          50 -> "50.000"                 | line 11: 'gigabytes' has to be a whole number
+          50 -> 1e999999999              | line 11: 'gigabytes' has to be a whole number
+          50 -> true                     | line 11: 'gigabytes' has to be a whole number
+          "primary" -> "primary", "votes": "maybe" | line 6: 'votes' has to be true or false
+          "rto": "1m" -> "rto": "1M"     | line 3: 'rto' has to be a time with m for minutes or d for days
+          "rto": "1m" -> "rto": "1.5m"   | line 3: 'rto' has to be a time such as
+          "rto": "1m" -> "rto": "60"     | line 3: 'rto' has to be a time such as
+          "misses": 3 -> "misses": 3, "Misses": 4 | line 12: detection has 'misses' twice
           "byzantium" -> "athens"        | line 7: there are two members with the name 'athens'
           "primary" -> "standby"         | line 5: 'members' has to contain one member with the role primary, and has 0
           "restored": "2026-06-23" -> "restored": "June" | line 16: 'restored' has to be a day such as "2026-03-31", or "never"
@@ -40,6 +51,26 @@ class DesignTest {
     assertThatThrownBy(() -> Changed.design(Example.PAYMENTS, change.replace("~~", "")))
         .isInstanceOf(WrongDesignException.class)
         .hasMessageStartingWith(complaint);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @DisplayName("A spelling that has only one meaning gives the same design")
+  @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+          "standby" -> "STANDBY" ; "epoch" -> " Epoch " | 50 -> 50
+          "quorum" -> "SEMI_SYNC"                       | "quorum" -> "semi-sync"
+          "quorum" -> "In Sync"                         | "quorum" -> "in-sync"
+          50 -> "50" ; "misses": 3 -> "misses": 3.0     | 50 -> 50
+          50 -> " 50.0" ; "misses": 3 -> "Misses": 3e0  | 50 -> 50
+          "primary" -> "primary", "votes": "TRUE"       | 50 -> 50
+          "volos", "role" -> "volos", "votes": "false", "role" | "volos", "role" -> "volos", "votes": false, "role"
+          "5s" -> "5 S" ; "2s" -> "2.0s" ; "0" -> 0.0   | 50 -> 50
+          "2026-06-23" -> "Never"                       | "2026-06-23" -> "never"
+          "patras", "role" -> "Patras", "role"          | 50 -> 50
+          "volos": "greece" -> "volos": "Greece "       | 50 -> 50
+          """)
+  void spellings(String typed, String plain) {
+    assertThat(Changed.design(Example.PAYMENTS, typed))
+        .isEqualTo(Changed.design(Example.PAYMENTS, plain));
   }
 
   @Test
