@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -32,8 +33,14 @@ public final class ScheduleDrill {
    * @param at when it was lost, since the beginning
    * @param lostCommits how many acknowledged commits are not in the restored store
    * @param rpo how long ago the first of them was acknowledged; zero when none is lost
+   * @param isAtWorstMoment true if the moment was chosen to lose as much as possible
    */
-  public record Disaster(Duration at, long lostCommits, Duration rpo) {}
+  public record Disaster(Duration at, long lostCommits, Duration rpo, boolean isAtWorstMoment) {
+    /** A disaster at an ordinary moment. */
+    public Disaster(Duration at, long lostCommits, Duration rpo) {
+      this(at, lostCommits, rpo, false);
+    }
+  }
 
   /** The result of one run. */
   public record Report(Schedule schedule, long seed, List<Disaster> disasters) {
@@ -50,18 +57,25 @@ public final class ScheduleDrill {
 
     /** The greatest RPO. */
     public Duration worst() {
-      return sorted().get(disasters.size() - 1);
+      return disasters.stream().map(Disaster::rpo).max(Duration::compareTo).orElseThrow();
     }
 
-    /** The RPO that half of the disasters do not exceed. */
+    /** The RPO that half of the disasters at ordinary moments do not exceed. */
     public Duration median() {
-      return sorted().get((disasters.size() - 1) / 2);
-    }
-
-    private List<Duration> sorted() {
-      return disasters.stream().map(Disaster::rpo).sorted().toList();
+      List<Duration> sorted = disasters.stream()
+          .filter(disaster -> !disaster.isAtWorstMoment())
+          .map(Disaster::rpo)
+          .sorted()
+          .toList();
+      return sorted.get((sorted.size() - 1) / 2);
     }
   }
+
+  /** A moment at which the backups are restored. */
+  private record Moment(Duration at, boolean isWorst) {}
+
+  /** The last commit that the backups had at a moment. */
+  private record Saved(Moment moment, int lsn) {}
 
   private final Schedule schedule;
   private final Duration pauseBetweenWrites;
@@ -90,59 +104,106 @@ public final class ScheduleDrill {
   }
 
   /**
-   * Runs a schedule. Half of the disasters strike at a random moment, half of them at the worst
-   * one: just before a backup is due, or just after a commit if each commit is archived.
+   * Runs a schedule. About half of the disasters strike at ordinary moments, which are spread evenly
+   * over the time between two backups. The others strike at the worst one: just before a backup is
+   * due, or just after a commit if each commit is archived.
    *
-   * @param length the virtual time of the run; disasters strike in its second half
+   * @param length the virtual time of the run; disasters strike after the backups of its second half
    * @param pauseBetweenWrites how long the client waits on average
    */
   public static Report run(
       Schedule schedule, long seed, Duration length, Duration pauseBetweenWrites, int disasters) {
+    return run(schedule, seed, length, pauseBetweenWrites, disasters, Duration.ZERO);
+  }
+
+  /**
+   * Runs a schedule whose backups are not safe at once.
+   *
+   * @param upload how long a finished backup takes to reach a place that survives the disaster
+   */
+  public static Report run(
+      Schedule schedule,
+      long seed,
+      Duration length,
+      Duration pauseBetweenWrites,
+      int disasters,
+      Duration upload) {
+    if (disasters < 1 || upload.isNegative()) {
+      throw new IllegalArgumentException(
+          "a drill needs at least 1 disaster and an upload time of 0 or more, but has " + disasters
+              + " and " + upload);
+    }
     ScheduleDrill drill = new ScheduleDrill(schedule, seed, pauseBetweenWrites);
     try (drill.world) {
-      return new Report(schedule, seed, drill.measure(length, disasters));
+      return new Report(schedule, seed, drill.measure(length, disasters, upload));
     }
   }
 
-  private List<Disaster> measure(Duration length, int disasters) {
+  private List<Disaster> measure(Duration length, int disasters, Duration upload) {
     store = world.await(DurableStore.open(disk, DurableStore.Options.defaults(), clock, SYSTEM));
     world.await(make(Kind.FULL));
     write();
     backUp();
-    List<Disaster> measured = new ArrayList<>();
-    Duration pause = length.dividedBy(2L * disasters);
-    world.runFor(length.dividedBy(2));
-    for (int i = 0; i < disasters; i++) {
-      world.runFor(random.nextDuration(Duration.ZERO, pause));
-      if (i % 2 == 1) {
-        goToWorstMoment();
+    List<Saved> saved = new ArrayList<>();
+    for (Moment moment : moments(length, disasters)) {
+      if (moment.at().compareTo(world.now()) > 0) {
+        world.runFor(moment.at().minus(world.now()));
       }
-      measured.add(disaster());
+      if (moment.isWorst() && schedule.isContinuous()) {
+        world.await(nextAcknowledged.future());
+      }
+      saved.add(new Saved(new Moment(world.now(), moment.isWorst()), restoredLsn()));
     }
-    return measured;
+    world.runFor(upload);
+    return saved.stream().map(each -> disaster(each, upload)).toList();
   }
 
-  private void goToWorstMoment() {
-    if (schedule.isContinuous()) {
-      world.await(nextAcknowledged.future());
-    } else {
-      Duration due = schedule.next(world.now());
-      world.runFor(due.minus(world.now()).minusMillis(1));
+  /** Plans all moments in advance, so that none depends on the one before it. */
+  private List<Moment> moments(Duration length, int disasters) {
+    int ordinary = (disasters / 2) | 1; // odd, so that one is halfway between two backups
+    List<Moment> moments = new ArrayList<>();
+    for (int i = 0; i < disasters; i++) {
+      Duration time = random.nextDuration(length.dividedBy(2), length);
+      Duration last = lastDue(time);
+      Duration interval = schedule.next(time).minus(last);
+      if (schedule.isContinuous()) {
+        moments.add(new Moment(time, i >= ordinary));
+      } else if (i < ordinary) {
+        Duration age = interval.multipliedBy(2L * i + 1).dividedBy(2L * ordinary);
+        moments.add(new Moment(last.plus(age), false));
+      } else {
+        moments.add(new Moment(last.plus(interval).minusMillis(1), true));
+      }
     }
+    moments.sort(Comparator.comparing(Moment::at));
+    return moments;
   }
 
-  /** Restores the target, and compares the store with what had been acknowledged. */
-  private Disaster disaster() {
+  private Duration lastDue(Duration time) {
+    return schedule.intervals().values().stream()
+        .map(interval -> interval.multipliedBy(time.dividedBy(interval)))
+        .max(Duration::compareTo)
+        .orElseThrow();
+  }
+
+  /** Restores the target, which takes no virtual time, and returns the last commit in it. */
+  private int restoredLsn() {
     SimulatedDisk place = new SimulatedDisk(world.random("place"));
-    Duration now = world.now();
-    long acknowledgedCommits = acknowledged.size();
     world.await(Restore.from(target).into(place));
     DurableStore restored =
         world.await(DurableStore.open(place, DurableStore.Options.defaults(), clock, SYSTEM));
-    long lost = Math.max(0, acknowledgedCommits - restored.lastLsn());
-    Duration rpo =
-        lost == 0 ? Duration.ZERO : now.minus(acknowledged.get((int) restored.lastLsn()));
-    return new Disaster(now, lost, rpo);
+    return (int) restored.lastLsn();
+  }
+
+  /** A disaster finds only the backups that were finished one upload time before it. */
+  private Disaster disaster(Saved saved, Duration upload) {
+    Duration at = saved.moment().at().plus(upload);
+    long lost = acknowledged.stream()
+        .skip(saved.lsn())
+        .takeWhile(time -> time.compareTo(at) <= 0)
+        .count();
+    Duration rpo = lost == 0 ? Duration.ZERO : at.minus(acknowledged.get(saved.lsn()));
+    return new Disaster(at, lost, rpo, saved.moment().isWorst());
   }
 
   private void write() {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ScheduleDrillTest {
   private static final Schedule DAILY = Schedule.weeklyAndDaily();
@@ -65,5 +67,32 @@ class ScheduleDrillTest {
     Schedule hourly = DAILY.withLogEvery(Duration.ofHours(1));
     assertThat(ScheduleDrill.run(hourly, 7, Duration.ofDays(1), Duration.ofMinutes(20), 10))
         .isEqualTo(ScheduleDrill.run(hourly, 7, Duration.ofDays(1), Duration.ofMinutes(20), 10));
+  }
+
+  @ParameterizedTest(name = "every {0} h for {1} days, {2} disasters")
+  @DisplayName("The median loss is half of the interval, however long the run is")
+  @CsvSource({"24, 1, 30", "24, 7, 30", "24, 21, 20", "24, 84, 4", "6, 7, 30", "1, 2, 12"})
+  void median(int hours, int days, int disasters) {
+    Duration interval = Duration.ofHours(hours);
+    Duration pause = interval.dividedBy(30);
+    ScheduleDrill.Report report = ScheduleDrill.run(
+        DAILY.withLogEvery(interval), days, Duration.ofDays(days), pause, disasters);
+    Duration half = interval.dividedBy(2);
+    assertThat(report.median()).isBetween(half.minus(pause.multipliedBy(2)), half);
+    assertThat(report.worst()).isBetween(interval.minus(pause.multipliedBy(2)), interval);
+    assertThat(report.disasters())
+        .hasSize(disasters)
+        .allMatch(disaster -> disaster.at().compareTo(Duration.ofDays(days)) < 0)
+        .filteredOn(ScheduleDrill.Disaster::isAtWorstMoment)
+        .allMatch(disaster -> disaster.rpo().compareTo(half) > 0);
+  }
+
+  @Test
+  @DisplayName("If each commit is archived, the time of its upload is what can be lost")
+  void upload() {
+    Duration upload = Duration.ofMinutes(20);
+    ScheduleDrill.Report report = ScheduleDrill.run(
+        DAILY.withLogAtEachCommit(), 42, Duration.ofDays(1), Duration.ofMinutes(10), 10, upload);
+    assertThat(report.worst()).isBetween(upload, upload.plusSeconds(1));
   }
 }

@@ -6,6 +6,7 @@ import dev.understudy.backup.Schedule;
 import dev.understudy.backup.ScheduleDrill;
 import dev.understudy.checker.Median;
 import dev.understudy.lab.cli.Console;
+import dev.understudy.lab.cli.DurationConverter;
 import dev.understudy.lab.cli.Interruption;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.Rounds;
@@ -33,13 +34,19 @@ import picocli.CommandLine.Option;
     })
 final class BackupDrill implements Callable<Integer> {
   private static final String SCHEMA = "understudy-backup-drill-1";
-  private static final int DISASTERS = 30;
+  private static final Duration MIN_PAUSE = Duration.ofSeconds(1);
+  private static final Duration MAX_PAUSE = Duration.ofDays(1);
+  private static final Duration MAX_UPLOAD = Duration.ofDays(1);
+  private static final int MAX_WRITES = 1_100_000;
+
+  /** Each write is then a backup of its own, and long chains are slow to simulate. */
+  private static final Duration MIN_CONTINUOUS_PAUSE = Duration.ofMinutes(5);
 
   /** The named schedules. */
   private enum Named {
     DAILY("daily", Schedule.weeklyAndDaily(), Duration.ofMinutes(10)),
     HOURLY("hourly", DAILY.schedule.withLogEvery(Duration.ofHours(1)), Duration.ofMinutes(2)),
-    QUARTERS("15m", DAILY.schedule.withLogEvery(Duration.ofMinutes(15)), Duration.ofSeconds(90)),
+    QUARTERS("15m", DAILY.schedule.withLogEvery(Duration.ofMinutes(15)), Duration.ofSeconds(30)),
     CONTINUOUS("continuous", DAILY.schedule.withLogAtEachCommit(), Duration.ofMinutes(30));
 
     private final String word;
@@ -92,6 +99,13 @@ final class BackupDrill implements Callable<Integer> {
     int disasters() {
       return reports.stream().mapToInt(report -> report.disasters().size()).sum();
     }
+
+    long atWorstMoment() {
+      return reports.stream()
+          .flatMap(report -> report.disasters().stream())
+          .filter(ScheduleDrill.Disaster::isAtWorstMoment)
+          .count();
+    }
   }
 
   @Option(
@@ -106,6 +120,27 @@ final class BackupDrill implements Callable<Integer> {
       defaultValue = "2",
       description = "how long each run takes in virtual time; ${DEFAULT-VALUE} unless given")
   private int weeks;
+
+  @Option(
+      names = "--write-every",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      description = "the average pause between writes, such as 5m; one for each schedule unless given")
+  private Duration writeEvery;
+
+  @Option(
+      names = "--upload-time",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      description = "how long a backup takes to reach a safe place, such as 20m; 0 unless given")
+  private Duration upload = Duration.ZERO;
+
+  @Option(
+      names = "--disasters",
+      paramLabel = "N",
+      defaultValue = "30",
+      description = "how often each run loses the store; ${DEFAULT-VALUE} unless given")
+  private int disasters;
 
   @Mixin
   private final Seeds seeds = new Seeds(1, 1000);
@@ -124,6 +159,11 @@ final class BackupDrill implements Callable<Integer> {
   public Integer call() {
     WrongInput.checkRange("--weeks", weeks, 1, 52);
     List<Named> chosen = schedule == null ? List.of(Named.values()) : List.of(Named.of(schedule));
+    WrongInput.checkRange("--disasters", disasters, 2, 1000);
+    if (upload.compareTo(MAX_UPLOAD) > 0) {
+      throw new WrongInput("--upload-time " + brief(upload) + ": give 0 to 1d");
+    }
+    chosen.forEach(this::checkWrites);
     List<Row> empty = chosen.stream().map(named -> new Row(named, List.of())).toList();
     return rounds.play(
         seeds.list(),
@@ -132,11 +172,32 @@ final class BackupDrill implements Callable<Integer> {
         this::answer);
   }
 
+  private void checkWrites(Named named) {
+    Duration pause = pause(named);
+    Duration least = named.schedule.isContinuous() ? MIN_CONTINUOUS_PAUSE : MIN_PAUSE;
+    if (pause.compareTo(least) < 0 || pause.compareTo(MAX_PAUSE) > 0) {
+      throw new WrongInput("--write-every " + brief(pause) + ": give " + brief(least)
+          + " to 1d for --schedule " + named.word);
+    }
+    long writes = length().plus(upload).dividedBy(pause);
+    if (writes > MAX_WRITES) {
+      throw new WrongInput("--write-every " + brief(pause) + " makes " + writes
+          + " writes, and a run has at most " + MAX_WRITES + ": give a longer time, or fewer --weeks");
+    }
+  }
+
+  private Duration pause(Named named) {
+    return writeEvery == null ? named.pauseBetweenWrites : writeEvery;
+  }
+
+  private Duration length() {
+    return Duration.ofDays(7L * weeks);
+  }
+
   private Row play(Row row, long seed) {
     Named named = row.named();
     List<ScheduleDrill.Report> reports = new ArrayList<>(row.reports());
-    reports.add(ScheduleDrill.run(
-        named.schedule, seed, Duration.ofDays(7L * weeks), named.pauseBetweenWrites, DISASTERS));
+    reports.add(ScheduleDrill.run(named.schedule, seed, length(), pause(named), disasters, upload));
     return new Row(named, reports);
   }
 
@@ -155,8 +216,44 @@ final class BackupDrill implements Callable<Integer> {
         words(row.median()),
         row.mostCommits(),
         row.disasters())));
-    return text.append("half of the losses came at the worst moment: just before the next backup")
-        .toString();
+    if (upload.isZero() && rows.stream().anyMatch(row -> row.named() == Named.CONTINUOUS)) {
+      text.append("An RPO of 0 ms still loses the commit that was acknowledged at that moment.\n");
+    }
+    return text.append(assumptions(rows)).toString();
+  }
+
+  private String assumptions(List<Row> rows) {
+    Row first = rows.get(0);
+    String pauses = writeEvery != null || rows.size() == 1
+        ? brief(pause(first.named()))
+        : rows.stream()
+            .map(row -> brief(pause(row.named())) + " for " + row.named().word)
+            .collect(Collectors.joining(", "));
+    return String.join(
+        "\n",
+        "RPO is the age of the oldest lost commit. Assumed:",
+        "  " + first.atWorstMoment()
+            + " losses come at the worst moment, just before the next backup is safe (--disasters)",
+        "  the median is of the other " + (first.disasters() - first.atWorstMoment())
+            + ", which are spread evenly over the time between two backups",
+        "  the average pause between writes is " + pauses + " (--write-every)",
+        "  a backup takes milliseconds, and is in a safe place "
+            + (upload.isZero() ? "at once" : brief(upload) + " later") + " (--upload-time)",
+        "  no backup fails in " + weeks + (weeks == 1 ? " week" : " weeks")
+            + " (--weeks), and each can be restored");
+  }
+
+  /** A time as it is typed in an option. */
+  private static String brief(Duration time) {
+    long millis = time.toMillis();
+    if (millis == 0) {
+      return "0";
+    } else if (millis % 3_600_000 == 0) {
+      return time.toHours() + "h";
+    } else if (millis % 60_000 == 0) {
+      return time.toMinutes() + "m";
+    }
+    return millis % 1000 == 0 ? time.toSeconds() + "s" : millis + "ms";
   }
 
   private static String words(Duration duration) {
@@ -174,12 +271,15 @@ final class BackupDrill implements Callable<Integer> {
   private ObjectNode json(List<Row> rows) {
     ObjectNode object = Output.object(SCHEMA)
         .put("weeks", weeks)
-        .put("seeds", rows.get(0).reports().size());
+        .put("seeds", rows.get(0).reports().size())
+        .put("uploadMillis", upload.toMillis());
     ArrayNode schedules = object.putArray("schedules");
     rows.forEach(row -> schedules
         .addObject()
         .put("schedule", row.named().word)
         .put("disasters", row.disasters())
+        .put("disastersAtWorstMoment", row.atWorstMoment())
+        .put("writeEveryMillis", pause(row.named()).toMillis())
         .put("worstRpoMillis", row.worst().toMillis())
         .put("medianRpoMillis", row.median().toMillis())
         .put("mostCommitsLost", row.mostCommits()));

@@ -68,4 +68,30 @@ class BackupDrillTest extends InEmptyProject {
     assertThat(run.path("rtoMillis").asLong()).isBetween(sum, sum + 5);
     assertThat(run.path("violations")).isEmpty();
   }
+
+  @Test
+  @DisplayName("The report states its assumptions, and each option changes a figure")
+  void assumptions() throws IOException {
+    String drill = "backup drill --schedule daily --weeks 1 --disasters 6";
+    JsonNode usual = lab.call((drill + " --json").split(" ")).json().at("/schedules/0");
+    assertThat(usual.path("disasters").asInt()).isEqualTo(6);
+    assertThat(usual.path("medianRpoMillis").asLong() / 60_000).isBetween(700L, 720L);
+    String other = drill + " --write-every 1h --upload-time 5h";
+    JsonNode slow = lab.call((other + " --json").split(" ")).json().at("/schedules/0");
+    assertThat(slow.path("medianRpoMillis").asLong() / 3_600_000).isBetween(15L, 17L);
+    assertThat(slow.path("mostCommitsLost").asLong()).isLessThan(50);
+    assertThat(lab.call(other.split(" ")).out())
+        .contains("3 losses come at the worst", "the other 3", "1h (--write-every)")
+        .contains("5h later (--upload-time)", "1 week (--weeks)");
+  }
+
+  @Test
+  @DisplayName("Assumptions that cannot be simulated are refused")
+  void wrongAssumptions() {
+    lab.call("backup", "drill", "--write-every", "0").assertRefused("give 1s to 1d");
+    lab.call("backup", "drill", "--write-every", "1s").assertRefused("1209600 writes");
+    lab.call("backup", "drill", "--write-every", "1m").assertRefused("5m to 1d", "continuous");
+    lab.call("backup", "drill", "--upload-time", "2d").assertRefused("give 0 to 1d");
+    lab.call("backup", "drill", "--disasters", "1").assertRefused("give 2 to 1000");
+  }
 }
