@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.ArgGroup;
@@ -69,7 +70,7 @@ public final class ViewCommand implements Callable<Integer> {
   @Option(
       names = "--out",
       paramLabel = "FILE",
-      description = "where to; a file in .lab/views unless given")
+      description = "where to, in the format that its ending names; in .lab/views unless given")
   private Path out;
 
   @Option(
@@ -95,11 +96,19 @@ public final class ViewCommand implements Callable<Integer> {
 
   /** The format; at most one option may be given. */
   static final class Form {
-    @Option(names = "--html", description = "an interactive page; the default")
-    private boolean html;
+    @Option(
+        names = "--html",
+        arity = "0..1",
+        paramLabel = "FILE",
+        description = "an interactive page; the default")
+    private String html;
 
-    @Option(names = "--svg", description = "a space-time diagram")
-    private boolean svg;
+    @Option(
+        names = "--svg",
+        arity = "0..1",
+        paramLabel = "FILE",
+        description = "a space-time diagram")
+    private String svg;
 
     @Option(names = "--shiviz", description = "a log with vector clocks, for ShiViz")
     private boolean shiviz;
@@ -107,20 +116,28 @@ public final class ViewCommand implements Callable<Integer> {
     @Option(names = "--trace", description = "the trace itself, one JSON object per line")
     private boolean trace;
 
-    private String ending() {
-      return svg ? ".svg" : shiviz ? ".log" : trace ? ".jsonl" : ".html";
+    private Optional<FileFormat> format() {
+      if (html != null || svg != null) {
+        return Optional.of(svg != null ? FileFormat.SVG : FileFormat.HTML);
+      } else if (shiviz || trace) {
+        return Optional.of(shiviz ? FileFormat.LOG : FileFormat.JSON_LINES);
+      }
+      return Optional.empty();
     }
 
-    /** True if the format can show a particular moment. */
-    private boolean isPicture() {
-      return !shiviz && !trace;
+    /** The word after --svg or --html. */
+    private Optional<String> word() {
+      return Optional.ofNullable(svg != null ? svg : html).filter(word -> !word.isEmpty());
     }
   }
 
-  /**
-   * The trace to view, with its title, the beginning of a file name, and whether the promise held.
-   */
-  private record Subject(String title, String name, Trace trace, boolean holds) {}
+  /** The trace to view, with its title, the beginning of a file name, and its run if we played it. */
+  private record Subject(String title, String name, Trace trace, Optional<Played> run) {
+    /** The end of the run, if it broke its promise or threw. */
+    Optional<Duration> brokeAt() {
+      return run.filter(played -> !played.verdict().holds()).map(Played::end);
+    }
+  }
 
   private final Project project;
   private final Console console;
@@ -134,42 +151,61 @@ public final class ViewCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    checkPlace();
+    form.word().ifPresent(this::take);
+    FileFormat format = form.format()
+        .or(() -> Optional.ofNullable(out).flatMap(FileFormat::of))
+        .orElse(FileFormat.HTML);
+    checkPlace(format);
+    format.check(out);
     Subject subject = subject();
-    String content = content(subject);
+    String content = content(subject, format);
     Path file =
-        out != null ? out : project.privateFolder("views").resolve(subject.name() + form.ending());
+        out != null ? out : project.privateFolder("views").resolve(subject.name() + format.ending());
     AtomicFile.write(file, content);
     console.answer(file.toString());
-    return Exit.of(subject.holds());
+    subject.run().ifPresent(Played::rethrow);
+    return Exit.of(subject.brokeAt().isEmpty());
   }
 
-  private void checkPlace() {
+  /** The word after --svg or --html is the file to write, except in "view --svg WHAT". */
+  private void take(String word) {
+    if (what == null) {
+      what = word;
+    } else if (out == null) {
+      out = PathConverter.path(word);
+    } else {
+      throw new WrongInput(word + " and --out " + out + " are two files: give one of them");
+    }
+  }
+
+  private void checkPlace(FileFormat format) {
     if (at != null && fault != null) {
       throw new WrongInput("--at and --fault name two places: give one of them");
     }
     if (at != null && !(at >= 0 && at < MOST_SECONDS)) {
       throw new WrongInput("--at " + at + ": give the seconds since the start of the cluster");
     }
-    if ((at != null || fault != null) && !form.isPicture()) {
+    if ((at != null || fault != null) && !format.isPicture()) {
       throw new WrongInput(
           "--at and --fault are for pictures: leave them out, or --shiviz, --trace");
     }
-    if (about != null && !form.svg) {
+    if (about != null && format != FileFormat.SVG) {
       throw new WrongInput("--about is for --svg: a page has a search of its own");
     }
   }
 
-  private String content(Subject subject) {
+  private String content(Subject subject, FileFormat format) {
     Trace trace = subject.trace();
-    if (form.shiviz) {
-      return ShiViz.log(trace);
-    } else if (form.trace) {
-      return TraceJson.write(trace);
-    } else if (form.svg) {
-      return Display.diagram(trace, options(subject)).inFull().svg();
-    }
-    return TraceViewer.html(trace, subject.title(), moment(trace));
+    return switch (format) {
+      case LOG -> ShiViz.log(trace);
+      case JSON_LINES -> TraceJson.write(trace);
+      case SVG -> Display.diagram(trace, options(subject)).inFull().svg();
+      case HTML ->
+        TraceViewer.html(
+            trace,
+            subject.title(),
+            subject.brokeAt().filter(end -> at == null && fault == null).orElse(moment(trace)));
+    };
   }
 
   private DiagramOptions options(Subject subject) {
@@ -179,7 +215,10 @@ public final class ViewCommand implements Callable<Integer> {
       moment(subject.trace());
       return options.atMost(ZOOMED).aroundFault(fault);
     }
-    return at == null ? options : options.atMost(ZOOMED).around(moment(subject.trace()));
+    if (at == null) {
+      return subject.brokeAt().map(options::around).orElse(options);
+    }
+    return options.atMost(ZOOMED).around(moment(subject.trace()));
   }
 
   /** The moment of --at or --fault; the beginning if neither was given. */
@@ -240,13 +279,12 @@ public final class ViewCommand implements Callable<Integer> {
   }
 
   private Subject played(Scenario scenario, long with) {
-    Scenario.Run run = scenario.run(with);
+    Played run = Played.simulated(scenario.story(), with);
     if (!run.verdict().holds()) {
-      console.tell(scenario.name() + " DOES NOT HOLD: " + run.verdict().seen());
+      console.tell(scenario.name() + " " + run.outcome() + ": " + run.verdict().seen());
     }
-    String title = scenario.name() + ", seed " + with;
-    return new Subject(
-        title, scenario.name() + "-" + with, run.trace(), run.verdict().holds());
+    String title = run.title(scenario.name() + ", seed " + with);
+    return new Subject(title, scenario.name() + "-" + with, run.trace(), Optional.of(run));
   }
 
   private static Subject read(Path file) {
@@ -258,7 +296,7 @@ public final class ViewCommand implements Callable<Integer> {
       try (Stream<String> lines = Files.lines(file, StandardCharsets.UTF_8)) {
         Trace trace = TraceJson.read(lines.iterator());
         String name = file.getFileName().toString();
-        return new Subject(name, name.replaceFirst("\\.jsonl$", ""), trace, true);
+        return new Subject(name, name.replaceFirst("\\.jsonl$", ""), trace, Optional.empty());
       }
     } catch (IllegalArgumentException noTrace) {
       throw new WrongInput(file + " is no trace: " + noTrace.getMessage());

@@ -13,11 +13,14 @@ import dev.understudy.zoo.Canary;
 import dev.understudy.zoo.Exhibit;
 import dev.understudy.zoo.Finding;
 import dev.understudy.zoo.Hunt;
+import dev.understudy.zoo.Lessons;
 import dev.understudy.zoo.Quarry;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -37,7 +40,8 @@ import picocli.CommandLine.Parameters;
       "Hunts for broken twins, which are our own classes with one rule removed. "
           + "Prints after how many seeds each was found, and the size of the reduced run.",
       "",
-      "An interrupted hunt keeps what it has printed."
+      "An interrupted hunt keeps what it has printed. To trace or draw a run that was found,"
+          + " save it with --out, and give its file to ./lab replay with --trace, --svg or --html."
     },
     footer = {"", "Exit code: 0 all were caught, 1 one was not, 2 wrong usage, 130 interrupted."})
 public final class ZooCommand implements Callable<Integer> {
@@ -47,7 +51,8 @@ public final class ZooCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..*",
       paramLabel = "NAME",
-      description = "which twins: their numbers (Z14, storage-2) or classes; all unless given")
+      description = "which twins: their numbers (Z14, storage-2) or classes; all unless given."
+          + " Another word, such as raft, lists those that match it")
   private List<String> names = List.of();
 
   @Option(
@@ -86,8 +91,15 @@ public final class ZooCommand implements Callable<Integer> {
     if (list && out != null) {
       throw new WrongInput("--list hunts for none: leave out --out");
     }
-    if (list) {
+    boolean isSearch = !list && names.stream().anyMatch(this::isKeyword);
+    if (isSearch) {
+      checkOnlySearch();
+    }
+    if (list || isSearch) {
       wanted.forEach(exhibit -> console.answer(answer.named(exhibit)));
+      if (isSearch) {
+        console.tell("zoo: nothing was hunted; to hunt one: ./lab zoo " + wanted.get(0).number());
+      }
       return Exit.HOLDS;
     }
     if (out != null) {
@@ -156,10 +168,25 @@ public final class ZooCommand implements Callable<Integer> {
     if (zoo.isEmpty()) {
       throw new WrongInput("there is no twin in the zoo, so nothing would be proved");
     }
-    names.forEach(this::checkKnown);
+    List<String> numbers =
+        names.stream().flatMap(name -> find(name).stream()).map(Exhibit::number).toList();
     return zoo.stream()
-        .filter(exhibit -> names.isEmpty() || names.stream().anyMatch(name -> isOf(name, exhibit)))
+        .filter(exhibit -> names.isEmpty() || numbers.contains(exhibit.number()))
         .toList();
+  }
+
+  private boolean isKeyword(String name) {
+    boolean isNumber = name.matches("(?i)(z|\\w+-)\\d+(\\.\\d+)?");
+    return !isNumber && zoo.stream().noneMatch(exhibit -> isOf(name, exhibit));
+  }
+
+  /** Refuses a keyword in what asks for a hunt: exit code 0 would say that all were caught. */
+  private void checkOnlySearch() {
+    if (seeds != null || out != null || !names.stream().allMatch(this::isKeyword)) {
+      String word = names.stream().filter(this::isKeyword).findFirst().orElseThrow();
+      throw new WrongInput("there is no twin '" + word + "' to hunt; ./lab zoo --list " + word
+          + " names those that match, such as " + find(word).get(0).number());
+    }
   }
 
   private static boolean isOf(String name, Exhibit exhibit) {
@@ -168,14 +195,36 @@ public final class ZooCommand implements Callable<Integer> {
         || exhibit.twin().equalsIgnoreCase(name);
   }
 
-  private void checkKnown(String name) {
-    if (zoo.stream().noneMatch(exhibit -> isOf(name, exhibit))) {
+  /** Those with this word in their lesson, their class or their description. */
+  private List<Exhibit> matching(Keyword keyword) {
+    Map<String, String> lessons = new TreeMap<>(); // by number
+    Lessons.all()
+        .forEach(lesson -> lesson.twins().forEach(twin -> lessons.put(twin.number(), lesson.name())));
+    return zoo.stream()
+        .filter(exhibit -> keyword.isIn(String.join(
+            " ",
+            lessons.getOrDefault(exhibit.number(), ""),
+            exhibit.number(),
+            exhibit.twin().replaceAll("(?=\\p{Lu})", " "),
+            exhibit.variant(),
+            exhibit.invariant(),
+            exhibit.fault(),
+            exhibit.source())))
+        .toList();
+  }
+
+  private List<Exhibit> find(String name) {
+    List<Exhibit> found = isKeyword(name)
+        ? matching(new Keyword(name))
+        : zoo.stream().filter(exhibit -> isOf(name, exhibit)).toList();
+    if (found.isEmpty()) {
       List<String> known = zoo.stream()
           .flatMap(exhibit -> Stream.of(exhibit.number(), exhibit.twin()))
           .distinct()
           .toList();
       throw NearMisses.unknown("twin", name, known, "./lab zoo --list");
     }
+    return found;
   }
 
   private void keep(Finding finding) {

@@ -6,15 +6,20 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
+import dev.understudy.fencing.FencedStorage;
 import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.zoo.Lessons;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SimCommandTest extends InEmptyProject {
 
@@ -33,7 +38,7 @@ class SimCommandTest extends InEmptyProject {
   @DisplayName("A scenario keeps its promise, also with a seed below 0")
   void scenarioHolds() {
     var result = lab.call("sim", "zombie-leader", "--seed", "-77");
-    assertThat(result.out()).startsWith("zombie-leader holds: ").contains("(seed -77");
+    assertThat(result.lastLine()).startsWith("zombie-leader holds: ").contains("(seed -77");
     assertThat(result.status()).as(result.out()).isEqualTo(Exit.HOLDS);
   }
 
@@ -58,7 +63,7 @@ class SimCommandTest extends InEmptyProject {
   void traceEndsWithVerdict() {
     var traced = lab.call("sim", "quorum-failover", "--trace");
     var plain = lab.call("sim", "quorum-failover");
-    assertThat(traced.lastLine() + "\n").isEqualTo(plain.out());
+    assertThat(traced.lastLine()).isEqualTo(plain.lastLine());
     assertThat(traced.lastLine()).contains(", " + (traced.out().lines().count() - 1) + " events)");
     assertThat(traced.err()).isEmpty();
   }
@@ -88,7 +93,8 @@ class SimCommandTest extends InEmptyProject {
     });
     List<Scenario> scenarios = List.of(broken, worse);
     var result = lab.call(scenarios, "sim", "broken");
-    assertThat(result.out()).startsWith("broken DOES NOT HOLD: two of three (seed 1");
+    assertThat(result.lastLine()).startsWith("broken DOES NOT HOLD: two of three (seed 1");
+    assertThat(result.out()).contains("did not go as the lesson says", "./lab view broken --seed 1");
     assertThat(result.status()).isEqualTo(Exit.DOES_NOT_HOLD);
     result = lab.call(scenarios, "sim", "worse");
     assertThat(result.out()).contains("worse DOES NOT HOLD: X1 never");
@@ -123,5 +129,105 @@ class SimCommandTest extends InEmptyProject {
     try (var files = Files.list(folder)) {
       assertThat(files).containsExactly(picture);
     }
+  }
+
+  @Test
+  @DisplayName("The lesson comes first, then faults and roles, then a warning and the verdict")
+  void lessonFirst() {
+    var result = lab.call("sim", "async-failover");
+    assertThat(result.out())
+        .startsWith("Lesson: " + Lessons.scenario("async-failover").moral() + "\n")
+        .containsSubsequence(
+            "athens becomes leader",
+            "crash begins: athens",
+            "byzantium becomes leader",
+            "can LOSE ACKNOWLEDGED WRITES");
+    assertThat(result.out().lines().filter(line -> line.contains("holds")))
+        .containsExactly(result.lastLine());
+    assertThat(lab.call("sim", "quorum-failover").out()).doesNotContain("LOSE");
+  }
+
+  @Test
+  @DisplayName("Each scenario whose lesson speaks of loss has a warning, and each warning a scenario")
+  void harms() {
+    List<Scenario> all = Lessons.scenarios();
+    assertThat(all)
+        .extracting(Scenario::name)
+        .containsAll(Stream.of(Harm.values()).flatMap(harm -> harm.scenarios().stream()).toList());
+    assertThat(all)
+        .filteredOn(one -> one.moral().matches(".*\\b(lost|gone|vanish|lacks|drops)\\b.*"))
+        .extracting(Scenario::name)
+        .filteredOn(name -> !Harm.LOSS.scenarios().contains(name))
+        .containsExactly("lost-disk"); // a disk is lost, and no write
+  }
+
+  @Test
+  @DisplayName("Hundreds of faults fit on a screen, and those left out are counted")
+  void manyFaults() {
+    Scenario many = new Scenario("many", "-", cluster -> {
+      cluster.start(FencedStorage::new, "athens");
+      for (int i = 0; i < 200; i++) {
+        cluster.crash("athens");
+        cluster.restart("athens");
+        cluster.runFor(Duration.ofSeconds(1));
+      }
+      return new Verdict(true, "survived");
+    });
+    String out = lab.call(List.of(many), "sim", "many").out();
+    assertThat(out).hasLineCount(22).contains("... 385 more lines ...", "--trace shows all");
+  }
+
+  @Test
+  @DisplayName("The list names each concept, and keeps its scenarios together")
+  void listsConcepts() throws IOException {
+    List<String> concepts = Lessons.all().stream()
+        .flatMap(lesson -> lesson.scenarios().stream().map(scenario -> lesson.name()))
+        .toList();
+    assertThat(lab.call("sim", "--list").out().lines().map(line -> line.split(" +")[1]))
+        .containsExactlyElementsOf(concepts);
+    assertThat(lab.call("sim", "--list", "--json").json().findValuesAsText("concept"))
+        .isEqualTo(concepts);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @DisplayName("A word of a name, a concept or a lesson, or its abbreviation, lists what matches")
+  @CsvSource({
+    "stonith, fencing-power-switch-lies",
+    "LWW, cart-wall-clock",
+    "crdt, late-replica",
+    "CRDTs, shared-basket",
+    "fence, fencing-two-nodes",
+    "split-brain, zombie-leader",
+    "active-active, cart-siblings",
+    "tombstones, quorum-deleted",
+    "gc, slow-is-not-dead"
+  })
+  void searches(String word, String found) {
+    var result = lab.call("sim", word);
+    assertThat(result.out().lines().map(line -> line.split(" ")[0]))
+        .contains(found)
+        .doesNotContain("raft-figure-7");
+    assertThat(result.err()).contains("nothing was played");
+    assertThat(result.status()).isEqualTo(Exit.HOLDS);
+    assertThat(lab.call("sim", "--list", word).out()).isEqualTo(result.out());
+  }
+
+  @Test
+  @DisplayName("A call that was meant to play never succeeds by listing")
+  void searchIsNoVerdict() {
+    lab.call("sim", "raft", "--seed", "3").assertRefused("no scenario 'raft' to play");
+    lab.call("sim", "raft", "--trace").assertRefused("./lab sim --list raft");
+    lab.call("sim", "quorum-hint").assertRefused("did you mean quorum-hints");
+    lab.call("sim", "raft-figure-9").assertRefused("did you mean raft-figure-7");
+    lab.call("sim", "").assertRefused("no scenario ''");
+  }
+
+  @Test
+  @DisplayName("A file whose ending names another format is refused")
+  void endings() {
+    lab.call("sim", "zombie-leader", "--svg", folder + "/x.png").assertRefused("ends in .svg");
+    lab.call("sim", "zombie-leader", "--history", folder + "/x.svg")
+        .assertRefused("ends in .jsonl");
+    assertThat(folder).isEmptyDirectory();
   }
 }

@@ -94,4 +94,40 @@ class ViewCommandTest extends InEmptyProject {
     assertThat(result.status()).isEqualTo(Exit.DOES_NOT_HOLD);
     assertThat(Path.of(result.lastLine())).exists();
   }
+
+  @Test
+  @DisplayName("The ending of a file chooses the format")
+  void endings() throws IOException {
+    assertThat(view("view", "log-replica", "--out", folder + "/x.SVG", "--about", "bear"))
+        .startsWith("<svg");
+    assertThat(view("view", "log-replica", "--out", folder + "/x.jsonl")).startsWith("{");
+    assertThat(view("view", "log-replica", "--out", folder + "/x.log")).startsWith("(?<host>");
+    assertThat(view("view", "log-replica", "--out", folder + "/x")).startsWith("<!DOCTYPE");
+    assertThat(view("view", "log-replica", "--trace", "--out", folder + "/x.log")).startsWith("{");
+  }
+
+  @Test
+  @DisplayName("An ending that contradicts the format is refused")
+  void contradictions() {
+    lab.call("view", "log-replica", "--out", folder + "/x.png").assertRefused("ends in .html");
+    lab.call("view", "log-replica", "--html", "--out", folder + "/x.svg").assertRefused("HTML");
+    lab.call("view", "log-replica", "--svg", folder + "/x.html").assertRefused("ends in .svg");
+    lab.call("view", "log-replica", "--svg", folder + "/a.svg", "--out", folder + "/b.svg")
+        .assertRefused("two files");
+    assertThat(folder).isEmptyDirectory();
+  }
+
+  @Test
+  @DisplayName("--svg and --html take a file, and may still stand before the scenario")
+  void formWithFile() throws IOException {
+    String picture = view("view", "--svg", "log-replica");
+    view("view", "log-replica", "--svg", folder + "/a.svg");
+    view("view", "--svg", folder + "/b.svg", "log-replica");
+    view("view", "--svg", "log-replica", "--out", folder + "/c.svg");
+    for (String file : List.of("a.svg", "b.svg", "c.svg", ".lab/views/log-replica-1.svg")) {
+      assertThat(folder.resolve(file)).hasContent(picture);
+    }
+    view("view", "log-replica", "--html", folder + "/a.html");
+    assertThat(folder.resolve("a.html")).content().startsWith("<!DOCTYPE html>");
+  }
 }

@@ -139,4 +139,19 @@ class ZooCommandTest extends InEmptyProject {
                 || report.contains("found with seed " + seed)
                 || report.contains("seed     " + seed)));
   }
+
+  @Test
+  @DisplayName("A word lists the twins that match, and a hunt never succeeds by listing")
+  void searches() {
+    var result = lab.call("zoo", "raft");
+    assertThat(result.out().lines().map(line -> line.split(" ")[0]))
+        .containsAll(Lessons.named("raft").twins().stream().map(Exhibit::number).toList())
+        .doesNotContain("Z17");
+    assertThat(result.err()).contains("nothing was hunted");
+    assertThat(result.status()).isEqualTo(Exit.HOLDS);
+    assertThat(lab.call("zoo", "--list", "lww").out()).contains("TrustsWallClocks");
+    lab.call("zoo", "Z10", "raft").assertRefused("no twin 'raft' to hunt");
+    lab.call("zoo", "raft", "--seeds", "5").assertRefused("./lab zoo --list raft");
+    lab.call("zoo", "raft-2").assertRefused("no twin 'raft-2'");
+  }
 }
