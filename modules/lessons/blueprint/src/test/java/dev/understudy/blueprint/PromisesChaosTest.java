@@ -11,8 +11,11 @@ import dev.understudy.chaos.StorylineRun;
 import dev.understudy.chaos.StorylineRun.Broken;
 import dev.understudy.chaos.store.StoreDemand;
 import dev.understudy.chaos.store.StoreLevel;
+import dev.understudy.cluster.Client;
+import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Node;
+import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.replication.Mode;
 import java.io.IOException;
@@ -128,6 +131,24 @@ class PromisesChaosTest {
     Blueprint firstWins = Blueprint.activeActive(versions -> versions.stream().limit(1).toList());
     assertThat(Guarantee.CONVERGENCE.search(firstWins, 3, 1).summary())
         .startsWith("1 of 1 runs broke the promise: BP13");
+  }
+
+  @Test
+  @DisplayName("Without any partition, only the wall clock loses a later write")
+  void laterWrite() {
+    assertThat(laterWriteUnder(LastWriterWins.BY_WALL_CLOCK)).isEqualTo(Outcome.ok("bear"));
+    assertThat(laterWriteUnder(LastWriterWins.BY_HYBRID_CLOCK)).isEqualTo(Outcome.ok("fox"));
+  }
+
+  private static Outcome<String> laterWriteUnder(LastWriterWins rule) {
+    try (Cluster cluster = Blueprint.activeActive(rule).start(Cluster.simulated(1), "a", "b")) {
+      cluster.skew("a", Duration.ofMinutes(1));
+      Client bob = cluster.join("bob", new Client("b"));
+      cluster.await(cluster.join("alice", new Client("a")).put("toy", "bear"));
+      cluster.runFor(Duration.ofSeconds(1));
+      assertThat(cluster.await(bob.put("toy", "fox")).isOk()).isTrue();
+      return cluster.await(bob.get("toy"));
+    }
   }
 
   @ParameterizedTest
