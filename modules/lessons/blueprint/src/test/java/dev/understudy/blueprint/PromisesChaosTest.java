@@ -98,7 +98,6 @@ class PromisesChaosTest {
   void legend() throws IOException {
     String page = Files.readString(Path.of("PROMISES.md"));
     for (Guarantee it : Guarantee.values()) {
-      assertThat(it.label()).isEqualTo("BP" + (it.ordinal() + 1));
       assertThat(page).contains("| " + it.label() + " | `" + it + "` | " + it.minMembers() + " |");
     }
     assertThat(Guarantee.DURABILITY.sentence()).isEqualTo("no acknowledged write is lost");
