@@ -40,6 +40,9 @@ import java.util.TreeSet;
  * that were found to be lost.
  */
 public final class Drill {
+  /** A client waits this long before it repeats a request. */
+  private static final Duration NOTICEABLE = Duration.ofMillis(200);
+
   /**
    * A time without service, in the cluster's time.
    *
@@ -49,6 +52,19 @@ public final class Drill {
     /** How long it lasted. */
     public Duration length() {
       return until.minus(from);
+    }
+
+    /**
+     * When the last fault ended that clients were waiting for; empty if none ended in this time. The
+     * usual time between two acknowledgements is no such wait.
+     */
+    public Optional<Duration> endOfFault(Trace trace) {
+      return trace.events().stream()
+          .filter(TraceEvent.FaultEnded.class::isInstance)
+          .map(event -> Duration.ofNanos(event.atNanos()))
+          .filter(at -> at.compareTo(from) > 0 && at.compareTo(until) <= 0)
+          .filter(at -> length().compareTo(NOTICEABLE) > 0)
+          .max(Comparator.naturalOrder());
     }
   }
 

@@ -7,10 +7,14 @@ import dev.understudy.sim.RandomStream;
 import dev.understudy.storage.Command;
 import io.vertx.core.Future;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The clients of a {@link Drill}. Each writes continuously, every value to a separate key, and
@@ -20,9 +24,13 @@ public final class DrillClients {
   /** The name of the client that reads every key. */
   public static final String AUDITOR = "auditor";
 
+  /** How long the clients of {@link #writeFor} write without a break. */
+  public static final Duration FULL_RATE = Duration.ofSeconds(10);
+
   private static final String SHARED_KEY = "tally";
   private static final double SHARED = 0.1; // of all operations
   private static final Duration GLANCE = Duration.ofMillis(20);
+  private static final Duration BREAK = Duration.ofSeconds(1);
 
   private final Cluster cluster;
   private final List<String> names;
@@ -30,8 +38,15 @@ public final class DrillClients {
   private final Duration endOfWriting;
   private final Map<String, Future<Outcome<String>>> underWay = new LinkedHashMap<>();
   private final List<String> written = new ArrayList<>();
+  private final Set<String> resting = new TreeSet<>();
+  private boolean isSlow;
   private boolean isClosing;
-  private boolean isServed;
+  private final Set<String> served = new TreeSet<>(); // since the last wait for service began
+
+  /** Starts writes that go on until {@link #finish}. */
+  public DrillClients(Cluster cluster, List<String> names, RandomStream random) {
+    this(cluster, names, random, ChronoUnit.FOREVER.getDuration());
+  }
 
   /**
    * Starts the writes.
@@ -52,18 +67,23 @@ public final class DrillClients {
 
   /** Starts the next operation of a client, and another one when its outcome is known. */
   private void ask(String name) {
-    Future<Outcome<String>> outcome = cluster.client(name).execute(command(name));
+    Command command = command(name);
+    Future<Outcome<String>> outcome = cluster.client(name).execute(command);
     underWay.put(name, outcome);
     outcome.onSuccess(known -> {
-      isServed |= known.isOk();
-      if (!isClosing && cluster.now().compareTo(endOfWriting) < 0) {
+      if (known.isOk()) {
+        served.add(name);
+      }
+      if (isSlow && known.isOk() && command instanceof Command.Put) {
+        resting.add(name);
+      } else if (!isClosing && cluster.now().compareTo(endOfWriting) < 0) {
         ask(name);
       }
     });
   }
 
   private Command command(String name) {
-    if (random.chance(SHARED)) {
+    if (!isSlow && random.chance(SHARED)) {
       return random.nextBoolean()
           ? new Command.Append(SHARED_KEY, name.charAt(0) + "")
           : new Command.Get(SHARED_KEY);
@@ -73,13 +93,37 @@ public final class DrillClients {
     return new Command.Put(key, "here");
   }
 
+  /**
+   * Runs the cluster for this long. After {@link #FULL_RATE}, a client that is served writes only
+   * once a second, so that a run of an hour fits into memory. No client uses the shared key then,
+   * because each unanswered append multiplies the work of the check for linearizability.
+   */
+  public void writeFor(Duration time) {
+    Duration end = cluster.now().plus(time);
+    cluster.runFor(Collections.min(List.of(time, FULL_RATE)));
+    while (cluster.now().compareTo(end) < 0) {
+      isSlow = true;
+      cluster.runFor(Collections.min(List.of(BREAK, end.minus(cluster.now()))));
+      List<String> rested = List.copyOf(resting);
+      resting.clear();
+      rested.forEach(this::ask);
+    }
+    isSlow = false;
+  }
+
   /** Runs the cluster until a client gets an answer again, or until the limit is reached. */
   public void awaitService(Duration limit) {
-    isServed = false;
+    awaitServiceOf(names, limit);
+  }
+
+  /** The same for one of these clients. Returns whether it got an answer. */
+  public boolean awaitServiceOf(List<String> clients, Duration limit) {
+    served.clear();
     Duration deadline = cluster.now().plus(limit);
-    while (!isServed && cluster.now().compareTo(deadline) < 0) {
+    while (Collections.disjoint(served, clients) && cluster.now().compareTo(deadline) < 0) {
       cluster.runFor(GLANCE);
     }
+    return !Collections.disjoint(served, clients);
   }
 
   /** Ends all network faults, lets each client finish its operation, and reads every key. */

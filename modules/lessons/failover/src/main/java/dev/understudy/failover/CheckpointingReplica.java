@@ -11,6 +11,8 @@ import dev.understudy.replication.Mode;
 import dev.understudy.replication.lesson.LogReplica;
 import java.time.Duration;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * A replica whose leader also writes checkpoints to a storage that all members share.
@@ -18,6 +20,10 @@ import java.util.List;
  * <p>Its log is protected by epochs, which the members check. The storage is not: a former leader
  * that does not know of its successor replaces a checkpoint with an older one, unless a fence
  * prevents it. Backups and archived logs have the same problem.
+ *
+ * <p>A leader that restarts may have been replaced while it was down. So it writes and acknowledges
+ * nothing until its epoch is confirmed: by a lease, or without lease servers by a majority of the
+ * members.
  */
 public final class CheckpointingReplica extends LogReplica {
   private static final Duration INTERVAL = Duration.ofMillis(50);
@@ -27,6 +33,8 @@ public final class CheckpointingReplica extends LogReplica {
 
   // Volatile.
   private final Lease lease;
+  private long resumedEpoch; // the one that it led when it restarted; 0 if none
+  private final SortedSet<String> confirming = new TreeSet<>(); // followers, since the restart
 
   /**
    * Creates a member.
@@ -53,6 +61,9 @@ public final class CheckpointingReplica extends LogReplica {
   @Override
   protected void onStart() {
     super.onStart();
+    if (earlierStarts() > 0 && lastAcceptedEpoch().leader().equals(self())) {
+      resumedEpoch = lastAcceptedEpoch().number();
+    }
     lead();
   }
 
@@ -67,7 +78,12 @@ public final class CheckpointingReplica extends LogReplica {
     setTimer("lead", INTERVAL, this::lead);
   }
 
-  /** Acknowledges nothing without a lease. */
+  @Override
+  protected void heardFrom(String follower, long index) {
+    confirming.add(follower);
+  }
+
+  /** Acknowledges nothing without a lease, or in an epoch that is not confirmed. */
   @Override
   protected void endOfTurn() {
     if (mayAct()) {
@@ -76,6 +92,11 @@ public final class CheckpointingReplica extends LogReplica {
   }
 
   private boolean mayAct() {
-    return leaseServers.isEmpty() || lease.isValid(now());
+    return leaseServers.isEmpty() ? isConfirmed() : lease.isValid(now());
+  }
+
+  private boolean isConfirmed() {
+    return lastAcceptedEpoch().number() != resumedEpoch
+        || 2 * (confirming.size() + 1) > peers().size() + 1;
   }
 }

@@ -22,8 +22,12 @@ import java.util.function.Supplier;
 final class Clients extends Node {
   static final Duration INTERVAL = Duration.ofMillis(250);
 
-  /** A write that the primary of this epoch acknowledged. */
-  record Write(String key, long epoch, Duration sent, Duration acknowledged) {}
+  /**
+   * A write that the primary of this epoch acknowledged.
+   *
+   * @param played the time of the acknowledgement, without the waits that the clock has skipped
+   */
+  record Write(String key, long epoch, Duration sent, Duration acknowledged, Duration played) {}
 
   record State(String primary, List<Write> acknowledged) {}
 
@@ -76,7 +80,7 @@ final class Clients extends Node {
   private void onDone(Done done) {
     int sequence = (int) done.sequence();
     acknowledged.add(
-        new Write(key(sequence), done.position().epoch(), sent.get(sequence - 1), clock.get()));
+        new Write(key(sequence), done.position().epoch(), sent.get(sequence - 1), clock.get(), now()));
   }
 
   private String key(int sequence) {

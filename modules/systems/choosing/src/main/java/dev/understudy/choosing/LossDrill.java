@@ -47,7 +47,7 @@ public final class LossDrill {
    * The worst of all runs.
    *
    * @param rescue that of the run with the longest outage
-   * @param rto from the loss until writes are acknowledged again; empty if they never are
+   * @param rto the longest time without service after the loss; empty if service never returns
    * @param rpo the length of the period whose writes are lost; empty if everything is lost
    * @param worstRuns the run with this RTO, and then the one with this RPO if that is another
    * @param notMeasured why nothing was simulated; RTO and RPO are empty then

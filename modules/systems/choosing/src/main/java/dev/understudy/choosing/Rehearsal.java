@@ -155,14 +155,30 @@ final class Rehearsal {
     String node = outside.state().primary();
     long epoch = installation.epoch(node);
     Map<String, String> content = installation.content(node);
-    Optional<Duration> rto = outside.state().acknowledged().stream()
-        .filter(write -> write.epoch() == epoch && isAfterIncident(write.sent()))
-        .map(write -> write.acknowledged().minus(failedAt))
-        .findFirst();
-    rto.ifPresent(after ->
-        steps.add(new Step(after, installation.machine(node) + " serves the clients outside")));
+    List<Write> kept = outside.state().acknowledged().stream()
+        .filter(write -> isAfterIncident(write.sent()) && content.containsKey(write.key()))
+        .toList();
+    Optional<Write> resumed = kept.stream().filter(write -> write.epoch() == epoch).findFirst();
+    resumed.ifPresent(write -> steps.add(new Step(
+        write.acknowledged().minus(failedAt),
+        installation.machine(node) + " serves the clients outside")));
+    Optional<Duration> rto = resumed.map(write -> longestOutage(failedAt, kept));
     Duration rpo = lostPeriod(write -> !content.containsKey(write.key()));
     return result(epoch == 1 ? Optional.empty() : Optional.of(rescue), reason, rto, rpo);
+  }
+
+  /** The longest time without one of these writes. A wait that is skipped during service is none. */
+  static Duration longestOutage(Duration failedAt, List<Write> kept) {
+    Duration longest = kept.get(0).acknowledged().minus(failedAt);
+    for (int i = 1; i < kept.size(); i++) {
+      Write before = kept.get(i - 1);
+      Write next = kept.get(i);
+      if (next.played().minus(before.played()).compareTo(Clients.INTERVAL.multipliedBy(2)) > 0) {
+        Duration outage = next.acknowledged().minus(before.acknowledged());
+        longest = Collections.max(List.of(longest, outage));
+      }
+    }
+    return longest;
   }
 
   /** The period that covers the incident and all lost writes, rounded up to the next write. */

@@ -133,7 +133,7 @@ public record Review(Design design, List<Finding> findings, List<Cost> costs) {
     return new Finding(
         "misses-objectives",
         "the loss of the " + Fields.word(cost.loss()) + " misses the objectives",
-        "At worst, %s. Afterwards clients are served by %s: RTO %s, RPO %s. Allowed are %s and %s."
+        "At worst, %s. Afterwards clients are served by %s: RTO %s, RPO %s. Allowed are %s and %s.%s%s"
             .formatted(
                 cost.worstRuns().stream()
                     .filter(run -> !run.cost().meets(design.objectives()))
@@ -144,9 +144,22 @@ public record Review(Design design, List<Finding> findings, List<Cost> costs) {
                 rtoText(cost),
                 rpoText(cost),
                 text(design.objectives().rto()),
-                text(design.objectives().rpo())),
+                text(design.objectives().rpo()),
+                nearMiss("RTO", cost.rto(), design.objectives().rto()),
+                nearMiss("RPO", cost.rpo(), design.objectives().rpo())),
         "change the design, or the objectives",
         notebook);
+  }
+
+  /** A sentence for a figure that is so close to its limit that rounding may hide the difference. */
+  static String nearMiss(String figure, Optional<Duration> measured, Duration allowed) {
+    return measured
+        .map(time -> time.minus(allowed))
+        .filter(excess -> excess.compareTo(Duration.ZERO) > 0)
+        .filter(excess -> excess.compareTo(allowed.dividedBy(10)) < 0)
+        .map(excess -> " The " + figure + " is "
+            + (excess.toMillis() == 0 ? "less than 1 ms" : text(excess)) + " too long.")
+        .orElse("");
   }
 
   /** A finding if the objectives would hold with a restored backup instead of a standby. */

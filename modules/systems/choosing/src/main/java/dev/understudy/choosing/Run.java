@@ -13,7 +13,8 @@ import java.util.Optional;
  *
  * @param rescue what brought the service back; empty if the primary kept serving
  * @param reason why a person was needed; "" if none was
- * @param rto from the incident until clients outside it are served for good; empty if never
+ * @param rto the longest time without service for the clients outside the incident; empty if service
+ *     never returns
  * @param rpo the length of the period whose acknowledged writes are lost; empty if all are
  */
 public record Run(

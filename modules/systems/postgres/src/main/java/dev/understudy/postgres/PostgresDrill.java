@@ -10,6 +10,7 @@ import dev.understudy.failover.Orchestrator;
 import dev.understudy.failover.Orchestrator.Phase;
 import dev.understudy.failover.Orchestrator.Settings;
 import dev.understudy.failover.Router;
+import dev.understudy.postgres.Writers.Row;
 import dev.understudy.postgres.Writers.Service;
 import dev.understudy.replication.Failure;
 import dev.understudy.replication.Mode;
@@ -40,18 +41,35 @@ public final class PostgresDrill implements AutoCloseable {
   /**
    * The result of a drill.
    *
-   * @param outages from each failure to the first write that the new primary acknowledged
+   * @param outages for each failure, the longest time until the new primary serves in which no write
+   *     was acknowledged and kept
    * @param lost acknowledged writes that the last primary does not have
    * @param violations broken promises
    */
   public record Report(
       List<Duration> outages, long acknowledged, long lost, List<String> violations) {}
 
+  /** The time from a failure to the first write that the new primary acknowledged. */
+  record Takeover(long failedNanos, long servedNanos) {
+    /** An old primary that is cut off goes on serving, as long as its writes are not lost. */
+    Duration outage(List<Row> kept) {
+      long last = failedNanos;
+      long longest = 0;
+      for (Row row : kept) {
+        if (row.beganNanos() > failedNanos && row.acknowledgedNanos() < servedNanos) {
+          longest = Math.max(longest, row.acknowledgedNanos() - last);
+          last = row.acknowledgedNanos();
+        }
+      }
+      return Duration.ofNanos(Math.max(longest, servedNanos - last));
+    }
+  }
+
   private final Mode mode;
   private final SortedMap<String, PostgresServer> servers = new TreeMap<>();
   private final Cluster cluster = Cluster.local();
   private final Writers writers = new Writers(servers);
-  private final List<Duration> outages = new ArrayList<>();
+  private final List<Takeover> takeovers = new ArrayList<>();
 
   /** Prepares a drill of this mode, ASYNC or SYNC, with its data in this empty folder. */
   public PostgresDrill(Installation installation, Path folder, Mode mode) {
@@ -126,7 +144,7 @@ public final class PostgresDrill implements AutoCloseable {
     }
     await("no other server takes writes", () -> writers.state().services().size() > served);
     long servedAt = writers.state().services().get(served).sinceNanos();
-    outages.add(Duration.ofNanos(servedAt - failedAt));
+    takeovers.add(new Takeover(failedAt, servedAt));
     await("the failover does not end", () -> orchestrator().phase() == Phase.WATCH);
     cluster.heal();
   }
@@ -169,8 +187,9 @@ public final class PostgresDrill implements AutoCloseable {
 
   /** Ends the clients, and compares what was acknowledged with the table. */
   public Report report() throws InterruptedException, SQLException {
-    long lost = writers.lostBy(primary());
+    List<Row> kept = writers.keptBy(primary());
     Writers.State seen = writers.state();
+    long lost = seen.acknowledged() - kept.size();
     int failovers = orchestrator().failovers().size();
     List<String> violations = new ArrayList<>();
     if (mode == Mode.SYNC && lost > 0) {
@@ -181,7 +200,8 @@ public final class PostgresDrill implements AutoCloseable {
           + " failovers they were acknowledged by "
           + String.join(", ", seen.services().stream().map(Service::server).toList()));
     }
-    return new Report(List.copyOf(outages), seen.acknowledged(), lost, violations);
+    List<Duration> outages = takeovers.stream().map(one -> one.outage(kept)).toList();
+    return new Report(outages, seen.acknowledged(), lost, violations);
   }
 
   private Orchestrator.State orchestrator() {

@@ -9,6 +9,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,12 +32,15 @@ final class Writers extends Node {
    */
   record Service(String server, long sinceNanos) {}
 
+  /** When the insertion of a row began, and when it was acknowledged. */
+  record Row(long beganNanos, long acknowledgedNanos) {}
+
   /** The state as seen by the drill. */
   record State(long acknowledged, List<Service> services) {}
 
   private final Map<String, PostgresServer> servers;
   private final List<Thread> threads = new CopyOnWriteArrayList<>();
-  private final Set<String> acknowledged = new LinkedHashSet<>(); // guarded by this
+  private final Map<String, Row> acknowledged = new LinkedHashMap<>(); // guarded by this
   private final List<Service> services = new ArrayList<>(); // guarded by this
   private volatile String primary = ""; // according to the router
   private volatile boolean isOver;
@@ -88,11 +92,12 @@ final class Writers extends Node {
   }
 
   private synchronized void acknowledged(String row, String server, long began) {
-    acknowledged.add(row);
+    long now = System.nanoTime();
+    acknowledged.put(row, new Row(began, now));
     Service last =
         services.isEmpty() ? new Service("", began - 1) : services.get(services.size() - 1);
     if (!server.equals(last.server()) && began > last.sinceNanos()) {
-      services.add(new Service(server, System.nanoTime()));
+      services.add(new Service(server, now));
     }
   }
 
@@ -101,13 +106,13 @@ final class Writers extends Node {
     return new State(acknowledged.size(), List.copyOf(services));
   }
 
-  /** Ends all clients, and counts the acknowledged rows that this server does not have. */
-  long lostBy(PostgresServer server) throws SQLException, InterruptedException {
+  /** Ends all clients, and returns the acknowledged rows that this server has, in their order. */
+  List<Row> keptBy(PostgresServer server) throws SQLException, InterruptedException {
     end();
     for (Thread thread : threads) {
       thread.join();
     }
-    Set<String> lost = new LinkedHashSet<>(acknowledged);
+    Set<String> lost = new LinkedHashSet<>(acknowledged.keySet());
     try (Connection connection = server.connect();
         Statement statement = connection.createStatement();
         ResultSet rows = statement.executeQuery("select row from ledger")) {
@@ -115,7 +120,10 @@ final class Writers extends Node {
         lost.remove(rows.getString(1));
       }
     }
-    return lost.size();
+    return acknowledged.entrySet().stream()
+        .filter(row -> !lost.contains(row.getKey()))
+        .map(Map.Entry::getValue)
+        .toList();
   }
 
   void end() {

@@ -59,7 +59,7 @@ public record Comparison(List<Measurement> measurements) {
 
   private static String note(Measurement measured) {
     RealSystem system = measured.system();
-    boolean waited = measured.rtoMillis().max().orElse(0) > system.limit().toMillis();
+    boolean waited = measured.waitedForMember() > 0;
     return system.profile().name() + " (" + system.version() + ")"
         + (system.settings().isEmpty()
             ? ""
@@ -156,9 +156,9 @@ public record Comparison(List<Measurement> measurements) {
         ? ""
         : String.format(
             Locale.ROOT,
-            "%s %.1f s is %s %s (%s)",
+            "%s %s is %s %s (%s)",
             figure,
-            seconds,
+            String.format(Locale.ROOT, seconds > 0 && seconds < 0.1 ? "%.3f s" : "%.1f s", seconds),
             place,
             expected,
             known.source());

@@ -3,7 +3,6 @@ package dev.understudy.systems;
 import dev.understudy.checker.DrillClients;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
-import dev.understudy.cluster.fault.Fault;
 import dev.understudy.failover.Observer;
 import dev.understudy.failover.Orchestrator;
 import dev.understudy.failover.Orchestrator.Settings;
@@ -87,11 +86,14 @@ public final class ManagedMultiAz implements RealSystem {
   }
 
   @Override
+  public boolean hasRouter() {
+    return true;
+  }
+
+  @Override
   public void start(Cluster cluster, List<String> clients) {
     cluster.start(() -> new LogReplica(Mode.QUORUM), "athens", "byzantium", "cyrene");
-    cluster.attach(
-        () -> new PowerSwitch(STOP, machine -> cluster.begin(new Fault.Crash(machine, null))),
-        "hypervisor");
+    cluster.attach(() -> new PowerSwitch(STOP, cluster::powerOff), "hypervisor");
     cluster.attach(
         () -> new Observer(Detection.CHECKS.interval(), Detection.CHECKS.detectors()),
         CHECKERS.toArray(String[]::new));

@@ -114,6 +114,14 @@ public record Measurement(RealSystem system, List<Run> crashes, List<Run> partit
     return report(crashes).rtoMillis();
   }
 
+  /** The number of crashes after which writes resumed only when the drill restarted the machine. */
+  public long waitedForMember() {
+    Duration limit = system.limit();
+    return crashes.stream()
+        .filter(run -> run.drill().rto().filter(rto -> rto.compareTo(limit) > 0).isPresent())
+        .count();
+  }
+
   /** The RPO of each crash. */
   public Distribution rpoMillis() {
     return report(crashes).rpoMillis();

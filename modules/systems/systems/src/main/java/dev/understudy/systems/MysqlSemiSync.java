@@ -1,7 +1,6 @@
 package dev.understudy.systems;
 
 import dev.understudy.cluster.Cluster;
-import dev.understudy.cluster.fault.Fault;
 import dev.understudy.detection.FixedTimeout;
 import dev.understudy.failover.Observer;
 import dev.understudy.failover.Orchestrator;
@@ -85,7 +84,7 @@ public final class MysqlSemiSync implements RealSystem {
   public void start(Cluster cluster, List<String> clients) {
     cluster.start(Server::new, "athens", "byzantium", "cyrene");
     cluster.attach(
-        () -> new PowerSwitch(POWER_OFF, machine -> cluster.begin(new Fault.Crash(machine, null))),
+        () -> new PowerSwitch(POWER_OFF, cluster::powerOff),
         "power");
     cluster.attach(
         () -> new Observer(PING, () -> FixedTimeout.afterMissedChecks(PING, PING, 3)), "monitor");

@@ -5,9 +5,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -27,7 +28,7 @@ final class Outage {
   private final Duration patience;
   private final CountDownLatch loaded = new CountDownLatch(WRITERS * WRITES_BEFORE);
   private final CountDownLatch recovered = new CountDownLatch(WRITERS);
-  private final AtomicLong firstRecovered = new AtomicLong(Long.MAX_VALUE);
+  private final Queue<Long> served = new ConcurrentLinkedQueue<>(); // when, in nanoseconds
   private final List<Thread> threads = new ArrayList<>();
   private volatile long failedAt = Long.MAX_VALUE;
   private volatile boolean isOver;
@@ -50,8 +51,8 @@ final class Outage {
   }
 
   /**
-   * Causes a failure of the leader under load, and returns how long the first client to recover had
-   * waited.
+   * Causes a failure of the leader under load, and returns the longest time in which no client was
+   * served. It watches until every client has recovered.
    */
   Duration after(Function<String, Runnable> failure) {
     threads.forEach(Thread::start);
@@ -69,7 +70,18 @@ final class Outage {
       isOver = true;
     }
     threads.forEach(Outage::join);
-    return Duration.ofNanos(firstRecovered.get() - at);
+    return longestGap(at, List.copyOf(served));
+  }
+
+  /** The longest time from the failure or an acknowledgement to the next one, all in nanoseconds. */
+  static Duration longestGap(long failedAt, List<Long> served) {
+    long last = failedAt;
+    long longest = 0;
+    for (long next : served.stream().sorted().toList()) {
+      longest = Math.max(longest, next - last);
+      last = next;
+    }
+    return Duration.ofNanos(longest);
   }
 
   /** The leader that failed. */
@@ -83,9 +95,11 @@ final class Outage {
       long began = System.nanoTime();
       if (writer.write(number)) {
         loaded.countDown();
+        if (began > failedAt && !isOver) {
+          served.add(System.nanoTime());
+        }
         if (!isRecovered && began > failedAt) {
           isRecovered = true;
-          firstRecovered.accumulateAndGet(System.nanoTime(), Math::min);
           recovered.countDown();
         }
       }

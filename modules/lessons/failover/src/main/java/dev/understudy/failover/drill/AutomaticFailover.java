@@ -32,6 +32,11 @@ public record AutomaticFailover(Plan plan) implements FailoverDrill.Protocol {
   }
 
   @Override
+  public boolean hasRouter() {
+    return true;
+  }
+
+  @Override
   public String leader(Cluster cluster) {
     return cluster.state("orchestrator", Orchestrator.State.class).leader();
   }
@@ -56,7 +61,7 @@ public record AutomaticFailover(Plan plan) implements FailoverDrill.Protocol {
   public List<Phase> phases() {
     List<Phase> phases = new ArrayList<>(PHASES);
     int members = plan.fencing().members();
-    if (plan.mode().copies(members, 1) == members) {
+    if (plan.mode().copies(members, 1) == members || plan.fencing() == Fencing.NO_WITNESS) {
       phases.add(phases.size() - 1, FailoverDrill.WAIT_FOR_MEMBER);
     }
     return List.copyOf(phases);

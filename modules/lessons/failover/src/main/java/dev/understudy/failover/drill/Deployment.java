@@ -4,7 +4,6 @@ import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Require;
-import dev.understudy.cluster.fault.Fault;
 import dev.understudy.failover.CheckpointingReplica;
 import dev.understudy.failover.Observer;
 import dev.understudy.failover.Orchestrator;
@@ -118,11 +117,14 @@ public final class Deployment {
   }
 
   private void cutPower(String machine) {
-    cluster.begin(new Fault.Crash(machine, null));
+    cluster.powerOff(machine);
     hasPower &= !machine.equals(LEADER);
   }
 
-  /** True if the first leader's machine has power. Otherwise it cannot restart. */
+  /**
+   * False once the power switch has turned off the first leader's machine. Such a machine stays down
+   * until {@link Cluster#restart}.
+   */
   public boolean hasPower() {
     return hasPower;
   }

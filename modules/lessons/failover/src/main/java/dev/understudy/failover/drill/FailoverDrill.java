@@ -1,8 +1,11 @@
 package dev.understudy.failover.drill;
 
+import dev.understudy.checker.Drill;
+import dev.understudy.checker.Drill.Downtime;
 import dev.understudy.checker.DrillClients;
 import dev.understudy.checker.DrillRun;
 import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.Require;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
@@ -18,15 +21,17 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A failover drill for any protocol that replaces its leader automatically. Clients write, a member
- * fails until clients are served again, and at the end an auditor reads every key.
+ * fails until clients are served again, and at the end an auditor reads every key. A member that is
+ * cut off keeps one client on its side. When the fault ends, every machine is switched on.
  */
 public final class FailoverDrill {
   private static final List<String> CLIENTS = List.of("alice", "bob", "carol");
   private static final Duration SECOND = Duration.ofSeconds(1);
+  private static final Duration STEP = Duration.ofMillis(100);
+  private static final Duration MAX_RECOVERY = Duration.ofMinutes(1); // after the fault has ended
 
   /** Writes need the failed member. This phase ends with the fault, and not with a role. */
   static final Phase WAIT_FOR_MEMBER = new Phase("wait for member", "");
@@ -38,6 +43,15 @@ public final class FailoverDrill {
 
     /** Starts the members, everything else that a failover needs, and these clients. */
     void start(Cluster cluster, List<String> clients);
+
+    /**
+     * Whether the clients that {@link #start} gets reach the leader through a router or a name. The
+     * drill then connects the client on the side of a cut-off leader directly, as an open connection
+     * needs no router.
+     */
+    default boolean hasRouter() {
+      return false;
+    }
 
     /** The member that leads now. */
     String leader(Cluster cluster);
@@ -107,12 +121,23 @@ public final class FailoverDrill {
   private final Protocol protocol;
   private final Failure failure;
   private final Victim victim;
+  private final Duration faultTime; // null: until clients are served, or the protocol's limit
 
   /** A drill in which the leader or a follower fails. */
   public FailoverDrill(Protocol protocol, Failure failure, Victim victim) {
+    this(protocol, failure, victim, null);
+  }
+
+  private FailoverDrill(Protocol protocol, Failure failure, Victim victim, Duration faultTime) {
     this.protocol = protocol;
     this.failure = failure;
     this.victim = victim;
+    this.faultTime = faultTime;
+  }
+
+  /** A copy whose fault lasts this long, whether clients are served by then or not. */
+  public FailoverDrill withFaultTime(Duration time) {
+    return new FailoverDrill(protocol, failure, victim, Require.positive("the fault's time", time));
   }
 
   /** One run; the same seed gives the same run. */
@@ -124,43 +149,78 @@ public final class FailoverDrill {
   public Played play(long seed, WakeOrder order) {
     try (Cluster cluster = Cluster.simulated(seed).wakeOrder(order)) {
       RandomStream random = new RandomStream(seed, "failover drill");
-      protocol.start(cluster, CLIENTS);
+      boolean hasInsider =
+          protocol.hasRouter() && failure == Failure.PARTITION && victim == Victim.LEADER;
+      List<String> usual = CLIENTS.subList(hasInsider ? 1 : 0, CLIENTS.size());
+      protocol.start(cluster, usual);
+      if (hasInsider) {
+        cluster.client(CLIENTS.get(0));
+      }
       setDistances(cluster);
-      Duration limit = protocol.limit();
       cluster.runFor(random.nextDuration(SECOND, SECOND.plus(protocol.interval())));
-      DrillClients clients =
-          new DrillClients(cluster, CLIENTS, random, cluster.now().plus(limit.multipliedBy(2)));
+      DrillClients clients = new DrillClients(cluster, CLIENTS, random);
       cluster.runFor(random.nextDuration(SECOND.dividedBy(2), SECOND));
       String leader = protocol.leader(cluster);
       List<Long> faults = faults(cluster, random).stream().map(cluster::begin).toList();
-      awaitReplacement(cluster, leader);
-      Duration aftermath = failure == Failure.PARTITION ? protocol.aftermath() : Duration.ZERO;
-      cluster.runFor(random.nextDuration(SECOND, SECOND.multipliedBy(2)).plus(aftermath));
-      clients.awaitService(limit);
+      boolean isServed = false;
+      if (faultTime == null) {
+        awaitReplacement(cluster, leader);
+        Duration aftermath = failure == Failure.PARTITION ? protocol.aftermath() : Duration.ZERO;
+        cluster.runFor(random.nextDuration(SECOND, SECOND.multipliedBy(2)).plus(aftermath));
+        isServed = clients.awaitServiceOf(usual, protocol.limit());
+        if (isServed && protocol.hasRouter()) {
+          cluster.runFor(SECOND); // the old leader does harm only after the router has turned
+        }
+      } else {
+        clients.writeFor(faultTime);
+      }
       faults.forEach(cluster::end);
-      cluster.runFor(SECOND);
+      recover(cluster, clients, isServed);
       clients.finish();
       Trace trace = cluster.trace();
       DrillRun run = ReplicationDrill.judge(protocol.mode(), trace);
       for (String violation : protocol.violations(cluster)) {
         run = run.violating(violation);
       }
-      return new Played(run, phases(run, trace), trace);
+      return new Played(
+          run, downtime(run, trace).map(it -> phases(it, trace)).orElse(List.of()), trace);
     }
   }
 
   /**
-   * True if no failover ended the outage of this run within {@link Protocol#limit}, and writes were
-   * served again only after the drill had brought the failed member back.
+   * Runs until clients have been served for a second. It switches the machines on repeatedly, because
+   * an order to a power switch may still be in flight.
+   */
+  private static void recover(Cluster cluster, DrillClients clients, boolean wasServed) {
+    Duration end = cluster.now().plus(wasServed ? SECOND : MAX_RECOVERY);
+    boolean isServed = wasServed;
+    while (cluster.now().compareTo(end) < 0) {
+      if (isServed) {
+        cluster.runFor(STEP);
+      } else if (clients.awaitServiceOf(CLIENTS, STEP)) {
+        isServed = true;
+        end = cluster.now().plus(SECOND);
+        continue; // a member whose crash has just ended may still be starting
+      }
+      cluster.members().stream().filter(it -> !cluster.isRunning(it)).forEach(cluster::restart);
+    }
+  }
+
+  /**
+   * True if no failover ended the outage of this run while the fault lasted, and writes were served
+   * again only after the drill had brought the failed member back.
    */
   public boolean hasWaitedForMember(Played played) {
-    Duration failed = failedAt(played.trace());
-    return played
-        .run()
-        .rto()
-        .flatMap(rto -> endOfFault(played.trace(), failed.plus(rto)))
-        .filter(ended -> ended.minus(failed).compareTo(protocol.limit()) >= 0)
+    Trace trace = played.trace();
+    Duration longest = failedAt(trace).plus(faultTime == null ? protocol.limit() : faultTime);
+    return downtime(played.run(), trace)
+        .flatMap(downtime -> downtime.endOfFault(trace))
+        .filter(ended -> ended.compareTo(longest) >= 0)
         .isPresent();
+  }
+
+  private static Optional<Downtime> downtime(DrillRun run, Trace trace) {
+    return run.rto().flatMap(rto -> Drill.longestDowntime(trace, DrillClients.AUDITOR));
   }
 
   private void awaitReplacement(Cluster cluster, String leader) {
@@ -168,7 +228,7 @@ public final class FailoverDrill {
     while (victim == Victim.LEADER
         && !protocol.isReplaced(cluster, leader)
         && cluster.now().compareTo(deadline) < 0) {
-      cluster.runFor(SECOND.dividedBy(10));
+      cluster.runFor(STEP);
     }
   }
 
@@ -224,43 +284,30 @@ public final class FailoverDrill {
     return new Fault.Partition(List.of(inside, outside));
   }
 
-  private List<Duration> phases(DrillRun run, Trace trace) {
-    if (run.rto().isEmpty()) {
-      return List.of();
-    }
-    Duration failed = failedAt(trace);
-    Duration served = failed.plus(run.rto().get());
+  /** The part of each phase that falls into the downtime, which may begin after the failure. */
+  private List<Duration> phases(Downtime downtime, Trace trace) {
     List<Duration> lengths = new ArrayList<>();
-    Duration from = failed;
-    boolean onlyWaits = victim == Victim.FOLLOWER && protocol.phases().contains(WAIT_FOR_MEMBER);
+    Duration from = failedAt(trace);
+    Duration counted = downtime.from();
     for (Phase phase : protocol.phases()) {
-      Duration until = from;
       if (phase.equals(WAIT_FOR_MEMBER)) {
-        until = Collections.max(List.of(from, endOfFault(trace, served).orElse(from)));
-      } else if (!onlyWaits || phase.endsWith().isEmpty()) {
-        until = firstChange(trace, phase.endsWith(), from, served);
+        from = Collections.max(List.of(from, downtime.endOfFault(trace).orElse(from)));
+      } else if (victim == Victim.LEADER || phase.endsWith().isEmpty()) {
+        from = firstChange(trace, phase.endsWith(), from, downtime.until());
       }
-      lengths.add(until.minus(from));
-      from = until;
+      Duration until = Collections.max(List.of(counted, from));
+      lengths.add(until.minus(counted));
+      counted = until;
     }
     return lengths;
   }
 
   private static Duration failedAt(Trace trace) {
-    return timesOf(TraceEvent.FaultBegan.class, trace).findFirst().orElseThrow();
-  }
-
-  /** When the last fault ended before clients were served again; empty if none had ended. */
-  private static Optional<Duration> endOfFault(Trace trace, Duration served) {
-    return timesOf(TraceEvent.FaultEnded.class, trace)
-        .filter(at -> at.compareTo(served) <= 0)
-        .max(Duration::compareTo);
-  }
-
-  private static Stream<Duration> timesOf(Class<? extends TraceEvent> kind, Trace trace) {
     return trace.events().stream()
-        .filter(kind::isInstance)
-        .map(event -> Duration.ofNanos(event.atNanos()));
+        .filter(TraceEvent.FaultBegan.class::isInstance)
+        .map(event -> Duration.ofNanos(event.atNanos()))
+        .findFirst()
+        .orElseThrow();
   }
 
   /** When a node first took this role after {@code from}, but at most {@code end}. */

@@ -19,6 +19,7 @@ import dev.understudy.sim.RandomStream;
 import dev.understudy.storage.Command;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -41,8 +42,8 @@ public final class FailoverRun implements AutoCloseable {
    * @param overwritten checkpoints that the storage accepted after one of a later epoch
    * @param splitBrain lost writes that the old leader acknowledged after the promotion
    * @param lag other acknowledged writes that are lost
-   * @param recovery from the fault to the first write that is acknowledged through the router; null
-   *     if clients are not served when the fault ends
+   * @param recovery the longest time during the fault in which no write through the router was
+   *     acknowledged and kept; null if clients are not served when the fault ends
    * @param at when the fault began
    * @param failovers those that the orchestrator completed during the fault
    */
@@ -96,15 +97,10 @@ public final class FailoverRun implements AutoCloseable {
       write(Duration.ofMillis(200));
     }
     Duration at = cluster.now();
-    List<Fault> begun = faults(trouble);
-    List<Long> faults = begun.stream().map(cluster::begin).toList();
+    List<Long> faults = faults(trouble).stream().map(cluster::begin).toList();
     write(random.nextDuration(Duration.ofSeconds(5), Duration.ofSeconds(7)));
     Duration until = cluster.now();
-    for (int i = 0; i < begun.size(); i++) {
-      if (deployment.hasPower() || !begun.get(i).equals(new Fault.Crash(LEADER, null))) {
-        cluster.end(faults.get(i));
-      }
-    }
+    faults.forEach(cluster::end);
     write(Duration.ofSeconds(1));
     return judge(at, until);
   }
@@ -194,20 +190,26 @@ public final class FailoverRun implements AutoCloseable {
     int lost = splitBrain + lag;
     InvariantBroken.unless(
         lost == 0 || mode == Mode.ASYNC, "R1 QUORUM loses nothing", () -> lost + " are lost");
-    return new Result(overwritten, splitBrain, lag, recovery(history, at, until), at, failovers);
+    Duration recovery = recovery(history, kept, at, until);
+    return new Result(overwritten, splitBrain, lag, recovery, at, failovers);
   }
 
-  private static Duration recovery(History<Command, String> history, Duration at, Duration until) {
+  private static Duration recovery(
+      History<Command, String> history, Set<Command> kept, Duration at, Duration until) {
     List<Duration> served = history.operations().stream()
         .filter(write -> write.outcome().isOk() && !write.client().equals(INSIDER))
-        .filter(write -> write.called().compareTo(at) > 0)
+        .filter(write -> write.called().compareTo(at) > 0 && kept.contains(write.command()))
         .map(Operation::returned)
         .filter(returned -> returned.compareTo(until) < 0)
         .sorted()
         .toList();
-    boolean isServed =
-        !served.isEmpty() && served.get(served.size() - 1).compareTo(until.minusSeconds(1)) > 0;
-    return isServed ? served.get(0).minus(at) : null;
+    Duration last = at;
+    Duration longest = Duration.ZERO;
+    for (Duration next : served) {
+      longest = Collections.max(List.of(longest, next.minus(last)));
+      last = next;
+    }
+    return last.compareTo(until.minusSeconds(1)) > 0 ? longest : null;
   }
 
   private void checkLeaders() {

@@ -14,9 +14,22 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
 
-/** Formats the report of a drill, for people and for programs. {@code phases} may be null. */
+/**
+ * Formats the report of a drill, for people and for programs.
+ *
+ * @param phases null if an operator replaces the leader
+ * @param waited the number of runs in which service returned only when the drill ended the fault
+ * @param story null unless the report is about one run that broke a promise or is traced
+ */
 record DrillAnswer(
-    DrillTask task, DrillReport report, Duration wall, Objectives objectives, OutagePhases phases) {
+    DrillTask task,
+    DrillReport report,
+    Duration wall,
+    Objectives objectives,
+    Assumptions assumptions,
+    OutagePhases phases,
+    int waited,
+    RunStory story) {
   private static final String SCHEMA = "understudy-drill-1";
   private static final int MOST_VIOLATIONS_TOLD = 5;
 
@@ -42,7 +55,9 @@ record DrillAnswer(
       phases.addTo(object);
     }
     objectives.addTo(object, report);
-    return object.put("class", task.memberClass());
+    object.put("class", task.memberClass()).put("waitedForMember", waited);
+    assumptions.addTo(object);
+    return object;
   }
 
   static ObjectNode json(Distribution distribution) {
@@ -92,7 +107,11 @@ record DrillAnswer(
     if (phases != null) {
       text.append(line("%s", phases.text()));
     }
+    text.append(line("%s", assumptions.text()));
     text.append(line("CLASS  %s", task.memberClass()));
+    if (story != null) {
+      text.append(line("%s", story.text()));
+    }
     appendViolations(text);
     return text + verdict();
   }
@@ -104,12 +123,13 @@ record DrillAnswer(
   }
 
   private void appendWait(StringBuilder text) {
-    if (phases != null && phases.waitedForMember() > 0) {
+    if (waited > 0) {
       text.append(line(
           "WAIT   in %d of %d runs, writes waited for the failed member until the drill brought it"
-              + " back: no failover ended the outage",
-          phases.waitedForMember(), report.runs().size()));
-    } else if (phases == null && task.mode() == Mode.SYNC) {
+              + " back: no failover ended the outage, so the RTO is only the time of the fault",
+          waited, report.runs().size()));
+    }
+    if (phases == null && task.mode() == Mode.SYNC) {
       text.append(
           line(
               "WAIT   writes waited for the failed member until it returned or the operator removed it"));
@@ -128,6 +148,9 @@ record DrillAnswer(
     }
     if (told > MOST_VIOLATIONS_TOLD) {
       text.append(line("       and %d more; --json has all", told - MOST_VIOLATIONS_TOLD));
+    }
+    if (told > 0) {
+      text.append(line("       add --trace to a replay for every event, or --svg FILE to draw it"));
     }
   }
 

@@ -1,14 +1,12 @@
 package dev.understudy.lab.drill;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.activeactive.skew.SkewTable;
 import dev.understudy.checker.DrillReport;
 import dev.understudy.checker.DrillRun;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.trace.Trace;
-import dev.understudy.cluster.trace.TraceEvent;
-import dev.understudy.display.DiagramOptions;
-import dev.understudy.display.Display;
 import dev.understudy.failover.drill.FailoverDrill;
 import dev.understudy.lab.cli.AtomicFile;
 import dev.understudy.lab.cli.Console;
@@ -29,7 +27,6 @@ import dev.understudy.replication.Victim;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.LongFunction;
@@ -53,7 +50,14 @@ import picocli.CommandLine.Spec;
       "",
       "With --mode active-active nothing fails but a clock: the drill counts the acknowledged writes"
           + " that each conflict strategy loses when one of three clocks is ahead. It makes 10 runs"
-          + " for each cell unless --seeds is given."
+          + " for each cell unless --seeds is given.",
+      "",
+      "RTO is the longest time without service after the fault. Examples:",
+      "",
+      "  ./lab drill --mode async --failure partition --rpo 0",
+      "  ./lab drill --mode quorum --reaction 5m --seeds 10",
+      "  ./lab drill --mode quorum --failover automatic --fence lease --rto 30s",
+      "  ./lab drill --mode raft --failure partition --seed 1 --trace"
     },
     footer = {
       "",
@@ -63,7 +67,6 @@ import picocli.CommandLine.Spec;
 public final class DrillCommand implements Callable<Integer> {
   private static final List<String> MODES =
       List.of("async", "quorum", Takeover.RAFT, "semi-sync", "sync", SkewDrill.MODE);
-  private static final Duration MARGIN = Duration.ofMillis(50); // of a picture
 
   /** Creates the runs of a drill. */
   @FunctionalInterface
@@ -105,8 +108,12 @@ public final class DrillCommand implements Callable<Integer> {
       names = "--svg",
       paramLabel = "FILE",
       description = "draw the phases of the outages, if no operator replaces the leader; otherwise,"
-          + " with --seed, the time around the failure; with --mode active-active, the table")
+          + " with --seed, the time around the failure; with --mode active-active, the table. With"
+          + " --seed, a run that broke a promise or has --trace is drawn itself")
   private Path svg;
+
+  @Option(names = "--trace", description = "with --seed: print every event before the report")
+  private boolean isTraced;
 
   @Spec
   private CommandSpec spec;
@@ -124,6 +131,8 @@ public final class DrillCommand implements Callable<Integer> {
   private Objectives objectives;
 
   private OutagePhases phases; // null if an operator replaces the leader
+  private int waited; // runs in which service returned only when the drill ended the fault
+  private Trace trace; // null unless there is only one run
 
   private final Console console;
   private final Interruption interruption;
@@ -182,15 +191,17 @@ public final class DrillCommand implements Callable<Integer> {
     }
     Optional<FailoverDrill.Protocol> protocol = takeover.protocol(mode);
     DrillTask task = task(protocol);
+    Assumptions assumptions = takeover.assumptions(task, protocol);
     AtomicFile.checkPlace(svg);
     LongFunction<DrillRun> drill = drills != null
         ? drills.of(task)
-        : protocol
-            .map(one -> measured(task, one))
-            .orElseGet(() -> seed -> byOperator(task).run(seed, task.wakeOrder()));
+        : protocol.map(one -> measured(task, one)).orElseGet(() -> byOperator(task));
     Progress clock = new Progress(console);
     return new Rounds(console, interruption, "drill", "runs")
-        .collect(seeds.list(), drill, runs -> answer(task, new DrillReport(runs), clock.elapsed()));
+        .collect(
+            seeds.list(),
+            drill,
+            runs -> answer(task, assumptions, new DrillReport(runs), clock.elapsed()));
   }
 
   /** Names the options that were typed, but that a drill with these options does not read. */
@@ -204,20 +215,51 @@ public final class DrillCommand implements Callable<Integer> {
   }
 
   private LongFunction<DrillRun> measured(DrillTask task, FailoverDrill.Protocol protocol) {
-    FailoverDrill drill = new FailoverDrill(protocol, task.failure(), task.victim());
+    FailoverDrill drill = takeover.by(protocol, task);
     phases = new OutagePhases(protocol.phases());
     return seed -> {
       FailoverDrill.Played played = drill.play(seed, task.wakeOrder());
-      phases.add(played.phases(), drill.hasWaitedForMember(played));
+      phases.add(played.phases());
+      keep(played.trace(), drill.hasWaitedForMember(played));
       return played.run();
     };
   }
 
-  private boolean answer(DrillTask task, DrillReport report, Duration wall) {
-    DrillAnswer answer = new DrillAnswer(task, report, wall, objectives, phases);
-    output.answer(answer::json, answer::text);
+  private LongFunction<DrillRun> byOperator(DrillTask task) {
+    ReplicationDrill drill = takeover.byOperator(task);
+    return seed -> {
+      ReplicationDrill.Played played = drill.play(seed, task.wakeOrder());
+      keep(played.trace(), played.hasWaitedForMember());
+      return played.run();
+    };
+  }
+
+  private void keep(Trace played, boolean hasWaitedForMember) {
+    trace = seeds.isSingle() ? played : null;
+    waited += hasWaitedForMember ? 1 : 0;
+  }
+
+  private boolean answer(
+      DrillTask task, Assumptions assumptions, DrillReport report, Duration wall) {
+    DrillRun first = report.runs().get(0);
+    RunStory story = trace == null ? null : new RunStory(first, trace);
+    boolean isTold = story != null && (isTraced || !first.violations().isEmpty());
+    DrillAnswer answer = new DrillAnswer(
+        task, report, wall, objectives, assumptions, phases, waited, isTold ? story : null);
+    output.answer(
+        () -> {
+          ObjectNode json = answer.json();
+          if (isTraced) {
+            story.addEverything(json.putArray("trace"));
+          }
+          return json;
+        },
+        () -> (isTraced ? story.everything() : "") + answer.text());
+    String title = task.title() + ", seed " + first.seed();
     if (phases == null) {
-      output.write(svg, () -> diagram(task, report.runs().get(0)));
+      output.write(svg, () -> story.aroundFailure(title));
+    } else if (isTold) {
+      output.write(svg, () -> story.ofSteps(title));
     } else if (!phases.isEmpty()) {
       output.write(svg, () -> phases.chart(task.title()).svg());
     }
@@ -227,6 +269,9 @@ public final class DrillCommand implements Callable<Integer> {
   private DrillTask task(Optional<FailoverDrill.Protocol> protocol) {
     if (svg != null && !seeds.isSingle() && protocol.isEmpty()) {
       throw new WrongInput("--svg draws one run: say which with --seed");
+    }
+    if (isTraced && !seeds.isSingle()) {
+      throw new WrongInput("--trace prints one run: say which with --seed");
     }
     Failure kind = EnumNames.named("failure", failure, Failure.values());
     return new DrillTask(
@@ -239,10 +284,6 @@ public final class DrillCommand implements Callable<Integer> {
         wakeOrder.value(seeds.isSingle() && kind == Failure.PAUSE, console));
   }
 
-  private static ReplicationDrill byOperator(DrillTask task) {
-    return new ReplicationDrill(task.mode(), task.failure(), task.victim());
-  }
-
   private static String memberClass(FailoverDrill.Protocol protocol) {
     try (Cluster cluster = Cluster.simulated(1)) {
       protocol.start(cluster, List.of());
@@ -252,19 +293,5 @@ public final class DrillCommand implements Callable<Integer> {
 
   private Mode replicationMode() {
     return EnumNames.named("mode", mode, Mode.values());
-  }
-
-  private static String diagram(DrillTask task, DrillRun run) {
-    Trace trace = byOperator(task).trace(run.seed(), task.wakeOrder());
-    Duration failed = trace.events().stream()
-        .filter(TraceEvent.FaultBegan.class::isInstance)
-        .findFirst()
-        .map(fault -> Duration.ofNanos(fault.atNanos()))
-        .orElse(MARGIN);
-    Duration until = failed.plus(run.rto().orElse(Duration.ofSeconds(5))).plus(MARGIN);
-    String title = String.format(Locale.ROOT, "%s, seed %d", task.title(), run.seed());
-    DiagramOptions options =
-        DiagramOptions.titled(title).between(failed.minus(MARGIN), until).around(failed);
-    return Display.diagram(trace, options).inFull().svg();
   }
 }

@@ -65,7 +65,7 @@ public final class FencesCommand implements Callable<Integer> {
     return rounds.play(seeds.list(), FenceTable.empty(), FenceTable::play, this::answer);
   }
 
-  private boolean answer(FenceTable table) {
+  boolean answer(FenceTable table) {
     int damaged = table.cells().stream()
         .filter(cell -> cell.fence() == Fencing.EPOCH && cell.fault() != FenceFault.FENCE_WRONG)
         .mapToInt(FenceCell::damaged)

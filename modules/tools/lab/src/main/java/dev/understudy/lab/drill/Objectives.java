@@ -3,10 +3,11 @@ package dev.understudy.lab.drill;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.checker.DrillReport;
 import dev.understudy.lab.cli.DurationConverter;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import picocli.CommandLine.Option;
 
 /** The limits for the cost of a failure. */
@@ -36,20 +37,24 @@ final class Objectives {
     List<String> missed = new ArrayList<>();
     if (rto != null && report.notRecovered() > 0) {
       missed.add(report.notRecovered() + " runs did not recover, and --rto allows "
-          + seconds((double) rto.toMillis()));
+          + Times.text(rto));
     }
     double longest = report.rtoMillis().max().orElse(0);
     if (rto != null && longest > rto.toMillis()) {
-      missed.add("the longest outage took " + seconds(longest) + ", and --rto allows "
-          + seconds((double) rto.toMillis()));
+      missed.add("the longest outage took " + above(longest, rto) + ", and --rto allows "
+          + Times.text(rto));
     }
     if (rpo != null && report.notRecovered() > 0) {
       missed.add(report.notRecovered() + " runs did not recover, so their loss is unknown");
     }
     double loss = report.rpoMillis().max().orElse(0);
-    if (rpo != null && (loss > rpo.toMillis() || (rpo.isZero() && report.lost() > 0))) {
-      missed.add(report.lost() + " acknowledged writes of up to " + seconds(loss)
-          + " were lost, and --rpo allows " + seconds((double) rpo.toMillis()));
+    if (rpo != null && rpo.isZero() && report.lost() > 0) {
+      missed.add(report.lost() + " acknowledged writes"
+          + (loss > 0 ? " of up to " + above(loss, rpo) : "")
+          + " were lost, and --rpo allows none");
+    } else if (rpo != null && loss > rpo.toMillis()) {
+      missed.add(report.lost() + " acknowledged writes of up to " + above(loss, rpo)
+          + " were lost, and --rpo allows " + Times.text(rpo));
     }
     return missed;
   }
@@ -68,7 +73,16 @@ final class Objectives {
     }
   }
 
-  private static String seconds(double millis) {
-    return String.format(Locale.ROOT, "%.1f s", millis / 1000);
+  /** A time that exceeds its limit, with as many digits as it takes to see that. */
+  private static String above(double millis, Duration limit) {
+    int shift = millis < 1000 ? 0 : 3;
+    BigDecimal exact = BigDecimal.valueOf(millis).movePointLeft(shift);
+    BigDecimal allowed = BigDecimal.valueOf(limit.toMillis()).movePointLeft(shift);
+    int digits = 1;
+    while (exact.setScale(digits, RoundingMode.HALF_UP).compareTo(allowed) <= 0) {
+      digits++;
+    }
+    return exact.setScale(digits, RoundingMode.HALF_UP).toPlainString()
+        + (shift == 0 ? " ms" : " s");
   }
 }

@@ -17,23 +17,16 @@ import java.util.stream.IntStream;
 final class OutagePhases {
   private final List<String> names;
   private final List<List<Duration>> outages = new ArrayList<>();
-  private int waitedForMember;
 
   OutagePhases(List<Phase> phases) {
     names = phases.stream().map(Phase::name).toList();
   }
 
   /** Adds an outage. One that did not end has no phases, and is ignored. */
-  void add(List<Duration> phases, boolean hasWaitedForMember) {
+  void add(List<Duration> phases) {
     if (!phases.isEmpty()) {
       outages.add(phases);
-      waitedForMember += hasWaitedForMember ? 1 : 0;
     }
-  }
-
-  /** The number of outages that lasted until the failed member was back. */
-  int waitedForMember() {
-    return waitedForMember;
   }
 
   private double[] meanSeconds() {
@@ -63,9 +56,8 @@ final class OutagePhases {
             .collect(Collectors.joining(", "));
   }
 
-  /** Adds the fields {@code waitedForMember} and {@code phaseMillis}, the means by phase. */
+  /** Adds the field {@code phaseMillis}, the means by phase. */
   void addTo(ObjectNode answer) {
-    answer.put("waitedForMember", waitedForMember);
     ObjectNode phases = answer.putObject("phaseMillis");
     double[] mean = meanSeconds();
     for (int phase = 0; phase < names.size(); phase++) {

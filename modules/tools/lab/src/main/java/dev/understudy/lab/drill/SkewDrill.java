@@ -22,7 +22,7 @@ final class SkewDrill {
 
   private static final String SCHEMA = "understudy-skew-1";
   private static final List<String> OF_OTHER_MODES =
-      List.of("--failure", "--victim", "--failover", "--detector", "--fence", "--rto", "--rpo");
+      List.of("--failure", "--victim", "--failover", "--detector", "--fence", "--reaction", "--fault-time", "--trace", "--rto", "--rpo");
 
   private SkewDrill() {}
 

@@ -49,12 +49,14 @@ final class StandbyDrillCommand implements Callable<Integer> {
     List<StandbyKind> kinds = kind == null
         ? List.of(StandbyKind.values())
         : List.of(EnumNames.named("standby", kind, StandbyKind.values()));
+    Setting setting = runs.setting(Setting.USUAL);
     List<StandbyRuns.Drill> drills = kinds.stream()
-        .map(one -> new StandbyRuns.Drill(one.word(), new StandbyDrill(one, Setting.USUAL)::run))
+        .map(one -> new StandbyRuns.Drill(one.word(), new StandbyDrill(one, setting)::run))
         .toList();
     StandbyRuns.Telling telling = new StandbyRuns.Telling(
         "The same failure: where the outage goes",
-        reports -> StandbyRuns.notes(reports, Setting.USUAL, Duration.ofDays(1)));
+        setting,
+        reports -> StandbyRuns.notes(reports, setting, Duration.ofDays(1)));
     return runs.make(drills, telling);
   }
 }

@@ -51,11 +51,12 @@ final class StandbyRegions implements Callable<Integer> {
     List<Disaster> all = disaster == null
         ? List.of(Disaster.values())
         : List.of(EnumNames.named("disaster", disaster, Disaster.values()));
+    Setting setting = runs.setting(Setting.REGIONAL);
     List<StandbyRuns.Drill> drills = all.stream()
-        .map(one -> new StandbyRuns.Drill(one.word(), new RegionDrill(one)::run))
+        .map(one -> new StandbyRuns.Drill(one.word(), new RegionDrill(one, setting)::run))
         .toList();
     StandbyRuns.Telling telling =
-        new StandbyRuns.Telling("Three disasters: where the outage goes", StandbyRegions::notes);
+        new StandbyRuns.Telling("Three disasters: where the outage goes", setting, StandbyRegions::notes);
     return runs.make(drills, telling);
   }
 

@@ -6,6 +6,7 @@ import dev.understudy.checker.DrillReport;
 import dev.understudy.display.BarChart;
 import dev.understudy.lab.cli.AtomicFile;
 import dev.understudy.lab.cli.Console;
+import dev.understudy.lab.cli.DurationConverter;
 import dev.understudy.lab.cli.Interruption;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.Rounds;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
@@ -44,9 +46,10 @@ final class StandbyRuns {
    * The texts of the report.
    *
    * @param title the title of the picture
+   * @param setting what the drills assume
    * @param notes creates sentences about the reports
    */
-  record Telling(String title, Function<List<StandbyReport>, List<String>> notes) {}
+  record Telling(String title, Setting setting, Function<List<StandbyReport>, List<String>> notes) {}
 
   @Mixin
   private final Seeds seeds = new Seeds(20, 100_000);
@@ -57,11 +60,56 @@ final class StandbyRuns {
   @Option(names = "--svg", paramLabel = "FILE", description = "draw a breakdown of each outage")
   private Path svg;
 
+  @Option(
+      names = "--reaction",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      description = "how long a person needs to confirm the loss before a warm standby is promoted")
+  private Duration reaction;
+
+  @Option(
+      names = "--provisioning",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      description = "how long it takes to get the machine for a cold standby")
+  private Duration provisioning;
+
   private final Rounds rounds;
 
   StandbyRuns(Console console, Interruption interruption) {
     output = new Output(console);
     rounds = new Rounds(console, interruption, "drill", "runs of each");
+  }
+
+  /** This setting, with the times that options have changed. */
+  Setting setting(Setting usual) {
+    Times.check("--reaction", reaction);
+    Times.check("--provisioning", provisioning);
+    return new Setting(
+        usual.bytes(),
+        usual.heartbeat(),
+        usual.misses(),
+        Objects.requireNonNullElse(reaction, usual.decision()),
+        usual.backupEvery(),
+        Objects.requireNonNullElse(provisioning, usual.provisioning()),
+        usual.bytesPerSecond(),
+        usual.perRecord());
+  }
+
+  private static Assumptions assumptions(Setting setting) {
+    return new Assumptions()
+        .add("the monitor asks every " + Times.text(setting.heartbeat())
+            + ", and suspects the leader after " + setting.misses() + " missing answers")
+        .add(
+            "reactionMillis",
+            setting.decision(),
+            "a warm standby waits " + Times.text(setting.decision())
+                + " for a person's decision (--reaction); a person usually takes minutes")
+        .add(
+            "provisioningMillis",
+            setting.provisioning(),
+            "a cold standby waits " + Times.text(setting.provisioning())
+                + " for its machine (--provisioning)");
   }
 
   /** Runs all these drills, seed by seed, prints the reports, and returns the exit code. */
@@ -84,16 +132,19 @@ final class StandbyRuns {
     BarChart chart = Figures.phases(telling.title(), reports);
     List<String> broken =
         reports.stream().flatMap(report -> report.violations().stream()).toList();
+    Assumptions assumed = assumptions(telling.setting());
     output.answer(
-        () -> json(reports), () -> text(chart, reports, telling.notes().apply(reports), broken));
+        () -> json(reports, assumed),
+        () -> text(chart, reports, telling.notes().apply(reports), assumed, broken));
     output.write(svg, () -> chart.svg());
     return broken.isEmpty();
   }
 
   private static String text(
-      BarChart chart, List<StandbyReport> reports, List<String> notes, List<String> broken) {
+      BarChart chart, List<StandbyReport> reports, List<String> notes, Assumptions assumed, List<String> broken) {
     List<String> paragraphs = new ArrayList<>(List.of(Figures.table(reports).text(), chart.text()));
     paragraphs.addAll(notes);
+    paragraphs.add(assumed.text());
     paragraphs.add(
         broken.isEmpty()
             ? "holds: the phases are what the clients waited, and what is lost is exactly what the one"
@@ -112,10 +163,11 @@ final class StandbyRuns {
         .toList();
   }
 
-  private static ObjectNode json(List<StandbyReport> reports) {
+  private static ObjectNode json(List<StandbyReport> reports, Assumptions assumed) {
     ObjectNode object = Output.object(SCHEMA).put("runs", reports.get(0).runs().size());
     ArrayNode rows = object.putArray("standbys");
     reports.forEach(report -> fill(rows.addObject(), report));
+    assumed.addTo(object);
     return object;
   }
 

@@ -126,7 +126,7 @@ public final class SystemsCommand implements Callable<Integer> {
     return system;
   }
 
-  private boolean answer(List<Measurement> measured) {
+  boolean answer(List<Measurement> measured) {
     Comparison comparison = new Comparison(measured);
     List<String> violations =
         measured.stream().flatMap(one -> one.violations().stream()).toList();
@@ -165,6 +165,7 @@ public final class SystemsCommand implements Callable<Integer> {
           systems.addObject().put("system", one.system().profile().name());
       put(system, "detectionMillis", one.detectionMillis());
       put(system, "rtoMillis", one.rtoMillis());
+      system.put("waitedForMember", one.waitedForMember());
       put(system, "rpoMillis", one.rpoMillis());
       system.put("twoPrimaries", one.splitBrains());
       put(system, "lostInPartition", one.lostInPartition());
