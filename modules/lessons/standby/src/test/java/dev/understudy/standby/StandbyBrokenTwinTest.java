@@ -2,6 +2,7 @@ package dev.understudy.standby;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.replication.Mode;
 import java.util.ArrayList;
@@ -29,6 +30,37 @@ class StandbyBrokenTwinTest {
     assertThat(violations(cluster -> new Far(cluster, Mode.SYNC))).isEmpty();
     assertThat(violations(cluster -> new Far(cluster, Mode.ASYNC)))
         .anyMatch(broken -> broken.contains("R1 acknowledged writes are gone"));
+  }
+
+  @Test
+  @DisplayName("R3 A loss that the standby's log does not explain is a broken promise")
+  void unexplainedLoss() {
+    try (Cluster cluster = Cluster.simulated(1)) {
+      Stage stage = new StandbyStage(cluster, StandbyKind.HOT, Setting.USUAL) {
+        @Override
+        long cameBack() {
+          return 0;
+        }
+      };
+      assertThat(Judge.run(stage).drill().violations()).anyMatch(it -> it.contains("R3 clients"));
+    }
+  }
+
+  @Test
+  @DisplayName("A second, longer outage is the RTO, and the phases do not explain it")
+  void secondOutage() {
+    try (Cluster cluster = Cluster.simulated(1)) {
+      Stage stage = new StandbyStage(cluster, StandbyKind.HOT, Setting.USUAL) {
+        @Override
+        void play() {
+          super.play();
+          Client late = cluster.join("late", new Client(LEADER)); // which is destroyed
+          cluster.await(late.put("toy", "bear"));
+        }
+      };
+      assertThat(Judge.run(stage).drill().violations())
+          .anyMatch(it -> it.contains("but clients waited"));
+    }
   }
 
   /** What a member in sync does not mind: the leader is far from it. */

@@ -78,6 +78,25 @@ class FailoverDrillTest {
   }
 
   @Test
+  @DisplayName("A cut-off leader keeps a client until the others have been served by the next one")
+  void splitBrain() {
+    Plan plan = new Plan(Mode.ASYNC, Fencing.EPOCH);
+    DrillRun run = play(1, plan, Failure.PARTITION, Victim.LEADER).run();
+    assertThat(run.violations()).isEmpty();
+    assertThat(run.lostKeys()).anyMatch(key -> key.startsWith("alice/"));
+    assertThat(run.rpo()).isGreaterThan(run.rto().orElseThrow());
+  }
+
+  @Test
+  @DisplayName("A machine that is switched off after the fault has ended is switched on again")
+  void lateSwitch() {
+    AutomaticFailover protocol = new AutomaticFailover(new Plan(Mode.SYNC, Fencing.STONITH));
+    FailoverDrill drill = new FailoverDrill(protocol, Failure.PAUSE, Victim.LEADER)
+        .withFaultTime(Duration.ofMillis(800));
+    assertThat(drill.play(1).run().violations()).isEmpty();
+  }
+
+  @Test
   @DisplayName("Without a fence a cut-off leader writes over the checkpoints of the next one")
   void withoutFence() {
     Plan plan = plan(Mode.QUORUM, Fencing.NONE, Detection.QUICK);

@@ -34,6 +34,8 @@ import picocli.CommandLine.Option;
 final class StandbyRuns {
   private static final String SCHEMA = "understudy-standby-1";
 
+  private static final long MAX_MINUTES = 25; // the clients give up after 30
+
   /**
    * A drill.
    *
@@ -83,8 +85,8 @@ final class StandbyRuns {
 
   /** This setting, with the times that options have changed. */
   Setting setting(Setting usual) {
-    Times.check("--reaction", reaction);
-    Times.check("--provisioning", provisioning);
+    Times.check("--reaction", reaction, MAX_MINUTES);
+    Times.check("--provisioning", provisioning, MAX_MINUTES);
     return new Setting(
         usual.bytes(),
         usual.heartbeat(),

@@ -27,6 +27,8 @@ final class Takeover {
 
   static final String RAFT = "raft";
 
+  private static final long MAX_MINUTES = 60;
+
   private record Detector(Detection detection, String words) {}
 
   private static final Map<String, Detector> DETECTORS = new TreeMap<>(Map.of(
@@ -95,8 +97,8 @@ final class Takeover {
       throw new WrongInput("--reaction is the time of an operator, and this drill has none: leave it"
           + " out" + (isAutomatic ? ", or choose a --detector" : ""));
     }
-    Times.check("--reaction", reaction);
-    Times.check("--fault-time", faultTime);
+    Times.check("--reaction", reaction, MAX_MINUTES);
+    Times.check("--fault-time", faultTime, MAX_MINUTES);
     if (faultTime != null && faultTime.isZero()) {
       throw new WrongInput("--fault-time is 0, so nothing would fail: give a time such as 30s");
     }

@@ -6,8 +6,6 @@ import java.time.Duration;
 
 /** Times that a user gives to a drill. They are printed without rounding. */
 final class Times {
-  private static final Duration MAX = Duration.ofHours(1);
-
   private Times() {}
 
   /** For a report: 250 ms, 3 s, 1.25 s. */
@@ -27,11 +25,11 @@ final class Times {
     return " " + option + " " + (millis % 1000 == 0 ? millis / 1000 + "s" : millis + "ms");
   }
 
-  /** Refuses a time whose run would not fit into memory. */
-  static void check(String option, Duration time) {
-    if (time != null && time.compareTo(MAX) > 0) {
-      throw new WrongInput(option + " is " + text(time) + ", but a drill keeps every event of a"
-          + " run: give at most 1h, or use ./lab review, which skips long waits");
+  /** Refuses a time that is longer than a drill can play. */
+  static void check(String option, Duration time, long maxMinutes) {
+    if (time != null && time.compareTo(Duration.ofMinutes(maxMinutes)) > 0) {
+      throw new WrongInput(option + " is " + text(time) + ", but this drill plays every event: give"
+          + " at most " + maxMinutes + "m, or use ./lab review, which skips long waits");
     }
   }
 }

@@ -39,7 +39,10 @@ class DrillCommandTest extends InEmptyProject {
     "simulatedSeconds",
     "wallSeconds",
     "violations",
-    "class"
+    "class",
+    "waitedForMember",
+    "assumptions",
+    "reactionMillis"
   };
 
   private final Screen screen = new Screen();
@@ -160,6 +163,42 @@ class DrillCommandTest extends InEmptyProject {
     assertThat(call(unaudited, "--mode", "async", "--seeds", "2", "--rpo", "0"))
         .isEqualTo(Exit.DOES_NOT_HOLD);
     assertThat(screen.out()).contains("RPO    at least 0 of", "their loss is unknown");
+  }
+
+  @Test
+  @DisplayName("A missed objective is explained with figures that differ")
+  void nearMiss() {
+    call(task -> seed -> run(seed, List.of(), 5003), "--mode", "async", "--seed", "1", "--rto", "5s");
+    assertThat(screen.out()).endsWith("the longest outage took 5.003 s, and --rto allows 5 s\n");
+    Drills lossy = task -> seed -> run(seed, List.of("a", "b"), 9);
+    assertThat(call(lossy, "--mode", "async", "--seed", "1", "--rpo", "1ms"))
+        .isEqualTo(Exit.DOES_NOT_HOLD);
+    assertThat(screen.out()).endsWith("of up to 2.0 ms were lost, and --rpo allows 1 ms\n");
+    call(lossy, "--mode", "async", "--seed", "1", "--rpo", "0");
+    assertThat(screen.out()).endsWith("of up to 2.0 ms were lost, and --rpo allows none\n");
+    call(task -> seed -> run(seed, List.of(), null), "--mode", "async", "--seed", "1", "--rto", "1s");
+    assertThat(screen.out()).endsWith("1 runs did not recover, and --rto allows 1 s\n");
+  }
+
+  @Test
+  @DisplayName("The report states the operator's reaction time, which may be minutes")
+  void reaction() throws IOException {
+    call(task -> seed -> run(seed, List.of(), 9), "--mode", "quorum", "--seed", "1");
+    assertThat(screen.out())
+        .contains("reacts after about 3 s (--reaction); a person usually takes minutes");
+    JsonNode json =
+        lab.call("drill", "--mode", "quorum", "--reaction", "5m", "--seed", "1", "--json").json();
+    assertThat(json.path("violations")).isEmpty();
+    assertThat(json.path("reactionMillis").asLong()).isEqualTo(300_000);
+    assertThat(json.at("/rtoMillis/max").asDouble()).isBetween(298_000.0, 304_000.0);
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("If the leader returns before the operator reacts, the report says so")
+  void faultEndsFirst() {
+    assertThat(lab.call("drill", "--mode", "quorum", "--fault-time", "500ms", "--seed", "1").out())
+        .contains("the fault lasts 500 ms", "WAIT   in 1 of 1 runs");
   }
 
   @Test

@@ -39,10 +39,10 @@ class FailoverDrillCommandTest extends InEmptyProject {
     assertThat(met.status()).isEqualTo(Exit.HOLDS);
     var missed = drill("--mode quorum --failover automatic --seeds 2 --rto 5s");
     assertThat(missed.lastLine())
-        .matches("DOES NOT HOLD: the longest outage took 1\\d\\.\\d s, and --rto allows 5\\.0 s");
+        .matches("DOES NOT HOLD: the longest outage took 1\\d\\.\\d s, and --rto allows 5 s");
     assertThat(missed.status()).isEqualTo(Exit.DOES_NOT_HOLD);
     var lossy = drill("--mode async --failure partition --seeds 5 --rpo 0");
-    assertThat(lossy.lastLine()).contains("acknowledged writes").contains("--rpo allows 0.0 s");
+    assertThat(lossy.lastLine()).contains("acknowledged writes").contains("--rpo allows none");
     assertThat(lossy.status()).isEqualTo(Exit.DOES_NOT_HOLD);
   }
 
@@ -79,6 +79,32 @@ class FailoverDrillCommandTest extends InEmptyProject {
         .contains(
             "replay: ./lab drill --mode quorum --failover automatic --detector quick --fence none");
     assertThat(result.status()).isEqualTo(Exit.DOES_NOT_HOLD);
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("A run that broke a promise tells its steps, and can be traced and drawn")
+  void inspect() throws IOException {
+    Path picture = folder.resolve("run.svg");
+    String run = "--mode quorum --failover automatic --detector quick --fence none --fault-time"
+        + " 1500ms --failure partition --victim leader --seed 1";
+    assertThat(drill(run + " --svg " + picture).out())
+        .contains("STEPS ", "epoch 1 overwrites 3", "replay: ./lab drill " + run, "add --trace");
+    assertThat(Files.readString(picture)).contains("seed 1", "leader, epoch 3", "Write");
+    JsonNode json = drill(run + " --trace --json").json();
+    assertThat(json.path("trace").findValuesAsText("kind")).contains("FaultBegan", "Delivered");
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("An outage that begins when the lease ends misses the objective, and is a wait")
+  void lateOutage() throws IOException {
+    var result = drill("--mode async --failover automatic --fence no-witness --victim follower"
+        + " --fault-time 7s --rto 5s --seed 1 --json");
+    assertThat(result.status()).isEqualTo(Exit.DOES_NOT_HOLD);
+    assertThat(result.json().path("waitedForMember").asInt()).isEqualTo(1);
+    assertThat(result.json().path("phaseMillis").path("wait for member").asLong())
+        .isBetween(6000L, 6300L);
   }
 
   @Test
@@ -126,6 +152,10 @@ class FailoverDrillCommandTest extends InEmptyProject {
         "--mode semi-sync --failover automatic | --failover automatic has no semi-sync",
         "--mode sync --failover automatic --detector dog | there is no detector 'dog', only checks, phi,",
         "--mode sync --failover automatic --fence hedge | there is no fence 'hedge', only epoch, lease,",
+        "--mode raft --reaction 1m | --reaction is the time of an operator",
+        "--mode sync --reaction 2h | give at most 60m",
+        "--mode sync --fault-time 0 | nothing would fail",
+        "--mode sync --trace | --trace prints one run",
         "--mode sync --rto soon | 'soon' is no duration: give 0, or a whole number with ms, s, m, h or d",
         "--mode sync --rpo -5s | 'is no duration'"
       })

@@ -98,7 +98,7 @@ enum Instrument {
     }
   };
 
-  private static final long SEED = 3; // the operator's drill cuts off a client with the leader
+  private static final long SEED = 3;
   private static final Duration FAULT = Duration.ofSeconds(4);
   private static final Duration LAG = Duration.ofMillis(100);
   private static final int WRITES_OF_LAG = 3; // one of each client

@@ -66,6 +66,17 @@ class StandbyCommandTest extends InEmptyProject {
   }
 
   @Test
+  @DisplayName("The report states the time of a person, and an option sets it")
+  void reaction() throws Exception {
+    JsonNode json = lab.call(
+            "standby", "drill", "--standby", "warm", "--seed", "1", "--reaction", "40s", "--json")
+        .json();
+    assertThat(json.path("reactionMillis").asLong()).isEqualTo(40_000);
+    assertThat(json.at("/standbys/0/rtoMillis/max").asDouble()).isBetween(40_000.0, 50_000.0);
+    lab.call("standby", "regions", "--provisioning", "1h").assertRefused("at most 25m");
+  }
+
+  @Test
   @Timeout(600)
   @DisplayName("Interrupted, it reports on the runs that were done, as many of each kind")
   void interrupted() throws Exception {
@@ -87,7 +98,7 @@ class StandbyCommandTest extends InEmptyProject {
               return run;
             }),
             new StandbyRuns.Drill("warm", seed -> run)),
-        new StandbyRuns.Telling("where the outage goes", reports -> List.of()));
+        new StandbyRuns.Telling("where the outage goes", Setting.USUAL, reports -> List.of()));
     user.join();
     assertThat(status).isEqualTo(Exit.INTERRUPTED);
     assertThat(screen.err())
