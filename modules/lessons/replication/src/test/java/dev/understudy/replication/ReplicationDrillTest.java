@@ -120,6 +120,9 @@ class ReplicationDrillTest {
         .orElseThrow();
     Trace trace = drill.trace(lossy.seed());
     assertThat(ReplicationDrill.judgedByLoss(lossy, trace).violations()).isEmpty();
+    assertThat(ReplicationDrill.judge(Mode.SEMI_SYNC, trace).violations())
+        .as("semi-sync must report that it continues alone")
+        .anyMatch(broken -> broken.contains("R1 what was acknowledged with a follower is gone"));
     List<String> lost = lossy.lostKeys();
     List<String> more = new ArrayList<>(lost);
     more.add("toy");

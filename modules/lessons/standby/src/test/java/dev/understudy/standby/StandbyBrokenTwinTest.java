@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.fault.Fault;
 import dev.understudy.replication.Mode;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,10 +53,9 @@ class StandbyBrokenTwinTest {
     try (Cluster cluster = Cluster.simulated(1)) {
       Stage stage = new StandbyStage(cluster, StandbyKind.HOT, Setting.USUAL) {
         @Override
-        void play() {
-          super.play();
-          Client late = cluster.join("late", new Client(LEADER)); // which is destroyed
-          cluster.await(late.put("toy", "bear"));
+        Fault failure() {
+          cluster.join("stuck", new Client(LEADER)).put("toy", "bear"); // in vain until the end
+          return super.failure();
         }
       };
       assertThat(Judge.run(stage).drill().violations())

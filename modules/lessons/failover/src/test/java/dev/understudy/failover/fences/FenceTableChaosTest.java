@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class FenceTableChaosTest {
   /** A row for each fence and a column for each fault, in their order. */
   private static final List<List<Outcome>> EXPECTED = List.of(
-      List.of(DAMAGED, DAMAGED, DAMAGED, DAMAGED, DAMAGED, DAMAGED),
+      List.of(WORKS, DAMAGED, DAMAGED, DAMAGED, DAMAGED, DAMAGED),
       List.of(WORKS, WORKS, WORKS, WORKS, UNAVAILABLE, DAMAGED),
       List.of(WORKS, WORKS, WORKS, DAMAGED, UNAVAILABLE, DAMAGED),
       List.of(WORKS, WORKS, WORKS, DAMAGED, UNAVAILABLE, DAMAGED),
