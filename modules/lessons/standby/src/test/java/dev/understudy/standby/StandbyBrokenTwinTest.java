@@ -51,7 +51,8 @@ class StandbyBrokenTwinTest {
   @DisplayName("A second, longer outage is the RTO, and the phases do not explain it")
   void secondOutage() {
     try (Cluster cluster = Cluster.simulated(1)) {
-      Stage stage = new StandbyStage(cluster, StandbyKind.HOT, Setting.USUAL) {
+      Setting quick = Setting.USUAL.withHeartbeat(Stage.ms(100), 3);
+      Stage stage = new StandbyStage(cluster, StandbyKind.HOT, quick) {
         @Override
         Fault failure() {
           cluster.join("stuck", new Client(LEADER)).put("toy", "bear"); // in vain until the end
