@@ -4,8 +4,8 @@ import dev.understudy.cluster.Handlers;
 import java.util.List;
 
 /**
- * A winner that cannot reach its fences stands aside. Its election knows nothing of fences and would
- * choose it again, so the winner nominates the other members in turn, until one of them leads.
+ * A winner that cannot reach its fences stands aside. Its election knows nothing of fences and
+ * would choose it again, so the winner nominates the other members in turn, until one leads.
  *
  * <p>A nomination counts as an election that was won: the stand-in goes through the whole takeover.
  * So no promise of safety depends on this class.
