@@ -71,6 +71,7 @@ public final class Client extends Node {
   private Stamp lastStamp; // null unless the cluster gave one
   private Duration stampedAt = Duration.ZERO;
   private boolean wasStamped;
+  long steadyWrites; // numbers the keys of all its SteadyWriters
 
   /**
    * Creates a client that talks only to these members, for clusters in which not every member

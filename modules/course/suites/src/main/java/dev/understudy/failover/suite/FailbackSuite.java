@@ -2,10 +2,11 @@ package dev.understudy.failover.suite;
 
 import static dev.understudy.cluster.InvariantBroken.unless;
 
-import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.SteadyWriter;
+import dev.understudy.cluster.SteadyWriter.Receipt;
 import dev.understudy.coach.Trial;
 import dev.understudy.failover.FailoverMessage.HandOver;
 import dev.understudy.failover.FailoverMessage.Route;
@@ -16,7 +17,6 @@ import dev.understudy.replication.Mode;
 import dev.understudy.sim.RandomStream;
 import io.vertx.core.Future;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.DisplayName;
@@ -88,35 +88,20 @@ public abstract class FailbackSuite {
   private static final class Stage {
     final Cluster cluster;
     final Deployment deployment;
-    final Client alice;
     final String deputy;
-    private final List<String> acknowledged = new ArrayList<>();
-    private Duration lastAnswer;
-    private Duration longestWait = Duration.ZERO;
-    private int writes;
+    private final Duration began;
+    private final SteadyWriter alice;
 
     Stage(Cluster cluster) {
       this.cluster = cluster;
       deployment = new Deployment(cluster, new Plan(Mode.ASYNC, Fencing.EPOCH));
-      alice = deployment.client("alice");
+      deployment.client("alice");
       cluster.runFor(SECOND);
       cluster.crash(FIRST);
       cluster.runFor(SECOND.multipliedBy(2));
       deputy = leader();
-      lastAnswer = cluster.now();
-      write();
-    }
-
-    private void write() {
-      String key = "day/" + ++writes;
-      alice.put(key, "here").onSuccess(outcome -> {
-        if (outcome.isOk()) {
-          acknowledged.add(key);
-          longestWait = max(longestWait, cluster.now().minus(lastAnswer));
-          lastAnswer = cluster.now();
-        }
-        write();
-      });
+      began = cluster.now();
+      alice = SteadyWriter.start(cluster, "alice", Duration.ZERO);
     }
 
     String leader() {
@@ -135,7 +120,13 @@ public abstract class FailbackSuite {
     }
 
     void expectShortWaits() {
-      Duration longest = max(longestWait, cluster.now().minus(lastAnswer));
+      Duration longest = Duration.ZERO;
+      Duration last = began;
+      for (Receipt receipt : alice.receipts()) {
+        longest = max(longest, receipt.acknowledged().minus(last));
+        last = receipt.acknowledged();
+      }
+      longest = max(longest, cluster.now().minus(last));
       unless(
           longest.compareTo(MOMENT) < 0,
           SHORT,
@@ -143,11 +134,15 @@ public abstract class FailbackSuite {
     }
 
     void expectNothingLost() {
-      int count = acknowledged.size();
-      for (String key : List.copyOf(acknowledged.subList(Math.max(0, count - 20), count))) {
+      List<Receipt> all = alice.receipts();
+      for (Receipt receipt : all.subList(Math.max(0, all.size() - 20), all.size())) {
+        String key = receipt.key();
         Outcome<String> found =
             cluster.await(deployment.client("reader of " + key).get(key));
-        unless(found.equals(Outcome.ok("here")), KEPT, key + " was acknowledged: now " + found);
+        unless(
+            found.equals(Outcome.ok(receipt.value())),
+            KEPT,
+            key + " was acknowledged: now " + found);
       }
     }
 

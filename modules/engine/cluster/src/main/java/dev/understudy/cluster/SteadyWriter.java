@@ -1,0 +1,166 @@
+package dev.understudy.cluster;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/**
+ * A client that keeps writing while you break the cluster, and can say which of its acknowledged
+ * writes are lost.
+ *
+ * <pre>{@code
+ * var alice = SteadyWriter.start(cluster, "alice");
+ * cluster.runFor(Duration.ofSeconds(1));
+ * cluster.crash(cluster.awaitLeader());
+ * cluster.runFor(Duration.ofSeconds(3));
+ * System.out.println(alice.lost().size() + " of " + alice.receipts().size() + " writes are lost");
+ * }</pre>
+ *
+ * <p>It puts each value to a new key, {@code alice/1}, {@code alice/2} and so on, and waits for the
+ * outcome before it puts the next. It runs on the event loop of an ordinary {@link Client}, and
+ * ends if that crashes. Any thread may call {@link #receipts} and {@link #stop}.
+ */
+public final class SteadyWriter {
+  /** The client that reads the keys for {@link #lost}. It asks all members, unless you join it. */
+  public static final String AUDITOR = "auditor";
+
+  private static final Duration PAUSE = Duration.ofMillis(50);
+  private static final Duration CATCHING_UP = Duration.ofSeconds(2);
+
+  /**
+   * An acknowledged write. The times are those of {@link Cluster#now}.
+   *
+   * @param sent when the client began its first attempt
+   */
+  public record Receipt(String key, String value, Duration sent, Duration acknowledged) {}
+
+  private final Cluster cluster;
+  private final Client client;
+  private final Duration pause;
+  private final Queue<Receipt> receipts = new ConcurrentLinkedQueue<>();
+  private volatile boolean isStopped;
+
+  private SteadyWriter(Cluster cluster, Client client, Duration pause) {
+    this.cluster = cluster;
+    this.client = client;
+    this.pause = pause;
+  }
+
+  /** Lets the {@link Cluster#client} with this name write, with a pause of 50 ms after each write. */
+  public static SteadyWriter start(Cluster cluster, String name) {
+    return start(cluster, name, PAUSE);
+  }
+
+  /** The same with another pause. With none, the client writes as fast as the cluster answers. */
+  public static SteadyWriter start(Cluster cluster, String name, Duration pause) {
+    Require.notNegative("pause", pause);
+    if (AUDITOR.equals(name)) {
+      throw new IllegalArgumentException(
+          "'" + AUDITOR + "' is the client that looks for lost writes: give another name");
+    }
+    if (cluster.placement().isEmpty() && cluster.members().isEmpty()) {
+      throw new IllegalStateException(
+          "'" + name + "' has nobody to write to: start the members first");
+    }
+    SteadyWriter writer = new SteadyWriter(cluster, cluster.client(name), pause);
+    writer.client.begin(unused -> writer.write());
+    return writer;
+  }
+
+  /** The writes that were acknowledged so far, the oldest first. */
+  public List<Receipt> receipts() {
+    return List.copyOf(receipts);
+  }
+
+  /** Begins no further write. One that is in flight may still get its receipt. */
+  public void stop() {
+    isStopped = true;
+  }
+
+  /**
+   * The receipts whose values the cluster does not return now. This runs the cluster while the
+   * client {@link #AUDITOR} reads each key. A member may have to catch up first, so a write counts
+   * as lost only if it is still missing two seconds later.
+   *
+   * @throws IllegalStateException if nobody can tell yet: the cluster answers no read, or it is
+   *     split and the answer would depend on the side
+   */
+  public List<Receipt> lost() {
+    List<Receipt> given = receipts();
+    awaitOneTruth();
+    List<Receipt> missing = missing(given);
+    int before = Integer.MAX_VALUE;
+    while (!missing.isEmpty() && missing.size() < before) {
+      before = missing.size();
+      cluster.runFor(CATCHING_UP);
+      missing = missing(missing);
+    }
+    return missing;
+  }
+
+  @Override
+  public String toString() {
+    return client.self() + (isStopped ? " has stopped" : " keeps writing") + ", and has "
+        + receipts.size() + " receipts";
+  }
+
+  private void write() {
+    if (isStopped) {
+      return;
+    }
+    long number = ++client.steadyWrites;
+    String key = client.self() + "/" + number;
+    String value = "order " + number;
+    Duration sent = cluster.now();
+    client.put(key, value).onSuccess(outcome -> {
+      if (outcome.isOk()) {
+        receipts.add(new Receipt(key, value, sent, cluster.now()));
+      }
+      if (outcome.isOk() && pause.isZero()) {
+        write();
+      } else {
+        Duration wait = pause.isZero() ? PAUSE : pause; // a refusal may come at once
+        client.begin(unused -> client.setTimer("write after " + key, wait, this::write));
+      }
+    });
+  }
+
+  /** An old leader still returns the writes that its successor does not have. */
+  private void awaitOneTruth() {
+    if (!cluster.waitFor(() -> !isSplit(), Client.DEADLINE)) {
+      List<String> leaders = cluster.leaders();
+      throw cannotTell((leaders.size() > 1
+              ? String.join(" and ", leaders) + " each take themselves for the leader"
+              : "the members are cut off from each other, and none leads")
+          + ", so the answer would depend on the member that is asked");
+    }
+  }
+
+  private boolean isSplit() {
+    List<String> leaders = cluster.leaders();
+    if (!leaders.isEmpty() || cluster.placement().isPresent()) {
+      return leaders.size() > 1;
+    }
+    List<String> running = cluster.members().stream().filter(cluster::isRunning).toList();
+    return running.stream()
+        .anyMatch(from -> running.stream().anyMatch(to -> cluster.network().isCut(from, to)));
+  }
+
+  private List<Receipt> missing(List<Receipt> sought) {
+    return sought.stream().filter(receipt -> !isFound(receipt)).toList();
+  }
+
+  private boolean isFound(Receipt receipt) {
+    Outcome<String> read = cluster.await(cluster.client(AUDITOR).get(receipt.key()));
+    if (!read.isOk()) {
+      throw cannotTell("the read of " + receipt.key() + " ends with " + read);
+    }
+    return read.equals(Outcome.ok(receipt.value()));
+  }
+
+  private IllegalStateException cannotTell(String reason) {
+    return new IllegalStateException("cannot tell which writes of '" + client.self()
+        + "' are lost: " + reason + ". End the faults, and ask again");
+  }
+}
