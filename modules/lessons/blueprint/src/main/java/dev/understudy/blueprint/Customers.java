@@ -1,5 +1,6 @@
 package dev.understudy.blueprint;
 
+import dev.understudy.chaos.internal.Undecided;
 import dev.understudy.checker.History;
 import dev.understudy.checker.Linearizability;
 import dev.understudy.checker.Verdict;
@@ -97,7 +98,7 @@ final class Customers {
   void checkHistory(String promise) {
     List.copyOf(acknowledged.keySet()).forEach(this::read);
     Verdict verdict = Linearizability.check(History.of(new Trace(0, events, 0)));
-    InvariantBroken.unless(verdict instanceof Verdict.Linearizable, promise, verdict::text);
+    Undecided.requireLinearizable(verdict, promise);
   }
 
   private Outcome<String> read(String key) {

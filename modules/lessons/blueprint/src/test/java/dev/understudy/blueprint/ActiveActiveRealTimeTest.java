@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 
 class ActiveActiveRealTimeTest {
   @Test
-  @DisplayName("On event loops, a cart from both sides of a partition survives a restore and a crash")
+  @DisplayName(
+      "On event loops, a cart from both sides of a partition survives a restore and a crash")
   void cart() {
     BackupTarget vault = DirectoryTarget.on(new SimulatedDisk(new Random(1)), "vault");
     Blueprint design = Blueprint.activeActive(ActiveActiveScenarioTest.UNION);

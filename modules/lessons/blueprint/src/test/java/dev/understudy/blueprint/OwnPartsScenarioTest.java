@@ -259,15 +259,19 @@ class OwnPartsScenarioTest {
     arguments.add("../../../exercises/11-raft-election/solution/RaftElection.java");
     arguments.add("../../../exercises/16-epochs-and-leases/solution/EpochsAndLeases.java");
     ToolProvider javac = ToolProvider.findFirst("javac").orElseThrow();
-    assertThat(javac.run(System.out, System.out, arguments.toArray(String[]::new))).isZero();
+    assertThat(javac.run(System.out, System.out, arguments.toArray(String[]::new)))
+        .isZero();
 
     URL[] classes = {folder.toUri().toURL()};
     try (URLClassLoader loader = new URLClassLoader(classes, getClass().getClassLoader())) {
-      Supplier<?> designs = (Supplier<?>) loader.loadClass("Designs").getConstructor().newInstance();
+      Supplier<?> designs =
+          (Supplier<?>) loader.loadClass("Designs").getConstructor().newInstance();
       for (Object design : (List<?>) designs.get()) {
         Guarantee.DURABILITY.search((Blueprint) design, 4, 1).assertKept();
         Guarantee.SAFE_STORAGE_WITH_DELAYS.search((Blueprint) design, 3, 1).assertKept();
-        Guarantee.SERVICE_WITH_LEADER_CUT_FROM_FENCES.search((Blueprint) design, 3, 1).assertKept();
+        Guarantee.SERVICE_WITH_LEADER_CUT_FROM_FENCES
+            .search((Blueprint) design, 3, 1)
+            .assertKept();
         Guarantee.ONE_LEADER.search((Blueprint) design, 2, 1).assertKept();
       }
     }

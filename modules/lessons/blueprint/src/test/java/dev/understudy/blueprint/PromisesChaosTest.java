@@ -127,7 +127,8 @@ class PromisesChaosTest {
   @Test
   @DisplayName("A rule for conflicts that depends on the order of arrival does not converge")
   void divergence() {
-    Blueprint firstWins = Blueprint.activeActive(versions -> versions.stream().limit(1).toList());
+    Blueprint firstWins =
+        Blueprint.activeActive(versions -> versions.stream().limit(1).toList());
     assertThat(Guarantee.CONVERGENCE.search(firstWins, 3, 1).summary())
         .startsWith("1 of 1 runs broke the promise: BP13");
   }
@@ -210,7 +211,7 @@ class PromisesChaosTest {
   }
 
   /** The cells of a design, which has a line in each of the two tables. */
-  private static Map<Guarantee, String> row(String name, Blueprint design) throws IOException {
+  static Map<Guarantee, String> row(String name, Blueprint design) throws IOException {
     List<String> cells = Files.readAllLines(Path.of("PROMISES.md")).stream()
         .filter(line -> line.startsWith("| " + name + " |"))
         .flatMap(line -> Stream.of(line.split("\\|")).skip(2).map(String::strip))

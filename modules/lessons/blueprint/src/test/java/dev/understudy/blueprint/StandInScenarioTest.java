@@ -37,7 +37,12 @@ class StandInScenarioTest {
 
   @ParameterizedTest
   @CsvSource({
-    "bully, STONITH", "bully, lease", "bully, epoch", "Raft, STONITH", "Raft, lease", "Raft, epoch"
+    "bully, STONITH",
+    "bully, lease",
+    "bully, epoch",
+    "Raft, STONITH",
+    "Raft, lease",
+    "Raft, epoch"
   })
   @DisplayName("After a crash, the one survivor that reaches the fence leads within 3 s")
   void winnerWithoutFence(String election, String fence) {
@@ -79,7 +84,8 @@ class StandInScenarioTest {
       cluster.begin(new Fault.Broken("e", LOCK));
       assertThat(cluster.awaitLeaderOtherThan("e")).isEqualTo("a");
       cluster.partition("a", "b c d");
-      assertThat(cluster.await(cluster.client("alice").put("toy", "fox")).isOk()).isTrue();
+      assertThat(cluster.await(cluster.client("alice").put("toy", "fox")).isOk())
+          .isTrue();
       assertLeadsAndServes(cluster, "b");
     }
   }
@@ -133,10 +139,12 @@ class StandInScenarioTest {
       String leader = cluster.awaitLeader();
       cluster.partition(left, right);
       assertThat(cluster.waitFor(
-              () -> !cluster.members().stream().allMatch(cluster::isRunning), Duration.ofSeconds(5)))
+              () -> !cluster.members().stream().allMatch(cluster::isRunning),
+              Duration.ofSeconds(5)))
           .isFalse();
       assertThat(cluster.leaders()).containsExactly(leader);
-      assertThat(cluster.state(Blueprint.STORAGE, FencedStorage.State.class).overwritten()).isZero();
+      assertThat(cluster.state(Blueprint.STORAGE, FencedStorage.State.class).overwritten())
+          .isZero();
     }
   }
 
