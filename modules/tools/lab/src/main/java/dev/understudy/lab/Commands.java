@@ -1,6 +1,7 @@
 package dev.understudy.lab;
 
 import dev.understudy.cluster.Scenario;
+import dev.understudy.lab.blueprint.BlueprintCommand;
 import dev.understudy.lab.cli.AsTyped;
 import dev.understudy.lab.cli.Complaints;
 import dev.understudy.lab.cli.Console;
@@ -122,6 +123,10 @@ record Commands(
 
   private List<Entry> toMeasure() {
     return List.of(
+        new Entry(
+            "blueprint",
+            "combine the concepts, and compare designs",
+            () -> new BlueprintCommand(console)),
         new Entry("bench", "run the benchmarks", () -> new BenchCommand(desk())),
         new Entry(
             "drill", "RPO and RTO of a failover", () -> new DrillCommand(console, interruption)),

@@ -93,13 +93,20 @@ class LessonReadmesRealTimeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, election", "1, raft fencing", "2, crdt"})
+  @CsvSource({
+    "VERTX, 0, 3, election",
+    "VERTX, 1, 3, raft fencing",
+    "VERTX, 2, 3, crdt",
+    "BLUEPRINTS, 0, 2, blueprint",
+    "BLUEPRINTS, 1, 2, blueprint"
+  })
   @Tag("thorough")
-  @DisplayName("Each program of the page on verticles prints what that page shows")
-  void inAVerticle(int number, String lessons) throws Exception {
-    String page = Files.readString(MODULES.resolve("../docs/VERTX.md")).replace("\r\n", "\n");
+  @DisplayName("Each program of the pages on verticles and designs prints what its page shows")
+  void onAPage(String name, int number, int all, String lessons) throws Exception {
+    Path file = MODULES.resolve("../docs/" + name + ".md");
+    String page = Files.readString(file).replace("\r\n", "\n");
     var programs = PROGRAM_AND_OUTPUT.matcher(page).results().toList();
-    assertThat(programs).hasSize(3);
+    assertThat(programs).hasSize(all);
     assertRuns(lessons, programs.get(number).group());
   }
 

@@ -12,6 +12,7 @@ public final class Output {
   private boolean json;
 
   private final Console console;
+  private boolean isCutShort;
 
   public Output(Console console) {
     this.console = console;
@@ -29,12 +30,38 @@ public final class Output {
 
   /** Prints the form that was asked for. The other is not computed. */
   public void answer(Supplier<ObjectNode> object, Supplier<String> text) {
-    console.answer(json ? object.get().toString() : text.get());
+    console.answer(json ? claimed(object.get()).toString() : claimed(text.get()));
+  }
+
+  Console console() {
+    return console;
+  }
+
+  /** The work has ended early, so the answer must not say that anything holds. */
+  void cutShort() {
+    isCutShort = true;
+  }
+
+  private String claimed(String text) {
+    return isCutShort ? text.replaceAll("(?m)^holds: ", "unknown: interrupted; until then ") : text;
+  }
+
+  private ObjectNode claimed(ObjectNode object) {
+    if (isCutShort) {
+      if (object.has("holds")) {
+        object.put("holds", false);
+      }
+      if (object.get("objectives") instanceof ObjectNode objectives) {
+        objectives.put("met", false);
+      }
+      object.put("interrupted", true);
+    }
+    return object;
   }
 
   /**
    * Writes the file of an option such as {@code --svg}, and says so. Call {@link
-   * AtomicFile#checkPlace} before the work begins.
+   * FileFormat#check} before the work begins.
    *
    * @param file null if the option was not given
    */

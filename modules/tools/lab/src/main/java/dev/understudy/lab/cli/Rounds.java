@@ -8,12 +8,12 @@ import java.util.function.Predicate;
 
 /**
  * Plays one round for each seed and reports the progress. After Ctrl-C it finishes the current
- * round, and answers with the rounds so far.
+ * round, and answers with the rounds so far, whose verdict is unknown unless a promise broke.
  *
  * @param task the name of the command
  * @param unit what the rounds are called, such as "runs"
  */
-public record Rounds(Console console, Interruption interruption, String task, String unit) {
+public record Rounds(Output output, Interruption interruption, String task, String unit) {
   /**
    * Plays the rounds, and returns the exit code.
    *
@@ -23,6 +23,7 @@ public record Rounds(Console console, Interruption interruption, String task, St
   public <T> int play(
       List<Long> seeds, T empty, BiFunction<T, Long, T> round, Predicate<T> answer) {
     try (Stoppable stoppable = new Stoppable(interruption)) {
+      Console console = output.console();
       Progress progress = new Progress(console);
       T result = empty;
       int done = 0;
@@ -33,6 +34,9 @@ public record Rounds(Console console, Interruption interruption, String task, St
       if (stoppable.isStopped()) {
         console.tell(
             "lab: interrupted; the report is about " + done + " of " + seeds.size() + " " + unit);
+      }
+      if (done < seeds.size()) {
+        output.cutShort();
       }
       return stoppable.exit(answer.test(result));
     }

@@ -7,8 +7,8 @@ import dev.understudy.detection.experiment.Figures;
 import dev.understudy.detection.experiment.Result;
 import dev.understudy.detection.experiment.Setting;
 import dev.understudy.detection.experiment.Trouble;
-import dev.understudy.lab.cli.AtomicFile;
 import dev.understudy.lab.cli.Console;
+import dev.understudy.lab.cli.FileFormat;
 import dev.understudy.lab.cli.Interruption;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.Rounds;
@@ -63,13 +63,13 @@ public final class DetectorsCommand implements Callable<Integer> {
 
   public DetectorsCommand(Console console, Interruption interruption) {
     this.output = new Output(console);
-    this.rounds = new Rounds(console, interruption, "detectors", "hours");
+    this.rounds = new Rounds(output, interruption, "detectors", "hours");
   }
 
   @Override
   public Integer call() {
     WrongInput.checkRange("--hours", hours, LEAST_HOURS, MOST_HOURS);
-    AtomicFile.checkPlace(svg);
+    FileFormat.SVG.check(svg);
     Experiment experiment = new Experiment(Setting.usual(), seed.value());
     return rounds.play(
         Collections.nCopies(hours, seed.value()),

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.checker.DrillReport;
 import dev.understudy.checker.DrillReport.Distribution;
 import dev.understudy.checker.DrillRun;
+import dev.understudy.checker.Verdict;
 import dev.understudy.lab.cli.EnumNames;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.replication.Mode;
@@ -141,7 +142,8 @@ record DrillAnswer(
     for (DrillRun run : report.runs()) {
       for (String violation : run.violations()) {
         if (told++ < MOST_VIOLATIONS_TOLD) {
-          text.append(line("BROKEN %s", violation.replace("\n", "\n       ")));
+          String word = isUndecided(violation) ? "CHECK " : "BROKEN";
+          text.append(line("%s %s", word, violation.replace("\n", "\n       ")));
           text.append(line("       replay: %s", task.replay(run.seed())));
         }
       }
@@ -154,8 +156,27 @@ record DrillAnswer(
     }
   }
 
+  /** True if nothing is known to be wrong, but the checker gave up on a run. */
+  boolean isUnknown() {
+    return undecided() > 0
+        && undecided() == report.violations().size()
+        && objectives.missed(report).isEmpty();
+  }
+
+  private int undecided() {
+    return (int) report.violations().stream().filter(DrillAnswer::isUndecided).count();
+  }
+
+  private static boolean isUndecided(String violation) {
+    return violation.replaceFirst("seed -?\\d+: ", "").startsWith(new Verdict.Unknown("").text());
+  }
+
   private String verdict() {
-    int broken = report.violations().size();
+    if (isUnknown()) {
+      return "unknown: the checker gave up on " + report.violations().size() + " of "
+          + report.runs().size() + " runs; give a shorter --fault-time or --reaction";
+    }
+    int broken = report.violations().size() - undecided();
     if (broken > 0) {
       return line(
               "DOES NOT HOLD: %d broken promises in %d runs",

@@ -8,9 +8,10 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.failover.drill.FailoverDrill;
-import dev.understudy.lab.cli.AtomicFile;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.EnumNames;
+import dev.understudy.lab.cli.Exit;
+import dev.understudy.lab.cli.FileFormat;
 import dev.understudy.lab.cli.Interruption;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.Progress;
@@ -62,7 +63,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "Exit code: 0 the mode kept its promise and the objectives are met, 1 they are not, 2 wrong"
-          + " usage, 130 interrupted."
+          + " usage, 3 unknown (the checker gave up), 130 interrupted."
     })
 public final class DrillCommand implements Callable<Integer> {
   private static final List<String> MODES =
@@ -132,6 +133,7 @@ public final class DrillCommand implements Callable<Integer> {
 
   private OutagePhases phases; // null if an operator replaces the leader
   private int waited; // runs in which service returned only when the drill ended the fault
+  private boolean isUnknown;
   private Trace trace; // null unless there is only one run
 
   private final Console console;
@@ -181,8 +183,8 @@ public final class DrillCommand implements Callable<Integer> {
     }
     if (mode.equals(SkewDrill.MODE)) {
       SkewDrill.checkOptions(spec.commandLine().getParseResult());
-      AtomicFile.checkPlace(svg);
-      return new Rounds(console, interruption, "drill", "runs for each cell")
+      FileFormat.SVG.check(svg);
+      return new Rounds(output, interruption, "drill", "runs for each cell")
           .play(
               seeds.list(SkewDrill.USUAL_SEEDS, SkewDrill.MOST_SEEDS),
               SkewTable.empty(),
@@ -192,16 +194,17 @@ public final class DrillCommand implements Callable<Integer> {
     Optional<FailoverDrill.Protocol> protocol = takeover.protocol(mode);
     DrillTask task = task(protocol);
     Assumptions assumptions = takeover.assumptions(task, protocol);
-    AtomicFile.checkPlace(svg);
+    FileFormat.SVG.check(svg);
     LongFunction<DrillRun> drill = drills != null
         ? drills.of(task)
         : protocol.map(one -> measured(task, one)).orElseGet(() -> byOperator(task));
     Progress clock = new Progress(console);
-    return new Rounds(console, interruption, "drill", "runs")
+    int exit = new Rounds(output, interruption, "drill", "runs")
         .collect(
             seeds.list(),
             drill,
             runs -> answer(task, assumptions, new DrillReport(runs), clock.elapsed()));
+    return exit == Exit.DOES_NOT_HOLD && isUnknown ? Exit.UNKNOWN : exit;
   }
 
   /** Names the options that were typed, but that a drill with these options does not read. */
@@ -246,6 +249,7 @@ public final class DrillCommand implements Callable<Integer> {
     boolean isTold = story != null && (isTraced || !first.violations().isEmpty());
     DrillAnswer answer = new DrillAnswer(
         task, report, wall, objectives, assumptions, phases, waited, isTold ? story : null);
+    isUnknown = answer.isUnknown();
     output.answer(
         () -> {
           ObjectNode json = answer.json();

@@ -6,8 +6,8 @@ import dev.understudy.failover.drill.Fencing;
 import dev.understudy.failover.fences.FenceCell;
 import dev.understudy.failover.fences.FenceFault;
 import dev.understudy.failover.fences.FenceTable;
-import dev.understudy.lab.cli.AtomicFile;
 import dev.understudy.lab.cli.Console;
+import dev.understudy.lab.cli.FileFormat;
 import dev.understudy.lab.cli.Interruption;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.Rounds;
@@ -56,12 +56,12 @@ public final class FencesCommand implements Callable<Integer> {
 
   public FencesCommand(Console console, Interruption interruption) {
     this.output = new Output(console);
-    this.rounds = new Rounds(console, interruption, "fences", "runs for each cell");
+    this.rounds = new Rounds(output, interruption, "fences", "runs for each cell");
   }
 
   @Override
   public Integer call() {
-    AtomicFile.checkPlace(svg);
+    FileFormat.SVG.check(svg);
     return rounds.play(seeds.list(), FenceTable.empty(), FenceTable::play, this::answer);
   }
 

@@ -36,8 +36,8 @@ final class Objectives {
   List<String> missed(DrillReport report) {
     List<String> missed = new ArrayList<>();
     if (rto != null && report.notRecovered() > 0) {
-      missed.add(report.notRecovered() + " runs did not recover, and --rto allows "
-          + Times.text(rto));
+      missed.add(
+          report.notRecovered() + " runs did not recover, and --rto allows " + Times.text(rto));
     }
     double longest = report.rtoMillis().max().orElse(0);
     if (rto != null && longest > rto.toMillis()) {

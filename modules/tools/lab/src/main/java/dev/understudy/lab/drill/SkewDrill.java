@@ -21,8 +21,17 @@ final class SkewDrill {
   static final int MOST_SEEDS = 10_000;
 
   private static final String SCHEMA = "understudy-skew-1";
-  private static final List<String> OF_OTHER_MODES =
-      List.of("--failure", "--victim", "--failover", "--detector", "--fence", "--reaction", "--fault-time", "--trace", "--rto", "--rpo");
+  private static final List<String> OF_OTHER_MODES = List.of(
+      "--failure",
+      "--victim",
+      "--failover",
+      "--detector",
+      "--fence",
+      "--reaction",
+      "--fault-time",
+      "--trace",
+      "--rto",
+      "--rpo");
 
   private SkewDrill() {}
 

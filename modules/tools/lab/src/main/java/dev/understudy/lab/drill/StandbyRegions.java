@@ -55,8 +55,8 @@ final class StandbyRegions implements Callable<Integer> {
     List<StandbyRuns.Drill> drills = all.stream()
         .map(one -> new StandbyRuns.Drill(one.word(), new RegionDrill(one, setting)::run))
         .toList();
-    StandbyRuns.Telling telling =
-        new StandbyRuns.Telling("Three disasters: where the outage goes", setting, StandbyRegions::notes);
+    StandbyRuns.Telling telling = new StandbyRuns.Telling(
+        "Three disasters: where the outage goes", setting, StandbyRegions::notes);
     return runs.make(drills, telling);
   }
 

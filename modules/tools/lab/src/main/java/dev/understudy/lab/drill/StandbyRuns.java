@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.checker.DrillReport;
 import dev.understudy.display.BarChart;
-import dev.understudy.lab.cli.AtomicFile;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.DurationConverter;
+import dev.understudy.lab.cli.FileFormat;
 import dev.understudy.lab.cli.Interruption;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.Rounds;
@@ -51,7 +51,8 @@ final class StandbyRuns {
    * @param setting what the drills assume
    * @param notes creates sentences about the reports
    */
-  record Telling(String title, Setting setting, Function<List<StandbyReport>, List<String>> notes) {}
+  record Telling(
+      String title, Setting setting, Function<List<StandbyReport>, List<String>> notes) {}
 
   @Mixin
   private final Seeds seeds = new Seeds(20, 100_000);
@@ -80,7 +81,7 @@ final class StandbyRuns {
 
   StandbyRuns(Console console, Interruption interruption) {
     output = new Output(console);
-    rounds = new Rounds(console, interruption, "drill", "runs of each");
+    rounds = new Rounds(output, interruption, "drill", "runs of each");
   }
 
   /** This setting, with the times that options have changed. */
@@ -116,7 +117,7 @@ final class StandbyRuns {
 
   /** Runs all these drills, seed by seed, prints the reports, and returns the exit code. */
   int make(List<Drill> drills, Telling telling) {
-    AtomicFile.checkPlace(svg);
+    FileFormat.SVG.check(svg);
     return rounds.collect(
         seeds.list(),
         seed -> drills.stream().map(drill -> drill.run().apply(seed)).toList(),
@@ -143,7 +144,11 @@ final class StandbyRuns {
   }
 
   private static String text(
-      BarChart chart, List<StandbyReport> reports, List<String> notes, Assumptions assumed, List<String> broken) {
+      BarChart chart,
+      List<StandbyReport> reports,
+      List<String> notes,
+      Assumptions assumed,
+      List<String> broken) {
     List<String> paragraphs = new ArrayList<>(List.of(Figures.table(reports).text(), chart.text()));
     paragraphs.addAll(notes);
     paragraphs.add(assumed.text());

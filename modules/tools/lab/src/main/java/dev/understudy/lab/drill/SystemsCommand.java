@@ -3,8 +3,8 @@ package dev.understudy.lab.drill;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.checker.DrillReport.Distribution;
-import dev.understudy.lab.cli.AtomicFile;
 import dev.understudy.lab.cli.Console;
+import dev.understudy.lab.cli.FileFormat;
 import dev.understudy.lab.cli.Interruption;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.Rounds;
@@ -86,12 +86,12 @@ public final class SystemsCommand implements Callable<Integer> {
 
   public SystemsCommand(Console console, Interruption interruption) {
     this.output = new Output(console);
-    this.rounds = new Rounds(console, interruption, "systems", "runs for each system");
+    this.rounds = new Rounds(output, interruption, "systems", "runs for each system");
   }
 
   @Override
   public Integer call() {
-    AtomicFile.checkPlace(svg);
+    FileFormat.SVG.check(svg);
     return rounds.play(
         seeds.list(),
         systems().stream().map(Measurement::of).toList(),

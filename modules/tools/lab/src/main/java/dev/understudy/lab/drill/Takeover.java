@@ -94,8 +94,9 @@ final class Takeover {
           + (isRaft ? "leave it out with --mode raft" : "add --failover automatic"));
     }
     if ((isRaft || isAutomatic) && reaction != null) {
-      throw new WrongInput("--reaction is the time of an operator, and this drill has none: leave it"
-          + " out" + (isAutomatic ? ", or choose a --detector" : ""));
+      throw new WrongInput(
+          "--reaction is the time of an operator, and this drill has none: leave it" + " out"
+              + (isAutomatic ? ", or choose a --detector" : ""));
     }
     Times.check("--reaction", reaction, MAX_MINUTES);
     Times.check("--fault-time", faultTime, MAX_MINUTES);

@@ -103,8 +103,8 @@ final class CheckCommand implements Callable<Integer> {
       }
     }
     if (jobs.isEmpty()) {
-      throw new WrongInput(
-          "--only " + only + " matches only stubs, which --sweep leaves out: try solution or mutant");
+      throw new WrongInput("--only " + only
+          + " matches only stubs, which --sweep leaves out: try solution or mutant");
     }
     long right = onAllCores(jobs).stream().filter(SeedSweep::isAsExpected).count();
     desk.console().answer(right + " of " + jobs.size() + " sources fare as they must");

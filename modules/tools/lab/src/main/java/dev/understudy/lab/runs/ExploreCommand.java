@@ -8,10 +8,10 @@ import dev.understudy.explorer.Bounds;
 import dev.understudy.explorer.Report;
 import dev.understudy.explorer.Search;
 import dev.understudy.explorer.Subject;
-import dev.understudy.lab.cli.AtomicFile;
 import dev.understudy.lab.cli.Choices;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
+import dev.understudy.lab.cli.FileFormat;
 import dev.understudy.lab.cli.Interruption;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.Progress;
@@ -118,7 +118,7 @@ public final class ExploreCommand implements Callable<Integer> {
     }
     Subject subject = subjects.find(name);
     Bounds bounds = bounds(subject);
-    AtomicFile.checkPlace(svg);
+    FileFormat.SVG.check(svg);
     try (Stoppable search = new Stoppable(interruption)) {
       ExploreAnswer answer = explore(subject, bounds, search);
       tell(answer);

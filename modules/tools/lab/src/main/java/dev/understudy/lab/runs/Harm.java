@@ -32,7 +32,9 @@ enum Harm {
 
   /** The harm that the scenario of this name shows. */
   static Optional<Harm> of(String scenario) {
-    return Stream.of(values()).filter(harm -> harm.scenarios().contains(scenario)).findFirst();
+    return Stream.of(values())
+        .filter(harm -> harm.scenarios().contains(scenario))
+        .findFirst();
   }
 
   List<String> scenarios() {

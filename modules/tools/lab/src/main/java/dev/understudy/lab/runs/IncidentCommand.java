@@ -3,10 +3,10 @@ package dev.understudy.lab.runs;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.display.Display;
-import dev.understudy.lab.cli.AtomicFile;
 import dev.understudy.lab.cli.Choices;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
+import dev.understudy.lab.cli.FileFormat;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.Seed;
 import dev.understudy.lab.cli.WrongInput;
@@ -75,7 +75,7 @@ public final class IncidentCommand implements Callable<Integer> {
     if (showsRepaired && svg == null && !trace) {
       throw new WrongInput("--repaired says what --trace and --svg show: add one of them");
     }
-    AtomicFile.checkPlace(svg);
+    FileFormat.SVG.check(svg);
     Incident.Run asItHappened = incident.asItHappened().run(seed.value());
     Incident.Run repaired = incident.repaired().run(seed.value());
     Incident.Run shown = showsRepaired ? repaired : asItHappened;

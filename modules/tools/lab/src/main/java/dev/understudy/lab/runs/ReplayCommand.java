@@ -10,9 +10,8 @@ import dev.understudy.chaos.Violation;
 import dev.understudy.chaos.internal.Undecided;
 import dev.understudy.display.Display;
 import dev.understudy.display.TraceViewer;
-import dev.understudy.lab.cli.AtomicFile;
 import dev.understudy.lab.cli.Console;
-import dev.understudy.lab.cli.Exit;
+import dev.understudy.lab.cli.FileFormat;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.WrongInput;
 import java.io.IOException;
@@ -66,8 +65,8 @@ public final class ReplayCommand implements Callable<Integer> {
   public Integer call() {
     Schedule schedule = read(file, subjects);
     Subject subject = subjects.apply(schedule.subject()).orElseThrow();
-    AtomicFile.checkPlace(svg);
-    AtomicFile.checkPlace(html);
+    FileFormat.SVG.check(svg);
+    FileFormat.HTML.check(html);
     ChaosRun.Result run = ChaosRun.of(subject, schedule);
     String title = subject.name() + ", seed " + schedule.seed();
     output.write(svg, () -> Display.diagram(run.trace(), title).inFull().svg());
@@ -77,7 +76,8 @@ public final class ReplayCommand implements Callable<Integer> {
   }
 
   private static Judgement judgement(ChaosRun.Result run) {
-    boolean isUndecided = run.violation().map(Violation::words).filter(Undecided::isReport).isPresent();
+    boolean isUndecided =
+        run.violation().map(Violation::words).filter(Undecided::isReport).isPresent();
     return Judgement.of(run.violation().isPresent() && !isUndecided, !isUndecided);
   }
 

@@ -11,10 +11,10 @@ import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.display.DiagramOptions;
 import dev.understudy.display.Display;
-import dev.understudy.lab.cli.AtomicFile;
 import dev.understudy.lab.cli.Choices;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
+import dev.understudy.lab.cli.FileFormat;
 import dev.understudy.lab.cli.NearMisses;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.Seed;
@@ -101,8 +101,6 @@ public final class SimCommand implements Callable<Integer> {
       return list();
     }
     Scenario scenario = scenarios.find(name);
-    AtomicFile.checkPlace(svg);
-    AtomicFile.checkPlace(history);
     FileFormat.SVG.check(svg);
     FileFormat.JSON_LINES.check(history);
     Played run = run(scenario);
@@ -134,7 +132,8 @@ public final class SimCommand implements Callable<Integer> {
     }
     output.answer(() -> all.json(found, Output.object(SCHEMA)), () -> all.text(found));
     if (!list) {
-      console.tell("sim: nothing was played; to play one: ./lab sim " + found.get(0).name());
+      console.tell(
+          "sim: nothing was played; to play one: ./lab sim " + found.get(0).name());
     }
     return Exit.HOLDS;
   }
@@ -178,8 +177,9 @@ public final class SimCommand implements Callable<Integer> {
     lines.addAll(Timeline.of(run.trace()));
     lines.add("");
     if (run.verdict().holds()) {
-      String warning =
-          Harm.of(name).map(harm -> ", and shows a design that can " + harm.words()).orElse("");
+      String warning = Harm.of(name)
+          .map(harm -> ", and shows a design that can " + harm.words())
+          .orElse("");
       lines.add("The run went as the lesson says" + warning + ".");
     } else {
       lines.add("The run did not go as the lesson says. To see why, add --trace or --svg FILE"

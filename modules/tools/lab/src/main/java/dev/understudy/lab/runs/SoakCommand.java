@@ -147,7 +147,8 @@ public final class SoakCommand implements Callable<Integer> {
       if (isStopped) {
         console.tell("lab: interrupted; the figures are about what was done");
       }
-      SoakAnswer answer = new SoakAnswer(soak.figures(), wall, shortfall(soak.figures(), isStopped));
+      SoakAnswer answer =
+          new SoakAnswer(soak.figures(), wall, shortfall(soak.figures(), isStopped));
       output.answer(answer::json, answer::text);
       return isStopped ? Exit.INTERRUPTED : answer.judgement().exit();
     }
@@ -159,7 +160,8 @@ public final class SoakCommand implements Callable<Integer> {
     }
     return seeds == null || figures.completeSeeds() >= seeds
         ? Optional.empty()
-        : Optional.of("--minutes ended after " + figures.completeSeeds() + " of " + seeds + " seeds");
+        : Optional.of(
+            "--minutes ended after " + figures.completeSeeds() + " of " + seeds + " seeds");
   }
 
   /** Whether the options are those of a subject's replay line. */

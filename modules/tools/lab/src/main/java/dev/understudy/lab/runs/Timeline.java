@@ -56,7 +56,8 @@ final class Timeline {
           && areAlike(events.get(from), events.get(to))) {
         to++;
       }
-      lines.add(line(events.get(from)) + (to - from == 1 ? "" : " (+" + (to - from - 1) + " alike)"));
+      lines.add(
+          line(events.get(from)) + (to - from == 1 ? "" : " (+" + (to - from - 1) + " alike)"));
       from = to;
     }
     return lines;

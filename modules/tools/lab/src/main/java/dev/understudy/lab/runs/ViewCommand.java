@@ -12,6 +12,7 @@ import dev.understudy.display.TraceViewer;
 import dev.understudy.lab.cli.AtomicFile;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
+import dev.understudy.lab.cli.FileFormat;
 import dev.understudy.lab.cli.NearMisses;
 import dev.understudy.lab.cli.PathConverter;
 import dev.understudy.lab.cli.Project;
@@ -159,8 +160,9 @@ public final class ViewCommand implements Callable<Integer> {
     format.check(out);
     Subject subject = subject();
     String content = content(subject, format);
-    Path file =
-        out != null ? out : project.privateFolder("views").resolve(subject.name() + format.ending());
+    Path file = out != null
+        ? out
+        : project.privateFolder("views").resolve(subject.name() + format.ending());
     AtomicFile.write(file, content);
     console.answer(file.toString());
     subject.run().ifPresent(Played::rethrow);

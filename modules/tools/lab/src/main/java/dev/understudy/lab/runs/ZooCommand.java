@@ -98,7 +98,8 @@ public final class ZooCommand implements Callable<Integer> {
     if (list || isSearch) {
       wanted.forEach(exhibit -> console.answer(answer.named(exhibit)));
       if (isSearch) {
-        console.tell("zoo: nothing was hunted; to hunt one: ./lab zoo " + wanted.get(0).number());
+        console.tell(
+            "zoo: nothing was hunted; to hunt one: ./lab zoo " + wanted.get(0).number());
       }
       return Exit.HOLDS;
     }
@@ -199,7 +200,8 @@ public final class ZooCommand implements Callable<Integer> {
   private List<Exhibit> matching(Keyword keyword) {
     Map<String, String> lessons = new TreeMap<>(); // by number
     Lessons.all()
-        .forEach(lesson -> lesson.twins().forEach(twin -> lessons.put(twin.number(), lesson.name())));
+        .forEach(
+            lesson -> lesson.twins().forEach(twin -> lessons.put(twin.number(), lesson.name())));
     return zoo.stream()
         .filter(exhibit -> keyword.isIn(String.join(
             " ",

@@ -125,7 +125,8 @@ final class BackupDrill implements Callable<Integer> {
       names = "--write-every",
       paramLabel = "TIME",
       converter = DurationConverter.class,
-      description = "the average pause between writes, such as 5m; one for each schedule unless given")
+      description =
+          "the average pause between writes, such as 5m; one for each schedule unless given")
   private Duration writeEvery;
 
   @Option(
@@ -152,7 +153,7 @@ final class BackupDrill implements Callable<Integer> {
 
   BackupDrill(Console console, Interruption interruption) {
     output = new Output(console);
-    rounds = new Rounds(console, interruption, "drill", "runs of each");
+    rounds = new Rounds(output, interruption, "drill", "runs of each");
   }
 
   @Override
@@ -181,8 +182,9 @@ final class BackupDrill implements Callable<Integer> {
     }
     long writes = length().plus(upload).dividedBy(pause);
     if (writes > MAX_WRITES) {
-      throw new WrongInput("--write-every " + brief(pause) + " makes " + writes
-          + " writes, and a run has at most " + MAX_WRITES + ": give a longer time, or fewer --weeks");
+      throw new WrongInput(
+          "--write-every " + brief(pause) + " makes " + writes + " writes, and a run has at most "
+              + MAX_WRITES + ": give a longer time, or fewer --weeks");
     }
   }
 

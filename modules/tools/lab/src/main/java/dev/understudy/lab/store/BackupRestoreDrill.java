@@ -5,9 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.display.Bar;
 import dev.understudy.display.BarChart;
 import dev.understudy.display.Display;
-import dev.understudy.lab.cli.AtomicFile;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
+import dev.understudy.lab.cli.FileFormat;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.Seed;
 import dev.understudy.lab.cli.WrongInput;
@@ -86,7 +86,7 @@ final class BackupRestoreDrill implements Callable<Integer> {
     if (rate < 1 || rate > 1024) {
       throw new WrongInput("--rate " + rate + ": give 1 to 1024 MiB a second");
     }
-    AtomicFile.checkPlace(svg);
+    FileFormat.SVG.check(svg);
     List<RestoreRun> runs = data.stream().map(this::run).toList();
     BarChart chart = chart(runs);
     output.write(svg, chart::svg);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.checker.DrillRun;
+import dev.understudy.checker.Verdict;
 import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.Screen;
 import dev.understudy.lab.cli.Exit;
@@ -70,6 +71,17 @@ class DrillCommandTest extends InEmptyProject {
     List<String> names = new ArrayList<>();
     object.fieldNames().forEachRemaining(names::add);
     return names;
+  }
+
+  @Test
+  @DisplayName("A run that the checker could not judge neither holds nor breaks a promise")
+  void undecided() {
+    String gaveUp = new Verdict.Unknown("too many steps").text();
+    Drills drills = task -> seed -> run(seed, List.of(), 9).violating(seed == 3 ? "R1" : gaveUp);
+    assertThat(call(drills, "--mode", "quorum", "--seeds", "2")).isEqualTo(Exit.UNKNOWN);
+    assertThat(screen.out()).contains("\nunknown: the checker gave up").doesNotContain("BROKEN");
+    assertThat(call(drills, "--mode", "quorum", "--seeds", "3")).isEqualTo(Exit.DOES_NOT_HOLD);
+    assertThat(screen.out()).contains("DOES NOT HOLD: 1 broken");
   }
 
   @Test
@@ -168,7 +180,14 @@ class DrillCommandTest extends InEmptyProject {
   @Test
   @DisplayName("A missed objective is explained with figures that differ")
   void nearMiss() {
-    call(task -> seed -> run(seed, List.of(), 5003), "--mode", "async", "--seed", "1", "--rto", "5s");
+    call(
+        task -> seed -> run(seed, List.of(), 5003),
+        "--mode",
+        "async",
+        "--seed",
+        "1",
+        "--rto",
+        "5s");
     assertThat(screen.out()).endsWith("the longest outage took 5.003 s, and --rto allows 5 s\n");
     Drills lossy = task -> seed -> run(seed, List.of("a", "b"), 9);
     assertThat(call(lossy, "--mode", "async", "--seed", "1", "--rpo", "1ms"))
@@ -176,7 +195,14 @@ class DrillCommandTest extends InEmptyProject {
     assertThat(screen.out()).endsWith("of up to 2.0 ms were lost, and --rpo allows 1 ms\n");
     call(lossy, "--mode", "async", "--seed", "1", "--rpo", "0");
     assertThat(screen.out()).endsWith("of up to 2.0 ms were lost, and --rpo allows none\n");
-    call(task -> seed -> run(seed, List.of(), null), "--mode", "async", "--seed", "1", "--rto", "1s");
+    call(
+        task -> seed -> run(seed, List.of(), null),
+        "--mode",
+        "async",
+        "--seed",
+        "1",
+        "--rto",
+        "1s");
     assertThat(screen.out()).endsWith("1 runs did not recover, and --rto allows 1 s\n");
   }
 
@@ -186,8 +212,9 @@ class DrillCommandTest extends InEmptyProject {
     call(task -> seed -> run(seed, List.of(), 9), "--mode", "quorum", "--seed", "1");
     assertThat(screen.out())
         .contains("reacts after about 3 s (--reaction); a person usually takes minutes");
-    JsonNode json =
-        lab.call("drill", "--mode", "quorum", "--reaction", "5m", "--seed", "1", "--json").json();
+    JsonNode json = lab.call(
+            "drill", "--mode", "quorum", "--reaction", "5m", "--seed", "1", "--json")
+        .json();
     assertThat(json.path("violations")).isEmpty();
     assertThat(json.path("reactionMillis").asLong()).isEqualTo(300_000);
     assertThat(json.at("/rtoMillis/max").asDouble()).isBetween(298_000.0, 304_000.0);
@@ -197,7 +224,8 @@ class DrillCommandTest extends InEmptyProject {
   @Tag("thorough")
   @DisplayName("If the leader returns before the operator reacts, the report says so")
   void faultEndsFirst() {
-    assertThat(lab.call("drill", "--mode", "quorum", "--fault-time", "500ms", "--seed", "1").out())
+    assertThat(lab.call("drill", "--mode", "quorum", "--fault-time", "500ms", "--seed", "1")
+            .out())
         .contains("the fault lasts 500 ms", "WAIT   in 1 of 1 runs");
   }
 
@@ -279,6 +307,7 @@ class DrillCommandTest extends InEmptyProject {
     user.join();
     assertThat(status).isEqualTo(Exit.INTERRUPTED);
     assertThat(new ObjectMapper().readTree(screen.out()).path("seeds").asInt()).isEqualTo(3);
+    assertThat(screen.out()).contains("\"interrupted\":true");
     assertThat(screen.err()).isEqualTo("lab: interrupted; the report is about 3 of 1000 runs\n");
   }
 }

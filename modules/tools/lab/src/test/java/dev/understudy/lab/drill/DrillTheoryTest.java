@@ -110,10 +110,14 @@ class DrillTheoryTest {
   private static void play(Instrument drill, List<Setup> setups) {
     Map<Setup, Map<Question, Boolean>> results = new LinkedHashMap<>();
     SoftAssertions.assertSoftly(softly -> setups.forEach(setup -> {
-      softly.assertThatCode(() -> results.put(setup, drill.ask(setup)))
+      softly
+          .assertThatCode(() -> results.put(setup, drill.ask(setup)))
           .as("%s, %s", drill, setup)
           .doesNotThrowAnyException();
-      softly.assertThat(results.get(setup)).as("%s, %s", drill, setup).isEqualTo(theory(drill, setup));
+      softly
+          .assertThat(results.get(setup))
+          .as("%s, %s", drill, setup)
+          .isEqualTo(theory(drill, setup));
     }));
     assertMatters("mode", results, it -> List.of(it.fence(), it.failure(), it.victim()));
     assertMatters("failure", results, it -> List.of(it.mode(), it.fence(), it.victim()));
@@ -127,7 +131,8 @@ class DrillTheoryTest {
   private static void assertMatters(
       String option, Map<Setup, Map<Question, Boolean>> results, Function<Setup, Object> others) {
     assertThat(results.keySet().stream()
-            .collect(Collectors.groupingBy(others, Collectors.mapping(results::get, Collectors.toSet())))
+            .collect(
+                Collectors.groupingBy(others, Collectors.mapping(results::get, Collectors.toSet())))
             .values())
         .as("the results that differ only by the " + option)
         .anyMatch(answers -> answers.size() > 1);

@@ -1,10 +1,16 @@
 package dev.understudy.lab.drill;
 
+import dev.understudy.blueprint.Blueprint;
+import dev.understudy.blueprint.BlueprintDrill;
+import dev.understudy.blueprint.BlueprintDrill.Cost;
+import dev.understudy.blueprint.FenceKind;
 import dev.understudy.checker.DrillRun;
 import dev.understudy.choosing.Design;
 import dev.understudy.choosing.Incident;
 import dev.understudy.choosing.LossDrill;
 import dev.understudy.choosing.Run;
+import dev.understudy.cluster.Cluster;
+import dev.understudy.election.BullyNode;
 import dev.understudy.failover.drill.AutomaticFailover;
 import dev.understudy.failover.drill.Deployment.Plan;
 import dev.understudy.failover.drill.FailoverDrill;
@@ -38,7 +44,8 @@ enum Instrument {
           new FailoverDrill(protocol, setup.failure(), setup.victim()).withFaultTime(FAULT);
       FailoverDrill.Played played = drill.play(SEED);
       DrillRun run = requireSound(played.run());
-      return answers(losesWrites(setup, run), !run.violations().isEmpty(), !drill.hasWaitedForMember(played));
+      return answers(
+          losesWrites(setup, run), !run.violations().isEmpty(), !drill.hasWaitedForMember(played));
     }
   },
 
@@ -55,7 +62,8 @@ enum Instrument {
               setup.mode(), setup.failure(), setup.victim())
           .withFaultTime(FAULT.plus(ReplicationDrill.REACTION))
           .play(SEED, WakeOrder.byDefault());
-      return answers(losesWrites(setup, requireSound(played.run())), null, !played.hasWaitedForMember());
+      return answers(
+          losesWrites(setup, requireSound(played.run())), null, !played.hasWaitedForMember());
     }
   },
 
@@ -71,7 +79,10 @@ enum Instrument {
       try (FailoverRun run = new FailoverRun(SEED, setup.mode(), setup.fence())) {
         FailoverRun.Result result = run.play(Trouble.valueOf(setup.failure().name()));
         int lost = result.splitBrain() + result.lag();
-        return answers(lost > (setup.hasLag() ? WRITES_OF_LAG : 0), result.overwritten() > 0, result.recovery() != null);
+        return answers(
+            lost > (setup.hasLag() ? WRITES_OF_LAG : 0),
+            result.overwritten() > 0,
+            result.recovery() != null);
       }
     }
   },
@@ -88,13 +99,41 @@ enum Instrument {
       String json = DESIGN.formatted(EnumNames.word(setup.mode()), EnumNames.word(setup.fence()));
       LossDrill drill = new LossDrill(Design.read(json.getBytes(StandardCharsets.UTF_8)), 1);
       String word = (setup.failure() == Failure.CRASH ? "lose" : "cut") + ":machine:athens";
-      Incident incident =
-          drill.incidents().stream().filter(it -> it.word().equals(word)).findFirst().orElseThrow();
+      Incident incident = drill.incidents().stream()
+          .filter(it -> it.word().equals(word))
+          .findFirst()
+          .orElseThrow();
       Run run = drill.play(incident, SEED);
       return answers(
           run.rpo().orElseThrow().compareTo(setup.hasLag() ? LAG : Duration.ZERO) > 0,
           null,
           run.rescue().orElseThrow() == LossDrill.Rescue.FAILOVER);
+    }
+  },
+
+  /** {@code blueprint --election bully}, whose leader, like an orchestrator's, never steps down. */
+  BLUEPRINT {
+    @Override
+    boolean knows(Setup setup) {
+      return setup.victim() == Victim.LEADER;
+    }
+
+    @Override
+    Map<Question, Boolean> ask(Setup setup) {
+      Blueprint design = Blueprint.of(setup.mode(), () -> new BullyNode(Duration.ofMillis(300)));
+      if (setup.fence() != Fencing.NONE) {
+        design = design.fencedBy(FenceKind.valueOf(setup.fence().name()));
+      }
+      try (Cluster cluster = Cluster.simulated(SEED)) {
+        Cost cost = BlueprintDrill.of(
+                design, BlueprintDrill.Failure.valueOf(setup.failure().name()))
+            .withLag(LAG)
+            .play(cluster);
+        return answers(
+            setup.hasLag() ? cost.rpo().compareTo(LAG) > 0 : cost.lost() > 0,
+            cost.overwritten() > 0,
+            cost.rto().compareTo(Duration.ofSeconds(8)) < 0);
+      }
     }
   };
 

@@ -34,7 +34,12 @@ class InstrumentsAgreeTest {
           Instrument.OPERATOR,
           Question.SERVES,
           setup -> setup.mode() == Mode.SYNC,
-          "the operator removes the failed member, and an orchestrator waits for it"));
+          "the operator removes the failed member, and an orchestrator waits for it"),
+      new Difference(
+          Instrument.BLUEPRINT,
+          Question.SERVES,
+          new Setup(Mode.SYNC, Fencing.STONITH, Failure.PAUSE, Victim.LEADER)::equals,
+          "its STONITH reboots the paused member, and that of an orchestrator leaves it off"));
 
   @Test
   @DisplayName("All instruments agree about an asynchronous leader that is cut off")

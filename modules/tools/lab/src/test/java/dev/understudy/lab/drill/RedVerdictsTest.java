@@ -3,6 +3,7 @@ package dev.understudy.lab.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.checker.DrillRun;
+import dev.understudy.failover.drill.FailoverDrill;
 import dev.understudy.failover.drill.Fencing;
 import dev.understudy.failover.fences.FenceCell;
 import dev.understudy.failover.fences.FenceFault;
@@ -11,10 +12,9 @@ import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.Screen;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Interruption;
+import dev.understudy.replication.Failure;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.ReplicationDrill;
-import dev.understudy.failover.drill.FailoverDrill;
-import dev.understudy.replication.Failure;
 import dev.understudy.replication.Victim;
 import dev.understudy.standby.Setting;
 import dev.understudy.standby.StandbyDrill;
@@ -71,12 +71,14 @@ class RedVerdictsTest extends InEmptyProject {
   @DisplayName("systems does not hold if a system loses writes that its mode has promised to keep")
   void systems() {
     RealSystem lossy = new KafkaController().with("acks", "1");
-    FailoverDrill.Played played = new FailoverDrill(lossy, Failure.PARTITION, Victim.LEADER).play(1);
+    FailoverDrill.Played played =
+        new FailoverDrill(lossy, Failure.PARTITION, Victim.LEADER).play(1);
     DrillRun judged = ReplicationDrill.judge(Mode.QUORUM, played.trace());
     List<Measurement.Run> runs = List.of(new Measurement.Run(judged, played.phases(), 0));
     SystemsCommand command = new SystemsCommand(screen.console(), interruption);
     new CommandLine(command).parseArgs("--seed", "1");
-    assertThat(command.answer(List.of(new Measurement(new KafkaController(), runs, runs)))).isFalse();
+    assertThat(command.answer(List.of(new Measurement(new KafkaController(), runs, runs))))
+        .isFalse();
     assertThat(screen.out()).contains("acknowledged writes are gone", "DOES NOT HOLD: ");
   }
 
@@ -88,7 +90,8 @@ class RedVerdictsTest extends InEmptyProject {
     String design = lab.call("review", "--example", "analytics").out();
     Files.writeString(file, design.replaceFirst("\"rto\": \"\\w+\"", "\"rto\": \"1s\""));
     assertThat(lab.call("review", file.toString()).out()).contains("MISSED");
-    assertThat(lab.call("review", file.toString(), "--run", "lose:machine:athens").status())
+    assertThat(
+            lab.call("review", file.toString(), "--run", "lose:machine:athens").status())
         .isEqualTo(Exit.DOES_NOT_HOLD);
   }
 }

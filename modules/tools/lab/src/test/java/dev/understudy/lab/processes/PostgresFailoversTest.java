@@ -46,7 +46,8 @@ class PostgresFailoversTest {
         screen.console(), new Interruption(screen.console()), new PostgresFailovers.Options());
     Report report = new Report(List.of(Duration.ofSeconds(2)), 9, 1, List.of("O1 two primaries"));
 
-    assertThat(drill.answer("17", mode, Failure.PAUSE, report, false)).isEqualTo(Exit.DOES_NOT_HOLD);
+    assertThat(drill.answer("17", mode, Failure.PAUSE, report, false))
+        .isEqualTo(Exit.DOES_NOT_HOLD);
     assertThat(screen.out()).contains("DOES NOT HOLD: O1 two primaries").doesNotContain("holds");
     assertThat(drill.answer("17", mode, Failure.PAUSE, report, true)).isEqualTo(Exit.DOES_NOT_HOLD);
     assertThat(screen.out()).contains("\"violations\":[\"O1 two primaries\"]");

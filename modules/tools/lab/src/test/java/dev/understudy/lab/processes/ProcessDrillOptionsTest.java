@@ -70,7 +70,10 @@ class ProcessDrillOptionsTest {
       violations.add(new Verdict.Unknown("too long").text());
     }
     Report report = new Report(List.of(), acknowledged, violations);
-    assertThat(ProcessDrillOptions.text(report, mayLose).lines()).last().asString().startsWith(line);
+    assertThat(ProcessDrillOptions.text(report, mayLose).lines())
+        .last()
+        .asString()
+        .startsWith(line);
     assertThat(ProcessDrillOptions.exit(report, mayLose)).isEqualTo(exit);
     assertThat(json(report).path("violations")).hasSize(isWrong ? 1 : 0);
     assertThat(json(report).path("unknown").isEmpty()).isEqualTo(!gaveUp && acknowledged > 0);

@@ -191,7 +191,9 @@ class ProcessesRealTimeTest {
   @Tag("exhaustive")
   @DisplayName("Without a majority the outcome of a write is unknown, and a load is not done")
   void noMajority() {
-    assertThat(cluster("start", "--nodes", "2", "--timeout", "2s")).as(printed()).isZero();
+    assertThat(cluster("start", "--nodes", "2", "--timeout", "2s"))
+        .as(printed())
+        .isZero();
     assertThat(cluster("kill", "athens")).isZero();
     assertThat(client("put", "paw", "left")).as(printed()).isEqualTo(Exit.UNKNOWN);
     assertThat(printed()).containsIgnoringCase("unknown").doesNotContain("done: paw");

@@ -70,7 +70,8 @@ class BrokenRunTest extends InEmptyProject {
   @Test
   @DisplayName("An error of the scenario has a trace in JSON, and no verdict")
   void errorInJson() throws IOException {
-    JsonNode json = lab.call(ending("exception"), "sim", "bad", "--trace", "--json").json();
+    JsonNode json =
+        lab.call(ending("exception"), "sim", "bad", "--trace", "--json").json();
     assertThat(json.has("holds")).isFalse();
     assertThat(json.path("error").asText()).endsWith("odd");
     assertThat(json.path("trace")).isNotEmpty();
@@ -81,7 +82,8 @@ class BrokenRunTest extends InEmptyProject {
   void empty() {
     List<Scenario> bad = List.of(new Scenario("bad", "-", cluster -> end(cluster, "invariant")));
     for (String file : List.of("x.svg", "x.html", "x.log", "x.jsonl")) {
-      assertThat(lab.call(bad, "view", "bad", "--out", folder + "/" + file).status()).isOne();
+      assertThat(lab.call(bad, "view", "bad", "--out", folder + "/" + file).status())
+          .isOne();
       assertThat(folder.resolve(file)).isNotEmptyFile();
     }
   }

@@ -95,7 +95,11 @@ class IncidentCommandTest extends InEmptyProject {
     Screen screen = new Screen();
     int status =
         new CommandLine(new IncidentCommand(screen.console(), List.of(incident))).execute("odd");
-    assertThat(screen.out().lines()).last().asString().startsWith("DOES NOT HOLD: ").endsWith(reason);
+    assertThat(screen.out().lines())
+        .last()
+        .asString()
+        .startsWith("DOES NOT HOLD: ")
+        .endsWith(reason);
     assertThat(status).isEqualTo(Exit.DOES_NOT_HOLD);
   }
 

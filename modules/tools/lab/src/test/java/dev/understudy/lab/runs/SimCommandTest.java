@@ -94,7 +94,8 @@ class SimCommandTest extends InEmptyProject {
     List<Scenario> scenarios = List.of(broken, worse);
     var result = lab.call(scenarios, "sim", "broken");
     assertThat(result.lastLine()).startsWith("broken DOES NOT HOLD: two of three (seed 1");
-    assertThat(result.out()).contains("did not go as the lesson says", "./lab view broken --seed 1");
+    assertThat(result.out())
+        .contains("did not go as the lesson says", "./lab view broken --seed 1");
     assertThat(result.status()).isEqualTo(Exit.DOES_NOT_HOLD);
     result = lab.call(scenarios, "sim", "worse");
     assertThat(result.out()).contains("worse DOES NOT HOLD: X1 never");
@@ -148,12 +149,14 @@ class SimCommandTest extends InEmptyProject {
   }
 
   @Test
-  @DisplayName("Each scenario whose lesson speaks of loss has a warning, and each warning a scenario")
+  @DisplayName(
+      "Each scenario whose lesson speaks of loss has a warning, and each warning a scenario")
   void harms() {
     List<Scenario> all = Lessons.scenarios();
     assertThat(all)
         .extracting(Scenario::name)
-        .containsAll(Stream.of(Harm.values()).flatMap(harm -> harm.scenarios().stream()).toList());
+        .containsAll(
+            Stream.of(Harm.values()).flatMap(harm -> harm.scenarios().stream()).toList());
     assertThat(all)
         .filteredOn(one -> one.moral().matches(".*\\b(lost|gone|vanish|lacks|drops)\\b.*"))
         .extracting(Scenario::name)

@@ -169,7 +169,9 @@ class SoakVerdictsTest {
   @DisplayName("A run that the checker gave up on is unknown, in a soak and in its replay")
   void checkerGivesUp() throws IOException {
     assertEnds(
-        soak("--seeds 4", UNDECIDED), Exit.UNKNOWN, "unknown: the checker gave up on 4 of 4 worlds");
+        soak("--seeds 4", UNDECIDED),
+        Exit.UNKNOWN,
+        "unknown: the checker gave up on 4 of 4 worlds");
     assertEnds(
         soak("--seeds 1", UNDECIDED, BROKEN),
         Exit.DOES_NOT_HOLD,

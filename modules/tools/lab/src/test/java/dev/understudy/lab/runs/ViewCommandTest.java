@@ -103,7 +103,8 @@ class ViewCommandTest extends InEmptyProject {
     assertThat(view("view", "log-replica", "--out", folder + "/x.jsonl")).startsWith("{");
     assertThat(view("view", "log-replica", "--out", folder + "/x.log")).startsWith("(?<host>");
     assertThat(view("view", "log-replica", "--out", folder + "/x")).startsWith("<!DOCTYPE");
-    assertThat(view("view", "log-replica", "--trace", "--out", folder + "/x.log")).startsWith("{");
+    assertThat(view("view", "log-replica", "--trace", "--out", folder + "/x.log"))
+        .startsWith("{");
   }
 
   @Test
@@ -111,7 +112,7 @@ class ViewCommandTest extends InEmptyProject {
   void contradictions() {
     lab.call("view", "log-replica", "--out", folder + "/x.png").assertRefused("ends in .html");
     lab.call("view", "log-replica", "--html", "--out", folder + "/x.svg").assertRefused("HTML");
-    lab.call("view", "log-replica", "--svg", folder + "/x.html").assertRefused("ends in .svg");
+    lab.call("view", "log-replica", "--svg", folder + "/x.png").assertRefused("ends in .svg");
     lab.call("view", "log-replica", "--svg", folder + "/a.svg", "--out", folder + "/b.svg")
         .assertRefused("two files");
     assertThat(folder).isEmptyDirectory();

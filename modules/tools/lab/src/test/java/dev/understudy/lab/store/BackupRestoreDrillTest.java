@@ -18,9 +18,16 @@ class BackupRestoreDrillTest {
     BackupRestoreDrill command = new BackupRestoreDrill(screen.console(), (setting, seed) -> {
       RestoreRun run = RestoreDrill.run(setting, seed);
       return new RestoreRun(
-          setting, 0, 0, run.steps(), run.sinceBackup(), run.drill().violating("a step is missing"));
+          setting,
+          0,
+          0,
+          run.steps(),
+          run.sinceBackup(),
+          run.drill().violating("a step is missing"));
     });
     assertThat(new CommandLine(command).execute("--data", "1")).isEqualTo(Exit.DOES_NOT_HOLD);
-    assertThat(screen.out()).contains("DOES NOT HOLD: seed 1: a step is missing").doesNotContain("holds");
+    assertThat(screen.out())
+        .contains("DOES NOT HOLD: seed 1: a step is missing")
+        .doesNotContain("holds");
   }
 }

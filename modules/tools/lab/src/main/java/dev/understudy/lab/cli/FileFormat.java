@@ -1,6 +1,5 @@
-package dev.understudy.lab.runs;
+package dev.understudy.lab.cli;
 
-import dev.understudy.lab.cli.WrongInput;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -8,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What a command writes to a file. The file's ending must not promise something else. */
-enum FileFormat {
+public enum FileFormat {
   HTML("a page in HTML", ".html", ".htm"),
   SVG("a picture in SVG", ".svg"),
   JSON_LINES("JSON lines", ".jsonl", ".json", ".ndjson"),
@@ -26,34 +25,40 @@ enum FileFormat {
   }
 
   /** The format that the ending of this file names. */
-  static Optional<FileFormat> of(Path file) {
-    return Stream.of(values()).filter(format -> endsWith(file, format.endings())).findFirst();
+  public static Optional<FileFormat> of(Path file) {
+    return Stream.of(values())
+        .filter(format -> endsWith(file, format.endings()))
+        .findFirst();
   }
 
   /** The usual ending, with its dot. */
-  String ending() {
+  public String ending() {
     return endings().get(0);
   }
 
-  boolean isPicture() {
+  /** True for a page or a picture. */
+  public boolean isPicture() {
     return this == HTML || this == SVG;
   }
 
   /**
-   * Refuses a file whose ending names another format. Lines of text may end in .log.
+   * Refuses a file that cannot be written, or whose ending names another format. Lines of text may
+   * end in .log, and a picture in .html, since a browser shows it. Call this before a long task.
    *
    * @param file null if nothing is to be written
    */
-  void check(Path file) {
+  public void check(Path file) {
     if (file == null) {
       return;
     }
     FileFormat named = of(file).orElse(this);
-    boolean fits = named == this || (named == LOG && !isPicture());
+    boolean fits =
+        named == this || (named == LOG && !isPicture()) || (named == HTML && this == SVG);
     if (!fits || endsWith(file, NEVER_WRITTEN)) {
       throw new WrongInput(
           file + " would contain " + words + ": give a name that ends in " + ending());
     }
+    AtomicFile.checkPlace(file);
   }
 
   private List<String> endings() {

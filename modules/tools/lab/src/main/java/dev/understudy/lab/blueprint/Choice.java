@@ -1,0 +1,110 @@
+package dev.understudy.lab.blueprint;
+
+import dev.understudy.activeactive.ConflictStrategy;
+import dev.understudy.activeactive.ConflictStrategy.LastWriterWins;
+import dev.understudy.blueprint.Blueprint;
+import dev.understudy.blueprint.FenceKind;
+import dev.understudy.election.BullyNode;
+import dev.understudy.lab.cli.EnumNames;
+import dev.understudy.raft.RaftNode;
+import dev.understudy.replication.Mode;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A design in the words of the command line. */
+sealed interface Choice {
+  /** The designs that sum up the course. */
+  List<Choice> COURSE = List.of(
+      new Led(Mode.ASYNC, Election.BULLY, List.of()),
+      new Led(Mode.QUORUM, Election.RAFT, List.of(FenceKind.EPOCH)),
+      new Led(Mode.SYNC, Election.BULLY, List.of(FenceKind.LEASE)),
+      new Leaderless(Conflicts.WALL_CLOCK),
+      new Leaderless(Conflicts.UNION));
+
+  /** Builds it, with this timeout for an election. */
+  Blueprint blueprint(Duration timeout);
+
+  /** Its name in a table. */
+  String name();
+
+  /** The options that choose it. */
+  String options();
+
+  enum Election {
+    BULLY,
+    RAFT
+  }
+
+  enum Conflicts {
+    WALL_CLOCK("last writer, wall clock", LastWriterWins.BY_WALL_CLOCK),
+    HYBRID_CLOCK("last writer, hybrid", LastWriterWins.BY_HYBRID_CLOCK),
+    SIBLINGS("active-active, siblings", new ConflictStrategy.Siblings()),
+    UNION("active-active, union", new ConflictStrategy.Merge(Conflicts::union));
+
+    private final String name;
+
+    @SuppressWarnings("ImmutableEnumChecker") // records without state
+    private final ConflictStrategy strategy;
+
+    Conflicts(String name, ConflictStrategy strategy) {
+      this.name = name;
+      this.strategy = strategy;
+    }
+
+    /** A grow-only set. The drill ends each item with a comma, and a search with a bracket. */
+    private static String union(String one, String other) {
+      return Stream.of(one, other)
+          .flatMap(items -> Stream.of(items.split("(?<=[,>])")))
+          .distinct()
+          .sorted()
+          .collect(Collectors.joining());
+    }
+  }
+
+  /** A design with a leader. */
+  record Led(Mode mode, Election election, List<FenceKind> fences) implements Choice {
+    @Override
+    public Blueprint blueprint(Duration timeout) {
+      return Blueprint.of(
+              mode,
+              () -> election == Election.BULLY ? new BullyNode(timeout) : new RaftNode(timeout))
+          .fencedBy(fences.toArray(FenceKind[]::new));
+    }
+
+    @Override
+    public String name() {
+      return EnumNames.word(mode) + ", " + EnumNames.word(election) + ", "
+          + (fences.isEmpty() ? "no fence" : fences("+"));
+    }
+
+    @Override
+    public String options() {
+      return "--mode " + EnumNames.word(mode) + " --election " + EnumNames.word(election)
+          + " --fence " + (fences.isEmpty() ? "none" : fences(","));
+    }
+
+    private String fences(String between) {
+      return fences.stream().map(EnumNames::word).collect(Collectors.joining(between));
+    }
+  }
+
+  /** A design in which every member takes writes. */
+  record Leaderless(Conflicts conflicts) implements Choice {
+    @Override
+    public Blueprint blueprint(Duration timeout) {
+      return Blueprint.activeActive(conflicts.strategy);
+    }
+
+    @Override
+    public String name() {
+      return conflicts.name;
+    }
+
+    @Override
+    public String options() {
+      return "--mode active-active --conflicts " + EnumNames.word(conflicts);
+    }
+  }
+}

@@ -1,0 +1,157 @@
+package dev.understudy.lab.blueprint;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.understudy.blueprint.BlueprintDrill;
+import dev.understudy.blueprint.BlueprintDrill.Cost;
+import dev.understudy.blueprint.BlueprintDrill.Failure;
+import dev.understudy.checker.Verdict;
+import dev.understudy.lab.CommandLineOnTrial;
+import dev.understudy.lab.CommandLineOnTrial.Result;
+import dev.understudy.lab.cli.Exit;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class BlueprintCommandTest {
+  @TempDir
+  Path folder;
+
+  private Result call(String options, String... more) {
+    List<String> words = new ArrayList<>(List.of(("blueprint " + options).split(" ")));
+    words.addAll(List.of(more));
+    return new CommandLineOnTrial(folder).call(List.of(), words.toArray(String[]::new));
+  }
+
+  private JsonNode row(String options) throws IOException {
+    Result result = call(options + " --json");
+    assertThat(result.status()).as(result.err()).isEqualTo(Exit.HOLDS);
+    return result.json().get("rows").get(0);
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("The comparison fits on one screen, and the manual shows what it prints")
+  void comparison() throws IOException {
+    Path svg = folder.resolve("costs.svg");
+    Result result = call("--svg", svg.toString());
+    assertThat(result.out().lines())
+        .hasSizeLessThanOrEqualTo(24)
+        .allMatch(it -> it.length() <= 100);
+    assertThat(Files.readString(Path.of("../../../docs/BLUEPRINTS.md")).replace("\r\n", "\n"))
+        .contains(result.out());
+    assertThat(svg).content().startsWith("<svg").contains("active-active, union: partition");
+  }
+
+  @Test
+  @DisplayName("Each option of a design with a leader changes what the drill finds")
+  void withLeader() throws IOException {
+    String cut = " --failure partition --fault-time 4s";
+    JsonNode cheapest = row("--mode async --election bully" + cut);
+    assertThat(cheapest.get("lost").asInt()).isGreaterThan(100);
+    assertThat(cheapest.get("overwritten").asInt()).isPositive();
+    assertThat(cheapest.get("twoLeadersMillis").asInt()).isBetween(2500, 4500);
+    assertThat(cheapest.get("linearizable").asText()).isEqualTo("no");
+    assertThat(row("--mode async --election Raft" + cut).get("lost").asInt()).isBetween(1, 50);
+
+    JsonNode fenced = row("--mode quorum --election bully --fence STONITH,epoch" + cut);
+    assertThat(fenced.get("lost").asInt() + fenced.get("overwritten").asInt()).isZero();
+    assertThat(fenced.get("answered").toString()).isEqualTo("[\"far\"]");
+    assertThat(row("--fence epoch --timeout 2s" + cut).get("rtoMillis").asInt())
+        .isGreaterThan(2000);
+    assertThat(row("--members 2 --mode quorum" + cut).get("answered")).isEmpty();
+  }
+
+  @Test
+  @DisplayName("An asynchronous crash loses the lag, and nothing without one")
+  void lag() throws IOException {
+    String crash = "--mode async --failure crash --fault-time 2s --lag ";
+    assertThat(row(crash + "1s").get("rpoMillis").asInt()).isBetween(450, 550);
+    assertThat(row(crash + "0").get("lost").asInt()).isZero();
+  }
+
+  @Test
+  @DisplayName("A wrong clock costs writes only if the wall clock decides")
+  void conflicts() throws IOException {
+    String skew = " --failure skew --fault-time 2s";
+    JsonNode wall = row("--conflicts wall-clock" + skew);
+    assertThat(wall.get("lost").asInt()).isPositive();
+    assertThat(wall.get("rpoMillis").asInt()).isPositive();
+    assertThat(row("--conflicts hybrid-clock" + skew).get("lost").asInt()).isZero();
+  }
+
+  @Test
+  @DisplayName("The report says when service has waited for the end of the failure")
+  void waits() {
+    assertThat(call("--mode sync --failure crash --fault-time 2s --seeds 2").out())
+        .containsPattern("crash +nobody +0 +0 +>\\d")
+        .contains("The worst of 2 runs", "only because the drill ended the failure");
+  }
+
+  @Test
+  @DisplayName(
+      "Members that keep different data, and a check that gave up, are not reported as good")
+  void red() {
+    Choice choice = Choice.COURSE.get(0);
+    BlueprintDrill drill =
+        BlueprintDrill.of(choice.blueprint(DesignOptions.TIMEOUT), Failure.CRASH);
+    Duration none = Duration.ZERO;
+    Cost cost = new Cost(
+        List.of(), List.of(), List.of(), none, 0, none, new Verdict.Unknown("limit"), false);
+    Row row = new Row(choice, Failure.CRASH, drill, new TreeMap<>(Map.of(1L, cost)));
+    Comparison comparison = new Comparison(List.of(row), DesignOptions.TIMEOUT, false);
+    assertThat(comparison.hasConverged()).isFalse();
+    assertThat(comparison.text()).contains("unknown", "DOES NOT HOLD", "different data");
+  }
+
+  @Test
+  @DisplayName("A search plays the runs that the table names, and claims no more than it has tried")
+  void search() {
+    Path svg = folder.resolve("run.svg");
+    Result broken =
+        call("--mode async --election bully --search bp2 --run 1 --svg", svg.toString());
+    assertThat(broken.status()).isEqualTo(Exit.DOES_NOT_HOLD);
+    assertThat(broken.lastLine()).startsWith("DOES NOT HOLD: async, bully, no fence: BP2");
+    assertThat(svg).content().startsWith("<svg");
+
+    Result kept = call("--mode quorum --search durability --members 4 --runs 1");
+    assertThat(kept.status()).isEqualTo(Exit.HOLDS);
+    assertThat(kept.out()).contains("4 members").doesNotContain("holds");
+    assertThat(kept.lastLine()).startsWith("none found");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "--mode bully | only active-active, async, quorum, semi-sync, sync",
+        "--mode quorum --conflicts siblings | leave out --conflicts",
+        "--mode active-active --fence epoch | no leader to elect or to fence",
+        "--fence none,lease | one or the other",
+        "--members 1 | give 2 to 7",
+        "--fault-time 1h | give 1 to 120 s",
+        "--timeout 0 | give 50ms to 3s",
+        "--local --seed 3 | leave out --seed",
+        "--runs 3 | leave out --runs",
+        "--search BP2 | which design",
+        "--mode sync --search BP99 | BP2 or durability",
+        "--mode sync --search BP2 --local | leave out --local",
+        "--conflicts union --search BP4 | does not apply"
+      })
+  @DisplayName("Options that contradict each other are refused before anything runs")
+  void refused(String options, String words) {
+    call(options).assertRefused(words);
+  }
+}
