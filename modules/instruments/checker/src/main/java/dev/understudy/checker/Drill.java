@@ -134,7 +134,8 @@ public final class Drill {
         }
       }
     }
-    List<String> writers = written.values().stream().map(Operation::client).distinct().toList();
+    List<String> writers =
+        written.values().stream().map(Operation::client).distinct().toList();
     operations.stream()
         .filter(operation -> writers.contains(operation.client()))
         .sorted(Comparator.comparing(Operation::called))

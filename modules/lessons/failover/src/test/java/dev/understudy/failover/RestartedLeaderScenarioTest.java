@@ -23,11 +23,14 @@ class RestartedLeaderScenarioTest extends WithCluster {
   }
 
   private boolean acknowledges(String member) {
-    return cluster.await(cluster.join("insider", new Client(member)).put("toy", "bear")).isOk();
+    return cluster
+        .await(cluster.join("insider", new Client(member)).put("toy", "bear"))
+        .isOk();
   }
 
   @Test
-  @DisplayName("A replaced leader that restarts without its followers writes and acknowledges nothing")
+  @DisplayName(
+      "A replaced leader that restarts without its followers writes and acknowledges nothing")
   void replaced() {
     start(Fencing.NONE);
     cluster.crash("athens");
@@ -35,7 +38,8 @@ class RestartedLeaderScenarioTest extends WithCluster {
     cluster.partition("athens", "byzantium cyrene");
     cluster.restart("athens");
     assertThat(acknowledges("athens")).isFalse();
-    assertThat(cluster.state("storage", FencedStorage.State.class).overwritten()).isZero();
+    assertThat(cluster.state("storage", FencedStorage.State.class).overwritten())
+        .isZero();
   }
 
   @Test

@@ -79,8 +79,8 @@ final class Clients extends Node {
 
   private void onDone(Done done) {
     int sequence = (int) done.sequence();
-    acknowledged.add(
-        new Write(key(sequence), done.position().epoch(), sent.get(sequence - 1), clock.get(), now()));
+    acknowledged.add(new Write(
+        key(sequence), done.position().epoch(), sent.get(sequence - 1), clock.get(), now()));
   }
 
   private String key(int sequence) {

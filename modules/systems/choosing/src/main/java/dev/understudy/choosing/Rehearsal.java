@@ -158,7 +158,8 @@ final class Rehearsal {
     List<Write> kept = outside.state().acknowledged().stream()
         .filter(write -> isAfterIncident(write.sent()) && content.containsKey(write.key()))
         .toList();
-    Optional<Write> resumed = kept.stream().filter(write -> write.epoch() == epoch).findFirst();
+    Optional<Write> resumed =
+        kept.stream().filter(write -> write.epoch() == epoch).findFirst();
     resumed.ifPresent(write -> steps.add(new Step(
         write.acknowledged().minus(failedAt),
         installation.machine(node) + " serves the clients outside")));

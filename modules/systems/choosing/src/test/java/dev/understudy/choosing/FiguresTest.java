@@ -31,6 +31,7 @@ class FiguresTest {
     assertThat(Review.nearMiss("RTO", Optional.of(minute.plusMillis(20)), minute))
         .isEqualTo(" The RTO is 20 ms too long.");
     assertThat(Review.nearMiss("RTO", Optional.of(minute), minute)).isEmpty();
-    assertThat(Review.nearMiss("RTO", Optional.of(minute.multipliedBy(2)), minute)).isEmpty();
+    assertThat(Review.nearMiss("RTO", Optional.of(minute.multipliedBy(2)), minute))
+        .isEmpty();
   }
 }

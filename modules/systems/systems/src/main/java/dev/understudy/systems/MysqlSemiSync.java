@@ -83,9 +83,7 @@ public final class MysqlSemiSync implements RealSystem {
   @Override
   public void start(Cluster cluster, List<String> clients) {
     cluster.start(Server::new, "athens", "byzantium", "cyrene");
-    cluster.attach(
-        () -> new PowerSwitch(POWER_OFF, cluster::powerOff),
-        "power");
+    cluster.attach(() -> new PowerSwitch(POWER_OFF, cluster::powerOff), "power");
     cluster.attach(
         () -> new Observer(PING, () -> FixedTimeout.afterMissedChecks(PING, PING, 3)), "monitor");
     cluster.attach(() -> new Router(), "catalogue");
