@@ -1,9 +1,9 @@
 package dev.understudy.cluster;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * A client that keeps writing while you break the cluster, and can say which of its acknowledged
@@ -38,7 +38,7 @@ public final class SteadyWriter {
   private final Cluster cluster;
   private final Client client;
   private final Duration pause;
-  private final Queue<Receipt> receipts = new ConcurrentLinkedQueue<>();
+  private final List<Receipt> receipts = Collections.synchronizedList(new ArrayList<>());
   private volatile boolean isStopped;
 
   private SteadyWriter(Cluster cluster, Client client, Duration pause) {
