@@ -11,6 +11,7 @@ import dev.understudy.fencing.Fence.Stopped;
 import dev.understudy.fencing.FencedStorage;
 import dev.understudy.fencing.LeaseMessage.Granted;
 import dev.understudy.fencing.LeaseMessage.Renew;
+import dev.understudy.fencing.LeaseServer;
 import dev.understudy.fencing.StorageMessage.Refused;
 import dev.understudy.fencing.StorageMessage.Write;
 import java.io.IOException;
@@ -37,7 +38,7 @@ class OwnPartsScenarioTest {
   private static final Blueprint FENCED = PLAIN.fencedBy(FenceKind.EPOCH);
   private static final String BLAME = "Look for the cause in ";
 
-  /** Confirms with send, from a timer, and refuses in silence, as in E16. It is never restarted. */
+  /** Confirms with send, from a timer, and refuses in silence, as in E16. A restart makes it forget. */
   static final class Leases extends Node {
     private final Duration length;
     private long lowest;
@@ -183,6 +184,19 @@ class OwnPartsScenarioTest {
     Blueprint design = FENCED.withStorage(Forgetful::new);
     assertThat(Guarantee.SAFE_STORAGE_WITH_DELAYS.search(design, 3, 1).summary())
         .startsWith("1 of 1 runs broke the promise: BP5");
+  }
+
+  @Test
+  @DisplayName("The first run of the plain search catches a fence that forgets in a restart")
+  void restarted() {
+    assertThat(Guarantee.SAFE_STORAGE
+            .search(LEASED.withLeaseServer(Leases::new), 1)
+            .report())
+        .contains("the lease server restarts", BLAME + "your lease server");
+    Guarantee.SAFE_STORAGE.search(LEASED.withLeaseServer(LeaseServer::new), 2).assertKept();
+    Blueprint forgetful = FENCED.withStorage(Forgetful::new);
+    assertThat(Guarantee.SAFE_STORAGE_WITH_DELAYS.search(forgetful, 1).failures())
+        .isOne();
   }
 
   @Test
