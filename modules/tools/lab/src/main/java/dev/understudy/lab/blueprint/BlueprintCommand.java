@@ -56,7 +56,10 @@ public final class BlueprintCommand implements Callable<Integer> {
   @Mixin
   private final DesignOptions design = new DesignOptions();
 
-  @Option(names = "--members", paramLabel = "N", description = "2 to 7; 3 unless given")
+  @Option(
+      names = "--members",
+      paramLabel = "N",
+      description = "2 to 7, and 3 unless given; in a search 2 to 6, or else 3 and 5 in turn")
   private Integer members;
 
   @Option(

@@ -85,8 +85,11 @@ record Comparison(List<Row> rows, Duration timeout, boolean isLocal) {
         + " from it.");
     lines.add("lost: acknowledged writes that are gone."
         + (hasLeaders() ? " overwrites: an old leader's checkpoints in the storage." : ""));
+    if (hasLeaders()) {
+      lines.add("2 leaders: how long an old leader had not yet heard of its successor.");
+    }
     if (rows.stream().anyMatch(Row::waitsForRepair)) {
-      lines.add(">: service returned only because the drill ended the failure.");
+      lines.add(">: there was no service until the drill ended the failure.");
     }
     return lines;
   }

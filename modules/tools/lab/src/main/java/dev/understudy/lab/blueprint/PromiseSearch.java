@@ -19,7 +19,7 @@ final class PromiseSearch {
   private static final int USUAL_RUNS = 20;
 
   /** What a search has found. */
-  record Result(Choice choice, Guarantee guarantee, Findings findings) {
+  record Result(Choice choice, Guarantee guarantee, Integer members, Findings findings) {
     boolean hasFailed() {
       return findings.failures() > 0;
     }
@@ -40,9 +40,15 @@ final class PromiseSearch {
     }
 
     String text() {
-      String caution = "\nOther runs may break it. PROMISES.md says which designs promise it.";
-      return findings.report() + (hasFailed() ? "" : caution) + "\n\n" + verdict() + ": "
-          + choice.name() + ": " + guarantee.label() + " " + guarantee.sentence();
+      String remark = "";
+      if (!hasFailed()) {
+        remark = "\nOther runs may break it. PROMISES.md says which designs promise it.";
+      } else if (members != null && members < guarantee.minMembers()) {
+        remark =
+            "\n\nPROMISES.md promises it only for " + guarantee.minMembers() + " members or more.";
+      }
+      return findings.report() + remark + "\n\n" + verdict() + ": " + choice.name() + ": "
+          + guarantee.label() + " " + guarantee.sentence();
     }
 
     ObjectNode json() {
@@ -100,7 +106,7 @@ final class PromiseSearch {
           ? guarantee.search(blueprint, members, count)
           : guarantee.replay(blueprint, members, run);
     }
-    return new Result(choice, guarantee, findings);
+    return new Result(choice, guarantee, members, findings);
   }
 
   private Guarantee guarantee() {

@@ -10,6 +10,7 @@ import dev.understudy.checker.Verdict;
 import dev.understudy.lab.cli.EnumNames;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.replication.Mode;
+import dev.understudy.replication.Victim;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -191,6 +192,9 @@ record DrillAnswer(
   }
 
   private String promise() {
+    if (task.mode() == Mode.ASYNC && task.victim() == Victim.FOLLOWER && report.lost() == 0) {
+      return "holds: nothing was lost, since the leader had every write and stayed";
+    }
     return switch (task.mode()) {
       case ASYNC ->
         "holds: what was lost is exactly what the new leader had never received; async promises"

@@ -21,7 +21,8 @@ record ExploreAnswer(Subject subject, Report report, Duration wall) {
 
   private String advice() {
     return switch (report.ending()) {
-      case STOPPED -> "; give smaller bounds, or more --seconds";
+      case STOPPED ->
+        ". The time ended before the search did: give smaller bounds, or more --seconds";
       case FULL -> "; give smaller bounds";
       case EVERYTHING, DEPTH, BROKEN -> "";
     };

@@ -234,8 +234,8 @@ final class BackupDrill implements Callable<Integer> {
     return String.join(
         "\n",
         "RPO is the age of the oldest lost commit. Assumed:",
-        "  " + first.atWorstMoment()
-            + " losses come at the worst moment, just before the next backup is safe (--disasters)",
+        "  " + first.atWorstMoment() + (first.atWorstMoment() == 1 ? " loss comes" : " losses come")
+            + " at the worst moment, just before the next backup is safe (--disasters)",
         "  the median is of the other " + (first.disasters() - first.atWorstMoment())
             + ", which are spread evenly over the time between two backups",
         "  the average pause between writes is " + pauses + " (--write-every)",

@@ -97,7 +97,7 @@ class BlueprintCommandTest {
   void waits() {
     assertThat(call("--mode sync --failure crash --fault-time 2s --seeds 2").out())
         .containsPattern("crash +nobody +0 +0 +>\\d")
-        .contains("The worst of 2 runs", "only because the drill ended the failure");
+        .contains("The worst of 2 runs", "no service until the drill ended the failure");
   }
 
   @Test
