@@ -38,8 +38,8 @@ sealed interface Choice {
   }
 
   enum Conflicts {
-    WALL_CLOCK("last writer, wall clock", LastWriterWins.BY_WALL_CLOCK),
-    HYBRID_CLOCK("last writer, hybrid", LastWriterWins.BY_HYBRID_CLOCK),
+    WALL_CLOCK("last write, wall clock", LastWriterWins.BY_WALL_CLOCK),
+    HYBRID_CLOCK("last write, hybrid clock", LastWriterWins.BY_HYBRID_CLOCK),
     SIBLINGS("active-active, siblings", new ConflictStrategy.Siblings()),
     UNION("active-active, union", new ConflictStrategy.Merge(Conflicts::union));
 
