@@ -215,6 +215,8 @@ public final class Drill {
         Duration nextServed = served.higher(call.called());
         if (nextServed != null && (hasFailed || call.command() instanceof Command.Put)) {
           downtimes.add(new Downtime(since, nextServed));
+        } else if (nextServed != null) { // a client that waits for another answer cannot put
+          downtimes.add(new Downtime(call.called(), earlier(nextServed, returned)));
         }
       }
       if (isInVain(call) && returned.compareTo(served.last()) > 0) {
@@ -227,6 +229,10 @@ public final class Drill {
   private boolean isInVain(Operation<Command, String> call) {
     return !call.outcome().isOk()
         || (call.command() instanceof Command.Put && isLost(call.command().key()));
+  }
+
+  private static Duration earlier(Duration one, Duration other) {
+    return one.compareTo(other) < 0 ? one : other;
   }
 
   private static Duration later(Duration one, Duration other) {

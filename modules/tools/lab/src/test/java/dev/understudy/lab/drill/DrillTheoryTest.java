@@ -81,7 +81,8 @@ class DrillTheoryTest {
             new Setup(QUORUM, NONE, CRASH, LEADER),
             new Setup(QUORUM, NONE, PARTITION, FOLLOWER),
             new Setup(SYNC, STONITH, PAUSE, LEADER),
-            new Setup(ASYNC, NO_WITNESS, CRASH, FOLLOWER)));
+            new Setup(ASYNC, NO_WITNESS, CRASH, FOLLOWER),
+            new Setup(ASYNC, NO_WITNESS, PAUSE, FOLLOWER)));
   }
 
   @Test
