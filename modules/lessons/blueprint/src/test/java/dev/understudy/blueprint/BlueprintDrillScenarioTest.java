@@ -36,7 +36,7 @@ class BlueprintDrillScenarioTest {
       "active-active, wall clock",
       "active-active, siblings");
 
-  /** What one crash and one partition suffice to break, in any design that can break it. */
+  /** If a design can break one of these promises, a single crash or partition breaks it. */
   private static final List<Guarantee> SHOWN = List.of(
       Guarantee.DURABILITY,
       Guarantee.LINEARIZABILITY,
