@@ -11,7 +11,7 @@ import java.util.function.Function;
 
 /**
  * Runs the same failures with one cluster manager after the other. If clients get no answer any
- * more, a new cluster is started, the outage counts as {@link #PATIENCE}, and the verdict is "unknown".
+ * more, a new cluster is started, the outage counts as long as the drill waited, and the verdict is "unknown".
  */
 final class ManagerDrill {
   static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -22,16 +22,19 @@ final class ManagerDrill {
   private final Consumer<String> lines;
   private final Workspace workspace;
   private final ProcessDrill.Plan plan;
+  private final Duration patience;
   private final List<Outages> outages = new ArrayList<>();
   private final List<String> violations = new ArrayList<>();
   private final List<String> repeats = new ArrayList<>();
   private long acknowledged;
   private int clusters;
 
-  ManagerDrill(Consumer<String> lines, Workspace workspace, ProcessDrill.Plan plan) {
+  ManagerDrill(
+      Consumer<String> lines, Workspace workspace, ProcessDrill.Plan plan, Duration patience) {
     this.lines = lines;
     this.workspace = workspace;
     this.plan = plan;
+    this.patience = patience;
   }
 
   ProcessDrill.Report run(List<String> managers) {
@@ -69,7 +72,7 @@ final class ManagerDrill {
           acknowledged += ours.findings().acknowledged();
         } else {
           violations.add(new Verdict.Unknown("a cluster under " + name
-                  + " stopped answering, so its" + " last writes could not be checked")
+                  + " stopped answering, so its last writes could not be checked")
               .text());
         }
         violations.addAll(ours.findings().violations()); // also of a cluster that is given up
@@ -90,11 +93,11 @@ final class ManagerDrill {
       Function<String, Runnable> failure,
       Consumer<String> repair) {
     while (outages.millis().size() < times) {
-      Outage outage = new Outage(ours, PATIENCE);
+      Outage outage = new Outage(ours, patience);
       try {
         outages.millis().add(outage.after(failure).toMillis());
       } catch (Outage.InVainException inVain) {
-        outages.millis().add(PATIENCE.toMillis());
+        outages.millis().add(patience.toMillis());
         lines.accept(outages.of() + ": " + inVain.getMessage());
         return false;
       }

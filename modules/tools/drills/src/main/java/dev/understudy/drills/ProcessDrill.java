@@ -115,7 +115,7 @@ public final class ProcessDrill implements AutoCloseable {
             "there is no manager '" + manager + "', only " + String.join(", ", DrilledManager.ALL));
       }
     }
-    return new ManagerDrill(progress, workspace, plan).run(managers);
+    return new ManagerDrill(progress, workspace, plan, ManagerDrill.PATIENCE).run(managers);
   }
 
   /** Compares Raft with Vert.x's own high availability, and returns whether Raft lost nothing. */

@@ -61,6 +61,17 @@ class ManagersRealTimeTest {
     }
   }
 
+  @Test
+  @DisplayName("A cluster that the drill gives up on makes its verdict unknown")
+  void givenUp() {
+    var plan = new ProcessDrill.Plan(ProcessProtocol.RAFT, 1, 0, TIMEOUT);
+    var impatient = new ManagerDrill(line -> {}, workspace, plan, Duration.ZERO);
+    assertThat(impatient.run(List.of(DrilledManager.FIXED)).violations())
+        .singleElement()
+        .asString()
+        .startsWith("unknown: a cluster under fixed stopped answering");
+  }
+
   private static void assertKilledLeaderIsReplaced(DrilledCluster cluster) throws IOException {
     assertLoopback(cluster);
     Outage outage = new Outage(cluster);
