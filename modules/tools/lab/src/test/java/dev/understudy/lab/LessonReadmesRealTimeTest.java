@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.notebook.JavaCommand;
 import dev.understudy.zoo.Lessons;
+import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.xpath.XPathFactory;
 import javax.xml.xpath.XPathNodes;
@@ -37,6 +40,7 @@ class LessonReadmesRealTimeTest {
   private static final String OURS = "understudy-";
   private static final Pattern PROGRAM_AND_OUTPUT =
       Pattern.compile("(?s)```java\n(.*?)```\\s+```\n(.*?)```");
+  private static final Pattern FIRST_CLASS = Pattern.compile("(?m)^class (\\w+)");
 
   /** Without the native parts, which only other dependencies of these tests bring. */
   private static final String NETTY = "netty-(?![^/]*(epoll|boringssl))[^/]*";
@@ -138,17 +142,21 @@ class LessonReadmesRealTimeTest {
     }
   }
 
-  /** The launcher compiles the source and runs it, with the same class path. */
+  /** Compiles the source and runs it in another JVM, with the same class path. */
   private void assertRuns(String lesson, String readme) throws Exception {
     Matcher blocks = PROGRAM_AND_OUTPUT.matcher(readme);
     assertThat(blocks.find()).as("a program and its output").isTrue();
-    Path source = Files.writeString(folder.resolve("Program.java"), blocks.group(1));
     Path arguments = folder.resolve("arguments");
     Path output = folder.resolve("output");
-    JavaCommand java =
-        new JavaCommand(JavaCommand.ofThisJvm().java(), classPath(lesson), JavaCommand.QUICK_START);
+    String classPath = classPath(lesson);
+    JavaCommand java = new JavaCommand(
+        JavaCommand.ofThisJvm().java(),
+        compile(blocks.group(1), classPath) + File.pathSeparator + classPath,
+        JavaCommand.QUICK_START);
+    String main =
+        FIRST_CLASS.matcher(blocks.group(1)).results().findFirst().orElseThrow().group(1);
     java.writeArguments(arguments);
-    ProcessBuilder builder = new ProcessBuilder(java.line(arguments, source.toString()))
+    ProcessBuilder builder = new ProcessBuilder(java.line(arguments, main))
         .redirectErrorStream(true)
         .redirectOutput(output.toFile());
     // A JVM announces these variables in its output.
@@ -163,6 +171,26 @@ class LessonReadmesRealTimeTest {
     } finally {
       process.destroyForcibly().waitFor();
     }
+  }
+
+  /** Returns the folder of the classes. This JVM's compiler is warm, unlike that of a new one. */
+  private Path compile(String program, String classPath) throws IOException {
+    Path classes = Files.createTempDirectory(folder, "classes");
+    Path source = Files.writeString(classes.resolve("Program.java"), program);
+    var messages = new ByteArrayOutputStream();
+    int status = ToolProvider.getSystemJavaCompiler()
+        .run(
+            null,
+            messages,
+            messages,
+            "-proc:none",
+            "-encoding",
+            "UTF-8",
+            "-cp",
+            classPath,
+            source.toString());
+    assertThat(status).as(messages.toString(Charset.defaultCharset())).isZero();
+    return classes;
   }
 
   /** The part of this test's class path that Maven gives to a user of these lessons. */
