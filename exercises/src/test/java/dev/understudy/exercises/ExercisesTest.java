@@ -39,9 +39,9 @@ class ExercisesTest {
   /** For a suite that hangs; all others are only slow where the machine is busy. */
   private static final Duration LIMIT = Duration.ofMinutes(10);
 
-  private static final int MUTANTS_OF_PROJECT = Boolean.getBoolean("understudy.exhaustive") ? 3 : 1;
-  private static final int MUTANTS_OF_EXERCISE =
-      Boolean.getBoolean("understudy.exhaustive") ? Integer.MAX_VALUE : 3;
+  private static final boolean IS_EXHAUSTIVE = Boolean.getBoolean("understudy.exhaustive");
+  private static final int MUTANTS_OF_PROJECT = IS_EXHAUSTIVE ? 3 : 1;
+  private static final int MUTANTS_OF_EXERCISE = IS_EXHAUSTIVE ? Integer.MAX_VALUE : 1;
 
   @AutoClose
   private static final TwoWayCheck CHECK = new TwoWayCheck(LIMIT);
@@ -76,6 +76,7 @@ class ExercisesTest {
   Stream<DynamicTest> solutionsAndMutants() {
     return cases()
         .filter(one -> one.kind() != Kind.STUB && !isLeftToSweeps(one))
+        .filter(one -> IS_EXHAUSTIVE || !isOtherSolution(one))
         .map(one -> dynamicTest(one.name(), () -> judge(one)));
   }
 
@@ -166,6 +167,11 @@ class ExercisesTest {
   private static boolean isLeftToSweeps(Case one) {
     int sample = one.exercise().isProject() ? MUTANTS_OF_PROJECT : MUTANTS_OF_EXERCISE;
     return one.kind() == Kind.MUTANT && one.exercise().mutants().indexOf(one.mutant()) >= sample;
+  }
+
+  private static boolean isOtherSolution(Case one) {
+    return one.kind() == Kind.SOLUTION
+        && !one.text().equals(one.exercise().solution().text());
   }
 
   private static boolean isFirstMutant(Case one) {

@@ -72,6 +72,7 @@ class SlidesBrowserTest {
   }
 
   @Test
+  @Tag("exhaustive")
   @DisplayName("A stored picture of our notebooks, alone on a slide, has labels of 18 pixels")
   void picturesFit() throws Exception {
     Path slides = course();

@@ -126,6 +126,7 @@ class CertificatesRealTimeTest {
 
   @Test
   @Tag("thorough")
+  @Tag("exhaustive")
   @DisplayName("Members go from the certificate of release 0.3 to a new one in turn, under load")
   void renewal() throws Exception {
     Certificates.create(data, List.of());

@@ -264,6 +264,7 @@ class ClusterOperatorRealTimeTest {
   }
 
   @Test
+  @Tag("exhaustive")
   @DisplayName("Replication refuses a wiped member, rebuilds it, and says what it cannot do")
   void replication() throws IOException {
     unpack("clusters.zip", "replication");

@@ -52,6 +52,7 @@ class ManagersRealTimeTest {
   }
 
   @Test
+  @Tag("exhaustive")
   @DisplayName("ZooKeeper does it as well, in a process of its own")
   void killedWithZooKeeper() throws IOException {
     try (var server = new DrilledManager.Server(workspace.resolve("server"), workspace);
@@ -89,6 +90,7 @@ class ManagersRealTimeTest {
   }
 
   @Test
+  @Tag("exhaustive")
   @DisplayName("If Vert.x deploys the verticle of a killed process again, it is without its state")
   void deployedAgain() throws IOException {
     try (DrilledCluster cluster = cluster(DrilledManager.FIXED, 1);

@@ -306,6 +306,7 @@ class ExercisesCommandTest extends InEmptyProject {
 
   @Test
   @Tag("thorough")
+  @Tag("exhaustive")
   @DisplayName("A sweep fails if a mutant lives, and refuses to judge nothing")
   void sweep() {
     TinyExercise project = TinyExercise.projectIn(folder);

@@ -39,7 +39,7 @@ class NotebooksTest {
   /** A zip for each release, with its notebooks and its finished exercises. */
   private static final Path RELEASED = Path.of("../../../exercises/src/test/resources/released");
 
-  /** Each release takes minutes, so all run only on request, and otherwise a sample of the last two. */
+  /** Each release takes minutes, so all run only on request, and otherwise a sample of the last. */
   private static final boolean RUNS_ALL = Boolean.getBoolean("understudy.exhaustive");
 
   private static final String SAMPLE = "(00|05|09|13|15)-.*";
@@ -77,7 +77,7 @@ class NotebooksTest {
       List<String> all = zips.map(zip -> zip.getFileName().toString().replace(".zip", ""))
           .sorted(Comparator.comparing(Version::parse))
           .toList();
-      return RUNS_ALL ? all : all.subList(all.size() - 2, all.size());
+      return RUNS_ALL ? all : List.of(all.get(all.size() - 1));
     }
   }
 

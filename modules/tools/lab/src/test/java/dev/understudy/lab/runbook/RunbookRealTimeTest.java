@@ -108,6 +108,7 @@ class RunbookRealTimeTest extends InEmptyProject {
 
   @Test
   @Follows({LOST, UNFIT, DAMAGED, INTERRUPTED})
+  @Tag("exhaustive")
   @DisplayName("Each folder in turn is spoiled and rebuilt, and the data outlive all of them")
   void folders() throws Exception {
     start("--nodes 3");
@@ -196,6 +197,7 @@ class RunbookRealTimeTest extends InEmptyProject {
 
   @Test
   @Follows(LAST)
+  @Tag("exhaustive")
   @DisplayName("The writes before the damage in the only folder found a new cluster")
   void lastFolder() throws Exception {
     start("--nodes 1");
