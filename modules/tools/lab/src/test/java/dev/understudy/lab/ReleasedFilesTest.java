@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.understudy.cluster.Cluster;
+import dev.understudy.crdt.CrdtNode;
+import dev.understudy.crdt.GSet;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.text.Text;
 import dev.understudy.text.TextCodec;
@@ -13,6 +16,7 @@ import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -37,11 +41,17 @@ class ReleasedFilesTest {
 
   @BeforeEach
   void copyFiles() throws IOException, URISyntaxException {
-    URL released = getClass().getResource("/released/version-1");
+    copy("version-1", folder);
+    copy("1.4.0", folder.resolve("1.4.0"));
+    lab = new CommandLineOnTrial(folder.resolve("project"));
+  }
+
+  private void copy(String samples, Path into) throws IOException, URISyntaxException {
+    URL released = getClass().getResource("/released/" + samples);
     Path source = Path.of(released.toURI());
     try (Stream<Path> files = Files.walk(source)) {
       for (Path file : files.toList()) {
-        Path target = folder.resolve(source.relativize(file).toString());
+        Path target = into.resolve(source.relativize(file).toString());
         if (Files.isDirectory(file)) {
           Files.createDirectories(target);
         } else {
@@ -49,7 +59,6 @@ class ReleasedFilesTest {
         }
       }
     }
-    lab = new CommandLineOnTrial(folder.resolve("project"));
   }
 
   private String path(String name) {
@@ -124,6 +133,52 @@ class ReleasedFilesTest {
     assertThat(broken.out()).contains("R1 ");
     assertThat(run("check-history", path("history.jsonl"), "--model", "store"))
         .isEqualTo("linearizable\n");
+  }
+
+  @Test
+  @DisplayName("So does a schedule that names its wake order and offload time")
+  void laterSchedule() {
+    CommandLineOnTrial.Result broken = lab.call("replay", path("1.4.0/schedule.jsonl"));
+    assertThat(broken.status()).isEqualTo(Exit.DOES_NOT_HOLD);
+    assertThat(broken.out()).contains("R1 ");
+  }
+
+  @Test
+  @DisplayName("A pruned vault still knows when its abandoned history ran")
+  void prunedFork() {
+    String vault = path("1.4.0/pruned-fork");
+    String abandoned = "2027-01-01T23:10:16.074Z";
+    assertThat(lab.call(
+                "backup",
+                "restore",
+                "--from",
+                vault,
+                "--into",
+                path("then"),
+                "--to-time",
+                abandoned)
+            .err())
+        .contains(abandoned + " is out of reach");
+    run("backup", "restore", "--from", vault, "--into", path("now"));
+    assertThat(run("store", "get", "a", "--data", path("now"))).isEqualTo("4\n");
+  }
+
+  @Test
+  @DisplayName("A large CRDT value: its copy has 1,200 elements, and two deltas add one each")
+  void crdtDeltas() throws IOException {
+    String journal = "wal-0000000000000001.log";
+    try (Cluster cluster = Cluster.local(folder.resolve("nodes"))) {
+      cluster.start(() -> new CrdtNode<>(GSet.EMPTY), "athens");
+      cluster.crash("athens");
+      Files.copy(
+          folder.resolve("1.4.0/crdt-deltas").resolve(journal),
+          folder.resolve("nodes/athens").resolve(journal),
+          StandardCopyOption.REPLACE_EXISTING);
+      cluster.restart("athens");
+      assertThat(cluster.state("athens", GSet.class).elements())
+          .hasSize(1202)
+          .contains("bear", "kite");
+    }
   }
 
   @Test
