@@ -16,7 +16,8 @@ import java.util.concurrent.TimeUnit;
 
 /** A Jupyter server for this project on the loopback address, protected by a token. */
 public final class JupyterServer {
-  private static final Duration START_LIMIT = Duration.ofSeconds(60);
+  /** For a server that hangs. On a busy machine, a sound one can need more than a minute. */
+  private static final Duration START_LIMIT = Duration.ofMinutes(5);
 
   private final Process process;
   private final Path log;

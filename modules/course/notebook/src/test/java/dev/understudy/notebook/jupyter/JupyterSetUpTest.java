@@ -66,6 +66,16 @@ class JupyterSetUpTest {
   }
 
   @Test
+  @DisplayName("Jupyter waits 30 seconds for a completion, where it would give up after one")
+  void slowCompletion() throws IOException {
+    new JupyterFolders(folder).configure();
+    Path settings = folder.resolve("jupyter/config/lab/user-settings/@jupyterlab");
+    assertThat(settings.resolve("completer-extension/manager.jupyterlab-settings"))
+        .content()
+        .contains("\"providerTimeout\": 30000");
+  }
+
+  @Test
   @DisplayName("A complete JupyterLab that does not answer is kept, and the user learns why")
   void noAnswer() throws Exception {
     write("venv/completed-by-lab", "");
