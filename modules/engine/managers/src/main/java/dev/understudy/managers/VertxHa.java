@@ -5,6 +5,7 @@ import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.spi.cluster.ClusterManager;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
@@ -58,15 +59,26 @@ public final class VertxHa {
 
   private static Vertx start(List<String> addresses, VertxOptions options) {
     System.setProperty("vertx.disableDnsResolver", "true"); // it would listen at every address
-    return Vertx.builder()
+    ClusterManager manager = Managers.hazelcast(addresses);
+    Vertx vertx = Vertx.builder()
         .with(options)
-        .withClusterManager(Managers.hazelcast(addresses))
+        .withClusterManager(manager)
         .buildClustered()
         .toCompletionStage()
         .toCompletableFuture()
         .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
         .join()
         .exceptionHandler(VertxHa::onFailure);
+    vertx.setPeriodic(Managers.SILENCE.toMillis(), timer -> publishAddress(manager));
+    return vertx;
+  }
+
+  /**
+   * The others delete the address of a process that they took for dead, sometimes after it has
+   * rejoined. Nobody could then connect to it any more. After a failure, the next period tries again.
+   */
+  private static void publishAddress(ClusterManager manager) {
+    manager.setNodeInfo(manager.getNodeInfo(), (published, failure) -> {});
   }
 
   /**
