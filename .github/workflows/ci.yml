@@ -25,7 +25,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        step: [checks, tests, archive, library, lint, later-jdk]
+        step: [checks, tests, archive, library, installed, lint, later-jdk]
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
