@@ -16,7 +16,6 @@
   <properties>
     <test.classes.per.core>2</test.classes.per.core>
     <test.short.lives>true</test.short.lives>
-    <test.jvm.compiler>${test.jvm.optimizing}</test.jvm.compiler>
   </properties>
 
   <dependencies>
