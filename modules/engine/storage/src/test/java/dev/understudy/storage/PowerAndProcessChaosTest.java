@@ -16,6 +16,7 @@ import java.util.SplittableRandom;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -302,6 +303,7 @@ class PowerAndProcessChaosTest {
 
   @ParameterizedTest(name = "out of order: {0}")
   @ValueSource(booleans = {false, true})
+  @Tag("thorough")
   @DisplayName("W7: so does a store, which also keeps what was backed up while it was closed")
   void store(boolean reorders) {
     search(Store::new, reorders);

@@ -24,6 +24,7 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -258,6 +259,7 @@ class ReadBackScenarioTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName(
       "Log and disk stay bounded, and the first file that was set aside restores the value")
   void bounded(@TempDir Path folder) throws IOException {
