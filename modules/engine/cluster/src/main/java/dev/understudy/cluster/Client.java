@@ -10,6 +10,7 @@ import dev.understudy.cluster.SessionMessage.Roster;
 import dev.understudy.cluster.SessionMessage.Stamp;
 import dev.understudy.cluster.SessionMessage.Stamped;
 import dev.understudy.cluster.internal.ClusterWords;
+import dev.understudy.cluster.internal.NodeDownException;
 import dev.understudy.storage.Command;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -63,7 +63,6 @@ public final class Client extends Node {
   private final ArrayDeque<Call> queue = new ArrayDeque<>();
   private final Map<Long, Call> inFlight = new LinkedHashMap<>(); // by sequence
   private final BitSet busyLanes = new BitSet();
-  private final OpenCalls openCalls = new OpenCalls();
   private long sequence; // volatile: each start is a new session
   private int lastTarget; // of the call that ended last; the next one begins there
   private Duration lastPatience = FIRST_PATIENCE; // likewise, and only shown
@@ -139,8 +138,11 @@ public final class Client extends Node {
   }
 
   /**
-   * Sends any command. The future succeeds with the outcome, whatever that is; it never completes
-   * if this client crashes. On an application's own Vertx the outcome is then unknown.
+   * Sends any command. The future succeeds with the outcome, whatever that is. If this client crashes
+   * or stops first, the outcome is unknown, or a failure if nothing was sent.
+   *
+   * <p>The future fails if this client is down at the call. On an application's own Vertx, a client
+   * that has stopped answers with {@link Outcome.Fail} instead.
    */
   public Future<Outcome<String>> execute(Command command) {
     return execute(command, "");
@@ -161,9 +163,8 @@ public final class Client extends Node {
 
   private Future<Outcome<String>> call(Command command, String wish, boolean failsInOutage) {
     Duration calledAt = setting != null && isConcurrent() ? now() : Duration.ZERO;
-    Supplier<Future<Outcome<String>>> operation =
-        () -> begin(promise -> enqueue(new Call(command, wish, calledAt, failsInOutage, promise)));
-    return servesApplication() ? openCalls.run(promiseForCaller(), operation) : operation.get();
+    Call call = new Call(command, wish, calledAt, failsInOutage);
+    return entrance.begin(promise -> enqueue(call, promise), call::onClientDown);
   }
 
   /**
@@ -198,12 +199,6 @@ public final class Client extends Node {
   }
 
   @Override
-  public Future<?> stop() throws Exception {
-    openCalls.stop();
-    return super.stop();
-  }
-
-  @Override
   public State state() {
     Optional<Call> oldest = inFlight.values().stream().findFirst();
     return new State(
@@ -217,7 +212,8 @@ public final class Client extends Node {
     return lanes > 1;
   }
 
-  private void enqueue(Call call) {
+  private void enqueue(Call call, Promise<Outcome<String>> promise) {
+    call.promise = promise;
     // Before any attempt: a refusal by one member must not hide that another has taken the request.
     Optional<String> objection =
         setting.world().objection(new Request(self(), sequence, call.command, call.wish));
@@ -291,7 +287,8 @@ public final class Client extends Node {
     private final String wish;
     private final Duration calledAt;
     private final boolean failsInOutage;
-    private final Promise<Outcome<String>> promise;
+    private Promise<Outcome<String>> promise;
+    private volatile boolean isSent; // the thread that stops the client reads it
     private long number;
     private int lane;
     private int target;
@@ -300,17 +297,11 @@ public final class Client extends Node {
     private String silent = ""; // the member that last gave no answer
     private Duration silentUntil = Duration.ZERO;
 
-    Call(
-        Command command,
-        String wish,
-        Duration calledAt,
-        boolean failsInOutage,
-        Promise<Outcome<String>> promise) {
+    Call(Command command, String wish, Duration calledAt, boolean failsInOutage) {
       this.command = command;
       this.wish = wish;
       this.calledAt = calledAt;
       this.failsInOutage = failsInOutage;
-      this.promise = promise;
     }
 
     void start() {
@@ -335,6 +326,7 @@ public final class Client extends Node {
         return; // after a pause, the timer that gives up may fire later than this one
       }
       String text = stamp == null ? wish : new Stamped(stamp.index(), wish).text();
+      isSent = true;
       sendInSession(member(target), new Request(inLane(sessionName()), number, command, text));
       unlessAnswered(patience, this::onNoAnswer);
     }
@@ -436,6 +428,21 @@ public final class Client extends Node {
       traceReturn(number, outcome);
       promise.complete(outcome);
       beginCalls();
+    }
+
+    /** A later call gets no outcome, so a loop that goes on after each outcome ends here. */
+    Future<Outcome<String>> onClientDown(NodeDownException down) {
+      String reason = ClusterWords.CLIENT_STOPPED;
+      return switch (down.called()) {
+        case BEFORE_START -> Future.failedFuture(down);
+        case WHILE_RUNNING ->
+          Future.succeededFuture(
+              isSent ? Outcome.unknown(reason) : Outcome.fail(NOT_SENT + reason));
+        case AFTER_END ->
+          servesApplication()
+              ? Future.succeededFuture(Outcome.fail(reason + ": deploy a new one"))
+              : Future.failedFuture(down);
+      };
     }
 
     void drop(String reason) {

@@ -46,6 +46,7 @@ final class LocalLifecycle {
       return Future.<String>future(deployed -> deploy(name, node, deployed)).andThen(started -> {
         if (started.failed()) {
           running.remove(name, node);
+          node.life.announceEnd();
         }
       });
     });
@@ -82,7 +83,7 @@ final class LocalLifecycle {
     Vertx home = homes.apply(name);
     boolean isDeployed = node.timers != null && home.deploymentIDs().contains(node.deploymentID());
     return isDeployed
-        ? node.inspect(node::deploymentID).compose(home::undeploy) // after the turn in progress
+        ? node.inspect(() -> home.undeploy(node.deploymentID())).compose(afterTurn -> afterTurn)
         : Future.succeededFuture();
   }
 

@@ -1,8 +1,10 @@
 package dev.understudy.cluster;
 
+import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Creates the Vertx of a {@link LocalWorld}. */
 final class LocalVertx {
@@ -14,8 +16,20 @@ final class LocalVertx {
   static Vertx create(int loops) {
     return Vertx.currentContext() == null
         ? withoutDns(loops)
-        : CompletableFuture.supplyAsync(() -> withoutDns(loops), task -> new Thread(task).start())
-            .join();
+        : onNewThread(() -> withoutDns(loops));
+  }
+
+  /**
+   * Makes a short call to this Vertx. If code of another Vertx made it, Vert.x would run all that
+   * follows on the threads of that one, which may close at any time.
+   */
+  static <T> T apartFromCaller(Vertx vertx, Supplier<T> call) {
+    Context caller = Vertx.currentContext();
+    return caller == null || caller.owner().equals(vertx) ? call.get() : onNewThread(call);
+  }
+
+  private static <T> T onNewThread(Supplier<T> call) {
+    return CompletableFuture.supplyAsync(call, task -> new Thread(task).start()).join();
   }
 
   /** Switches DNS off for this Vertx only; other ones in this process may need it. */

@@ -169,9 +169,14 @@ final class Members {
   /** In a simulated world, the deployment of a node that dies in its first turn never ends. */
   private Future<?> startedOrDown(Member member) {
     Promise<Void> over = Promise.promise();
-    deploy(member).onComplete(started -> over.tryComplete(), over::tryFail);
+    Future<?> deployed = deploy(member);
+    Life life = member.node.life;
+    deployed.onComplete(started -> over.tryComplete(), cause -> {
+      over.tryFail(cause);
+      life.announceEnd();
+    });
     if (world.isStrict()) {
-      member.node.life.end().onComplete(down -> over.tryComplete());
+      life.end().onComplete(down -> over.tryComplete());
     }
     return over.future();
   }

@@ -1,7 +1,9 @@
 package dev.understudy.cluster;
 
 import dev.understudy.cluster.Failure.Kind;
+import dev.understudy.cluster.internal.CallerCode;
 import dev.understudy.cluster.internal.ClusterWords;
+import dev.understudy.cluster.internal.NodeDownException;
 import dev.understudy.sim.internal.Callbacks;
 import dev.understudy.storage.DiskFullException;
 import dev.understudy.storage.SyncFailedException;
@@ -37,7 +39,7 @@ final class NodeFailures {
 
   /** Takes an exception of a callback that the node has set. */
   void inOwnCallback(Throwable thrown) {
-    if (isInOneProcess() && node.isOnLoop() && node.turns.isHandling()) {
+    if (!followsFromEnd(thrown) && isInOneProcess() && node.isOnLoop() && node.turns.isHandling()) {
       node.turns.breakOff(thrown);
     } else {
       report(thrown);
@@ -81,6 +83,8 @@ final class NodeFailures {
   void report(Throwable thrown) {
     if (node.setting == null) { // it has not been started
       new Failure("", Kind.IN_CALLBACK, thrown).log();
+    } else if (followsFromEnd(thrown)) {
+      passOver(thrown);
     } else if (!(thrown instanceof Failpoints.Reached)) {
       node.setting.world().failed(new Failure(node.self(), Kind.IN_CALLBACK, thrown), () -> {});
     }
@@ -117,6 +121,13 @@ final class NodeFailures {
         || reason instanceof SyncFailedException
         || reason instanceof UncheckedIOException;
   }
+
+  /** True for a callback that did not expect a node's end. That is a fault, and fails no run. */
+  private static boolean followsFromEnd(Throwable thrown) {
+    return CallerCode.hearsOfEnd() || NodeDownException.causes(thrown);
+  }
+
+  private void passOver(Throwable thrown) {}
 
   private boolean isInOneProcess() {
     return node.setting.placement().isEmpty();

@@ -6,6 +6,7 @@ import dev.understudy.cluster.ClientMessage.NotLeader;
 import dev.understudy.cluster.ClientMessage.Rejected;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.internal.ClusterWords;
+import dev.understudy.cluster.internal.NodeDownException;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.storage.Command;
 import io.vertx.core.Future;
@@ -38,17 +39,13 @@ public final class Resident {
 
   /**
    * Executes a command. A call from the node's own event loop joins its next turn, and the future
-   * completes on that loop. It succeeds with the outcome, whatever that is; it never completes if
-   * the node crashes.
+   * completes on that loop. It succeeds with the outcome, whatever that is. If the node ends first,
+   * an outside caller's outcome is unknown, and its later calls get a failed future.
    */
   public Future<Outcome<String>> execute(Command command) {
-    Promise<Outcome<String>> promise = node.promiseForCaller();
-    if (node.isOnLoop()) {
-      ask(command, promise);
-    } else {
-      node.onLoop(() -> ask(command, promise));
-    }
-    return promise.future();
+    return node.entrance.call(
+        down -> NodeDownException.ifOpen(down, Outcome.unknown(ClusterWords.CLIENT_STOPPED)),
+        promise -> ask(command, promise));
   }
 
   /** True if this is the name under which its requests arrive. */

@@ -1,24 +1,31 @@
 package dev.understudy.cluster;
 
+import dev.understudy.cluster.internal.CallerCode;
 import dev.understudy.cluster.internal.Listener;
 import dev.understudy.cluster.trace.Recorder;
 import dev.understudy.cluster.trace.TraceEvent;
-import dev.understudy.cluster.trace.TraceEvent.RoleChanged;
+import dev.understudy.sim.internal.Callbacks;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 
 /** The listeners of {@link Cluster#onRole}. Any thread may add one, or change a role. */
 final class RoleListeners {
+  private final ClusterWorld world;
   private final Recorder recorder;
   private final AtomicBoolean isListening = new AtomicBoolean();
   private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
 
-  RoleListeners(Recorder recorder) {
+  RoleListeners(ClusterWorld world, Recorder recorder) {
+    this.world = world;
     this.recorder = recorder;
   }
 
-  void add(Member member, Listener<MemberRole> listener) {
+  void add(Member member, Consumer<? super MemberRole> callback) {
+    Listener<MemberRole> listener = new Listener<>(callback, contextOfCaller());
     if (!isListening.getAndSet(true)) {
       recorder.listen(this::onEvent);
     }
@@ -26,10 +33,15 @@ final class RoleListeners {
     refresh(member.name);
   }
 
+  /** A caller's callback may run on the context of a node, but its listener outlives that node. */
+  private Context contextOfCaller() {
+    Context current = Vertx.currentContext();
+    boolean isBorrowed = CallerCode.isRunning() && Callbacks.isClaimed(current);
+    return current == null || isBorrowed ? world.contextForListeners() : current;
+  }
+
   private void onEvent(TraceEvent event) {
-    if (event instanceof RoleChanged changed) {
-      refresh(changed.node());
-    } else if (event instanceof TraceEvent.Started started) {
+    if (event instanceof TraceEvent.Started started) {
       refresh(started.node());
     }
   }
@@ -42,13 +54,14 @@ final class RoleListeners {
   private void refresh(Subscription subscription) {
     Node node = subscription.member.node;
     if (node != null && subscription.follows(node)) {
-      node.life.end().onComplete(ended -> refresh(subscription.member.name));
+      node.life.onRole(() -> refresh(node.self()));
+      node.life.end().onComplete(ended -> refresh(subscription));
     }
     subscription.tellChange();
   }
 
   /** One listener, and what it was last told. */
-  private static final class Subscription {
+  private final class Subscription {
     final Member member;
     final Listener<MemberRole> listener;
     private Node followed; // the incarnation whose end is watched
@@ -68,19 +81,16 @@ final class RoleListeners {
 
     /** Reads the role under the lock, so that a late call cannot tell an old one. */
     synchronized void tellChange() {
-      MemberRole role = roleOf(member.node);
-      if (!role.equals(told)) {
-        told = role;
+      MemberRole role = member.node == null ? MemberRole.DOWN : member.node.life.role();
+      if (role.equals(told)) {
+        return;
+      }
+      told = role;
+      if (world.hasTimeEnded()) {
+        listener.tellAfterSimulation(role);
+      } else {
         listener.tell(role);
       }
-    }
-
-    private static MemberRole roleOf(Node node) {
-      if (node == null || node.life.end().isComplete()) {
-        return MemberRole.DOWN;
-      }
-      RoleChanged traced = node.tracedRole;
-      return traced == null ? MemberRole.UP : new MemberRole(traced.role(), traced.epoch());
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.understudy.cluster;
 
 import dev.understudy.cluster.Failure.Kind;
 import dev.understudy.cluster.fault.Fault;
+import dev.understudy.cluster.internal.CallerCode;
 import dev.understudy.cluster.internal.CallingVerticle;
 import dev.understudy.sim.Network;
 import dev.understudy.sim.RandomStream;
@@ -17,8 +18,10 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -44,6 +47,9 @@ final class SimulatedWorld implements ClusterWorld {
   private final Map<String, RandomStream> offloads = new TreeMap<>(); // by node
   private final Map<String, Long> offloadsEnd = new TreeMap<>(); // in nanoseconds of each node
 
+  private final Map<String, Node> newest = new LinkedHashMap<>(); // by name
+  private final Set<Runnable> dueAtClose = new LinkedHashSet<>();
+  private boolean isClosed;
   OffloadTime offloadTime = OffloadTime.byDefault();
 
   /** Controls this world step by step; null while it runs by itself. */
@@ -146,7 +152,7 @@ final class SimulatedWorld implements ClusterWorld {
 
   @Override
   public Future<Void> undeploy(String name, Node node) {
-    crash(name, node);
+    atomically(() -> crash(name, node));
     return Future.succeededFuture();
   }
 
@@ -175,6 +181,7 @@ final class SimulatedWorld implements ClusterWorld {
     if (steps != null) {
       steps.starts(name);
     }
+    newest.put(name, node);
     return world.node(name).deploying(node, new DeploymentOptions());
   }
 
@@ -260,6 +267,21 @@ final class SimulatedWorld implements ClusterWorld {
   }
 
   @Override
+  public void afterEvenIfClosed(Duration delay, Runnable action) {
+    enter();
+    dueAtClose.add(action);
+    afterDetached(delay, () -> {
+      dueAtClose.remove(action);
+      action.run();
+    });
+  }
+
+  @Override
+  public boolean hasTimeEnded() {
+    return isClosed;
+  }
+
+  @Override
   public void awaitStarts(List<Future<?>> starts) {
     Context caller = Vertx.currentContext();
     if (caller == null || !caller.owner().equals(outside.owner())) {
@@ -287,6 +309,20 @@ final class SimulatedWorld implements ClusterWorld {
 
   @Override
   public void close() {
-    world.close();
+    isClosed = true;
+    try {
+      world.close();
+    } finally {
+      CallerCode.tellOfEnd(() -> atomically(this::announceEnds));
+    }
+  }
+
+  /** The nodes are not cut off, so that the cluster can still be read as it was at its end. */
+  private void announceEnds() {
+    List.copyOf(newest.values()).stream()
+        .filter(node -> equals(node.setting.world())) // another cluster may use it by now
+        .forEach(node -> node.life.announceEnd());
+    dueAtClose.forEach(AfterChange::run);
+    dueAtClose.clear();
   }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.trace.TraceEvent;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -96,7 +95,7 @@ class PowerRealTimeTest extends PowerContract {
   @Test
   @DisplayName("A crash does not return while one of the victim's messages is being handed over")
   void cutOffWaitsForADelivery() throws InterruptedException {
-    Life life = new Life(Promise.promise());
+    Life life = new Probe().life;
     Thread crash = new Thread(life::cutOff);
     boolean wasAlive = life.unlessCutOff(() -> {
       crash.start();

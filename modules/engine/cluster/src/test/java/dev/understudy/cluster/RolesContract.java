@@ -3,6 +3,7 @@ package dev.understudy.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.vertx.core.Promise;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -102,6 +103,37 @@ abstract class RolesContract {
     become("athens", "leader", 2);
     cluster.tell("alice", "athens", new Break());
     assertTold("up 0", "leader 1 leads", "down 0", "up 0", "leader 2 leads", "down 0");
+  }
+
+  @Test
+  @DisplayName("Every listener has heard that the leader is down when its cluster has closed")
+  void closes() {
+    become("athens", "leader", 1);
+    cluster.onRole("athens", this::note);
+    cluster.await(cluster
+        .startAsync(Actor::new, "delphi")
+        .andThen(started -> cluster.onRole("athens", this::note)));
+    cluster.await(cluster
+        .nodeOf("cyrene")
+        .<Void>begin(Promise::complete)
+        .andThen(called -> cluster.onRole("athens", this::note)));
+    assertTold("leader 1 leads", "leader 1 leads", "leader 1 leads");
+    told.clear();
+    cluster.close();
+    assertThat(told).containsExactly("down 0", "down 0", "down 0");
+  }
+
+  @Test
+  @DisplayName("A listener does not hear of a term that a crash takes back")
+  void durableTerm() {
+    cluster.onRole("athens", this::note);
+    Node athens = cluster.nodeOf("athens");
+    athens.begin(never -> {
+      athens.save(new Probe.Number(1));
+      athens.traceRole("leader", 1);
+      cluster.crash("athens");
+    });
+    assertTold("up 0", "down 0");
   }
 
   @Test

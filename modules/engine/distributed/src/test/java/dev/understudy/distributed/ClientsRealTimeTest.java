@@ -218,6 +218,7 @@ class ClientsRealTimeTest {
       Cluster here = DistributedCluster.join(vertx, JoinOptions.guest(list)).await();
       Client client = here.deploy(new Client()).await();
       Future<Outcome<String>> inFlight = client.put("paw", "left");
+      client.position().await(); // the put has been sent by then
       here.shutdown().await();
       assertThat(inFlight.await()).isInstanceOf(Outcome.Unknown.class);
       assertThat(client.put("paw", "right").await()).isInstanceOf(Outcome.Fail.class);

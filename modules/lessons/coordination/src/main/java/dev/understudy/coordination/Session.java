@@ -1,5 +1,6 @@
 package dev.understudy.coordination;
 
+import dev.understudy.cluster.Require;
 import dev.understudy.cluster.ClientMessage.Done;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.coordination.WatchMessage.Changed;
@@ -127,7 +128,16 @@ public class Session extends Requests implements Coordination {
 
   @Override
   public Future<Claim> claim(String key) {
-    return request(new Command.CompareAndSet(key, null, self()), CoordinationNode.EPHEMERAL)
+    Require.given("key", key);
+    Promise<Done> answer = promiseForCaller();
+    inSession(
+        answer,
+        () -> { // only a node that has started knows its name
+          Command claim = new Command.CompareAndSet(key, null, self());
+          call(claim, CoordinationNode.EPHEMERAL).onComplete(answer);
+        });
+    return answer
+        .future()
         .map(done -> new Claim(done.result() == null, done.position().index()));
   }
 
@@ -144,12 +154,14 @@ public class Session extends Requests implements Coordination {
   private void inSession(Promise<?> answer, Runnable action) {
     long askedIn = session;
     begin(turn -> {
-      if (askedIn == session) {
-        action.run();
-      } else {
-        answer.fail(new SessionExpired(self()));
-      }
-    });
+          if (askedIn == session) {
+            action.run();
+          } else {
+            answer.fail(new SessionExpired(self()));
+          }
+          turn.complete();
+        })
+        .onFailure(answer::tryFail);
   }
 
   @Override

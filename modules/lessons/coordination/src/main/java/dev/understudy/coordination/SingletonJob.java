@@ -3,6 +3,7 @@ package dev.understudy.coordination;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.ValueCodec;
+import dev.understudy.cluster.internal.CallingVerticle;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Timer;
@@ -124,7 +125,7 @@ public final class SingletonJob extends VerticleBase {
 
   /** Handles the result if there is one, and polls again in any case. */
   private void ask(Future<Outcome<String>> call, Consumer<String> onResult) {
-    call.onSuccess(outcome -> context.runOnContext(here -> {
+    call.onSuccess(outcome -> CallingVerticle.runOn(context, () -> {
       if (isStopped) {
         return;
       }

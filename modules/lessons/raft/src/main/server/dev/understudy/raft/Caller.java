@@ -1,9 +1,9 @@
 package dev.understudy.raft;
 
+import dev.understudy.cluster.internal.CallerCode;
 import dev.understudy.cluster.internal.CallingVerticle;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -27,21 +27,16 @@ final class Caller {
 
   /** Runs the caller's code on its context, whose exception handler gets what it throws; or here. */
   void run(Runnable code) {
-    if (context == null) {
-      runHere(code);
-      return;
-    }
-    try {
-      context.runOnContext(there -> code.run());
-    } catch (RejectedExecutionException threadsAreGone) {
-      runHere(code); // another thread may wait for a future that it completes
+    if (context == null || !CallingVerticle.runOn(context, code)) {
+      runHere(code); // also after its Vertx has closed: a thread may wait for a future that it
+      // completes
     }
   }
 
   /** Nothing that an application's listener throws may stop its member. */
   static void runHere(Runnable code) {
     try {
-      code.run();
+      CallerCode.run(code);
     } catch (Throwable thrown) {
       LOG.log(Level.WARNING, "a listener of a member has failed", thrown);
     }

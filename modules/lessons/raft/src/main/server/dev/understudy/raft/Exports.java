@@ -172,7 +172,7 @@ final class Exports {
       String wanted = WANTED.encode(new Wanted(id, pieces.size()));
       return client
           .execute(Encoding.pack(wanted), RequestKind.EXPORT.wish + credential)
-          .map(RaftClient::valueOf)
+          .transform(RaftClient::resultOf)
           .map(PAGES::decode)
           .onFailure(done::fail)
           .onSuccess(this::onPage);

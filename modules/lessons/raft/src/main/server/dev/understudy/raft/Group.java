@@ -106,7 +106,7 @@ final class Group {
         .get(node)
         .resident()
         .execute(command)
-        .map(RaftClient::valueOf)
+        .transform(RaftClient::resultOf)
         .map(Tickets.ENCODING.readResult());
   }
 

@@ -77,7 +77,7 @@ public final class RaftAdmin {
     Command command = Encoding.pack(Change.CODEC.encode(change));
     return client
         .execute(command, RequestKind.CHANGE.wish + credential)
-        .map(RaftClient::valueOf)
+        .transform(RaftClient::resultOf)
         .map(Configuration.CODEC::decode);
   }
 }

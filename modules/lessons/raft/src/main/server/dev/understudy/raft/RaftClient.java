@@ -2,7 +2,9 @@ package dev.understudy.raft;
 
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.internal.ClusterWords;
 import dev.understudy.storage.Command;
+import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -60,7 +62,7 @@ public final class RaftClient<C, R> {
     return client
         .offer(encoded)
         .andThen(ended -> waiting.decrementAndGet())
-        .map(outcome -> valueOf(outcome, classes))
+        .transform(ended -> resultOf(ended, classes))
         .map(this::read);
   }
 
@@ -73,8 +75,15 @@ public final class RaftClient<C, R> {
     }
   }
 
-  static String valueOf(Outcome<String> outcome) {
-    return valueOf(outcome, RaftClient.class.getClassLoader());
+  static Future<String> resultOf(AsyncResult<Outcome<String>> call) {
+    return resultOf(call, RaftClient.class.getClassLoader());
+  }
+
+  /** The future of a call fails only if the client was down, and so has sent nothing. */
+  private static Future<String> resultOf(AsyncResult<Outcome<String>> call, ClassLoader classes) {
+    Outcome<String> outcome =
+        call.succeeded() ? call.result() : Outcome.fail(call.cause().getMessage());
+    return Future.succeededFuture(valueOf(outcome, classes));
   }
 
   private static String valueOf(Outcome<String> outcome, ClassLoader classes) {
@@ -84,7 +93,7 @@ public final class RaftClient<C, R> {
         throw new MachineRefusedException(
             reason.substring(MachineRefusedException.PREFIX.length()), classes);
       }
-      throw reason.startsWith(Client.NOT_SENT)
+      throw reason.startsWith(Client.NOT_SENT) && !reason.endsWith(ClusterWords.CLIENT_STOPPED)
           ? new OverloadedException(reason)
           : new RefusedException(reason);
     }

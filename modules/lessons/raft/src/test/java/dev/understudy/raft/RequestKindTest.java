@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.storage.Command;
+import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
@@ -91,8 +92,10 @@ class RequestKindTest extends Stage {
       long held = 0;
       for (String wish : wishes) {
         Outcome<String> outcome = group.must(bob.execute(TAKE, wish));
-        assertThat(
-                Tickets.ENCODING.readResult().apply(RaftClient.valueOf(outcome)).held())
+        assertThat(Tickets.ENCODING
+                .readResult()
+                .apply(RaftClient.resultOf(Future.succeededFuture(outcome)).result())
+                .held())
             .as(wish)
             .isEqualTo(++held);
       }

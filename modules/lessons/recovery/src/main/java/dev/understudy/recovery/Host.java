@@ -21,7 +21,7 @@ final class Host extends Node {
   }
 
   <T> Future<T> work(Supplier<Future<T>> job) {
-    Promise<T> result = Promise.promise();
+    Promise<T> result = promiseForCaller();
     begin(turn -> {
       Future.<Void>succeededFuture().compose(now -> job.get()).onComplete(result);
       turn.complete();

@@ -114,7 +114,7 @@ public final class Machine extends Node {
 
   /** Does something with the store, on the event loop of this machine. */
   <T> Future<T> work(Function<DurableStore, Future<T>> job) {
-    Promise<T> result = Promise.promise();
+    Promise<T> result = promiseForCaller();
     begin(turn -> {
       if (store == null) {
         result.fail(self() + " serves no store");

@@ -97,7 +97,7 @@ public final class MetricsEndpoint implements AutoCloseable {
       nodes.forEach((name, node) -> answers.put(name, ask(node)));
     }
 
-    /** Asks a node, with a time limit, because a crashed one never answers. */
+    /** Asks a node, with a time limit, because a paused one does not answer. */
     private Future<Optional<S>> ask(Supplier<Future<S>> node) {
       Promise<Optional<S>> answer = Promise.promise();
       long patience = vertx.setTimer(PATIENCE_MILLIS, id -> answer.tryComplete(Optional.empty()));

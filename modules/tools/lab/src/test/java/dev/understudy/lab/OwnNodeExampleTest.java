@@ -47,7 +47,7 @@ class OwnNodeExampleTest {
     private final List<Long> numbers = new ArrayList<>();
 
     void ask() {
-      begin(promise -> send("office", new Ask()));
+      send("office", new Ask());
     }
 
     @Override

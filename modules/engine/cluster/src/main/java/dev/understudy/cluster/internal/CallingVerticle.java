@@ -7,6 +7,11 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.RejectedExecutionException;
 
 /** Ties what a verticle has begun to the life of that verticle. */
 public final class CallingVerticle {
@@ -26,7 +31,7 @@ public final class CallingVerticle {
   }
 
   /** True if this context's verticle has ended or, without one, its Vertx. */
-  static boolean isClosed(Context context) {
+  private static boolean isClosed(Context context) {
     return ((ContextInternal) context).closeFuture().isClosed();
   }
 
@@ -46,8 +51,62 @@ public final class CallingVerticle {
   /** A promise whose future calls back on the current context; without a context, one of these. */
   public static <T> Promise<T> promise(Callbacks otherwise) {
     return Vertx.currentContext() instanceof ContextInternal caller
-        ? caller.promise()
+        ? outliving(caller).promise()
         : otherwise.promise();
+  }
+
+  /** A context for futures, which still calls back when the Vertx of this one has closed. */
+  private static ContextInternal outliving(ContextInternal caller) {
+    InvocationHandler calls = (self, method, values) -> {
+      if (method.getName().equals("promise")) {
+        return InvocationHandler.invokeDefault(self, method, values);
+      } else if (method.getName().equals("execute") && values[0] instanceof Runnable callback) {
+        execute(caller, callback);
+        return null;
+      }
+      try {
+        return method.invoke(caller, values);
+      } catch (InvocationTargetException thrown) {
+        throw thrown.getCause();
+      }
+    };
+    Class<?>[] types = {ContextInternal.class};
+    return (ContextInternal)
+        Proxy.newProxyInstance(ContextInternal.class.getClassLoader(), types, calls);
+  }
+
+  private static void execute(ContextInternal caller, Runnable callback) {
+    try {
+      caller.execute(callback);
+    } catch (RejectedExecutionException closed) {
+      if (caller.isEventLoopContext()) {
+        callback.run();
+      } else {
+        ForkJoinPool.commonPool()
+            .execute(callback); // a worker's code may block, and a node must not
+      }
+    }
+  }
+
+  /** Runs a task on a context. Returns false, and drops the task, if its Vertx has closed. */
+  public static boolean runOn(Context context, Runnable task) {
+    try {
+      context.runOnContext(there -> task.run());
+      return true;
+    } catch (RejectedExecutionException closed) {
+      return false;
+    }
+  }
+
+  /** True in a task of this context or of a duplicate, as the event bus makes them. False for null. */
+  public static boolean isCurrent(Context context) {
+    return Vertx.currentContext() instanceof ContextInternal current
+        && current.unwrap().equals(context);
+  }
+
+  /** True on the event loop of this context, which other contexts may share. */
+  public static boolean isOnThreadOf(Context context) {
+    return ((ContextInternal) context).inThread();
   }
 
   /** The failure of something that an ended verticle has begun. */

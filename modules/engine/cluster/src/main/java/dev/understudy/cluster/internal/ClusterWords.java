@@ -5,6 +5,9 @@ public final class ClusterWords {
   /** Precedes the time after which a client gave up. */
   public static final String NO_ANSWER = "no answer within ";
 
+  /** Why an operation has no answer if its client has crashed or stopped. */
+  public static final String CLIENT_STOPPED = "the client has stopped";
+
   /** Begins the text of a successful outcome. */
   public static final String OK = "ok(";
 

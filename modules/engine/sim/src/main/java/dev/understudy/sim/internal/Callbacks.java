@@ -124,6 +124,11 @@ public final class Callbacks {
     context.put(CLAIM, onThrown);
   }
 
+  /** True if this context has a {@link #claim}, as that of a node has. False for null. */
+  public static boolean isClaimed(Context context) {
+    return context != null && context.get(CLAIM) != null;
+  }
+
   /** Passes an exception to the {@link #claim} of the current context, or else to this handler. */
   public static void route(Throwable thrown, Handler<Throwable> otherwise) {
     Context current = Vertx.currentContext();

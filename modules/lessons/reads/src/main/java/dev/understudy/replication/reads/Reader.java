@@ -6,6 +6,8 @@ import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.Position;
 import dev.understudy.cluster.Require;
+import dev.understudy.cluster.internal.ClusterWords;
+import dev.understudy.cluster.internal.NodeDownException;
 import dev.understudy.replication.reads.ReadMessage.Age;
 import dev.understudy.replication.reads.ReadMessage.AskAge;
 import dev.understudy.replication.reads.ReadMessage.Behind;
@@ -74,7 +76,7 @@ public final class Reader extends Node {
 
   /** Reads a key. The answer includes everything that was seen before. */
   public Future<Outcome<Reading>> read(String key) {
-    return begin(promise -> enqueue(key, false, null, promise));
+    return call(key, false, null);
   }
 
   /**
@@ -82,12 +84,12 @@ public final class Reader extends Node {
    * long before the request. Fails if no replica can guarantee that.
    */
   public Future<Outcome<Reading>> read(String key, Duration mostAge) {
-    return begin(promise -> enqueue(key, false, mostAge, promise));
+    return call(key, false, mostAge);
   }
 
   /** Reads a key at any age. The answer may be older than what was seen before. */
   public Future<Outcome<Reading>> readAny(String key) {
-    return begin(promise -> enqueue(key, true, null, promise));
+    return call(key, true, null);
   }
 
   /** From now on, all answers include this entry or report that it is lost. */
@@ -112,6 +114,13 @@ public final class Reader extends Node {
   @Override
   public State state() {
     return new State(number, targets().get(target), questions.size(), seen());
+  }
+
+  /** A read that is open when this reader stops has failed, like one that gets no answer. */
+  private Future<Outcome<Reading>> call(String key, boolean isAny, Duration mostAge) {
+    Future<Outcome<Reading>> read = begin(promise -> enqueue(key, isAny, mostAge, promise));
+    return read.recover(
+        cause -> NodeDownException.ifOpen(cause, Outcome.fail(ClusterWords.CLIENT_STOPPED)));
   }
 
   private void enqueue(
