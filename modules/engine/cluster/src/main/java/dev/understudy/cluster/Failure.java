@@ -1,5 +1,9 @@
 package dev.understudy.cluster;
 
+import dev.understudy.storage.CorruptJournalException;
+import dev.understudy.storage.DiskFullException;
+import dev.understudy.storage.SyncFailedException;
+import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Objects;
@@ -22,6 +26,12 @@ record Failure(String node, Kind kind, Throwable thrown) {
 
     /** The machine has failed, and not the node's code. */
     DISK_FAILS("stops after an error of its disk"),
+
+    /** It failed the future of a reply, or offloaded work, and need not be a bug. */
+    KEEPS_RUNNING("keeps running after an exception"),
+
+    /** It was thrown by the callback of a caller that did not expect the node's end. */
+    AFTER_END("has ended, and the callback that heard of it has thrown an exception"),
 
     /** It was thrown by a callback or outside a turn, and stops no node. */
     IN_CALLBACK("has had an exception in a callback");
@@ -50,8 +60,35 @@ record Failure(String node, Kind kind, Throwable thrown) {
       "org.assertj.",
       "org.opentest4j.");
 
+  private static final String STORAGE = "dev.understudy.storage.";
+
   private static final List<String> ENGINE =
-      List.of("dev.understudy.cluster.", "dev.understudy.sim.", "dev.understudy.storage.");
+      List.of("dev.understudy.cluster.", "dev.understudy.sim.", STORAGE);
+
+  /** An I/O error that has stopped a node. It blames the disk only if it comes from there. */
+  static Failure ofInputOutput(String node, Throwable thrown) {
+    boolean isOfDisk = causes(thrown).anyMatch(Failure::isFaultOfDisk);
+    return new Failure(node, isOfDisk ? Kind.DISK_FAILS : Kind.STOPS, thrown);
+  }
+
+  /** The exception and its causes, the outermost first. */
+  static Stream<Throwable> causes(Throwable thrown) {
+    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
+  }
+
+  /** True for an I/O error that a disk has thrown. A node's own code may throw the same classes. */
+  static boolean isFaultOfDisk(Throwable thrown) {
+    boolean isOfInputOutput = thrown instanceof DiskFullException
+        || thrown instanceof SyncFailedException
+        || thrown instanceof CorruptJournalException
+        || thrown instanceof UncheckedIOException;
+    return isOfInputOutput
+        && Stream.of(thrown.getStackTrace())
+            .map(StackTraceElement::getClassName)
+            .filter(name -> LIBRARIES.stream().noneMatch(name::startsWith))
+            .limit(1)
+            .anyMatch(name -> name.startsWith(STORAGE));
+  }
 
   /** Logs the node, the line and the stack trace. */
   void log() {
@@ -63,10 +100,34 @@ record Failure(String node, Kind kind, Throwable thrown) {
     System.getLogger(Cluster.class.getName()).log(Level.ERROR, headline());
   }
 
+  /** The node, the line, and the exception with its class, in one line. */
+  String summary() {
+    return whatHappens() + line().map(Failure::lineOrMethod).orElse("") + ": "
+        + thrown.toString().lines().findFirst().orElse("");
+  }
+
+  /** Equal for exceptions of one class from one line, on whichever node. */
+  String place() {
+    return kind + " " + thrown.getClass().getName() + " " + line();
+  }
+
   private String headline() {
-    return (node.isEmpty() ? "the cluster" : "'" + node + "'") + " " + kind.words
-        + line().map(at -> " at " + at.getFileName() + ":" + at.getLineNumber()).orElse("")
-        + ": " + reason();
+    return whatHappens() + line().map(Failure::fileAndLine).orElse("") + ": " + reason();
+  }
+
+  private String whatHappens() {
+    return (node.isEmpty() ? "the cluster" : "'" + node + "'") + " " + kind.words;
+  }
+
+  private static String fileAndLine(StackTraceElement at) {
+    return " at " + at.getFileName() + ":" + at.getLineNumber();
+  }
+
+  /** The lines of a notebook are those of a file that JShell has made, which nobody sees. */
+  private static String lineOrMethod(StackTraceElement at) {
+    String method = at.getClassName() + "." + at.getMethodName();
+    String inNotebook = method.replaceFirst("^REPL\\.\\$JShell\\$\\w+[.$]", "");
+    return inNotebook.equals(method) ? fileAndLine(at) : " in " + inNotebook;
   }
 
   /** What a waiting call throws. */
@@ -96,8 +157,7 @@ record Failure(String node, Kind kind, Throwable thrown) {
   }
 
   private Optional<StackTraceElement> firstOutside(List<String> ours) {
-    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
-        .limit(MAX_CAUSES)
+    return causes(thrown)
         .flatMap(cause -> Stream.of(cause.getStackTrace())
             .takeWhile(frame -> !frame.getClassName().startsWith(FUTURES))
             .filter(frame -> Stream.concat(LIBRARIES.stream(), ours.stream())

@@ -11,7 +11,7 @@ import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import java.io.UncheckedIOException;
 import java.util.ConcurrentModificationException;
-import java.util.NoSuchElementException;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
@@ -55,27 +55,30 @@ final class NodeFailures {
     }
   }
 
-  /** Takes the cause of a failed future that only we read. Most causes, like timeouts, are no bugs. */
-  void ifBug(Throwable cause) {
-    if (cause instanceof InvariantBroken
-        || cause instanceof Error
-        || cause instanceof NullPointerException
-        || cause instanceof IndexOutOfBoundsException
-        || cause instanceof NoSuchElementException
-        || cause instanceof ClassCastException
-        || cause instanceof ArithmeticException
-        || cause instanceof UnsupportedOperationException
-        || cause instanceof ConcurrentModificationException) {
-      inOwnCallback(cause);
+  /** Takes an exception of the journal's work in the background. */
+  void inBackground(Throwable thrown) {
+    if (isOfDisk(thrown)) {
+      ifBug(thrown);
+    } else {
+      inOwnCallback(thrown);
     }
   }
 
-  /** Passes a result to a callback. If it is a failure that the callback does not read, takes that. */
+  /** Takes the cause of a failure that only we read. A bug counts as thrown; others stop nothing. */
+  void ifBug(Throwable cause) {
+    if (isBug(cause)) {
+      inOwnCallback(cause);
+    } else {
+      passOver(Kind.KEEPS_RUNNING, cause);
+    }
+  }
+
+  /** Passes a result to a callback. A failure that it does not read at once may be read later. */
   <T> void pass(AsyncResult<T> result, Consumer<AsyncResult<T>> then) {
     WatchedResult<T> watched = new WatchedResult<>(result);
     then.accept(result.failed() ? watched : result);
     if (result.failed() && !watched.isRead) {
-      inOwnCallback(result.cause());
+      ifBug(result.cause());
     }
   }
 
@@ -84,7 +87,7 @@ final class NodeFailures {
     if (node.setting == null) { // it has not been started
       new Failure("", Kind.IN_CALLBACK, thrown).log();
     } else if (followsFromEnd(thrown)) {
-      passOver(thrown);
+      passOver(Kind.AFTER_END, thrown);
     } else if (!(thrown instanceof Failpoints.Reached)) {
       node.setting.world().failed(new Failure(node.self(), Kind.IN_CALLBACK, thrown), () -> {});
     }
@@ -100,6 +103,9 @@ final class NodeFailures {
     } else if (isOfDisk(reason)) {
       halt(reason);
       node.setting.world().diskFailed(node.self(), reason);
+      if (isWorthTelling(reason)) {
+        node.setting.warnings().tellSearch(Failure.ofInputOutput(node.self(), reason));
+      }
     } else {
       node.setting.world().failed(new Failure(node.self(), Kind.STOPS, reason), () -> halt(reason));
     }
@@ -115,7 +121,7 @@ final class NodeFailures {
     node.failStart(reason);
   }
 
-  /** True for an I/O error, which counts as a fault of the machine and stops only this node. */
+  /** True for an I/O error, which stops only this node and fails no run, whoever has thrown it. */
   boolean isOfDisk(Throwable reason) {
     return reason instanceof DiskFullException
         || reason instanceof SyncFailedException
@@ -124,10 +130,38 @@ final class NodeFailures {
 
   /** True for a callback that did not expect a node's end. That is a fault, and fails no run. */
   private static boolean followsFromEnd(Throwable thrown) {
-    return CallerCode.hearsOfEnd() || NodeDownException.causes(thrown);
+    return CallerCode.hearsOfEnd() || Failure.causes(thrown).anyMatch(NodeDownException.class::isInstance);
   }
 
-  private void passOver(Throwable thrown) {}
+  private void passOver(Kind kind, Throwable thrown) {
+    if (isWorthTelling(thrown)) {
+      node.setting.warnings().passedOver(new Failure(node.self(), kind, thrown));
+    }
+  }
+
+  /** True for the exceptions that no program throws on purpose. */
+  private static boolean isBug(Throwable cause) {
+    return cause instanceof InvariantBroken
+        || cause instanceof Error
+        || cause instanceof NullPointerException
+        || cause instanceof IndexOutOfBoundsException
+        || cause instanceof ClassCastException
+        || cause instanceof ArithmeticException
+        || cause instanceof ConcurrentModificationException;
+  }
+
+  private static boolean isWorthTelling(Throwable thrown) {
+    return Failure.causes(thrown).noneMatch(NodeFailures::isExpected);
+  }
+
+  /** True for what faults do to a correct node. It is neither counted nor logged as passed over. */
+  private static boolean isExpected(Throwable cause) {
+    return cause instanceof TimeoutException
+        || cause instanceof Life.Ended
+        || cause instanceof NodeDownException
+        || cause instanceof Failpoints.Reached
+        || Failure.isFaultOfDisk(cause);
+  }
 
   private boolean isInOneProcess() {
     return node.setting.placement().isEmpty();

@@ -1,10 +1,12 @@
 package dev.understudy.cluster;
 
 import dev.understudy.cluster.internal.MergeWarning;
+import dev.understudy.cluster.internal.PassedOver;
 import java.lang.reflect.Field;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -16,6 +18,22 @@ final class Warnings {
 
   private final AtomicBoolean hasWarnedOfPeers = new AtomicBoolean();
   private final Set<Class<?>> unhandled = Collections.synchronizedSet(new LinkedHashSet<>());
+  private final Optional<PassedOver> search = PassedOver.ofSearch();
+  private final PassedOver logged = new PassedOver();
+
+  /** Names an exception that fails no run: in the summary of a search, or else in the log. */
+  void passedOver(Failure failure) {
+    if (search.isPresent()) {
+      tellSearch(failure);
+    } else if (logged.add(failure.place(), "")) {
+      warn(failure.summary() + ". That fails no run, and this line is reported only once.");
+    }
+  }
+
+  /** For an exception that a single run shows anyway, because its node is down. */
+  void tellSearch(Failure failure) {
+    search.ifPresent(passed -> passed.add(failure.place(), failure.summary()));
+  }
 
   void unknownPeer(String node, List<String> peers, String later) {
     if (!hasWarnedOfPeers.getAndSet(true)) {

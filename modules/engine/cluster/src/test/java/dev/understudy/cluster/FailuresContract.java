@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -258,6 +259,37 @@ abstract class FailuresContract {
     });
     cluster.await(over.future());
     assertThat(log).isEmpty();
+  }
+
+  @Test
+  @DisplayName("A reply that fails on purpose stops no node, and each line draws one warning")
+  void refusedReplies() {
+    Promise<Void> over = Promise.promise();
+    go(node -> {
+      for (int i = 0; i < 3; i++) {
+        node.replyWhen(Future.failedFuture(new NoSuchElementException("no toy " + i)));
+        node.replyWhen(Future.failedFuture(new UnsupportedOperationException("read-only")));
+      }
+      node.begin(Promise::complete).onComplete(turn -> over.complete());
+    });
+    cluster.await(over.future());
+    assertThat(cluster.isRunning("till")).isTrue();
+    assertThat(log)
+        .satisfiesExactly(
+            line -> assertThat(line).contains("'till'", "NoSuchElementException: no toy 0"),
+            line -> assertThat(line).contains("UnsupportedOperationException"));
+  }
+
+  @Test
+  @DisplayName("A node may read the failure of its offloaded work in a later turn")
+  void resultReadLater() {
+    play(done -> till.offload(
+        () -> Integer.parseInt("seven"),
+        first -> till.offload(() -> 8, second -> {
+          assertThat(first.cause()).isInstanceOf(NumberFormatException.class);
+          done.complete();
+        })));
+    assertThat(cluster.isRunning("till")).isTrue();
   }
 
   @Test

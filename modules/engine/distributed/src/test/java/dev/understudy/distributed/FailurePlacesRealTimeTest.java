@@ -86,6 +86,11 @@ class FailurePlacesRealTimeTest {
     throw new IllegalStateException(BUG);
   }
 
+  /** Unread work fails a run only with an exception that no program throws on purpose. */
+  private static String certainBug() {
+    throw new AssertionError(BUG, catchThrowable(FailurePlacesRealTimeTest::bug));
+  }
+
   private static int lineOfBug() {
     return catchThrowable(FailurePlacesRealTimeTest::bug).getStackTrace()[0].getLineNumber();
   }
@@ -133,7 +138,7 @@ class FailurePlacesRealTimeTest {
           own.future().onSuccess(done -> bug());
           own.complete();
         }
-        case OFFLOADED_WORK -> offload(FailurePlacesRealTimeTest::bug, done -> {});
+        case OFFLOADED_WORK -> offload(FailurePlacesRealTimeTest::certainBug, done -> {});
         case AFTER_OFFLOAD -> offload(() -> 1, done -> bug());
         case GUEST -> send(self(), new GoGuest());
         case LISTENER -> traceRole("leader", 1);

@@ -131,7 +131,9 @@ public final class Machine extends Node {
       // A stale request has no result, and so no answer.
       replyWhen(store
           .execute(request.client(), request.sequence(), request.command())
-          .map(answer -> new Done(request.sequence(), answer.result())));
+          .compose(answer -> answer.hasResult()
+              ? Future.succeededFuture(new Done(request.sequence(), answer.result()))
+              : Promise.<Done>promise().future()));
     }
   }
 

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /** Fails a call into a node that does not run. That is a fault like any other, and no bug. */
 public final class NodeDownException extends IllegalStateException {
   private static final long serialVersionUID = 1L;
-  private static final int MAX_CAUSES = 20; // a chain of causes may be a circle
+
 
   /** When the call was made, and what its caller is told. */
   public enum Moment {
@@ -43,12 +43,5 @@ public final class NodeDownException extends IllegalStateException {
     return failure instanceof NodeDownException down && down.called == Moment.WHILE_RUNNING
         ? Future.succeededFuture(result)
         : Future.failedFuture(failure);
-  }
-
-  /** True if this exception is one of this class, or only passes one on. */
-  public static boolean causes(Throwable thrown) {
-    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
-        .limit(MAX_CAUSES)
-        .anyMatch(NodeDownException.class::isInstance);
   }
 }
