@@ -1,6 +1,7 @@
 package dev.understudy.chaos;
 
 import dev.understudy.chaos.ChaosRun.Result;
+import dev.understudy.cluster.internal.PassedOver;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,14 +22,15 @@ public record Batch(Subject subject, List<Result> results) {
 
   /**
    * Runs {@code count} seeds, beginning with {@code firstSeed}. No traces are kept;
-   * {@link ChaosRun#of(Subject, Schedule)} plays one run with its trace.
+   * {@link ChaosRun#of(Subject, Schedule)} plays one run with its trace. Exceptions that fail no
+   * run are logged at the end, once for each line.
    */
   public static Batch of(Subject subject, long firstSeed, int count) {
     return new Batch(
         subject,
-        LongStream.range(firstSeed, firstSeed + count)
+        PassedOver.loggedAfter(() -> LongStream.range(firstSeed, firstSeed + count)
             .mapToObj(seed -> ChaosRun.of(subject, Swarm.draw(subject, seed), Keep.NOTHING))
-            .toList());
+            .toList()));
   }
 
   /** The runs that broke a promise. */

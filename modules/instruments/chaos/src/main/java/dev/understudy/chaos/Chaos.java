@@ -11,6 +11,7 @@ import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.fault.Fault;
+import dev.understudy.cluster.internal.PassedOver;
 import dev.understudy.cluster.internal.Traces;
 import dev.understudy.storage.Command;
 import java.time.Duration;
@@ -38,7 +39,8 @@ import java.util.stream.Stream;
  * }</pre>
  *
  * <p>A search is immutable: each method returns a new one. Every run has a new cluster in virtual
- * time, so keep all state in the nodes. An exception in a node counts as a broken promise.
+ * time, so keep all state in the nodes. An exception in a node counts as a broken promise. One
+ * that fails no run, such as an I/O error, is named in the {@link Findings#summary}.
  *
  * <p>A search that finds nothing is no proof. By default all faults begin and end within 1 s, which
  * a node with a longer timeout never notices: see {@link #during}. For a replicated key-value
@@ -180,7 +182,11 @@ public final class Chaos {
 
   /** Plays the seeds from 1 to {@code seeds}, at most 100,000. The same seeds give the same runs. */
   public Findings search(int seeds) {
-    ChaosSubject subject = new ChaosSubject(this);
+    ChaosSubject subject = PassedOver.ignoredIn(() -> new ChaosSubject(this));
+    return new PassedOver().during(() -> playSchedules(seeds, subject));
+  }
+
+  private Findings playSchedules(int seeds, ChaosSubject subject) {
     List<Failed> failed = play(seeds, seed -> {
       Schedule schedule = subject.draw(seed);
       return ChaosRun.of(subject, schedule)
@@ -202,6 +208,10 @@ public final class Chaos {
    * @param story gets an empty cluster, and returns whether the promise was kept
    */
   public static Findings seeds(int seeds, String promise, Predicate<Cluster> story) {
+    return new PassedOver().during(() -> playStories(seeds, promise, story));
+  }
+
+  private static Findings playStories(int seeds, String promise, Predicate<Cluster> story) {
     List<Failed> failed = play(
         seeds,
         seed -> BrokenRun.ofStory(seed, promise, story)

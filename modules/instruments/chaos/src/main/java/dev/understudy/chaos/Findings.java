@@ -1,17 +1,18 @@
 package dev.understudy.chaos;
 
 import dev.understudy.chaos.internal.Undecided;
+import dev.understudy.cluster.internal.PassedOver;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.display.ClusterPicture;
 import dev.understudy.display.Display;
 import dev.understudy.display.Rendered;
 import dev.understudy.display.SpaceTimeDiagram;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /**
  * What a {@link Chaos} search found. It displays itself: how many runs broke a promise, and the steps,
@@ -22,6 +23,8 @@ public final class Findings implements Rendered {
   private final List<String> promises;
   private final List<String> bounds;
   private final List<Violation> violations;
+  private final List<String> passedOver =
+      PassedOver.ofSearch().map(PassedOver::sentences).orElse(List.of());
   private final Supplier<BrokenRun> shrinker;
   private Supplier<String> events; // null unless the search tells them in words
   private BrokenRun shrunk; // null until it is needed
@@ -36,7 +39,7 @@ public final class Findings implements Rendered {
       List<Violation> violations,
       Supplier<BrokenRun> shrinker) {
     this.runs = runs;
-    this.promises = promises.isEmpty() ? List.of(Violation.NO_EXCEPTION) : promises;
+    this.promises = promises;
     this.bounds = bounds;
     this.violations = violations;
     this.shrinker = shrinker;
@@ -89,18 +92,33 @@ public final class Findings implements Rendered {
     return violations.size();
   }
 
-  /** One sentence for each promise that was broken, or else what was kept and within which bounds. */
+  /**
+   * One sentence for each promise that was broken, or else what was kept and within which bounds. It
+   * also names each exception that failed no run, with its line.
+   */
   public String summary() {
+    List<String> lines = new ArrayList<>(violations.isEmpty() ? List.of(kept()) : broken());
+    lines.addAll(passedOver);
     if (violations.isEmpty()) {
-      return "All " + runs + " runs kept the " + (promises.size() == 1 ? "promise: " : "promises: ")
-          + String.join("; ", promises) + "."
-          + bounds.stream().map(line -> "\n" + line).collect(Collectors.joining());
+      lines.addAll(bounds);
     }
+    return String.join("\n", lines);
+  }
+
+  private String kept() {
+    if (promises.isEmpty() && !passedOver.isEmpty()) {
+      return "All " + runs + " runs passed, but not without exceptions.";
+    }
+    return "All " + runs + " runs kept the " + (promises.size() > 1 ? "promises: " : "promise: ")
+        + (promises.isEmpty() ? Violation.NO_EXCEPTION : String.join("; ", promises)) + ".";
+  }
+
+  private List<String> broken() {
     Map<String, Integer> counts = new LinkedHashMap<>();
     violations.forEach(broken -> counts.merge(broken.promise(), 1, Integer::sum));
     return counts.entrySet().stream()
         .map(count -> sentence(count.getKey(), count.getValue()))
-        .collect(Collectors.joining("\n"));
+        .toList();
   }
 
   private String sentence(String promise, int failed) {
@@ -157,7 +175,7 @@ public final class Findings implements Rendered {
 
   private BrokenRun shrunk() {
     if (shrunk == null) {
-      shrunk = shrinker.get();
+      shrunk = PassedOver.ignoredIn(shrinker);
     }
     return shrunk;
   }

@@ -1,5 +1,6 @@
 package dev.understudy.chaos;
 
+import dev.understudy.cluster.internal.PassedOver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -28,7 +29,7 @@ public final class Shrinker<T> {
    */
   public Shrinker(Function<T, List<T>> simpler, Predicate<List<T>> fails, int mostTries) {
     this.simpler = simpler;
-    this.fails = fails;
+    this.fails = steps -> PassedOver.ignoredIn(() -> fails.test(steps));
     this.mostTries = mostTries;
   }
 

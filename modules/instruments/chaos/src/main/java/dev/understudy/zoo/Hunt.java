@@ -6,6 +6,7 @@ import dev.understudy.chaos.Failure;
 import dev.understudy.chaos.Schedule;
 import dev.understudy.chaos.Subject;
 import dev.understudy.chaos.Violation;
+import dev.understudy.cluster.internal.PassedOver;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +43,10 @@ public record Hunt(int searches, int mostSeeds, int mostTries) {
 
   /** Hunts for one exhibit. */
   public Quarry of(Exhibit exhibit) {
+    return PassedOver.loggedAfter(() -> hunt(exhibit));
+  }
+
+  private Quarry hunt(Exhibit exhibit) {
     List<Integer> seeds = new ArrayList<>();
     Optional<Result> first = Optional.empty();
     for (int search = 0; search < searches; search++) {
@@ -107,11 +112,11 @@ public record Hunt(int searches, int mostSeeds, int mostTries) {
    * All broken promises of a subject with {@code count} seeds, beginning with {@code firstSeed}.
    */
   public static List<Finding> all(Subject subject, Exhibit.Draw draw, long firstSeed, int count) {
-    return LongStream.range(firstSeed, firstSeed + count)
+    return PassedOver.loggedAfter(() -> LongStream.range(firstSeed, firstSeed + count)
         .mapToObj(seed -> run(subject, draw.of(subject, seed)))
         .filter(result -> result.violation().isPresent())
         .map(failed -> shrunk(subject, failed, MOST_TRIES))
-        .toList();
+        .toList());
   }
 
   private static Finding shrunk(Subject subject, Result failed, int mostTries) {

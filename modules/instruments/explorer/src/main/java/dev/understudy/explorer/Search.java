@@ -1,5 +1,6 @@
 package dev.understudy.explorer;
 
+import dev.understudy.cluster.internal.PassedOver;
 import dev.understudy.explorer.Report.Ending;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -90,7 +91,7 @@ public final class Search {
   }
 
   /**
-   * Runs the search.
+   * Runs the search. Exceptions that break no promise are logged at the end, once for each line.
    *
    * @throws IllegalArgumentException if something from outside happens at a node that does not
    *     exist
@@ -98,6 +99,10 @@ public final class Search {
    *     single cluster, because a node's {@code state()} does not contain everything that matters
    */
   public Report run() {
+    return PassedOver.loggedAfter(this::explore);
+  }
+
+  private Report explore() {
     try (Stage opened = new Stage(subject);
         Parts moves = new Parts(subject, opened, pruning == Pruning.STATE)) {
       State.Cast cast = new State.Cast(opened.names(), opened.members().size());

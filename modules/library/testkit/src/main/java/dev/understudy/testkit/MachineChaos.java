@@ -5,6 +5,7 @@ import dev.understudy.chaos.Report;
 import dev.understudy.chaos.Shrinking;
 import dev.understudy.chaos.Subject;
 import dev.understudy.chaos.Swarm;
+import dev.understudy.cluster.internal.PassedOver;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.raft.StateMachine;
 import java.util.ArrayList;
@@ -131,6 +132,10 @@ public final class MachineChaos<C, R, S> {
   }
 
   private static void play(Subject subject, int seeds) {
+    PassedOver.runAndLog(() -> playSeeds(subject, seeds));
+  }
+
+  private static void playSeeds(Subject subject, int seeds) {
     boolean wasApplied = false;
     for (int seed = 1; seed <= seeds; seed++) {
       ChaosRun.Result run = ChaosRun.of(subject, Swarm.draw(subject, seed), Keep.NOTHING);

@@ -7,6 +7,7 @@ import dev.understudy.chaos.Subject;
 import dev.understudy.chaos.Swarm;
 import dev.understudy.cluster.OffloadTime;
 import dev.understudy.cluster.Scenario;
+import dev.understudy.cluster.internal.PassedOver;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.sim.WakeOrder;
@@ -25,6 +26,7 @@ import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Runs new seeds against all subjects and scenarios, and saves failing runs. */
@@ -113,8 +115,19 @@ public final class Soak {
    */
   private Stream<Callable<Runnable>> worlds(long seed) {
     return Stream.concat(
-        subjects.stream().map(subject -> () -> run(subject, seed)),
-        scenarios.stream().map(scenario -> () -> run(scenario, seed)));
+        subjects.stream().map(subject -> world(() -> run(subject, seed))),
+        scenarios.stream().map(scenario -> world(() -> run(scenario, seed))));
+  }
+
+  private Callable<Runnable> world(Supplier<Runnable> run) {
+    return () -> {
+      PassedOver passedOver = new PassedOver();
+      Runnable takeResult = passedOver.during(run);
+      return () -> {
+        figures.addPassedOver(passedOver);
+        takeResult.run();
+      };
+    };
   }
 
   private Runnable run(Subject subject, long seed) {

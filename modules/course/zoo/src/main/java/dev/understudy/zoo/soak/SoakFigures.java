@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.chaos.ChaosRun;
 import dev.understudy.chaos.Subject;
 import dev.understudy.cluster.Scenario;
+import dev.understudy.cluster.internal.PassedOver;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +28,7 @@ public final class SoakFigures {
   private final SortedMap<String, Long> runs = new TreeMap<>();
   private final SortedMap<String, SortedMap<String, Long>> seen = new TreeMap<>();
   private final List<String> failures = new ArrayList<>();
+  private final PassedOver passedOver = new PassedOver();
   private long seeds;
   private long worlds;
   private Duration simulated = Duration.ZERO;
@@ -74,6 +76,10 @@ public final class SoakFigures {
     simulated = simulated.plus(duration);
   }
 
+  void addPassedOver(PassedOver ofWorld) {
+    passedOver.addAll(ofWorld);
+  }
+
   void addFailure(String report) {
     failures.add(report);
   }
@@ -112,6 +118,7 @@ public final class SoakFigures {
         text.append(line("seen       %s: %s", subject, words(counts)));
       }
     });
+    passedOver.sentences().forEach(sentence -> text.append(line("%s", sentence)));
     neverSeen().forEach(hope -> text.append(line("NEVER SEEN %s", hope)));
     return text
         + (holds()
@@ -137,6 +144,9 @@ public final class SoakFigures {
     neverSeen().forEach(never::add);
     ArrayNode reports = object.putArray("failures");
     failures.forEach(reports::add);
+    passedOver
+        .sentences()
+        .forEach(sentence -> object.withArrayProperty("passedOver").add(sentence));
     return object;
   }
 

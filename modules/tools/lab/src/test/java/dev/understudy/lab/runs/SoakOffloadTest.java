@@ -16,6 +16,7 @@ import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Interruption;
 import dev.understudy.lab.cli.Project;
 import dev.understudy.sim.RandomStream;
+import dev.understudy.zoo.soak.Soak;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,10 @@ class SoakOffloadTest extends InEmptyProject {
     protected void onStart() {
       Duration began = now();
       offload(() -> "done", done -> millis = now().minus(began).toMillis());
+      setTimer(
+          "parse",
+          Duration.ofMillis(450),
+          () -> offload(() -> Integer.parseInt("two"), unread -> {}));
     }
   }
 
@@ -104,6 +109,21 @@ class SoakOffloadTest extends InEmptyProject {
   @AfterEach
   void clearProperty() {
     System.clearProperty(OffloadTime.PROPERTY);
+  }
+
+  @Test
+  @DisplayName("A soak names an exception that it passed over, and still holds")
+  void passedOver() throws InterruptedException {
+    Soak soak = new Soak(
+        List.of(new Timing(new ConcurrentSkipListMap<>())),
+        List.of(),
+        failure -> "",
+        line -> {},
+        7);
+    soak.run(() -> false);
+    assertThat(soak.figures().text(Duration.ZERO))
+        .containsPattern("SoakOffloadTest.java:\\d+: java.lang.NumberFormatException.*\nholds");
+    assertThat(soak.figures().json(Duration.ZERO).path("passedOver")).hasSize(1);
   }
 
   @Test
