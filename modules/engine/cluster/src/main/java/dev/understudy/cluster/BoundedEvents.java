@@ -20,13 +20,14 @@ import java.util.stream.Stream;
  *
  * <p>Routine events and the history (calls, roles, faults and starts) each have a bound in bytes,
  * so no flood of messages or notes costs a call. The large traces of a JVM share these bounds
- * equally.
+ * equally. A value that several events hold counts once under each bound.
  */
 final class BoundedEvents {
   private static final long MAX_ROUTINE_BYTES = 64L << 20; // more only slows its readers
   private static final int ROUTINE_PARTS = 16; // of the heap, as are the next two
   private static final int HISTORY_PARTS = 8;
   private static final int SMALL_PARTS = 256; // a smaller trace takes no share from the others
+  private static final int ENTRY_BYTES = 20; // beyond the generous estimate of its event
   private static final int MAX_FORGOTTEN_AT_ONCE = 1000; // an event loop waits for it
   private static final int MAX_LASTING_OF_CLIENTS = 1000; // they may come and go indefinitely
 
@@ -38,18 +39,25 @@ final class BoundedEvents {
   /** The events under one bound, oldest first. */
   private static final class Tier {
     final Deque<Entry> entries = new ArrayDeque<>();
-    long bytes;
+    private final SharedValues shared = new SharedValues();
+    private long bytesOfEntries;
     boolean hasForgotten;
     long forgottenUntilNanos;
 
-    void add(Entry entry) {
+    long bytes() {
+      return bytesOfEntries + shared.bytes();
+    }
+
+    void add(long number, TraceEvent event) {
+      Entry entry = new Entry(number, event, ENTRY_BYTES + shared.add(number, event));
       entries.add(entry);
-      bytes += entry.bytes();
+      bytesOfEntries += entry.bytes();
     }
 
     Entry forgetOldest() {
       Entry oldest = entries.remove();
-      bytes -= oldest.bytes();
+      bytesOfEntries -= oldest.bytes();
+      shared.forgetUpTo(oldest.number());
       hasForgotten = true;
       forgottenUntilNanos = Math.max(forgottenUntilNanos, oldest.event().atNanos());
       return oldest;
@@ -83,8 +91,8 @@ final class BoundedEvents {
       unbounded.add(event);
       return;
     }
-    (isRoutine(event) ? routine : history).add(new Entry(added++, event, Footprint.of(event)));
-    if (!hasShare && !isClosed && routine.bytes + history.bytes > heapBytes / SMALL_PARTS) {
+    (isRoutine(event) ? routine : history).add(added++, event);
+    if (!hasShare && !isClosed && routine.bytes() + history.bytes() > heapBytes / SMALL_PARTS) {
       hasShare = true;
       largeTraces.incrementAndGet();
     }
@@ -142,10 +150,10 @@ final class BoundedEvents {
     int shares = Math.max(1, largeTraces.get());
     long routineBound = Math.min(heapBytes / ROUTINE_PARTS, MAX_ROUTINE_BYTES) / shares;
     long historyBound = heapBytes / HISTORY_PARTS / shares;
-    for (int i = 0; i < MAX_FORGOTTEN_AT_ONCE && routine.bytes > routineBound; i++) {
+    for (int i = 0; i < MAX_FORGOTTEN_AT_ONCE && routine.bytes() > routineBound; i++) {
       routine.forgetOldest();
     }
-    for (int i = 0; i < MAX_FORGOTTEN_AT_ONCE && history.bytes > historyBound; i++) {
+    for (int i = 0; i < MAX_FORGOTTEN_AT_ONCE && history.bytes() > historyBound; i++) {
       keepIfLasting(history.forgetOldest());
     }
     if (wasWhole && !isWhole()) {

@@ -18,19 +18,20 @@ import dev.understudy.cluster.trace.TraceEvent.Sent;
 import dev.understudy.cluster.trace.TraceEvent.Started;
 import dev.understudy.cluster.trace.TraceJson;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class BoundedEventsTest {
   private static final long HEAP = 16_000_000; // 1 MB of routine events, 2 MB of history
-  private static final String LARGE = "x".repeat(100_000);
 
   private record Parcel(Object content) {}
 
@@ -53,17 +54,37 @@ class BoundedEventsTest {
     return new BoundedEvents(HEAP, largeTraces, warnings::incrementAndGet);
   }
 
-  private void send(BoundedEvents to, int count, Object message) {
+  private static String large() {
+    return "x".repeat(100_000);
+  }
+
+  /** Each supplies a new value of about 100 kB. */
+  private static List<Supplier<Object>> kinds() {
+    return List.of(
+        BoundedEventsTest::large,
+        () -> List.of("small", large()),
+        () -> IntStream.range(0, 820).mapToObj(i -> "x".repeat(100)).toList(),
+        () -> Map.of(large(), 1),
+        () -> Map.of(1, large()),
+        () -> Optional.of(large()),
+        () -> new String[] {large()},
+        () -> new byte[100_000],
+        () -> new long[12_500],
+        () -> new StringBuilder(large()),
+        Blob::new);
+  }
+
+  private void send(BoundedEvents to, int count, Supplier<?> message) {
     for (int i = 0; i < count; i++) {
       now++;
-      to.add(new Sent(now, now, "oslo", "lima", message));
+      to.add(new Sent(now, now, "oslo", "lima", message.get()));
     }
   }
 
-  private void call(int count, Object operation) {
+  private void call(int count, Supplier<?> operation) {
     for (int i = 0; i < count; i++) {
       now++;
-      events.add(new ClientCalled(now, "alice", now, operation));
+      events.add(new ClientCalled(now, "alice", now, operation.get()));
     }
   }
 
@@ -78,9 +99,9 @@ class BoundedEventsTest {
   @Test
   @DisplayName("Within its bounds a trace has every event in order, no mark and no warning")
   void whole() {
-    send(events, 2, "ping");
-    call(1, "get");
-    send(events, 1, "ping");
+    send(events, 2, () -> "ping");
+    call(1, () -> "get");
+    send(events, 1, () -> "ping");
     assertThat(trace().events()).extracting(TraceEvent::atNanos).containsExactly(1L, 2L, 3L, 4L);
     assertThat(warnings).hasValue(0);
   }
@@ -88,16 +109,16 @@ class BoundedEventsTest {
   @Test
   @DisplayName("A flood of messages and notes costs no call, and nothing that was set aside")
   void routine() {
-    call(3, "get");
+    call(3, () -> "get");
     Saved aside = new Saved(++now, "oslo", new Aside("file", 2, 80));
     events.add(aside);
     for (int i = 0; i < 30_000; i++) {
-      send(events, 1, "ping");
+      send(events, 1, () -> "ping");
       events.add(new Noted(now, "oslo", "still here"));
     }
     Trace trace = trace();
     assertThat(trace.events())
-        .hasSizeBetween(5_000, 10_000)
+        .hasSizeBetween(10_000, 15_000)
         .contains(aside)
         .endsWith(new Noted(now, "oslo", "still here"))
         .isSortedAccordingTo(Comparator.comparingLong(TraceEvent::atNanos));
@@ -108,35 +129,55 @@ class BoundedEventsTest {
 
   @Test
   @DisplayName("The bound is one of bytes, wherever a message holds them")
-  @SuppressWarnings("UnnecessaryStringBuilder") // it is one of the values that are weighed
   void weighs() {
-    List<String> batch = new ArrayList<>(Collections.nCopies(20, "small"));
-    batch.add(LARGE);
-    for (Object content : List.of(
-        LARGE,
-        batch,
-        Map.of(LARGE, 1),
-        Map.of(1, LARGE),
-        Optional.of(LARGE),
-        new String[] {LARGE},
-        new byte[100_000],
-        new long[12_500],
-        new StringBuilder(LARGE),
-        new Blob())) {
+    for (Supplier<Object> content : kinds()) {
       BoundedEvents kept = another();
-      send(kept, 30, new Parcel(content));
-      assertThat(sent(kept)).as("%s", content.getClass()).isEqualTo(9);
+      send(kept, 30, () -> new Parcel(content.get()));
+      assertThat(sent(kept)).as("%s", content.get().getClass()).isEqualTo(9);
       kept.close();
+    }
+  }
+
+  @Test
+  @DisplayName("A shared value of any kind counts once, also among equal ones")
+  void sharedValues() {
+    for (Supplier<Object> content : kinds()) {
+      List<Object> three = Stream.generate(content).limit(3).toList();
+      BoundedEvents kept = another();
+      send(kept, 30, () -> new Parcel(three.get((int) (now % 3))));
+      assertThat(sent(kept)).as("%s", content.get().getClass()).isEqualTo(30);
+      kept.close();
+    }
+  }
+
+  @Test
+  @DisplayName("A small shared value counts once too")
+  void smallSharedValue() {
+    String small = "x".repeat(300);
+    send(events, 500, () -> Collections.nCopies(20, small));
+    assertThat(sent(events)).isEqualTo(500);
+  }
+
+  @Test
+  @DisplayName(
+      "A shared value counts until its last holder is forgotten, and again when it returns")
+  void outlivesItsFirstHolder() {
+    String half = "x".repeat(500_000);
+    for (int round = 0; round < 2; round++) {
+      send(events, 30, () -> List.of(half, large()));
+      assertThat(sent(events)).isEqualTo(4);
+      send(events, 30, BoundedEventsTest::large);
+      assertThat(sent(events)).isEqualTo(9);
     }
   }
 
   @Test
   @DisplayName("Calls have a larger bound, and one warning covers both")
   void history() {
-    send(events, 19, LARGE);
-    call(19, LARGE);
+    send(events, 19, BoundedEventsTest::large);
+    call(19, BoundedEventsTest::large);
     assertThat(trace().hasShortenedHistory()).isFalse();
-    call(10, LARGE);
+    call(10, BoundedEventsTest::large);
     assertThat(trace().hasShortenedHistory()).isTrue();
     assertThat(trace().calls()).hasSize(19);
     assertThat(warnings).hasValue(1);
@@ -157,7 +198,7 @@ class BoundedEventsTest {
     events.add(new FaultBegan(0, 1, FaultKind.CRASH, List.of("lima"), "crash"));
     events.add(new FaultEnded(0, 1, FaultKind.CRASH, List.of("lima")));
     lasting.subList(3, 6).forEach(events::add);
-    call(30, LARGE);
+    call(30, BoundedEventsTest::large);
     assertThat(Traces.drawable(trace()).events())
         .filteredOn(event -> !(event instanceof ClientCalled))
         .isEqualTo(lasting);
@@ -176,8 +217,8 @@ class BoundedEventsTest {
   @Test
   @DisplayName("The marks survive a cut by time, a selection and a file")
   void marksSurvive() {
-    send(events, 30, LARGE);
-    call(30, LARGE);
+    send(events, 30, BoundedEventsTest::large);
+    call(30, BoundedEventsTest::large);
     Trace late = trace().between(Duration.ofNanos(now), Duration.ofSeconds(1));
     Trace read = TraceJson.read(TraceJson.write(late).lines().iterator());
     Trace selected = Traces.select(read, List.of(), event -> false);
@@ -195,11 +236,11 @@ class BoundedEventsTest {
   @Test
   @DisplayName("Once the bounds are lifted nothing more is forgotten, and the marks stay")
   void lifted() {
-    send(events, 30, LARGE);
-    call(30, LARGE);
+    send(events, 30, BoundedEventsTest::large);
+    call(30, BoundedEventsTest::large);
     events.lift();
-    send(events, 30, LARGE);
-    call(30, LARGE);
+    send(events, 30, BoundedEventsTest::large);
+    call(30, BoundedEventsTest::large);
     assertThat(sent(events)).isEqualTo(9 + 30);
     assertThat(trace().calls()).hasSize(19 + 30);
     assertThat(Traces.forgotten(trace())).hasSize(2);
@@ -209,25 +250,25 @@ class BoundedEventsTest {
   @Test
   @DisplayName("Large traces share the bounds until they are closed, and small ones take no share")
   void shared() {
-    send(another(), 5, "ping");
+    send(another(), 5, () -> "ping");
     BoundedEvents other = another();
-    send(other, 30, LARGE);
-    send(events, 30, LARGE);
+    send(other, 30, BoundedEventsTest::large);
+    send(events, 30, BoundedEventsTest::large);
     assertThat(sent(events)).isEqualTo(4);
     other.close();
     other.close();
-    send(other, 1, LARGE);
-    send(events, 30, LARGE);
+    send(other, 1, BoundedEventsTest::large);
+    send(events, 30, BoundedEventsTest::large);
     assertThat(sent(events)).isEqualTo(9);
   }
 
   @Test
   @DisplayName("When its share shrinks, a trace forgets in small steps")
   void steps() {
-    send(events, 20_000, "ping");
+    send(events, 20_000, () -> "ping");
     int before = events.all().size();
     largeTraces.addAndGet(9);
-    send(events, 1, "ping");
+    send(events, 1, () -> "ping");
     assertThat(events.all()).hasSize(before + 1 - 1000);
   }
 
@@ -235,12 +276,12 @@ class BoundedEventsTest {
   @DisplayName("The newest events are those with which the trace ends")
   void newest() {
     for (int i = 0; i < 10; i++) {
-      send(events, 2, "ping");
-      call(1, "get");
+      send(events, 2, () -> "ping");
+      call(1, () -> "get");
     }
     assertThat(events.newest(7)).isEqualTo(trace().events().subList(23, 30));
     events.lift();
-    send(events, 2, "ping");
+    send(events, 2, () -> "ping");
     assertThat(events.newest(7)).isEqualTo(trace().events().subList(25, 32));
   }
 }

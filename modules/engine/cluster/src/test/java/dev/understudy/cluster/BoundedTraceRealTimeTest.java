@@ -19,7 +19,7 @@ class BoundedTraceRealTimeTest {
   private static List<String> flood(Cluster cluster) {
     cluster.outsider("oslo");
     for (int i = 0; i < 65; i++) {
-      cluster.note("oslo", MEBIBYTE);
+      cluster.note("oslo", i + MEBIBYTE);
     }
     return Traces.forgotten(cluster.trace());
   }
