@@ -20,8 +20,7 @@ final class Events {
   }
 
   Trace trace() {
-    return new Trace(
-        world.seed(), world.isStrict() ? all : bounded.all(), recorder.trace().hash());
+    return recorder.trace(world.isStrict() ? all : bounded.all());
   }
 
   LastEvents last() {

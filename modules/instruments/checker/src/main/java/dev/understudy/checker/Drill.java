@@ -100,7 +100,7 @@ public final class Drill {
    *     if the trace {@link Trace#hasShortenedHistory}
    */
   public static DrillRun measure(Trace trace, String auditor) {
-    Traces.requireHistory(trace, "the cost of the failure");
+    Traces.requireCalls(trace, "the cost of the failure");
     return new Drill(trace, auditor).run();
   }
 
@@ -110,7 +110,7 @@ public final class Drill {
    * @throws IllegalArgumentException as {@link #measure} does
    */
   public static Optional<Downtime> longestDowntime(Trace trace, String auditor) {
-    Traces.requireHistory(trace, "the cost of the failure");
+    Traces.requireCalls(trace, "the cost of the failure");
     return new Drill(trace, auditor).longestDowntime();
   }
 

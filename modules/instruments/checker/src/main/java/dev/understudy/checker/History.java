@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,7 +29,7 @@ import java.util.stream.IntStream;
 public final class History<C, R> {
   /** Why nothing can be said about a history that {@link #isShortened}. */
   static final String SHORTENED =
-      "the history is shortened, because its trace has forgotten the oldest calls or kept none: "
+      "the history is shortened, because its trace has forgotten or dropped calls: "
           + Traces.ADVICE;
 
   /** The end of an operation that did not end. */
@@ -37,13 +38,13 @@ public final class History<C, R> {
   private final List<Operation<C, R>> operations;
   private final int[] calls; // the place of each operation's call among all begins and ends
   private final int[] ends;
-  private final boolean isShortened;
+  private final Gaps gaps;
 
-  private History(List<Operation<C, R>> operations, int[] calls, int[] ends, boolean isShortened) {
+  private History(List<Operation<C, R>> operations, int[] calls, int[] ends, Gaps gaps) {
     this.operations = List.copyOf(operations);
     this.calls = calls;
     this.ends = ends;
-    this.isShortened = isShortened;
+    this.gaps = gaps;
   }
 
   /**
@@ -55,6 +56,7 @@ public final class History<C, R> {
   public static History<Command, String> of(Trace trace) {
     Map<String, Integer> running = new LinkedHashMap<>();
     Map<Integer, TraceEvent.ClientCalled> calls = new LinkedHashMap<>();
+    Map<String, Integer> droppedWrites = new LinkedHashMap<>();
     Recorder<Command, String> recorder = new Recorder<>();
     for (TraceEvent event : trace.events()) {
       if (event instanceof TraceEvent.ClientCalled call) {
@@ -66,14 +68,12 @@ public final class History<C, R> {
         if (index != null) {
           recorder.end(index, operation(calls.get(index), answer));
         }
+      } else {
+        Traces.keyOfWriteMark(event).ifPresent(key -> droppedWrites.put(key, recorder.next));
       }
     }
-    return recorder.history(trace.hasShortenedHistory() || wasNotKept(trace));
-  }
-
-  /** A quiet part of a whole trace has no events either, but its hash shows that there were some. */
-  private static boolean wasNotKept(Trace trace) {
-    return trace.equals(new dev.understudy.cluster.trace.Recorder(trace.seed()).trace());
+    return recorder.history(
+        new Gaps(Traces.lacksBeginning(trace), Traces.lacksEnd(trace), droppedWrites));
   }
 
   /**
@@ -109,7 +109,7 @@ public final class History<C, R> {
       int moment = moments.get(place);
       (moment < size ? calls : ends)[moment % size] = place;
     }
-    return new History<>(operations, calls, ends, false);
+    return new History<>(operations, calls, ends, Gaps.NONE);
   }
 
   private static <C, R> Duration at(List<Operation<C, R>> operations, int moment) {
@@ -119,20 +119,61 @@ public final class History<C, R> {
   }
 
   /**
-   * True if it comes from a trace that {@linkplain Trace#hasShortenedHistory has forgotten calls},
-   * or from a cluster that has kept no events. A forgotten call may explain a strange result, or be the violation. So {@link Linearizability}
-   * says "unknown", and the other checks refuse it. A history that you build from its {@link
-   * #operations} does not know this.
+   * True if it comes from a trace that {@linkplain Trace#hasShortenedHistory lacks calls}. A missing
+   * call may explain a strange result, or be the violation. So {@link Linearizability} says "unknown",
+   * and the other checks refuse it, unless a violation was complete before the first missing call. A
+   * history that you build from its {@link #operations} does not know this.
    */
   public boolean isShortened() {
-    return isShortened;
+    return gaps.atBeginning() || gaps.atEnd();
+  }
+
+  Gaps gaps() {
+    return gaps;
   }
 
   /** For a check that cannot answer "unknown". */
   void requireWhole(String answer) {
-    if (isShortened) {
-      throw new IllegalArgumentException(answer + " is unknown: " + SHORTENED);
+    if (isShortened()) {
+      throw unknown(answer);
     }
+  }
+
+  /** For such a check, if later calls cannot undo what it finds. */
+  void requireBeginning(String answer) {
+    if (gaps.atBeginning()) {
+      throw unknown(answer);
+    }
+  }
+
+  static IllegalArgumentException unknown(String answer) {
+    return new IllegalArgumentException(answer + " is unknown: " + SHORTENED);
+  }
+
+  /** The history as it was when a write of one of its keys was first dropped; empty if none was. */
+  Optional<History<C, R>> beforeDroppedWrite() {
+    int moment = operations.stream().mapToInt(gaps::firstWrite).min().orElse(NEVER);
+    if (moment == NEVER) {
+      return Optional.empty();
+    }
+    History<C, R> called = calledUntil(moment);
+    List<Operation<C, R>> known = new ArrayList<>(called.operations);
+    for (int i = 0; i < known.size(); i++) {
+      if (called.ends[i] >= moment) {
+        Operation<C, R> open = known.get(i);
+        known.set(
+            i,
+            new Operation<>(
+                open.client(),
+                open.number(),
+                open.command(),
+                Outcome.unknown("no answer yet"),
+                open.called(),
+                null));
+        called.ends[i] = NEVER;
+      }
+    }
+    return Optional.of(new History<>(known, called.calls, called.ends, Gaps.NONE));
   }
 
   /** All operations, in the order in which they were given or called. */
@@ -184,7 +225,7 @@ public final class History<C, R> {
       someCalls[i] = calls[indexes[i]];
       someEnds[i] = ends[indexes[i]];
     }
-    return new History<>(some, someCalls, someEnds, isShortened);
+    return new History<>(some, someCalls, someEnds, gaps);
   }
 
   /** Is told of begins and ends of operations. */
@@ -260,13 +301,12 @@ public final class History<C, R> {
 
     /** The recorded history. */
     public History<C, R> history() {
-      return history(false);
+      return history(Gaps.NONE);
     }
 
-    private History<C, R> history(boolean isShortened) {
+    private History<C, R> history(Gaps gaps) {
       int size = operations.size();
-      return new History<>(
-          operations, Arrays.copyOf(calls, size), Arrays.copyOf(ends, size), isShortened);
+      return new History<>(operations, Arrays.copyOf(calls, size), Arrays.copyOf(ends, size), gaps);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.understudy.checker;
 
+import dev.understudy.cluster.internal.Traces;
 import dev.understudy.storage.Command;
 import java.util.Map;
 
@@ -33,17 +34,19 @@ public final class Linearizability {
    * @param mostSteps the maximum number of attempts to place an operation, per key; the same
    *     history needs the same number on every machine
    * @return the failure of the first key that fails; otherwise unknown if the search gave up on a
-   *     key. A history that {@link History#isShortened} is always unknown
+   *     key. A history that {@link History#isShortened} is never linearizable, and a failure that
+   *     a missing call may explain is unknown
    */
   public static <S, C, R> Verdict check(
       History<C, R> history, Model<S, C, R> model, long mostSteps) {
     if (mostSteps < 1) {
       throw new IllegalArgumentException("a search needs 1 step or more, but got " + mostSteps);
     }
-    if (history.isShortened()) {
+    if (history.gaps().atBeginning()) {
       return new Verdict.Unknown(History.SHORTENED);
     }
-    Verdict verdict = new Verdict.Linearizable();
+    Verdict verdict =
+        history.isShortened() ? new Verdict.Unknown(History.SHORTENED) : new Verdict.Linearizable();
     for (Map.Entry<String, int[]> one : history.indexesByKey(model::key).entrySet()) {
       Verdict ofKey = checkKey(one.getKey(), history.only(one.getValue()), model, mostSteps);
       if (ofKey instanceof Verdict.NotLinearizable) {
@@ -61,10 +64,21 @@ public final class Linearizability {
     Search<S, C, R> search = new Search<>(Problem.of(history), model, mostSteps);
     return switch (search.run()) {
       case FOUND -> new Verdict.Linearizable();
-      case NONE -> search.failure(key);
+      case NONE ->
+        history
+            .beforeDroppedWrite()
+            .map(before -> failureOrUnknown(key, checkKey(key, before, model, mostSteps)))
+            .orElseGet(() -> search.failure(key));
       case GIVEN_UP ->
         new Verdict.Unknown("key " + Shown.of(key) + " was given up " + search.whyGivenUp());
     };
+  }
+
+  private static Verdict failureOrUnknown(String key, Verdict beforeDroppedWrite) {
+    return beforeDroppedWrite instanceof Verdict.Linearizable
+        ? new Verdict.Unknown("the trace lacks a write of key " + Shown.of(key)
+            + ", which may explain what its clients saw: " + Traces.ADVICE)
+        : beforeDroppedWrite;
   }
 
   /**
@@ -74,19 +88,20 @@ public final class Linearizability {
    * @param failure its verdict
    * @param mostSteps the maximum number of attempts for all searches together; if it is not
    *     sufficient, the result is larger than necessary, and says so
-   * @throws IllegalArgumentException if the verdict does not belong to this history, or if that is
-   *     shortened
+   * @throws IllegalArgumentException if the verdict does not belong to this history, or if that
+   *     lacks its oldest calls
    */
   public static <S, C, R> OffendingPart<C, R> offendingPart(
       History<C, R> history,
       Model<S, C, R> model,
       Verdict.NotLinearizable failure,
       long mostSteps) {
-    history.requireWhole("the offending part");
+    history.requireBeginning("the offending part");
     int[] ofKey = history.indexesByKey(model::key).get(failure.key());
     if (ofKey == null) {
       throw new IllegalArgumentException("this history has no key " + Shown.of(failure.key()));
     }
-    return new Reduction<>(history.only(ofKey), model, mostSteps).run();
+    History<C, R> failing = history.only(ofKey);
+    return new Reduction<>(failing.beforeDroppedWrite().orElse(failing), model, mostSteps).run();
   }
 }

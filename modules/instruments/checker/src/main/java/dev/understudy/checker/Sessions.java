@@ -71,13 +71,17 @@ public final class Sessions {
    * @param order for each key its values in the order in which they took effect, oldest first and
    *     without duplicates
    * @throws IllegalArgumentException if a value was read or acknowledged that is not in this order,
-   *     or if the history {@link History#isShortened}
+   *     or if the history {@link History#isShortened} and has no violation before its first missing call
    */
   public static List<Violation> violations(
       History<Command, String> history, Map<String, List<String>> order) {
-    history.requireWhole("whether the sessions kept their guarantees");
+    String answer = "whether the sessions kept their guarantees";
+    history.requireBeginning(answer);
     Sessions sessions = new Sessions(history, order);
     sessions.judge();
+    if (sessions.violations.isEmpty()) {
+      history.requireWhole(answer);
+    }
     return sessions.violations;
   }
 

@@ -26,7 +26,7 @@ public record Leadership(String node, long term, Duration from, Duration to) {
   /**
    * Every leadership of a trace, in the order in which they began.
    *
-   * @throws IllegalArgumentException if the trace {@link Trace#hasShortenedHistory}
+   * @throws IllegalArgumentException if the trace has forgotten its oldest roles
    */
   public static List<Leadership> of(Trace trace) {
     Traces.requireHistory(trace, "who led when");

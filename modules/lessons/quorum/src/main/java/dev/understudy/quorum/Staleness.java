@@ -27,7 +27,7 @@ public record Staleness(int reads, int stale, int backwards) {
    * @throws IllegalArgumentException if the trace {@link Trace#hasShortenedHistory}
    */
   public static Staleness of(Trace trace) {
-    Traces.requireHistory(trace, "the number of stale reads");
+    Traces.requireCalls(trace, "the number of stale reads");
     Count count = new Count(History.of(trace));
     return new Staleness(count.reads, count.stale, count.backwards);
   }

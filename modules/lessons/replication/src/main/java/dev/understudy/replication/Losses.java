@@ -26,6 +26,7 @@ final class Losses {
    * @return the keys by name; none if no replica was promoted
    */
   static List<String> notReplicated(Trace trace) {
+    Traces.requireCalls(trace, "which writes were lost");
     Traces.requireAllEvents(trace, "what the promoted leader had saved");
     String leader = lastPromoted(trace);
     if (leader.isEmpty()) {

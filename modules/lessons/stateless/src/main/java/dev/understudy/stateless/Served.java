@@ -40,6 +40,7 @@ public record Served(
    * @throws IllegalArgumentException if it has forgotten events; retries are counted from messages
    */
   public static Served of(Trace trace) {
+    Traces.requireCalls(trace, "how the clients were served");
     Traces.requireAllEvents(trace, "how the clients were served");
     List<Trace.Call> calls = trace.calls();
     List<TraceEvent> events = trace.events();

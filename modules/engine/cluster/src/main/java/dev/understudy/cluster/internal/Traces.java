@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Selects events for a picture, and knows the marks of a trace that has forgotten events. */
@@ -14,10 +15,16 @@ public final class Traces {
   /** What to do about a trace that has forgotten too much. */
   public static final String ADVICE = "call cluster.keep(Recorder.Keep.EVENTS) before the run";
 
+  /** The hash of a trace in which nothing was recorded. Such a trace needs no mark. */
+  public static final long HASH_OF_NOTHING = 17;
+
   // Stored traces have these words too.
   private static final String FORGOTTEN = "the trace has forgotten ";
   private static final String ROUTINE = FORGOTTEN + "messages, timers, saves and notes";
   private static final String HISTORY = FORGOTTEN + "calls, roles and faults";
+  private static final String BEGINNING = HISTORY + " up to ";
+  private static final String END = HISTORY + " since ";
+  private static final String WRITE = FORGOTTEN + "a write of the key ";
 
   private Traces() {}
 
@@ -29,6 +36,38 @@ public final class Traces {
   /** The mark of a trace that lacks calls, roles and faults up to this time. */
   public static TraceEvent historyMark(long untilNanos) {
     return mark(HISTORY, untilNanos);
+  }
+
+  /** The mark of a trace that was told to keep no more events, and first dropped a call then. */
+  public static TraceEvent endMark(long sinceNanos) {
+    return new TraceEvent.Noted(
+        sinceNanos, "", String.format(Locale.ROOT, "%s%.3f s", END, sinceNanos / 1e9));
+  }
+
+  /** The mark after which a key may have the value of a write that was not kept. */
+  public static TraceEvent writeMark(long atNanos, String key) {
+    return new TraceEvent.Noted(atNanos, "", WRITE + key);
+  }
+
+  /** The key of a {@link #writeMark}; empty for any other event. */
+  public static Optional<String> keyOfWriteMark(TraceEvent event) {
+    return isMark(event, WRITE)
+        ? Optional.of(((TraceEvent.Noted) event).remark().substring(WRITE.length()))
+        : Optional.empty();
+  }
+
+  /** True if the trace has forgotten its oldest calls, roles and faults. */
+  public static boolean lacksBeginning(Trace trace) {
+    return hasMark(trace, BEGINNING);
+  }
+
+  /** True if the trace has an {@link #endMark}, or has never recorded anything. */
+  public static boolean lacksEnd(Trace trace) {
+    return hasMark(trace, END) || (trace.events().isEmpty() && trace.hash() == HASH_OF_NOTHING);
+  }
+
+  private static boolean hasMark(Trace trace, String words) {
+    return trace.events().stream().anyMatch(event -> isMark(event, words));
   }
 
   /** A note, so that every release can read it. It has no lane, so no node can write the same. */
@@ -43,14 +82,14 @@ public final class Traces {
     return Math.round(Double.parseDouble(words[words.length - 2]) * 1e9);
   }
 
-  /** True for either mark. */
+  /** True for any mark. */
   public static boolean isMark(TraceEvent event) {
     return isMark(event, FORGOTTEN);
   }
 
   /** True for a {@link #historyMark}. */
   public static boolean isHistoryMark(TraceEvent event) {
-    return isMark(event, HISTORY);
+    return isMark(event, BEGINNING);
   }
 
   private static boolean isMark(TraceEvent event, String words) {
@@ -59,17 +98,17 @@ public final class Traces {
         && note.remark().startsWith(words);
   }
 
-  /** The words of the trace's marks; empty if it has forgotten nothing. */
+  /** The words of the trace's marks, but for those of single keys; empty if it has forgotten nothing. */
   public static List<String> forgotten(Trace trace) {
     return trace.events().stream()
-        .filter(Traces::isMark)
+        .filter(event -> isMark(event) && !isMark(event, WRITE))
         .map(mark -> ((TraceEvent.Noted) mark).remark())
         .toList();
   }
 
   /** The trace without its marks, and without arrivals and losses whose sending it has forgotten. */
   public static Trace drawable(Trace trace) {
-    if (forgotten(trace).isEmpty()) {
+    if (!hasMark(trace, FORGOTTEN)) {
       return trace;
     }
     var sent = new LinkedHashSet<Object>();
@@ -87,11 +126,18 @@ public final class Traces {
   }
 
   /**
-   * Refuses a trace that lacks calls, roles or faults.
+   * Refuses a trace that has forgotten its oldest calls, roles and faults.
    *
    * @param answer what the caller wants to find out, such as "the cost of the failure"
    */
   public static void requireHistory(Trace trace, String answer) {
+    if (lacksBeginning(trace)) {
+      throw unknown(answer, HISTORY);
+    }
+  }
+
+  /** Like {@link #requireHistory}, for a caller that needs the calls up to the end of the run. */
+  public static void requireCalls(Trace trace, String answer) {
     if (trace.hasShortenedHistory()) {
       throw unknown(answer, HISTORY);
     }
@@ -100,7 +146,7 @@ public final class Traces {
   /** Like {@link #requireHistory}, for a caller that also reads messages, saves or notes. */
   public static void requireAllEvents(Trace trace, String answer) {
     requireHistory(trace, answer);
-    if (!forgotten(trace).isEmpty()) {
+    if (hasMark(trace, ROUTINE)) {
       throw unknown(answer, ROUTINE);
     }
   }

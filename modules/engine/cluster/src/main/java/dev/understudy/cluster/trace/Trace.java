@@ -10,7 +10,8 @@ import java.util.TreeMap;
 
 /**
  * Everything that happened in a cluster, in order. A long trace in real time may have forgotten its
- * oldest events; then it begins with notes that say which.
+ * oldest events; then it begins with notes that say which. Notes also mark calls that a cluster was
+ * told not to keep.
  *
  * @param seed the seed of the simulated world, or 0 for a world without one
  * @param events what happened, oldest first
@@ -34,17 +35,20 @@ public record Trace(long seed, List<TraceEvent> events, long hash) {
     return new Trace(
         seed,
         events.stream()
-            .filter(e -> (e.atNanos() >= first && e.atNanos() < last) || Traces.isMark(e))
+            .filter(e -> Traces.isMark(e)
+                ? e.atNanos() < Math.max(last, 1)
+                : e.atNanos() >= first && e.atNanos() < last)
             .toList(),
         hash);
   }
 
   /**
-   * True if the oldest calls, roles and faults were forgotten. The rest then proves nothing about
-   * the whole run, so a check of your own should ask this first.
+   * True if the oldest calls, roles and faults were forgotten, if calls were dropped since the last
+   * {@link Recorder.Keep#EVENTS}, or if nothing was ever recorded. The rest then cannot show that the
+   * whole run was right, so a check of your own should ask this first.
    */
   public boolean hasShortenedHistory() {
-    return events.stream().anyMatch(Traces::isHistoryMark);
+    return Traces.lacksBeginning(this) || Traces.lacksEnd(this);
   }
 
   /** The lanes of a diagram: all nodes and clients in the order in which they joined or started. */
@@ -80,7 +84,7 @@ public record Trace(long seed, List<TraceEvent> events, long hash) {
   }
 
   /**
-   * All calls of all clients, in the order in which they were made; only the later ones if the trace
+   * All calls of all clients, in the order in which they were made; only some of them if the trace
    * {@link #hasShortenedHistory}.
    */
   public List<Call> calls() {
