@@ -73,9 +73,7 @@ public final class Resident {
 
   private void ask(Command command, Promise<Outcome<String>> promise) {
     asked.add(new Asked(++sequence, command, promise));
-    if (node.isTraced()) {
-      node.record(new TraceEvent.ClientCalled(node.at(), node.self(), sequence, command));
-    }
+    node.record(new TraceEvent.ClientCalled(node.at(), node.self(), sequence, command));
     if (overdue == 0) {
       setDeadline();
     }
@@ -121,10 +119,8 @@ public final class Resident {
   }
 
   private void complete(Asked call, Outcome<String> outcome) {
-    if (node.isTraced()) {
-      node.record(new TraceEvent.ClientReturned(
-          node.at(), node.self(), call.number(), outcome.isOk(), outcome));
-    }
+    node.record(new TraceEvent.ClientReturned(
+        node.at(), node.self(), call.number(), outcome.isOk(), outcome));
     call.promise().complete(outcome);
   }
 }

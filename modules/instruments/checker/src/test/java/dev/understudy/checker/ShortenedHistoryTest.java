@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.understudy.checker.file.JsonLines;
+import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.Handlers;
+import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.internal.Traces;
 import dev.understudy.cluster.trace.Recorder.Keep;
@@ -40,6 +43,22 @@ class ShortenedHistoryTest {
     assertThatIllegalArgumentException()
         .isThrownBy(check)
         .withMessageContainingAll("unknown", "keep(Recorder.Keep.EVENTS)");
+  }
+
+  @Test
+  @DisplayName("A dropped call of a node's resident shortens the history too")
+  void resident() {
+    try (Cluster cluster = Cluster.simulated(1)) {
+      Node node = cluster.join("oslo", new Node() {
+        @Override
+        protected Handlers handlers() {
+          return Handlers.of().on(Request.class, (from, request) -> {});
+        }
+      });
+      cluster.keep(Keep.NOTHING);
+      cluster.await(node.resident().execute(new Command.Get("toy")));
+      assertThat(History.of(cluster.trace()).isShortened()).isTrue();
+    }
   }
 
   @Test
