@@ -130,7 +130,8 @@ final class NodeFailures {
 
   /** True for a callback that did not expect a node's end. That is a fault, and fails no run. */
   private static boolean followsFromEnd(Throwable thrown) {
-    return CallerCode.hearsOfEnd() || Failure.causes(thrown).anyMatch(NodeDownException.class::isInstance);
+    return CallerCode.hearsOfEnd()
+        || Failure.causes(thrown).anyMatch(NodeDownException.class::isInstance);
   }
 
   private void passOver(Kind kind, Throwable thrown) {

@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -56,7 +55,6 @@ public final class History<C, R> {
   public static History<Command, String> of(Trace trace) {
     Map<String, Integer> running = new LinkedHashMap<>();
     Map<Integer, TraceEvent.ClientCalled> calls = new LinkedHashMap<>();
-    Map<String, Integer> droppedWrites = new LinkedHashMap<>();
     Recorder<Command, String> recorder = new Recorder<>();
     for (TraceEvent event : trace.events()) {
       if (event instanceof TraceEvent.ClientCalled call) {
@@ -68,12 +66,9 @@ public final class History<C, R> {
         if (index != null) {
           recorder.end(index, operation(calls.get(index), answer));
         }
-      } else {
-        Traces.keyOfWriteMark(event).ifPresent(key -> droppedWrites.put(key, recorder.next));
       }
     }
-    return recorder.history(
-        new Gaps(Traces.lacksBeginning(trace), Traces.lacksEnd(trace), droppedWrites));
+    return recorder.history(new Gaps(Traces.lacksBeginning(trace), Traces.lacksEnd(trace)));
   }
 
   /**
@@ -146,34 +141,8 @@ public final class History<C, R> {
     }
   }
 
-  static IllegalArgumentException unknown(String answer) {
+  private static IllegalArgumentException unknown(String answer) {
     return new IllegalArgumentException(answer + " is unknown: " + SHORTENED);
-  }
-
-  /** The history as it was when a write of one of its keys was first dropped; empty if none was. */
-  Optional<History<C, R>> beforeDroppedWrite() {
-    int moment = operations.stream().mapToInt(gaps::firstWrite).min().orElse(NEVER);
-    if (moment == NEVER) {
-      return Optional.empty();
-    }
-    History<C, R> called = calledUntil(moment);
-    List<Operation<C, R>> known = new ArrayList<>(called.operations);
-    for (int i = 0; i < known.size(); i++) {
-      if (called.ends[i] >= moment) {
-        Operation<C, R> open = known.get(i);
-        known.set(
-            i,
-            new Operation<>(
-                open.client(),
-                open.number(),
-                open.command(),
-                Outcome.unknown("no answer yet"),
-                open.called(),
-                null));
-        called.ends[i] = NEVER;
-      }
-    }
-    return Optional.of(new History<>(known, called.calls, called.ends, Gaps.NONE));
   }
 
   /** All operations, in the order in which they were given or called. */

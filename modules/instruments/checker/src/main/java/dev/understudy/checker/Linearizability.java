@@ -1,6 +1,5 @@
 package dev.understudy.checker;
 
-import dev.understudy.cluster.internal.Traces;
 import dev.understudy.storage.Command;
 import java.util.Map;
 
@@ -34,8 +33,8 @@ public final class Linearizability {
    * @param mostSteps the maximum number of attempts to place an operation, per key; the same
    *     history needs the same number on every machine
    * @return the failure of the first key that fails; otherwise unknown if the search gave up on a
-   *     key. A history that {@link History#isShortened} is never linearizable, and a failure that
-   *     a missing call may explain is unknown
+   *     key. A history that {@link History#isShortened} is unknown, unless it has failed before its
+   *     first missing call
    */
   public static <S, C, R> Verdict check(
       History<C, R> history, Model<S, C, R> model, long mostSteps) {
@@ -64,21 +63,10 @@ public final class Linearizability {
     Search<S, C, R> search = new Search<>(Problem.of(history), model, mostSteps);
     return switch (search.run()) {
       case FOUND -> new Verdict.Linearizable();
-      case NONE ->
-        history
-            .beforeDroppedWrite()
-            .map(before -> failureOrUnknown(key, checkKey(key, before, model, mostSteps)))
-            .orElseGet(() -> search.failure(key));
+      case NONE -> search.failure(key);
       case GIVEN_UP ->
         new Verdict.Unknown("key " + Shown.of(key) + " was given up " + search.whyGivenUp());
     };
-  }
-
-  private static Verdict failureOrUnknown(String key, Verdict beforeDroppedWrite) {
-    return beforeDroppedWrite instanceof Verdict.Linearizable
-        ? new Verdict.Unknown("the trace lacks a write of key " + Shown.of(key)
-            + ", which may explain what its clients saw: " + Traces.ADVICE)
-        : beforeDroppedWrite;
   }
 
   /**
@@ -101,7 +89,6 @@ public final class Linearizability {
     if (ofKey == null) {
       throw new IllegalArgumentException("this history has no key " + Shown.of(failure.key()));
     }
-    History<C, R> failing = history.only(ofKey);
-    return new Reduction<>(failing.beforeDroppedWrite().orElse(failing), model, mostSteps).run();
+    return new Reduction<>(history.only(ofKey), model, mostSteps).run();
   }
 }

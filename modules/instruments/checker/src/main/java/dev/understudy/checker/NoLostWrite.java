@@ -24,8 +24,7 @@ public final class NoLostWrite {
    * @param history the operations of the clients
    * @param found the final value of each key; a key that is missing here has none
    * @return one line for each lost write, in the order of the history
-   * @throws IllegalArgumentException if the history {@link History#isShortened}, or lacks a write that
-   *     may have replaced one that seems lost
+   * @throws IllegalArgumentException if the history {@link History#isShortened}
    */
   public static List<String> violations(
       History<Command, String> history, Map<String, String> found) {
@@ -35,20 +34,12 @@ public final class NoLostWrite {
       String value = found.get(key);
       for (int i = 0; i < ofKey.operations().size(); i++) {
         if (isAcknowledgedWrite(ofKey.operations().get(i)) && !isLeft(ofKey, i, value)) {
-          requireNoDroppedWriteAfter(ofKey, i);
           violations.add("lost: " + ofKey.operations().get(i).text() + "; key " + key + " holds "
               + (value == null ? "nothing" : '"' + value + '"'));
         }
       }
     });
     return violations;
-  }
-
-  private static void requireNoDroppedWriteAfter(History<Command, String> history, int write) {
-    int dropped = history.gaps().firstWrite(history.operations().get(write));
-    if (dropped != History.NEVER && dropped > history.call(write)) {
-      throw History.unknown("whether a write was lost");
-    }
   }
 
   private static boolean isAcknowledgedWrite(Operation<Command, String> operation) {

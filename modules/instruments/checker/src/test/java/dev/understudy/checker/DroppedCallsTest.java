@@ -114,42 +114,14 @@ class DroppedCallsTest {
   }
 
   @Test
-  @DisplayName("A warm-up that reads, or writes other keys, changes no verdict and leaves no mark")
+  @DisplayName("A warm-up changes no verdict and leaves no mark")
   void warmUp() {
-    callUnseen(new Command.Put("warm", "up"));
+    callUnseen(new Command.Delete("toy"));
     callUnseen(GET);
     call(PUT, null);
     assertThat(verdict()).isInstanceOf(Verdict.Linearizable.class);
     call(GET, null);
     assertThat(verdict()).isInstanceOf(Verdict.NotLinearizable.class);
     assertThat(recorder.trace().events()).hasSize(4);
-  }
-
-  @Test
-  @DisplayName("To read a dropped write is no violation, even for a read that began before it")
-  void readsDroppedWrite() {
-    long read = begin(GET);
-    callUnseen(PUT);
-    end(read, "bear");
-    assertThat(verdict().text()).startsWith("unknown: the trace lacks a write of key");
-  }
-
-  @Test
-  @DisplayName("After too many dropped keys, any key may have been written")
-  void manyKeys() {
-    for (int i = 0; i <= 20_000; i++) {
-      callUnseen(new Command.Put("key " + i, ""));
-    }
-    callUnseen(PUT);
-    call(GET, "bear");
-    assertThat(verdict()).isInstanceOf(Verdict.Unknown.class);
-  }
-
-  @Test
-  @DisplayName("A write that a dropped one may have replaced is not called lost")
-  void replacedUnseen() {
-    call(PUT, null);
-    callUnseen(new Command.Put("toy", "fox"));
-    assertRefused(() -> NoLostWrite.violations(history(), Map.of("toy", "fox")));
   }
 }

@@ -1,8 +1,8 @@
 package dev.understudy.coordination;
 
-import dev.understudy.cluster.Require;
 import dev.understudy.cluster.ClientMessage.Done;
 import dev.understudy.cluster.Handlers;
+import dev.understudy.cluster.Require;
 import dev.understudy.coordination.WatchMessage.Changed;
 import dev.understudy.coordination.WatchMessage.Watch;
 import dev.understudy.storage.Command;

@@ -1,13 +1,10 @@
 package dev.understudy.cluster.internal;
 
 import io.vertx.core.Future;
-import java.util.Objects;
-import java.util.stream.Stream;
 
 /** Fails a call into a node that does not run. That is a fault like any other, and no bug. */
 public final class NodeDownException extends IllegalStateException {
   private static final long serialVersionUID = 1L;
-
 
   /** When the call was made, and what its caller is told. */
   public enum Moment {

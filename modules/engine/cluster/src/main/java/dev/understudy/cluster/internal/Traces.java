@@ -7,7 +7,6 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Selects events for a picture, and knows the marks of a trace that has forgotten events. */
@@ -24,7 +23,6 @@ public final class Traces {
   private static final String HISTORY = FORGOTTEN + "calls, roles and faults";
   private static final String BEGINNING = HISTORY + " up to ";
   private static final String END = HISTORY + " since ";
-  private static final String WRITE = FORGOTTEN + "a write of the key ";
 
   private Traces() {}
 
@@ -42,18 +40,6 @@ public final class Traces {
   public static TraceEvent endMark(long sinceNanos) {
     return new TraceEvent.Noted(
         sinceNanos, "", String.format(Locale.ROOT, "%s%.3f s", END, sinceNanos / 1e9));
-  }
-
-  /** The mark after which a key may have the value of a write that was not kept. */
-  public static TraceEvent writeMark(long atNanos, String key) {
-    return new TraceEvent.Noted(atNanos, "", WRITE + key);
-  }
-
-  /** The key of a {@link #writeMark}; empty for any other event. */
-  public static Optional<String> keyOfWriteMark(TraceEvent event) {
-    return isMark(event, WRITE)
-        ? Optional.of(((TraceEvent.Noted) event).remark().substring(WRITE.length()))
-        : Optional.empty();
   }
 
   /** True if the trace has forgotten its oldest calls, roles and faults. */
@@ -98,10 +84,10 @@ public final class Traces {
         && note.remark().startsWith(words);
   }
 
-  /** The words of the trace's marks, but for those of single keys; empty if it has forgotten nothing. */
+  /** The words of the trace's marks; empty if it has forgotten nothing. */
   public static List<String> forgotten(Trace trace) {
     return trace.events().stream()
-        .filter(event -> isMark(event) && !isMark(event, WRITE))
+        .filter(Traces::isMark)
         .map(mark -> ((TraceEvent.Noted) mark).remark())
         .toList();
   }
