@@ -11,7 +11,7 @@ permissions:
   contents: read
 
 env:
-  LAST_RELEASE: 8c9fd25ae8d634bbf4a4f3b44dee2b6ee5c91b47 # 1.3.0, as in LastRelease.java
+  LAST_RELEASE: cdda5818745b9320f1d9a9672d3e9f9b1d91b180 # 1.4.0, as in LastRelease.java
   UNDERSTUDY_UPGRADE_TESTS: required # the rolling upgrade from that commit fails instead of being skipped
 
 # The Linux jobs name their image, because they use its PostgreSQL, Chromium and later JDKs.

@@ -28,8 +28,8 @@ import java.util.stream.Stream;
  * The compiler is called directly, because that release's Maven build takes several times as long.
  */
 final class LastRelease {
-  static final String VERSION = "1.3.0";
-  static final String COMMIT = "8c9fd25ae8d634bbf4a4f3b44dee2b6ee5c91b47"; // also in ci.yml
+  static final String VERSION = "1.4.0";
+  static final String COMMIT = "cdda5818745b9320f1d9a9672d3e9f9b1d91b180"; // also in ci.yml
 
   private static final Path ROOT = Path.of("../../..");
   private static final Path FOLDER = Path.of("target", "last-release", COMMIT);
