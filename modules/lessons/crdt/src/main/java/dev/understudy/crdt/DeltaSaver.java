@@ -8,6 +8,8 @@ import java.util.function.Consumer;
 /**
  * Saves a large value as its last whole copy and the deltas since then. When these weigh as much as
  * the copy, a new copy replaces them. So a change writes, on average, a few times its own size.
+ *
+ * <p>A value that has outgrown one record of the journal keeps its last copy and all later deltas.
  */
 final class DeltaSaver<S extends Record> {
   /** Says that the staged records are deltas. Otherwise they belong to a subclass of the node. */
@@ -15,23 +17,35 @@ final class DeltaSaver<S extends Record> {
 
   private static final long MIN_WEIGHT = 1000; // a smaller value is always saved whole
 
+  private final DeltaSplitter<S> splitter;
   private final Consumer<Record> save;
   private final Consumer<Record> stage;
   private final Runnable unstage;
   private final List<S> unsaved = new ArrayList<>(); // what this turn has merged in, in order
+  private S saved; // the value before those; null if there are none
   private boolean mayStage;
   private boolean hasStaged;
+  private boolean hasWarned;
   private long room; // the weight that further deltas may have
 
   /** Creates a saver. Unless it may stage, it only reads deltas, and saves each value whole. */
-  DeltaSaver(boolean mayStage, Consumer<Record> save, Consumer<Record> stage, Runnable unstage) {
+  DeltaSaver(
+      boolean mayStage,
+      BinaryOperator<S> merge,
+      Consumer<Record> save,
+      Consumer<Record> stage,
+      Runnable unstage) {
     this.mayStage = mayStage;
+    this.splitter = new DeltaSplitter<>(merge);
     this.save = save;
     this.stage = stage;
     this.unstage = unstage;
   }
 
-  /** Returns the value of a copy and its staged deltas, and saves it as the new copy. */
+  /**
+   * Returns the value of a copy and its staged deltas, and saves it as the new copy if it fits. A
+   * subclass of the node may discard what is staged, and release 1.3.0 reads only the copy.
+   */
   S restore(S copy, List<S> deltas, BinaryOperator<S> merge) {
     S value = deltas.stream().reduce(copy, merge);
     hasStaged = true;
@@ -39,27 +53,37 @@ final class DeltaSaver<S extends Record> {
     return value;
   }
 
-  void onMerged(S delta) {
+  void onMerged(S before, S delta) {
+    if (unsaved.isEmpty()) {
+      saved = before;
+    }
     unsaved.add(delta);
   }
 
   /** Makes the value durable. True if it has saved the whole value, and false for deltas. */
   boolean save(Record value) {
-    boolean isStaged = room > 0 && staged();
-    unsaved.clear();
-    if (!isStaged) {
-      saveWhole(value);
+    if (room > 0) {
+      room -= unsaved.stream().mapToLong(Values::weight).sum();
     }
-    return !isStaged;
+    boolean isWhole = (room <= 0 || !canStage()) && saveWhole(value);
+    if (!isWhole) {
+      unsaved.forEach(this::stageDelta);
+    }
+    unsaved.clear();
+    saved = null;
+    return isWhole;
   }
 
-  private boolean staged() {
-    room -= unsaved.stream().mapToLong(Values::weight).sum();
-    if (room <= 0 || !(hasStaged || beginsStaging())) {
-      return false;
+  private void stageDelta(S delta) {
+    try {
+      stage.accept(delta);
+    } catch (IllegalArgumentException tooLarge) {
+      splitter.split(delta, saved).forEach(stage);
     }
-    unsaved.forEach(stage);
-    return true;
+  }
+
+  private boolean canStage() {
+    return mayStage && (hasStaged || beginsStaging());
   }
 
   private boolean beginsStaging() {
@@ -74,15 +98,42 @@ final class DeltaSaver<S extends Record> {
     return true;
   }
 
-  /** In this order, because a crash in between only leaves deltas that are merged again. */
-  private void saveWhole(Record value) {
-    save.accept(value);
-    if (hasStaged) {
+  /** False if the journal refuses the value, so that its deltas have to stay. */
+  private boolean saveWhole(Record value) {
+    long weight = mayStage ? Values.weight(value) : 0;
+    room = weight < MIN_WEIGHT ? 0 : weight;
+    try {
+      save.accept(value);
+    } catch (IllegalArgumentException refused) {
+      keepDeltas(refused);
+      return false;
+    }
+    if (hasStaged) { // after the save: a crash in between only leaves deltas that are merged again
       unstage.run();
       save.accept(new StagedDeltas(false));
       hasStaged = false;
     }
-    long weight = mayStage ? Values.weight(value) : 0;
-    room = weight < MIN_WEIGHT ? 0 : weight;
+    return true;
+  }
+
+  private void keepDeltas(IllegalArgumentException refused) {
+    if (hasStaged && !mayStage) {
+      throw new IllegalArgumentException(
+          refused.getMessage()
+              + ", or start a plain CrdtNode or MergingNode here: a subclass cannot keep its deltas",
+          refused);
+    }
+    boolean isUnwritable = refused.getCause() != null; // at any size, as Jackson has found
+    if (isUnwritable || !canStage()) {
+      throw refused;
+    }
+    if (!hasWarned) {
+      hasWarned = true;
+      System.getLogger(MergingNode.class.getName())
+          .log(
+              System.Logger.Level.WARNING,
+              refused.getMessage() + ". Until then the node keeps all deltas of this value, so its"
+                  + " journal only grows, and no subclass or earlier release can take it over");
+    }
   }
 }

@@ -98,7 +98,7 @@ final class Values {
         + partsOf(value).stream().map(Values::text).collect(Collectors.joining(", ", "[", "]"));
   }
 
-  private static List<?> partsOf(Object value) {
+  static List<?> partsOf(Object value) {
     if (value instanceof Record) {
       return FIELDS.get(value.getClass()).stream()
           .map(field -> read(field, value))
