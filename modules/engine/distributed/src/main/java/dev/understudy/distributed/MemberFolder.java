@@ -1,14 +1,12 @@
 package dev.understudy.distributed;
 
+import dev.understudy.storage.HeldFile;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -23,9 +21,9 @@ final class MemberFolder implements AutoCloseable {
 
   private final Path folder;
   private final List<Path> created; // by this process, innermost first
-  private final FileChannel starts; // locked; has the number of starts three times
+  private final HeldFile starts; // has the number of starts three times
 
-  private MemberFolder(Path folder, List<Path> created, FileChannel starts) {
+  private MemberFolder(Path folder, List<Path> created, HeldFile starts) {
     this.created = created;
     this.folder = folder;
     this.starts = starts;
@@ -42,29 +40,25 @@ final class MemberFolder implements AutoCloseable {
               folder.resolve(STARTS).toAbsolutePath(), Files::notExists, Path::getParent)
           .toList();
       Files.createDirectories(folder);
-      FileChannel starts = FileChannel.open(
-          folder.resolve(STARTS),
-          StandardOpenOption.CREATE,
-          StandardOpenOption.READ,
-          StandardOpenOption.WRITE);
-      if (!isLocked(starts)) {
-        starts.close();
-        throw new IllegalArgumentException("another process uses the folder " + folder
-            + ": a member runs once, so end the other process first. If it is an earlier member in"
-            + " this process, wait until its start has failed or its close has completed");
-      }
+      HeldFile starts = HeldFile.take(behindLinks(folder.resolve(STARTS)))
+          .orElseThrow(
+              () -> new IllegalArgumentException("another process uses the folder " + folder
+                  + ": a member runs once, so end the other process first. If it is an earlier member in"
+                  + " this process, wait until its start has failed or its close has completed"));
       return new MemberFolder(folder, created, starts);
     } catch (IOException failed) {
       throw new UncheckedIOException("cannot use the folder " + folder, failed);
     }
   }
 
-  private static boolean isLocked(FileChannel file) throws IOException {
-    try {
-      return file.tryLock() != null;
-    } catch (OverlappingFileLockException ours) {
-      return false;
+  /** The target of a symbolic link, even if it has yet to be created. */
+  private static Path behindLinks(Path file) throws IOException {
+    if (!Files.isSymbolicLink(file)) {
+      return file;
     }
+    return Files.notExists(file)
+        ? behindLinks(file.resolveSibling(Files.readSymbolicLink(file)))
+        : file.toRealPath();
   }
 
   /** True if the journal in this folder has any content. */
@@ -97,15 +91,17 @@ final class MemberFolder implements AutoCloseable {
     try {
       Files.createDirectories(journal()); // or a start that fails would look like a lost journal
       ByteBuffer copies = ByteBuffer.allocate(3 * Long.BYTES); // two outvote a damaged one
-      starts.read(copies, 0);
+      starts.channel().read(copies, 0);
       long second = copies.getLong(Long.BYTES); // 0 in the file of an earlier release
       boolean isSound = second > 0 && second == copies.getLong(2 * Long.BYTES);
       long next = 1 + (isSound ? second : copies.getLong(0));
       if (next < 1 || next > Integer.MAX_VALUE) {
         throw new IllegalArgumentException(folder.resolve(STARTS) + " is damaged: delete it");
       }
-      starts.write(copies.clear().putLong(next).putLong(next).putLong(next).flip(), 0);
-      starts.force(true);
+      starts
+          .channel()
+          .write(copies.clear().putLong(next).putLong(next).putLong(next).flip(), 0);
+      starts.channel().force(true);
       return (int) next;
     } catch (IOException failed) {
       throw new UncheckedIOException("cannot write to " + folder, failed);
@@ -116,7 +112,7 @@ final class MemberFolder implements AutoCloseable {
   @Override
   public void close() {
     try (starts) {
-      if (starts.isOpen() && starts.size() == 0) {
+      if (starts.channel().isOpen() && starts.channel().size() == 0) {
         created.forEach(path -> path.toFile().delete());
       }
     } catch (IOException failed) {

@@ -8,6 +8,7 @@ import dev.understudy.launch.TemporaryFiles;
 import dev.understudy.storage.CorruptJournalException;
 import dev.understudy.storage.CorruptStoreException;
 import dev.understudy.storage.Disk;
+import dev.understudy.storage.HeldFile;
 import dev.understudy.storage.RealDisk;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -16,7 +17,6 @@ import io.vertx.core.VertxOptions;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,15 +55,17 @@ final class Restoration {
       throw new IllegalArgumentException(folder + " is missing or has no journal");
     }
     Path lock = folder.resolve(MemberFolder.STARTS);
-    try (FileChannel starts = Files.exists(lock) ? FileChannel.open(lock) : null) {
-      if (starts != null && starts.tryLock(0, Long.MAX_VALUE, true) == null) {
-        throw new OverlappingFileLockException();
+    try {
+      HeldFile starts = Files.exists(lock)
+          ? HeldFile.takeShared(lock).orElseThrow(OverlappingFileLockException::new)
+          : null;
+      try (starts) {
+        return examined(
+            folder,
+            on(
+                folder.resolve(MemberFolder.JOURNAL),
+                disk -> Future.succeededFuture(reader.apply(disk))));
       }
-      return examined(
-          folder,
-          on(
-              folder.resolve(MemberFolder.JOURNAL),
-              disk -> Future.succeededFuture(reader.apply(disk))));
     } catch (OverlappingFileLockException inUse) {
       throw new IllegalArgumentException(
           folder + " is in use: stop its member first, or back up the running cluster"

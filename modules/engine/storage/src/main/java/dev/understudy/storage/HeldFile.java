@@ -1,31 +1,40 @@
 package dev.understudy.storage;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Collections;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * A file that is locked by one holder at a time, across all processes of the machine. The operating
  * system releases the lock when the process ends.
  *
  * <p>Closing any channel of a file releases all locks that the process has on it. Therefore a
- * second attempt in the same process is refused before the file is opened.
+ * second attempt in the same process is refused before the file is opened, by whichever path it
+ * comes. For the same reason, open such a file only through this class.
  */
 public final class HeldFile implements AutoCloseable {
-  private static final Set<Path> HELD_HERE = Collections.synchronizedSet(new TreeSet<>());
+  /** By {@link #keyOf}. Files are opened and closed under the monitor of this map. */
+  private static final Map<Object, HeldFile> OPEN = new HashMap<>();
 
-  private final Path file;
+  private final Object key;
   private final FileChannel channel;
+  private RandomAccessFile reader; // null until it is read; an interrupt would close the channel
 
-  private HeldFile(Path file, FileChannel channel) {
-    this.file = file;
+  private HeldFile(Object key, FileChannel channel) {
+    this.key = key;
     this.channel = channel;
   }
 
@@ -35,23 +44,31 @@ public final class HeldFile implements AutoCloseable {
    * @return empty if this or another process has locked it already
    */
   public static Optional<HeldFile> take(Path file) throws IOException {
-    Path real = file.toAbsolutePath().getParent().toRealPath().resolve(file.getFileName());
-    if (!HELD_HERE.add(real)) {
-      return Optional.empty();
+    return lock(
+        file,
+        false,
+        StandardOpenOption.CREATE,
+        StandardOpenOption.READ,
+        StandardOpenOption.WRITE,
+        LinkOption.NOFOLLOW_LINKS);
+  }
+
+  /**
+   * Keeps others from taking an existing file, which may be read-only. Several processes can do so
+   * at once.
+   *
+   * @return empty if another process has taken it, or this one has locked it in either way
+   */
+  public static Optional<HeldFile> takeShared(Path file) throws IOException {
+    return lock(file, true, StandardOpenOption.READ);
+  }
+
+  /** Reads a file as UTF-8, and keeps the lock if this process holds it. */
+  public static String read(Path file) throws IOException {
+    synchronized (OPEN) {
+      Optional<HeldFile> open = openHere(file);
+      return open.isPresent() ? open.get().text(file) : Files.readString(file);
     }
-    FileChannel channel = null;
-    try {
-      channel = FileChannel.open(
-          real, StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
-      if (channel.tryLock() != null) {
-        return Optional.of(new HeldFile(real, channel));
-      }
-    } catch (IOException | RuntimeException failure) {
-      release(real, channel);
-      throw failure;
-    }
-    release(real, channel);
-    return Optional.empty();
   }
 
   /** The channel of the file, for example to write the name of the holder into it. */
@@ -62,22 +79,81 @@ public final class HeldFile implements AutoCloseable {
   /** Releases the lock. A second call has no effect. */
   @Override
   public void close() {
-    if (channel.isOpen()) {
-      try {
-        release(file, channel);
+    synchronized (OPEN) {
+      OPEN.remove(key, this);
+      try (channel) {
+        if (reader != null) {
+          reader.close();
+        }
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
     }
   }
 
-  private static void release(Path file, FileChannel channel) throws IOException {
-    try {
-      if (channel != null) {
-        channel.close();
+  private static Optional<HeldFile> lock(Path file, boolean isShared, OpenOption... options)
+      throws IOException {
+    synchronized (OPEN) {
+      if (openHere(file).isPresent()) {
+        return Optional.empty();
       }
-    } finally {
-      HELD_HERE.remove(file);
+      FileChannel channel = FileChannel.open(file, options);
+      try {
+        HeldFile held = new HeldFile(keyOf(file), channel);
+        OPEN.put(held.key, held);
+        if (channel.tryLock(0, Long.MAX_VALUE, isShared) != null) {
+          return Optional.of(held);
+        }
+        held.close();
+        return Optional.empty();
+      } catch (OverlappingFileLockException ofAnotherClassLoader) {
+        return Optional.empty(); // the channel stays open, or that holder would lose its lock
+      } catch (IOException | RuntimeException failure) {
+        channel.close();
+        throw failure;
+      }
     }
+  }
+
+  /** The open file, as long as anything in this process has its lock. */
+  private static Optional<HeldFile> openHere(Path file) throws IOException {
+    try {
+      HeldFile open = OPEN.get(keyOf(file));
+      if (open != null && !open.isLockedHere()) {
+        open.close();
+        return Optional.empty();
+      }
+      return Optional.ofNullable(open);
+    } catch (NoSuchFileException missing) {
+      return Optional.empty();
+    }
+  }
+
+  /** The same for all names of a file, also after its folder was moved. Windows has only paths. */
+  private static Object keyOf(Path file) throws IOException {
+    Object inode = Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+    return inode != null ? inode : file.toRealPath();
+  }
+
+  /** The JVM knows the locks of all class loaders, and refuses one that overlaps them. */
+  private boolean isLockedHere() throws IOException {
+    try {
+      if (channel.isOpen()) {
+        channel.tryLock(0, Long.MAX_VALUE, true);
+      }
+      return false;
+    } catch (OverlappingFileLockException locked) {
+      return true;
+    }
+  }
+
+  private String text(Path file) throws IOException {
+    if (reader == null) {
+      reader = new RandomAccessFile(file.toFile(), "r");
+    }
+    byte[] bytes = new byte[Math.toIntExact(reader.length())];
+    reader.seek(0);
+    reader.readFully(bytes);
+    return new String(bytes, StandardCharsets.UTF_8);
   }
 }

@@ -76,7 +76,7 @@ final class DataFolder implements AutoCloseable {
   static StoreException isTaken(Path folder) {
     String holder;
     try {
-      holder = Files.readString(folder.resolve(LOCK)).strip();
+      holder = HeldFile.read(folder.resolve(LOCK)).strip();
     } catch (IOException unreadable) {
       holder = "";
     }
