@@ -66,13 +66,6 @@ final class VertxInternals {
   private static final VarHandle SENT_BODY = of(MessageImpl.class, "sentBody", Object.class);
   private static final VarHandle HEADERS = of(MessageImpl.class, "headers", MultiMap.class);
 
-  private static final VarHandle OUTBOUND =
-      of(EventBusImpl.class, "outboundInterceptors", Handler[].class);
-  private static final Class<?> DELIVERY =
-      classOf("io.vertx.core.eventbus.impl.DeliveryContextImpl");
-  private static final VarHandle CHAIN = of(DELIVERY, "interceptors", Handler[].class);
-  private static final VarHandle SENDER = of(DELIVERY, "context", ContextInternal.class);
-
   private static final Class<?> TIMER =
       classOf("io.vertx.core.impl.VertxImpl$InternalTimerHandler");
   private static final VarHandle TIMER_HANDLER = of(TIMER, "handler", Handler.class);
@@ -122,7 +115,7 @@ final class VertxInternals {
    */
   @SuppressWarnings("unchecked")
   static boolean yieldsToLater(Handler<?> running, DeliveryContext<Object> delivery) {
-    Handler<?>[] chain = (Handler<?>[]) CHAIN.get(delivery);
+    Handler<?>[] chain = (Handler<?>[]) Interceptors.CHAIN.get(delivery);
     if (chain[chain.length - 1] == running) {
       return false;
     }
@@ -135,19 +128,21 @@ final class VertxInternals {
 
   /** The loop that sent a message which other interceptors have had first; otherwise null. */
   static TurnedLoop interceptedSender(DeliveryContext<?> delivery) {
-    return ((Handler<?>[]) CHAIN.get(delivery)).length > 1
-            && ((ContextInternal) SENDER.get(delivery)).nettyEventLoop() instanceof TurnedLoop loop
+    return ((Handler<?>[]) Interceptors.CHAIN.get(delivery)).length > 1
+            && ((ContextInternal) Interceptors.SENDER.get(delivery)).nettyEventLoop()
+                instanceof TurnedLoop loop
         ? loop
         : null;
   }
 
   /** Runs an action whose messages pass no outbound interceptor but this one. */
   static void sendOnlyThrough(Handler<?> interceptor, EventBus bus, Runnable sending) {
-    Handler<?>[] all = (Handler<?>[]) OUTBOUND.getAndSet(bus, new Handler<?>[] {interceptor});
+    Handler<?>[] all =
+        (Handler<?>[]) Interceptors.OUTBOUND.getAndSet(bus, new Handler<?>[] {interceptor});
     try {
       sending.run();
     } finally {
-      OUTBOUND.setVolatile(bus, all);
+      Interceptors.OUTBOUND.setVolatile(bus, all);
     }
   }
 
@@ -336,6 +331,15 @@ final class VertxInternals {
         }
       };
     }
+  }
+
+  /** Loaded only by a world: Vert.x 5.0 lacks these, and real members ask {@link #isSimulated}. */
+  private static final class Interceptors {
+    static final VarHandle OUTBOUND =
+        of(EventBusImpl.class, "outboundInterceptors", Handler[].class);
+    static final Class<?> DELIVERY = classOf("io.vertx.core.eventbus.impl.DeliveryContextImpl");
+    static final VarHandle CHAIN = of(DELIVERY, "interceptors", Handler[].class);
+    static final VarHandle SENDER = of(DELIVERY, "context", ContextInternal.class);
   }
 
   /** Vert.x 5.2 discards what the handler of a consumer throws. This reports it, as 5.1 does. */

@@ -98,7 +98,7 @@ public final class Callbacks {
 
   /**
    * Covers the futures without a context that complete on this thread, but only those with a single
-   * callback: Vert.x tells nobody of the others.
+   * callback: Vert.x tells nobody of the others. Vert.x 5.0 tells of none.
    *
    * @param otherwise gets the exceptions that no {@link #claim} takes
    * @return ends it; any thread may call that
@@ -108,8 +108,12 @@ public final class Callbacks {
     Deque<Handler<Throwable>> watchers = WATCHERS.get();
     Handler<Throwable> watcher = thrown -> pass(thrown, real -> route(real, otherwise));
     synchronized (watchers) {
+      try {
+        FutureInternal.exceptionHandler(thread, watcher);
+      } catch (NoSuchMethodError olderVertx) {
+        return () -> {};
+      }
       watchers.push(watcher);
-      FutureInternal.exceptionHandler(thread, watcher);
     }
     return () -> {
       synchronized (watchers) {
