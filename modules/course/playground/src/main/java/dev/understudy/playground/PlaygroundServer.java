@@ -4,6 +4,7 @@ import dev.understudy.cluster.RecordCodec;
 import dev.understudy.http.Exchange;
 import dev.understudy.http.GuardedServer;
 import dev.understudy.http.ReverseProxy;
+import dev.understudy.sim.internal.Blocking;
 import dev.understudy.zoo.Lessons;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -100,7 +101,7 @@ public final class PlaygroundServer implements AutoCloseable {
 
   @Override
   public void close() {
-    vertx.close().await();
+    Blocking.await(vertx::close);
     worker.shutdownNow();
     playground.close();
   }

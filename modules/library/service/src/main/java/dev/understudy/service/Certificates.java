@@ -5,6 +5,7 @@ import dev.understudy.distributed.Tls;
 import dev.understudy.http.GuardedServer;
 import dev.understudy.http.Token;
 import dev.understudy.launch.TemporaryFiles;
+import dev.understudy.sim.internal.Blocking;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.PemKeyCertOptions;
@@ -193,7 +194,7 @@ public final class Certificates {
               + "): copy the folder again",
           damaged);
     } finally {
-      parser.close().await();
+      Blocking.await(parser::close);
     }
   }
 

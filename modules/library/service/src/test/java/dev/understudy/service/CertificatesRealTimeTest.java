@@ -103,6 +103,21 @@ class CertificatesRealTimeTest {
   }
 
   @Test
+  @DisplayName("An operator's client reads its certificates on a worker thread, too")
+  void onAWorker() {
+    Certificates.create(data, List.of());
+    Vertx application = Vertx.vertx();
+    try {
+      assertThat(application
+              .executeBlocking(() -> Certificates.context(data.resolve("operator")))
+              .await())
+          .isNotNull();
+    } finally {
+      application.close().await();
+    }
+  }
+
+  @Test
   @DisplayName("An expired certificate is called so, with its date and the command that mends it")
   void expired() throws IOException {
     Certificates.create(data, List.of());
