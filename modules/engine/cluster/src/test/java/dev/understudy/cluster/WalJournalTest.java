@@ -44,6 +44,24 @@ class WalJournalTest extends JournalContract {
   }
 
   @Test
+  @DisplayName(
+      "A journal that gathers its writes refuses a long record at once, and not in its flush")
+  void tooLongToGather() {
+    record Page(String text) {}
+    var options = new DurableStore.Options(new WriteAheadLog.Options(BLOCK, BLOCK), BLOCK);
+    Journal journal = new WalJournal(
+            slow, options, new RecordCodec(), WalRules.KEPT, loss -> slow.crash())
+        .gathering();
+    syncs.finish(journal.open());
+    journal.save(new Page("short"));
+    assertThatThrownBy(() -> journal.save(new Page("x".repeat(BLOCK))))
+        .isInstanceOf(IllegalArgumentException.class);
+    syncs.finish(journal.flush());
+    slow.crash();
+    assertThat(syncs.finish(journal.open()).state(Page.class)).contains(new Page("short"));
+  }
+
+  @Test
   @DisplayName("A replacement for which there was no room is not in the snapshot under way either")
   void noRoomToReplace() {
     Journal journal = newSlowJournal();
