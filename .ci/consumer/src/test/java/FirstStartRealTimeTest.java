@@ -24,6 +24,20 @@ class FirstStartRealTimeTest {
   }
 
   @Test
+  void aWorkerReadsAndAnOpenCallEnds() {
+    Vertx vertx = Vertx.vertx();
+    try (Cluster cluster = Cluster.local().start(() -> new RaftNode(Duration.ofMillis(150)), "athens")) {
+      var alice = cluster.client("alice");
+      cluster.pause("alice");
+      assertEquals("athens", vertx.executeBlocking(() -> cluster.read("athens", RaftNode.class, RaftNode::self)).await());
+      var isOk = vertx.timer(1).map(now -> alice.put("toy", "bear").map(outcome -> outcome.isOk())).await();
+      vertx.close().await();
+      cluster.crash("alice");
+      assertEquals(false, cluster.await(isOk));
+    }
+  }
+
+  @Test
   void anEmbeddedMemberStarts(@TempDir Path folder) throws Exception {
     int port;
     try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {

@@ -20,12 +20,14 @@ final class LocalVertx {
   }
 
   /**
-   * Makes a short call to this Vertx. If code of another Vertx made it, Vert.x would run all that
-   * follows on the threads of that one, which may close at any time.
+   * Makes a short call to this Vertx. Vert.x runs all that follows on the caller's context, but that
+   * of another Vertx may close at any time, and a worker may block its own while it waits.
    */
   static <T> T apartFromCaller(Vertx vertx, Supplier<T> call) {
     Context caller = Vertx.currentContext();
-    return caller == null || caller.owner().equals(vertx) ? call.get() : onNewThread(call);
+    boolean isOwnLoop =
+        caller != null && caller.owner().equals(vertx) && Context.isOnEventLoopThread();
+    return caller == null || isOwnLoop ? call.get() : onNewThread(call);
   }
 
   private static <T> T onNewThread(Supplier<T> call) {

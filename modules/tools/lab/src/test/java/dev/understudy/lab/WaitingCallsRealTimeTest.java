@@ -172,7 +172,7 @@ class WaitingCallsRealTimeTest {
   }
 
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "WORKER_VERTICLE")
+  @EnumSource
   @DisplayName("A worker waits for a cluster whose nodes are verticles of its own Vertx")
   void embedded(Caller caller) {
     ClusterFile list = ClusterFile.local("toys", LIMIT, List.of("athens"), 0);
