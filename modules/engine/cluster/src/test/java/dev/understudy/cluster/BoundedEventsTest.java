@@ -17,6 +17,7 @@ import dev.understudy.cluster.trace.TraceEvent.Saved;
 import dev.understudy.cluster.trace.TraceEvent.Sent;
 import dev.understudy.cluster.trace.TraceEvent.Started;
 import dev.understudy.cluster.trace.TraceJson;
+import java.nio.CharBuffer;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -70,7 +71,7 @@ class BoundedEventsTest {
         () -> new String[] {large()},
         () -> new byte[100_000],
         () -> new long[12_500],
-        () -> new StringBuilder(large()),
+        () -> CharBuffer.wrap(large()),
         Blob::new);
   }
 

@@ -14,6 +14,7 @@ import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * A client that sends one request after the other, and repeats each until it is answered. It finds
@@ -66,6 +67,17 @@ abstract class Requests extends Node {
     long life = Math.max(load(Life.class).map(Life::number).orElse(0L), earlierStarts()) + 1;
     save(new Life(life));
     sequence = (life - 1) << 32;
+  }
+
+  /** Like {@link #begin}, but the future calls back within the turn that completes the promise. */
+  final <T> Future<T> inNextTurn(Consumer<Promise<T>> action) {
+    Promise<T> answer = promiseForCaller();
+    Future<Void> begun = begin(turn -> {
+      action.accept(answer);
+      turn.complete();
+    });
+    begun.onFailure(answer::tryFail);
+    return answer.future();
   }
 
   final Future<Done> call(Command command, String wish) {

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * The client's side of {@link Coordination}: a node that always has a session, or is opening one. A
@@ -111,57 +112,46 @@ public class Session extends Requests implements Coordination {
 
   @Override
   public Future<String> get(String key) {
-    return request(new Command.Get(key), CoordinationNode.IN_SESSION).map(Done::result);
+    return request(new Command.Get(key)).map(Done::result);
   }
 
   @Override
   public Future<Long> put(String key, String value) {
-    return request(new Command.Put(key, value), CoordinationNode.IN_SESSION)
-        .map(done -> done.position().index());
+    return request(new Command.Put(key, value)).map(done -> done.position().index());
   }
 
   @Override
   public Future<Long> delete(String key) {
-    return request(new Command.Delete(key), CoordinationNode.IN_SESSION)
-        .map(done -> done.position().index());
+    return request(new Command.Delete(key)).map(done -> done.position().index());
   }
 
   @Override
   public Future<Claim> claim(String key) {
     Require.given("key", key);
-    Promise<Done> answer = promiseForCaller();
-    inSession(
-        answer,
-        () -> { // only a node that has started knows its name
-          Command claim = new Command.CompareAndSet(key, null, self());
-          call(claim, CoordinationNode.EPHEMERAL).onComplete(answer);
-        });
-    return answer
-        .future()
-        .map(done -> new Claim(done.result() == null, done.position().index()));
+    Future<Done> claimed = inSession(answer -> {
+      Command claim = new Command.CompareAndSet(key, null, self());
+      call(claim, CoordinationNode.EPHEMERAL).onComplete(answer);
+    });
+    return claimed.map(done -> new Claim(done.result() == null, done.position().index()));
   }
 
-  private Future<Done> request(Command command, String wish) {
-    Promise<Done> answer = promiseForCaller();
-    inSession(answer, () -> call(command, wish).onComplete(answer));
-    return answer.future();
+  private Future<Done> request(Command command) {
+    return inSession(answer -> call(command, CoordinationNode.IN_SESSION).onComplete(answer));
   }
 
   /**
    * Runs the action only in the current session: a request of a session that has ended must not be
    * executed in the next one.
    */
-  private void inSession(Promise<?> answer, Runnable action) {
+  private <T> Future<T> inSession(Consumer<Promise<T>> action) {
     long askedIn = session;
-    begin(turn -> {
-          if (askedIn == session) {
-            action.run();
-          } else {
-            answer.fail(new SessionExpired(self()));
-          }
-          turn.complete();
-        })
-        .onFailure(answer::tryFail);
+    return inNextTurn(answer -> {
+      if (askedIn == session) {
+        action.accept(answer);
+      } else {
+        answer.fail(new SessionExpired(self()));
+      }
+    });
   }
 
   @Override
@@ -192,13 +182,11 @@ public class Session extends Requests implements Coordination {
 
   @Override
   public Future<List<Change>> changes(String prefix, long after) {
-    Promise<List<Change>> answer = promiseForCaller();
-    inSession(answer, () -> {
+    return inSession(answer -> {
       Watch watch = new Watch(++number, prefix, after);
       watches.put(watch.id(), new Waiting(watch, answer));
       sendInSession(server(), watch);
     });
-    return answer.future();
   }
 
   private void onChanged(Changed changed) {
@@ -210,15 +198,13 @@ public class Session extends Requests implements Coordination {
 
   @Override
   public Future<Void> pause(Duration time) {
-    Promise<Void> over = promiseForCaller();
-    inSession(over, () -> {
+    return inSession(over -> {
       pauses.add(over);
       setTimer("pause " + ++number, time, () -> {
         pauses.remove(over);
         over.tryComplete();
       });
     });
-    return over.future();
   }
 
   @Override
