@@ -139,15 +139,9 @@ final class Entrance {
   /** Delays the refusal of a call that is part of a loop of retries. */
   private boolean holdsBack(Call<?> call) {
     if (call.moment == Moment.BEFORE_START) {
-      return RetryBrake.isRecursing() && call.waitForStart();
+      return RetryBrake.isInLoop() && call.waitForStart();
     }
-    ClusterWorld world = node.setting == null ? null : node.setting.world();
-    if (world == null || world.hasTimeEnded()) {
-      call.isWaiting = RetryBrake.isRecursing(); // its pause would never end
-    } else if (brake.holdsBack(world.nowNanos())) {
-      call.isWaiting = true;
-      world.afterEvenIfClosed(RetryBrake.PAUSE, call::end);
-    }
+    call.isWaiting = node.setting != null && brake.delays(call::end, node.setting.world());
     return call.isWaiting;
   }
 

@@ -1,48 +1,97 @@
 package dev.understudy.cluster;
 
-import dev.understudy.cluster.internal.CallerCode;
 import io.vertx.core.Vertx;
 import java.time.Duration;
+import java.util.List;
 
 /**
- * Recognizes code that calls an ended node again after each refusal. If every refusal came at once,
- * that loop would overflow its stack or occupy its event loop. Any thread may use this class.
+ * Delays some refusals of an ended node. If every refusal came at once, code that calls again after
+ * each would overflow its stack or occupy its event loop. Any thread may use this class.
  */
 final class RetryBrake {
-  /** How long each further refusal takes. */
-  static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final Duration VIRTUAL_PAUSE = Duration.ofSeconds(1);
+  private static final Duration REAL_PAUSE =
+      Duration.ofMillis(100); // somebody may wait for the end
+  private static final Duration REACTION = Duration.ofMillis(10); // from a refusal to its retry
+  private static final int MAX_NESTED = 50; // callbacks, each of which has called again
+  private static final int MAX_FRAMES = 256; // of futures, for each callback
+  private static final int MAX_PER_SECOND = 1000; // from new tasks of Vert.x
 
-  private static final int MAX_FRAMES = 128; // of futures; a retry adds between three and ten
-  private static final int MAX_PER_SECOND = 1000; // from tasks of Vert.x
-
-  private boolean hasSeenLoop;
+  private long retryUntilNanos = -1; // a call up to then follows a refusal that was delayed
   private long second;
   private int inThisSecond;
 
-  /** Counts a call that is refused, and returns whether the refusal must wait. */
-  synchronized boolean holdsBack(long nowNanos) {
-    boolean isInTask = Vertx.currentContext() != null;
-    long frames = framesOfFutures();
-    if (isInTask && !CallerCode.hearsOfEnd()) {
-      long now = Duration.ofNanos(nowNanos).toSeconds();
-      inThisSecond = now == second ? inThisSecond + 1 : 1;
-      second = now;
+  /** Returns true if it has taken over this refusal, and false if that may come at once. */
+  boolean delays(Runnable refusal, ClusterWorld world) {
+    Stack stack = Stack.ofThisThread();
+    if (world.hasTimeEnded() && stack.isLoop()) {
+      return true; // its pause never ends
+    } else if (!world.hasTimeEnded() && isRetry(stack, world.nowNanos())) {
+      world.afterEvenIfClosed(world.isStrict() ? VIRTUAL_PAUSE : REAL_PAUSE, () -> {
+        expectRetry(world.nowNanos());
+        refusal.run();
+      });
+      return true;
+    } else if (stack.isLongChain()) {
+      world.afterEvenIfClosed(Duration.ZERO, refusal); // it ends by itself, but needs a new stack
+      return true;
     }
-    hasSeenLoop |= frames > MAX_FRAMES || inThisSecond > MAX_PER_SECOND;
-    return hasSeenLoop && (isInTask || frames > 0);
+    return false;
   }
 
-  /** True if this thread is within a long chain of callbacks, each of which has run the next. */
-  static boolean isRecursing() {
-    return framesOfFutures() > MAX_FRAMES;
+  /** True within many callbacks, each of which has made the call that has run the next. */
+  static boolean isInLoop() {
+    return Stack.ofThisThread().isLoop();
   }
 
-  private static long framesOfFutures() {
-    return StackWalker.getInstance()
-        .walk(frames -> frames
-            .map(StackWalker.StackFrame::getClassName)
-            .filter(name -> name.startsWith("io.vertx.core.impl.future.")
-                || name.equals("java.util.concurrent.CompletableFuture"))
-            .count());
+  private synchronized void expectRetry(long nowNanos) {
+    retryUntilNanos = nowNanos + REACTION.toNanos();
+  }
+
+  private synchronized boolean isRetry(Stack stack, long nowNanos) {
+    if (stack.frames() > 0) {
+      return stack.isLoop() || nowNanos <= retryUntilNanos;
+    } else if (Vertx.currentContext() == null) {
+      return false; // the thread is the caller's own
+    }
+    long now = Duration.ofNanos(nowNanos).toSeconds();
+    inThisSecond = now == second ? inThisSecond + 1 : 1;
+    second = now;
+    return inThisSecond > MAX_PER_SECOND || nowNanos <= retryUntilNanos;
+  }
+
+  /** How many frames of a stack belong to futures, and how many callbacks these are running. */
+  private record Stack(int frames, int callbacks) {
+    static Stack ofThisThread() {
+      List<String> classes = StackWalker.getInstance()
+          .walk(all -> all.map(StackWalker.StackFrame::getClassName).toList());
+      int frames = 0;
+      int callbacks = 0;
+      for (int i = 1; i < classes.size(); i++) {
+        if (isOfFuture(classes.get(i))) {
+          String called = classes.get(i - 1);
+          frames++;
+          if (!isOfFuture(called) && !called.startsWith(ObservedPromises.class.getName())) {
+            callbacks++;
+          }
+        }
+      }
+      return new Stack(frames, callbacks);
+    }
+
+    private static boolean isOfFuture(String name) {
+      return name.startsWith("io.vertx.core.impl.future.")
+          || name.equals("io.vertx.core.Future")
+          || name.startsWith("java.util.concurrent.CompletableFuture");
+    }
+
+    boolean isLoop() {
+      return callbacks > MAX_NESTED;
+    }
+
+    /** True in a chain that was built in advance, whose callbacks return before the next runs. */
+    boolean isLongChain() {
+      return frames > MAX_FRAMES * callbacks;
+    }
   }
 }

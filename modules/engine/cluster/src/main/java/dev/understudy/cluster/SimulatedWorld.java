@@ -141,7 +141,9 @@ final class SimulatedWorld implements ClusterWorld {
   @Override
   public Future<?> deployLater(Supplier<List<Node>> prepared) {
     enter();
-    return deployAll(prepared.get());
+    return isClosed
+        ? Future.failedFuture(new IllegalStateException("this cluster is closed: create a new one"))
+        : deployAll(prepared.get());
   }
 
   @Override
@@ -314,6 +316,11 @@ final class SimulatedWorld implements ClusterWorld {
       world.close();
     } finally {
       CallerCode.tellOfEnd(() -> atomically(this::announceEnds));
+      while (!dueAtClose.isEmpty()) { // each may add another
+        Runnable next = dueAtClose.iterator().next();
+        dueAtClose.remove(next);
+        next.run();
+      }
     }
   }
 
@@ -322,7 +329,5 @@ final class SimulatedWorld implements ClusterWorld {
     List.copyOf(newest.values()).stream()
         .filter(node -> equals(node.setting.world())) // another cluster may use it by now
         .forEach(node -> node.life.announceEnd());
-    dueAtClose.forEach(AfterChange::run);
-    dueAtClose.clear();
   }
 }

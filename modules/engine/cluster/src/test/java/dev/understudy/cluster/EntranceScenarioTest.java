@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EntranceScenarioTest extends EntranceContract {
   @Override
@@ -60,7 +62,28 @@ class EntranceScenarioTest extends EntranceContract {
     int atOnce = attempts.get();
     cluster.runFor(Duration.ofSeconds(10));
     assertThat(attempts).hasValue(atOnce + 10);
+    cluster.runFor(Duration.ofMillis(500));
+    assertThat(retry(athens, new AtomicInteger(), 3).failed())
+        .as("another caller")
+        .isTrue();
     cluster.runUntil(retried::failed, Duration.ofSeconds(100));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @DisplayName("A long chain of calls is no loop: it ends without pauses, and overflows no stack")
+  void longChain(boolean closes) {
+    Future<String> chain = neverDone();
+    for (int call = 0; call < 3000; call++) {
+      chain = chain.transform(ended -> neverDone());
+    }
+    if (closes) {
+      cluster.close();
+    } else {
+      cluster.crash("athens");
+      cluster.runFor(Duration.ofMillis(500));
+    }
+    assertThat(chain.cause()).hasMessageContaining("this call has no effect");
   }
 
   @Test
@@ -87,6 +110,7 @@ class EntranceScenarioTest extends EntranceContract {
     inTurn(() -> athens.traceRole("leader", 1));
     cluster.close();
     assertThat(cluster.leaders()).isEmpty();
+    assertThat(cluster.deploy(new Probe()).cause()).hasMessageContaining("is closed");
     assertThat(cluster.read(Probe.class, Probe::state)).hasSize(2);
     cluster = Cluster.simulated(2).start(() -> athens, "athens");
     cluster.await(athens.<Void>begin(Promise::complete));
