@@ -2,11 +2,12 @@ package dev.understudy.notebook.jupyter;
 
 import dev.understudy.launch.Program;
 import dev.understudy.launch.TemporaryFiles;
-import dev.understudy.storage.HeldFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -16,7 +17,6 @@ import java.util.function.Consumer;
 
 /** The project's own JupyterLab, in a Python environment in the private folder. */
 final class OwnJupyter {
-  private static final long POLL_INTERVAL_MILLIS = 200;
   private static final List<String> PIP_ARGUMENTS = List.of(
       "install",
       "--no-cache-dir",
@@ -67,14 +67,16 @@ final class OwnJupyter {
       return false;
     }
     Path lock = folder.resolveSibling("venv.lock"); // the system unlocks it, even after a crash
-    try {
-      HeldFile turn = awaitTurn(lock);
-      try (turn) {
-        if (!isComplete()) {
-          install(python.get());
-        }
-        return isComplete();
+    try (FileChannel channel =
+        FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      if (channel.tryLock() == null) {
+        progress.accept("another lab is fetching JupyterLab; waiting for it...");
+        channel.lock();
       }
+      if (!isComplete()) {
+        install(python.get());
+      }
+      return isComplete();
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }
@@ -86,18 +88,6 @@ final class OwnJupyter {
       Program.end(step);
       remove();
     }
-  }
-
-  private HeldFile awaitTurn(Path lock) throws IOException, InterruptedException {
-    Optional<HeldFile> turn = HeldFile.take(lock);
-    if (turn.isEmpty()) {
-      progress.accept("another lab is fetching JupyterLab; waiting for it...");
-    }
-    while (turn.isEmpty()) {
-      Thread.sleep(POLL_INTERVAL_MILLIS);
-      turn = HeldFile.take(lock);
-    }
-    return turn.get();
   }
 
   private Optional<String> recentPython() throws InterruptedException {
