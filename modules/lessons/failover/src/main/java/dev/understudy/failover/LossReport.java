@@ -4,6 +4,7 @@ import dev.understudy.failover.Orchestrator.Failover;
 import dev.understudy.replication.Configuration;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.ReplicationMessage.Standing;
+import dev.understudy.replication.internal.SurveyAnswers;
 import java.util.Map;
 
 /**
@@ -50,10 +51,10 @@ record LossReport(Map<String, Standing> standings, int members, String candidate
    * candidate. A member that lost its disk does not count, nor an empty log, which may be a lost one.
    */
   private boolean meetsEveryQuorum() {
-    long answers = standings.values().stream()
-        .filter(it -> it.disks().joined() && it.lastIndex() > 0)
+    long witnesses = SurveyAnswers.of(standings, members).witnesses().values().stream()
+        .filter(it -> it.lastIndex() > 0)
         .count();
-    return answers > members - Mode.QUORUM.copies(members, 0)
+    return witnesses >= SurveyAnswers.witnessesNeeded(Mode.QUORUM, members)
         && standings.values().stream().map(Standing::configuration).allMatch(this::losesNothing);
   }
 

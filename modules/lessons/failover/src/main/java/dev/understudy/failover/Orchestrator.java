@@ -17,6 +17,7 @@ import dev.understudy.replication.ReplicationMessage.Promote;
 import dev.understudy.replication.ReplicationMessage.Promoted;
 import dev.understudy.replication.ReplicationMessage.Standing;
 import dev.understudy.replication.ReplicationMessage.Survey;
+import dev.understudy.replication.internal.SurveyAnswers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -357,7 +358,7 @@ public final class Orchestrator extends Node {
   private long lossWith(String candidate) {
     Mode mode = standings.get(candidate).configuration().mode();
     int members = peers().size();
-    if (mode != Mode.ASYNC && standings.size() <= members - mode.copies(members, 1)) {
+    if (mode != Mode.ASYNC && standings.size() < SurveyAnswers.witnessesNeeded(mode, members)) {
       return Long.MAX_VALUE;
     }
     long lag = Math.max(0, leaderIndex - standings.get(candidate).lastIndex());

@@ -1,22 +1,21 @@
 package dev.understudy.failover;
 
 import dev.understudy.replication.ReplicationMessage.Standing;
+import dev.understudy.replication.internal.SurveyAnswers;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /** Compares the answers to a survey, which are by member. */
 final class Standings {
-  private static final Comparator<Standing> BY_LOG = Comparator.comparingLong(Standing::lastEpoch)
-      .thenComparingLong(Standing::lastIndex)
-      .thenComparing(standing -> standing.disks().joined());
-
   private Standings() {}
 
-  /** The member with the most recent log; among equals, the preferred one. */
-  static Optional<String> mostRecent(Map<String, Standing> standings, String preferred) {
-    Comparator<String> byLog = Comparator.comparing(standings::get, BY_LOG);
-    return standings.keySet().stream().max(byLog.thenComparing(preferred::equals));
+  /** The member with the most recent log; among equals one with its disk, then the preferred one. */
+  static Optional<String> mostRecent(SortedMap<String, Standing> standings, String preferred) {
+    SurveyAnswers answers = new SurveyAnswers(standings, standings.size());
+    Comparator<String> byDisk = Comparator.comparing(answers.witnesses()::containsKey);
+    return answers.mostRecent(byDisk.thenComparing(preferred::equals));
   }
 
   /**

@@ -7,15 +7,13 @@ import dev.understudy.replication.ReplicationMessage.Flushed;
 import dev.understudy.replication.ReplicationMessage.Introduce;
 import dev.understudy.replication.ReplicationMessage.Introduced;
 import dev.understudy.replication.ReplicationMessage.Written;
+import dev.understudy.replication.internal.SurveyAnswers;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 
 /**
  * Whether a replica is a member, and how a replica that has lost its disk becomes one again
@@ -73,19 +71,6 @@ public final class Membership {
     /** The same, as a member. */
     Disks asMember() {
       return new Disks(own, true, others);
-    }
-
-    /** Removes each answer from a disk that is lost according to another answer. */
-    static <A> void removeLost(SortedMap<String, A> answers, Function<A, Disks> disks) {
-      SortedMap<String, A> all = new TreeMap<>(answers);
-      Iterator<Map.Entry<String, A>> each = answers.entrySet().iterator();
-      while (each.hasNext()) {
-        Map.Entry<String, A> one = each.next();
-        long own = disks.apply(one.getValue()).own();
-        if (all.values().stream().anyMatch(a -> !disks.apply(a).counts(one.getKey(), own))) {
-          each.remove();
-        }
-      }
     }
 
     @Override
@@ -155,7 +140,7 @@ public final class Membership {
     answers
         .entrySet()
         .removeIf(e -> !disks.counts(e.getKey(), e.getValue().disks().own()));
-    Disks.removeLost(answers, Introduced::disks);
+    SurveyAnswers.removeLost(answers, Introduced::disks);
     List<Introduced> fromMembers =
         answers.values().stream().filter(answer -> answer.disks().joined()).toList();
     if (fromMembers.size() < rules.answersNeeded(others.size())) {

@@ -3,7 +3,6 @@ package dev.understudy.replication;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Outcome;
-import dev.understudy.replication.Membership.Disks;
 import dev.understudy.replication.ReplicationMessage.NotSwitched;
 import dev.understudy.replication.ReplicationMessage.Promote;
 import dev.understudy.replication.ReplicationMessage.Promoted;
@@ -11,10 +10,10 @@ import dev.understudy.replication.ReplicationMessage.Standing;
 import dev.understudy.replication.ReplicationMessage.Survey;
 import dev.understudy.replication.ReplicationMessage.Switch;
 import dev.understudy.replication.ReplicationMessage.Switched;
+import dev.understudy.replication.internal.SurveyAnswers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -141,8 +140,11 @@ public class Operator extends Node {
     String rejoining = rejoining();
     removeLost(answers);
     answers.values().removeIf(standing -> !standing.promised());
-    removeRejoining();
-    if (answers.size() < answersNeeded(peers().size())) {
+    int needed = answersNeeded(peers().size());
+    SortedMap<String, Standing> counted =
+        new SurveyAnswers(answers, peers().size()).counted(needed);
+    answers.keySet().retainAll(counted.keySet());
+    if (answers.size() < needed) {
       again("only " + answers.size() + " of " + peers().size() + " promise" + rejoining);
       epoch = Math.max(epoch, latest); // a member may follow a later epoch
       return;
@@ -152,17 +154,6 @@ public class Operator extends Node {
       again("nobody of " + configuration(answers).members() + " promises");
     } else {
       promote(choice(candidates), first(candidates));
-    }
-  }
-
-  /**
-   * A member that lost its disk may have forgotten an acknowledged write, so it is no part of a
-   * majority. If there is none without it, all must answer: then no better log exists.
-   */
-  private void removeRejoining() {
-    long joined = answers.values().stream().filter(it -> it.disks().joined()).count();
-    if (joined >= answersNeeded(peers().size()) || answers.size() < peers().size()) {
-      answers.values().removeIf(standing -> !standing.disks().joined());
     }
   }
 
@@ -181,7 +172,7 @@ public class Operator extends Node {
 
   /** Ignores promises that a member made with a disk that is lost by now. */
   protected void removeLost(SortedMap<String, Standing> standings) {
-    Disks.removeLost(standings, Standing::disks);
+    SurveyAnswers.removeLost(standings, Standing::disks);
   }
 
   /** The configuration with which the epoch begins. */
@@ -224,13 +215,7 @@ public class Operator extends Node {
 
   /** The member with the latest (epoch, index), or the first by name if several are equal. */
   protected String choice(SortedMap<String, Standing> standings) {
-    return standings.entrySet().stream().max(Operator::compare).orElseThrow().getKey();
-  }
-
-  private static int compare(Map.Entry<String, Standing> a, Map.Entry<String, Standing> b) {
-    return Comparator.comparingLong(Standing::lastEpoch)
-        .thenComparingLong(Standing::lastIndex)
-        .compare(a.getValue(), b.getValue());
+    return new SurveyAnswers(standings, standings.size()).mostRecent().orElseThrow();
   }
 
   private void promote(String member, Configuration first) {

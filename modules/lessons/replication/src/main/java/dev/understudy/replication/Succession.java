@@ -3,6 +3,7 @@ package dev.understudy.replication;
 import dev.understudy.replication.Membership.Disks;
 import dev.understudy.replication.ReplicationMessage.Standing;
 import dev.understudy.replication.ReplicationMessage.Survey;
+import dev.understudy.replication.internal.SurveyAnswers;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
@@ -65,7 +66,7 @@ final class Succession {
     }
     SortedMap<String, Disks> all = new TreeMap<>(promises);
     all.put(self, own);
-    Disks.removeLost(all, disks -> disks);
+    SurveyAnswers.removeLost(all, disks -> disks);
     return !isReplaced && all.containsKey(self) && 2 * all.size() > peers.size() + 1;
   }
 }

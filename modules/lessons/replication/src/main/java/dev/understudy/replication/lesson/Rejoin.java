@@ -2,7 +2,7 @@ package dev.understudy.replication.lesson;
 
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.ReplicationMessage.Standing;
-import java.util.Comparator;
+import dev.understudy.replication.internal.SurveyAnswers;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -13,9 +13,6 @@ import java.util.TreeMap;
  * them (Liskov and Cowling, "Viewstamped Replication Revisited", §4.3).
  */
 final class Rejoin {
-  private static final Comparator<Standing> BY_LOG =
-      Comparator.comparingLong(Standing::lastEpoch).thenComparingLong(Standing::lastIndex);
-
   /** Saved, because after the next restart the disk is no longer empty, but may still lack entries. */
   record Rejoining(boolean isInProgress) {}
 
@@ -57,22 +54,19 @@ final class Rejoin {
   /** True if this log again has every entry that the lost one may have helped to commit. */
   boolean isUpToDate(Standing own) {
     return hasEnoughAnswers()
-        && answers.values().stream().allMatch(peer -> BY_LOG.compare(peer, own) <= 0);
+        && !SurveyAnswers.of(answers, peers.size()).isAnyAheadOf(own.lastEpoch(), own.lastIndex());
   }
 
   boolean hasHeardFrom(String peer) {
     return answers.containsKey(peer);
   }
 
-  /** A peer that is rejoining too proves nothing. But once all have answered, nobody knows more. */
   private boolean hasEnoughAnswers() {
-    long witnesses =
-        answers.values().stream().filter(peer -> peer.disks().joined()).count();
     int needed = switch (mode) {
       case ASYNC -> 1; // its acknowledgements commit nothing
       case SEMI_SYNC, QUORUM -> Mode.QUORUM.copies(peers.size() + 1, 1); // a majority
       case SYNC -> peers.size(); // nothing is committed without all of them anyway
     };
-    return witnesses >= needed || answers.size() == peers.size();
+    return SurveyAnswers.of(answers, peers.size()).suffice(needed);
   }
 }
