@@ -1,18 +1,29 @@
 package dev.understudy.replication.lesson;
 
+import dev.understudy.cluster.Handlers;
+import dev.understudy.cluster.internal.NodeHandle;
+import dev.understudy.replication.Membership.Disks;
 import dev.understudy.replication.Mode;
+import dev.understudy.replication.ReplicationMessage.Append;
+import dev.understudy.replication.ReplicationMessage.Promote;
 import dev.understudy.replication.ReplicationMessage.Standing;
+import dev.understudy.replication.ReplicationMessage.Survey;
 import dev.understudy.replication.internal.SurveyAnswers;
-import java.util.List;
+import dev.understudy.replication.lesson.LogReplica.Epoch;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a {@link LogReplica} that lost its disk learns from its peers. It has forgotten the epochs
- * that it promised or led, and the entries that it acknowledged. Enough peers together remember
- * them (Liskov and Cowling, "Viewstamped Replication Revisited", §4.3).
+ * Brings a {@link LogReplica} that lost its disk back into its cluster. It has forgotten the epochs
+ * that it promised or led, and the entries that it acknowledged. Enough peers together remember them
+ * (Liskov and Cowling, "Viewstamped Replication Revisited", §4.3). So it asks them, follows no leader
+ * that they know to be replaced, and counts in no survey until its log is as recent as theirs.
  */
 final class Rejoin {
+  private static final Duration INTERVAL = Duration.ofMillis(100);
+
   /** Saved, because after the next restart the disk is no longer empty, but may still lack entries. */
   record Rejoining(boolean isInProgress) {}
 
@@ -22,51 +33,142 @@ final class Rejoin {
   /** Answers a {@link PositionRequest}. */
   record PeerPosition(int disk, Standing standing) {}
 
+  private final LogReplica replica;
+  private final NodeHandle node;
   private final Mode mode;
-  private final List<String> peers;
+
+  // Durable.
+  private boolean isInProgress;
 
   // Volatile: after a restart it asks again.
   private final SortedMap<String, Standing> answers = new TreeMap<>();
   private long operatorsEpoch; // the last one that it promised to an operator
 
-  Rejoin(Mode mode, List<String> peers) {
+  Rejoin(LogReplica replica, Mode mode) {
+    this.replica = replica;
+    this.node = NodeHandle.of(replica);
     this.mode = mode;
-    this.peers = peers;
   }
 
-  void onAnswer(String peer, Standing standing) {
-    answers.put(peer, standing);
+  /** Adds its own handlers, and steps in front of those that rely on the replica's memory. */
+  Handlers guard(Handlers ofReplica) {
+    return ofReplica
+        .replace(Append.class, this::onAppend)
+        .replace(Survey.class, this::onSurvey)
+        .replace(Promote.class, this::onPromote)
+        .on(PositionRequest.class, this::onPositionRequest)
+        .on(PeerPosition.class, this::onPeerPosition)
+        .membersOnly(PositionRequest.class, PeerPosition.class);
   }
 
-  /** An operator begins a new epoch. A member may be repeating one that was replaced long ago. */
-  void onPromise(String to, long epoch) {
-    if (!peers.contains(to)) {
-      operatorsEpoch = epoch;
+  /** A member without peers has nobody to wait for, and begins again without its data. */
+  void beginIfDiskIsLost() {
+    boolean isEmpty =
+        replica.replicatedLog().lastIndex() == 0 && node.load(Epoch.class).isEmpty();
+    boolean isLost = node.disk() > 1 && isEmpty;
+    boolean wasRejoining =
+        node.load(Rejoining.class).map(Rejoining::isInProgress).orElse(false);
+    if ((isLost || wasRejoining) && replica.noticesLostDisk() && !node.peers().isEmpty()) {
+      node.trace("has lost its disk: rejoins as a follower");
+      node.save(new Rejoining(true));
+      isInProgress = true;
+      askPeers();
     }
   }
 
+  void end() {
+    if (isInProgress) {
+      node.trace("has rejoined");
+      node.save(new Rejoining(false));
+      isInProgress = false;
+      node.cancelTimer("rejoin");
+    }
+  }
+
+  boolean isInProgress() {
+    return isInProgress;
+  }
+
+  /** The epoch with which a member starts that has forgotten its own; empty for any other. */
+  Optional<Epoch> unknownEpoch() {
+    return isInProgress ? Optional.of(new Epoch(0, "")) : Optional.empty();
+  }
+
+  /** What a survey has to know about disks. */
+  Disks disks() {
+    return new Disks(node.disk(), !isInProgress, new TreeMap<>());
+  }
+
+  // Asking the peers
+
+  private void askPeers() {
+    node.peers().forEach(peer -> node.send(peer, new PositionRequest(node.disk())));
+    node.setTimer("rejoin", INTERVAL, this::askPeers);
+  }
+
+  private void onPositionRequest(String peer, PositionRequest request) {
+    node.reply(new PeerPosition(request.disk(), replica.standing(false)));
+  }
+
+  private void onPeerPosition(String peer, PeerPosition answer) {
+    if (isInProgress && answer.disk() == node.disk()) {
+      answers.put(peer, answer.standing());
+    }
+  }
+
+  // The replica's messages
+
+  private void onAppend(String leader, Append message) {
+    if (!isInProgress || message.epoch() < replica.lastAcceptedEpoch().number()) {
+      replica.onAppend(leader, message);
+    } else if (mayFollow(message.epoch())) {
+      replica.onAppend(leader, message);
+      if (answers.containsKey(leader) && isUpToDate()) {
+        end();
+      }
+    }
+  }
+
+  /** An operator begins a new epoch. A member may be repeating one that was replaced long ago. */
+  private void onSurvey(String sender, Survey message) {
+    boolean promises = message.epoch() > replica.lastAcceptedEpoch().number();
+    if (isInProgress && promises && !node.peers().contains(sender)) {
+      operatorsEpoch = message.epoch();
+    }
+    replica.onSurvey(sender, message);
+  }
+
+  private void onPromote(String operator, Promote message) {
+    if (!isInProgress || isUpToDate()) {
+      replica.onPromote(operator, message);
+    }
+  }
+
+  // What the answers allow
+
   /** False if it may have promised a later epoch. It would give a replaced leader a majority. */
-  boolean mayFollow(long epoch) {
+  private boolean mayFollow(long epoch) {
     return (hasEnoughAnswers() || epoch == operatorsEpoch)
         && answers.values().stream().allMatch(peer -> peer.epoch() <= epoch);
   }
 
   /** True if this log again has every entry that the lost one may have helped to commit. */
-  boolean isUpToDate(Standing own) {
-    return hasEnoughAnswers()
-        && !SurveyAnswers.of(answers, peers.size()).isAnyAheadOf(own.lastEpoch(), own.lastIndex());
-  }
-
-  boolean hasHeardFrom(String peer) {
-    return answers.containsKey(peer);
+  private boolean isUpToDate() {
+    Standing own = replica.standing(false);
+    return hasEnoughAnswers() && !surveyed().isAnyAheadOf(own.lastEpoch(), own.lastIndex());
   }
 
   private boolean hasEnoughAnswers() {
+    int peers = node.peers().size();
     int needed = switch (mode) {
       case ASYNC -> 1; // its acknowledgements commit nothing
-      case SEMI_SYNC, QUORUM -> Mode.QUORUM.copies(peers.size() + 1, 1); // a majority
-      case SYNC -> peers.size(); // nothing is committed without all of them anyway
+      case SEMI_SYNC, QUORUM -> Mode.QUORUM.copies(peers + 1, 1); // a majority
+      case SYNC -> peers; // nothing is committed without all of them anyway
     };
-    return SurveyAnswers.of(answers, peers.size()).suffice(needed);
+    return surveyed().suffice(needed);
+  }
+
+  private SurveyAnswers surveyed() {
+    return SurveyAnswers.of(answers, node.peers().size());
   }
 }
