@@ -21,7 +21,7 @@
  *       except that it withdraws times that all peers refuse;
  *   <li>C4 a version replaces another one if and only if its client had seen that one;
  *   <li>C5 the nodes end with the same versions, in whatever order these arrive, provided that no
- *       peer accepts a version that is being withdrawn (see {@link ActiveActiveNode});
+ *       peer accepts a version that is being withdrawn (see {@code ClockRepair});
  *   <li>C6 the nodes count each write that was dropped for one that had not seen it;
  *   <li>C7 no write is dropped for one that its client had seen, unless wall clocks decide;
  *   <li>C8 siblings and merge lose no acknowledged write, unless a disk is lost.
