@@ -5,7 +5,8 @@ import java.util.List;
 
 /**
  * A winner that cannot reach its fences stands aside. Its election knows nothing of fences and
- * would choose it again, so the winner nominates the other members in turn, until one leads.
+ * would choose it again, so the winner nominates the other members in turn, until one leads. If
+ * the lease server answers but grants nothing, its {@link EpochSkipper} tries a later epoch.
  *
  * <p>A nomination counts as an election that was won: the stand-in goes through the whole takeover.
  * So no promise of safety depends on this class.
@@ -16,6 +17,8 @@ class StandInReplica extends FencedReplica {
 
   /** Answers a {@link Nomination}. A member that declines is silent, like one that has crashed. */
   record Acceptance() {}
+
+  private final EpochSkipper skipper = new EpochSkipper(this);
 
   // Volatile, like the result of the election.
   private String standIn = ""; // whom this winner nominates; "" while it tries itself
@@ -47,6 +50,7 @@ class StandInReplica extends FencedReplica {
 
   @Override
   void askFences(List<String> silent) {
+    skipper.onFencesAsked();
     super.askFences(silent);
     if (!haveFencesConfirmed()) {
       long attempt = epoch();
@@ -62,6 +66,25 @@ class StandInReplica extends FencedReplica {
   void survey() {
     cancelTimer("fences");
     super.survey();
+  }
+
+  @Override
+  void promote() {
+    super.promote();
+    if (design.has(FenceKind.LEASE)) {
+      skipper.awaitLease();
+    }
+  }
+
+  @Override
+  void lead() {
+    skipper.onLeading();
+    super.lead();
+  }
+
+  @Override
+  long nextOwnEpoch() {
+    return skipper.skipFrom(super.nextOwnEpoch());
   }
 
   void standAside() {
