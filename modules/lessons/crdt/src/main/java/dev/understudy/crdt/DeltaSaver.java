@@ -3,6 +3,7 @@ package dev.understudy.crdt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BinaryOperator;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -17,20 +18,20 @@ final class DeltaSaver<S extends Record> {
 
   private static final long MIN_WEIGHT = 1000; // a smaller value is always saved whole
 
+  private final BooleanSupplier mayStage;
   private final DeltaSplitter<S> splitter;
   private final Consumer<Record> save;
   private final Consumer<Record> stage;
   private final Runnable unstage;
   private final List<S> unsaved = new ArrayList<>(); // what this turn has merged in, in order
   private S saved; // the value before those; null if there are none
-  private boolean mayStage;
   private boolean hasStaged;
   private boolean hasWarned;
   private long room; // the weight that further deltas may have
 
   /** Creates a saver. Unless it may stage, it only reads deltas, and saves each value whole. */
   DeltaSaver(
-      boolean mayStage,
+      BooleanSupplier mayStage,
       BinaryOperator<S> merge,
       Consumer<Record> save,
       Consumer<Record> stage,
@@ -65,8 +66,9 @@ final class DeltaSaver<S extends Record> {
     if (room > 0) {
       room -= unsaved.stream().mapToLong(Values::weight).sum();
     }
-    boolean isWhole = (room <= 0 || !canStage()) && saveWhole(value);
+    boolean isWhole = room <= 0 && saveWhole(value);
     if (!isWhole) {
+      beginStaging();
       unsaved.forEach(this::stageDelta);
     }
     unsaved.clear();
@@ -82,25 +84,17 @@ final class DeltaSaver<S extends Record> {
     }
   }
 
-  private boolean canStage() {
-    return mayStage && (hasStaged || beginsStaging());
-  }
-
-  private boolean beginsStaging() {
-    try {
+  private void beginStaging() {
+    if (!hasStaged) {
       unstage.run();
-    } catch (IllegalStateException isGuest) {
-      mayStage = false;
-      return false;
+      save.accept(new StagedDeltas(true));
+      hasStaged = true;
     }
-    save.accept(new StagedDeltas(true));
-    hasStaged = true;
-    return true;
   }
 
   /** False if the journal refuses the value, so that its deltas have to stay. */
   private boolean saveWhole(Record value) {
-    long weight = mayStage ? Values.weight(value) : 0;
+    long weight = mayStage.getAsBoolean() ? Values.weight(value) : 0;
     room = weight < MIN_WEIGHT ? 0 : weight;
     try {
       save.accept(value);
@@ -117,14 +111,14 @@ final class DeltaSaver<S extends Record> {
   }
 
   private void keepDeltas(IllegalArgumentException refused) {
-    if (hasStaged && !mayStage) {
+    if (hasStaged && !mayStage.getAsBoolean()) {
       throw new IllegalArgumentException(
           refused.getMessage()
               + ", or start a plain CrdtNode or MergingNode here: a subclass cannot keep its deltas",
           refused);
     }
     boolean isUnwritable = refused.getCause() != null; // at any size, as Jackson has found
-    if (isUnwritable || !canStage()) {
+    if (isUnwritable || !mayStage.getAsBoolean()) {
       throw refused;
     }
     if (!hasWarned) {

@@ -22,12 +22,21 @@ final class MergeCheck<S extends Record> {
   private S lastMine; // of the last check, like the next one
   private S lastOther;
 
-  MergeCheck(BinaryOperator<S> merge) {
+  private MergeCheck(BinaryOperator<S> merge) {
     this.merge = merge;
   }
 
-  /** Called on the node's event loop, before it merges these values. */
-  void check(S mine, S other) {
+  /** The merge of this node, with a check before each call. Our own types have tests instead. */
+  static <S extends Record> BinaryOperator<S> around(BinaryOperator<S> merge, MergingNode<S> node) {
+    return node instanceof CrdtNode<?> ? merge : new MergeCheck<>(merge)::checkAndMerge;
+  }
+
+  private S checkAndMerge(S mine, S other) {
+    check(mine, other);
+    return merge.apply(mine, other);
+  }
+
+  private void check(S mine, S other) {
     MergeWarning warning = MergeWarning.ifStillDue();
     try {
       if (warning == null || (mine.equals(lastMine) && other.equals(lastOther))) {

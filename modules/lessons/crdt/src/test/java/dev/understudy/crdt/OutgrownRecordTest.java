@@ -25,7 +25,11 @@ class OutgrownRecordTest {
 
   private DeltaSaver<OrSet> newSaver(boolean mayStage) {
     return new DeltaSaver<>(
-        mayStage, OrSet::merge, this::save, delta -> staged.add(fitting(delta)), staged::clear);
+        () -> mayStage,
+        OrSet::merge,
+        this::save,
+        delta -> staged.add(fitting(delta)),
+        staged::clear);
   }
 
   private void save(Record record) {
