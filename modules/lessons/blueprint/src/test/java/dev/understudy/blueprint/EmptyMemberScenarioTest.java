@@ -7,6 +7,7 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.replication.Mode;
+import dev.understudy.replication.ReplicationMessage.Survey;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -79,6 +80,31 @@ class EmptyMemberScenarioTest {
       cluster.tell("test", "a", new Stage.Become("leader"));
       cluster.runFor(Duration.ofSeconds(2));
       assertThat(cluster.leaders()).isEmpty();
+    }
+  }
+
+  @Test
+  @DisplayName("A second answer, from an empty disk, does not take the first one out of a survey")
+  void answersTwice() {
+    try (Stage stage = new Stage(Stage.design(Mode.QUORUM, FenceKind.EPOCH), 1)) {
+      Cluster cluster = stage.cluster;
+      stage.elect("a");
+      cluster.partition("a b", "c");
+      assertThat(stage.putsAt("a", "bear")).isTrue();
+      cluster.crash("a");
+      cluster.heal();
+      cluster.pause(Blueprint.STORAGE);
+      stage.tell("c", "leader");
+      stage.pass(500); // c has the answer of b, and waits for its fence
+      loseDisk(cluster, "b");
+      cluster.tell("c", "b", new Survey(stage.epochOf("c").number())); // a late duplicate
+      stage.pass(20);
+      cluster.resume(Blueprint.STORAGE);
+      stage.pass(200);
+      assertThat(cluster.leaders()).isEmpty();
+
+      cluster.restart("a");
+      assertThat(stage.readsAt("c", "bear")).isTrue();
     }
   }
 

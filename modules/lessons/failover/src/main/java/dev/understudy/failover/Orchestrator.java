@@ -17,7 +17,6 @@ import dev.understudy.replication.ReplicationMessage.Promote;
 import dev.understudy.replication.ReplicationMessage.Promoted;
 import dev.understudy.replication.ReplicationMessage.Standing;
 import dev.understudy.replication.ReplicationMessage.Survey;
-import dev.understudy.replication.internal.SurveyAnswers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -113,6 +112,7 @@ public final class Orchestrator extends Node {
   public record State(Phase phase, long epoch, String leader, List<Failover> failovers) {}
 
   private final Settings settings;
+  private final boolean hasSafeSurvey;
 
   // Durable.
   private long epoch; // the latest one used; none is used twice
@@ -133,9 +133,19 @@ public final class Orchestrator extends Node {
   private final Map<Phase, Duration> began = new EnumMap<>(Phase.class);
   private final List<Failover> failovers = new ArrayList<>();
 
-  /** Creates an orchestrator, which is attached to the cluster of the members. */
+  /** Creates an orchestrator that counts a follower which lost its disk, and may then lose writes. */
   public Orchestrator(Settings settings) {
+    this(settings, false);
+  }
+
+  private Orchestrator(Settings settings, boolean hasSafeSurvey) {
     this.settings = settings;
+    this.hasSafeSurvey = hasSafeSurvey;
+  }
+
+  /** Creates one that waits instead. With QUORUM or SYNC, one lost disk then loses no write. */
+  public static Orchestrator withSafeSurvey(Settings settings) {
+    return new Orchestrator(settings, true);
   }
 
   @Override
@@ -325,13 +335,14 @@ public final class Orchestrator extends Node {
 
   /** Chooses the member with the most recent log; if too much would be lost, asks again. */
   private void choose() {
-    Standings.dropEmptiedLeader(standings, leader, peers().size());
+    Standings answers = new Standings(standings, peers().size());
+    answers.dropEmptied(leader, hasSafeSurvey);
     if (!successor.isEmpty() && !standings.containsKey(leader)) {
       awaitLeader();
       return;
     }
-    Optional<String> best = Standings.mostRecent(standings, successor);
-    long missing = best.map(this::lossWith).orElse(Long.MAX_VALUE);
+    Optional<String> best = answers.mostRecent(successor);
+    long missing = best.map(it -> answers.lossWith(it, leaderIndex)).orElse(Long.MAX_VALUE);
     if (best.isPresent() && missing <= settings.lossBudget()) {
       LossReport report = new LossReport(standings, peers().size(), best.get());
       lost = report.lost(missing, successor.isEmpty() ? "" : leader);
@@ -349,20 +360,6 @@ public final class Orchestrator extends Node {
     } else {
       survey();
     }
-  }
-
-  /**
-   * The number of acknowledged entries that this candidate may lack. A member of each quorum must
-   * have answered. If the leader may acknowledge alone, only the observers know what it had.
-   */
-  private long lossWith(String candidate) {
-    Mode mode = standings.get(candidate).configuration().mode();
-    int members = peers().size();
-    if (mode != Mode.ASYNC && standings.size() < SurveyAnswers.witnessesNeeded(mode, members)) {
-      return Long.MAX_VALUE;
-    }
-    long lag = Math.max(0, leaderIndex - standings.get(candidate).lastIndex());
-    return mode == Mode.ASYNC || mode == Mode.SEMI_SYNC ? lag : 0;
   }
 
   /** If the candidate fails, observers suspect it like a leader, and the next failover begins. */

@@ -19,7 +19,8 @@
  *   <li>O1 An epoch has one leader, and the shared storage takes no write of a fenced leader.
  *   <li>O2 No member is promoted before the required number of fences has confirmed.
  *   <li>O3 Of the members that answer, the one with the most recent log is promoted.
- *   <li>O4 With quorum replication, no member is promoted unless a majority has answered.
+ *   <li>O4 With quorum replication, no member is promoted unless a majority has answered. A
+ *       {@linkplain Orchestrator#withSafeSurvey safe survey} counts no member that lost its disk.
  *   <li>O5 With asynchronous or semi-synchronous replication, no member is promoted that is known
  *       to lack more entries than the loss budget allows. The true loss may be greater, so such a
  *       failover reports a lower bound or "unknown", and never 0.

@@ -61,12 +61,12 @@ public final class Deployment {
     }
   }
 
-  /** Starts all nodes. */
+  /** Starts all nodes. The orchestrator has the {@linkplain Orchestrator#withSafeSurvey safe survey}. */
   public Deployment(Cluster cluster, Plan plan) {
-    this(cluster, plan, Orchestrator::new);
+    this(cluster, plan, Orchestrator::withSafeSurvey);
   }
 
-  /** Starts all nodes, with another orchestrator than {@link Orchestrator}. */
+  /** Starts all nodes, with an orchestrator of your choice. */
   public Deployment(Cluster cluster, Plan plan, Function<Settings, Node> orchestrator) {
     this(cluster, plan, orchestrator, plan.fencing()::newStorage);
   }

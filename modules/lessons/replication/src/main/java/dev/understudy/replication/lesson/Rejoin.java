@@ -27,6 +27,9 @@ final class Rejoin {
   /** Saved, because after the next restart the disk is no longer empty, but may still lack entries. */
   record Rejoining(boolean isInProgress) {}
 
+  /** The number of each peer's current disk, unless that is its first. */
+  record PeerDisks(SortedMap<String, Long> numbers) {}
+
   /** Asks a peer for its epoch and the end of its log, on behalf of the disk with this number. */
   record PositionRequest(int disk) {}
 
@@ -39,9 +42,11 @@ final class Rejoin {
 
   // Durable.
   private boolean isInProgress;
+  private final SortedMap<String, Long> peerDisks = new TreeMap<>();
 
   // Volatile: after a restart it asks again.
   private final SortedMap<String, Standing> answers = new TreeMap<>();
+  private final SortedMap<String, Standing> firstAnswers = new TreeMap<>();
   private long operatorsEpoch; // the last one that it promised to an operator
 
   Rejoin(LogReplica replica, Mode mode) {
@@ -62,7 +67,8 @@ final class Rejoin {
   }
 
   /** A member without peers has nobody to wait for, and begins again without its data. */
-  void beginIfDiskIsLost() {
+  void onStart() {
+    node.load(PeerDisks.class).ifPresent(saved -> peerDisks.putAll(saved.numbers()));
     boolean isEmpty =
         replica.replicatedLog().lastIndex() == 0 && node.load(Epoch.class).isEmpty();
     boolean isLost = node.disk() > 1 && isEmpty;
@@ -96,7 +102,7 @@ final class Rejoin {
 
   /** What a survey has to know about disks. */
   Disks disks() {
-    return new Disks(node.disk(), !isInProgress, new TreeMap<>());
+    return new Disks(node.disk(), !isInProgress, peerDisks);
   }
 
   // Asking the peers
@@ -106,13 +112,23 @@ final class Rejoin {
     node.setTimer("rejoin", INTERVAL, this::askPeers);
   }
 
+  /**
+   * The peer may have promised an epoch that has not arrived here yet. So this member's own answer to
+   * that survey must say that the peer's promise is void. With SYNC one promise is enough to stop the
+   * old leader, and the other modes may lose writes anyway.
+   */
   private void onPositionRequest(String peer, PositionRequest request) {
+    if (mode == Mode.QUORUM && request.disk() > peerDisks.getOrDefault(peer, 1L)) {
+      peerDisks.put(peer, (long) request.disk());
+      node.save(new PeerDisks(new TreeMap<>(peerDisks)));
+    }
     node.reply(new PeerPosition(request.disk(), replica.standing(false)));
   }
 
   private void onPeerPosition(String peer, PeerPosition answer) {
     if (isInProgress && answer.disk() == node.disk()) {
       answers.put(peer, answer.standing());
+      firstAnswers.putIfAbsent(peer, answer.standing());
     }
   }
 
@@ -121,7 +137,7 @@ final class Rejoin {
   private void onAppend(String leader, Append message) {
     if (!isInProgress || message.epoch() < replica.lastAcceptedEpoch().number()) {
       replica.onAppend(leader, message);
-    } else if (mayFollow(message.epoch())) {
+    } else if (mayFollow(leader, message.epoch())) {
       replica.onAppend(leader, message);
       if (answers.containsKey(leader) && isUpToDate()) {
         end();
@@ -147,9 +163,19 @@ final class Rejoin {
   // What the answers allow
 
   /** False if it may have promised a later epoch. It would give a replaced leader a majority. */
-  private boolean mayFollow(long epoch) {
-    return (hasEnoughAnswers() || epoch == operatorsEpoch)
+  private boolean mayFollow(String leader, long epoch) {
+    return (hasEnoughAnswers() || hasSeenPromotion(leader, epoch))
         && answers.values().stream().allMatch(peer -> peer.epoch() <= epoch);
+  }
+
+  /**
+   * A leader that was promoted with this member's promise may have no other follower. With QUORUM the
+   * promise is not enough, because an operator that is behind asks for an epoch that began long ago.
+   */
+  private boolean hasSeenPromotion(String leader, long epoch) {
+    Standing first = firstAnswers.get(leader);
+    boolean beganLater = first != null && first.lastEpoch() < epoch;
+    return epoch == operatorsEpoch && (beganLater || mode != Mode.QUORUM);
   }
 
   /** True if this log again has every entry that the lost one may have helped to commit. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.WithCluster;
+import dev.understudy.cluster.fault.Fault;
 import dev.understudy.replication.Configuration;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Operator;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The member a leads first. */
 class LostDiskScenarioTest extends WithCluster {
@@ -156,6 +158,54 @@ class LostDiskScenarioTest extends WithCluster {
     cluster.tell("b", "a", new Flushed(1, 2)); // was in flight
     cluster.runFor(SECOND);
     assertToy(null);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a b c", "a b c d e"})
+  @DisplayName("A promise is void if its disk is lost during the promotion")
+  void duringPromotion(String members) {
+    start(Mode.QUORUM, members.split(" "));
+    put("bear");
+    cluster.runFor(SECOND);
+    List<String> surveyedLate = members.contains("e") ? List.of("c", "d") : List.of("c");
+    cluster.partition(members.contains("e") ? "a e" : "a", "operator");
+    Duration delay = Duration.ofMillis(400);
+    for (String member : surveyedLate) {
+      cluster.cut("a", member);
+      cluster.begin(new Fault.Delay(new Fault.Traffic("operator", member, ""), delay, delay, 0));
+    }
+    Future<String> promotion = promote();
+    cluster.runFor(Duration.ofMillis(20));
+    loseDisk("b");
+    put("owl");
+    surveyedLate.forEach(this::restart);
+
+    cluster.runUntil(() -> operator.state().pending() == 0 || operator.state().epoch() > 2, SECOND);
+    assertThat(operator.state().answers()).containsOnlyKeys(surveyedLate);
+    assertThat(cluster.await(promotion)).isEqualTo("b");
+    assertToy("owl");
+  }
+
+  @Test
+  @DisplayName(
+      "An operator that is behind does not lead an emptied member back to a replaced leader")
+  void operatorIsBehind() {
+    start(Mode.QUORUM, "a", "b", "c");
+    assertThat(cluster.await(promote())).isEqualTo("a");
+    put("bear");
+    cluster.partition("a", "b c operator alice");
+    cluster.await(promote());
+    put("owl");
+    cluster.crash("c");
+    loseDisk("b");
+    cluster.tell("colleague", "b", new Survey(state("a").epoch().number()));
+    cluster.runFor(SECOND);
+    cluster.heal();
+
+    assertThat(cluster
+            .await(cluster.join("bob", new Client("a")).put("toy", "fox"))
+            .isOk())
+        .isFalse();
   }
 
   private void start(Mode mode, String... names) {
