@@ -40,7 +40,8 @@ final class UpdateRecords {
     return new Update(whole.since(), List.copyOf(whole.versions().subList(from, to)), known);
   }
 
-  private static long characters(Version version) {
+  /** Estimates the size of a version in a record or a message. */
+  static long characters(Version version) {
     return version.key().length()
         + (version.value() == null ? 0L : version.value().length())
         + (1L + version.seen().numbers().size()) * CHARACTERS_PER_DOT;
