@@ -1,0 +1,92 @@
+package dev.understudy.crdt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.understudy.cluster.WithCluster;
+import dev.understudy.cluster.trace.TraceEvent;
+import java.time.Duration;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class GossipTimerScenarioTest extends WithCluster {
+  private static final Duration SECOND = Duration.ofSeconds(1);
+
+  record Note(String text) {
+    Note longer(Note other) {
+      return text.length() < other.text.length() ? other : this;
+    }
+  }
+
+  private final SortedMap<String, MergingNode<Note>> nodes = new TreeMap<>();
+
+  private void settleWith(int letters) {
+    cluster.startEach(
+        name -> nodes.compute(name, (same, old) -> new MergingNode<>(new Note(""), Note::longer)),
+        "athens",
+        "cyrene");
+    write(letters);
+    cluster.runFor(SECOND.multipliedBy(2));
+  }
+
+  private void write(int letters) {
+    cluster.await(nodes.get("athens").update((note, replica) -> new Note("x".repeat(letters))));
+  }
+
+  private long sentByAthensIn(Duration duration) {
+    int before = cluster.trace().events().size();
+    cluster.runFor(duration);
+    return cluster.trace().events().stream()
+        .skip(before)
+        .filter(event -> event instanceof TraceEvent.Sent sent && sent.to().equals("cyrene"))
+        .count();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100000, 60", "200000, 6", "1600000, 4", "9000000, 2"})
+  @DisplayName("An idle node sends a small value every 100 ms, and a large one every 1 to 3 s")
+  void idle(int letters, long messages) {
+    settleWith(letters);
+    assertThat(sentByAthensIn(SECOND.multipliedBy(6))).isEqualTo(messages);
+  }
+
+  @Test
+  @DisplayName("The first rounds after a change or a start are quick, however large the value is")
+  void quickRounds() {
+    settleWith(200_000);
+    cluster.isolate("cyrene");
+    write(200_001);
+    assertThat(sentByAthensIn(SECOND)).isGreaterThanOrEqualTo(10);
+    cluster.crash("athens");
+    cluster.restart("athens");
+    assertThat(sentByAthensIn(SECOND)).isGreaterThanOrEqualTo(10);
+  }
+
+  @Test
+  @DisplayName("A peer that turns out to be behind need not wait for the long interval")
+  void peerIsBehind() {
+    settleWith(1_600_000);
+    cluster.crash("cyrene");
+    cluster.loseDisk("cyrene");
+    cluster.restart("cyrene");
+    cluster.runFor(Duration.ofMillis(200));
+    assertThat(nodes.get("cyrene").state().text().length()).isEqualTo(1_600_000);
+  }
+
+  @Test
+  @DisplayName("An idle node with tombstones slows down too, and still drops them promptly")
+  void tombstones() {
+    cluster.start(TombstoneNode::new, "athens", "cyrene");
+    TombstoneNode athens = cluster.read("athens", TombstoneNode.class, node -> node);
+    athens.add("x".repeat(200_000));
+    athens.add("bear");
+    cluster.runFor(SECOND.multipliedBy(2));
+    assertThat(sentByAthensIn(SECOND.multipliedBy(3))).isEqualTo(3);
+    cluster.await(athens.remove("bear"));
+    cluster.runFor(Duration.ofMillis(300));
+    assertThat(athens.state().tombstones().elements()).isEmpty();
+  }
+}
