@@ -16,8 +16,8 @@ public record Envelope(long id, String from, String to, long answers, Object mes
   /** Separates the name of a concurrent client from the number of one of its lanes. */
   static final String LANE = SESSION + "lane";
 
-  /** Members take each lane for a client, and their answers all go to the same one. */
-  static String withoutLane(String name) {
+  /** The client's session in a name. A concurrent client sends under one name for each lane. */
+  public static String withoutLane(String name) {
     int lane = name.indexOf(LANE);
     return lane < 0 ? name : name.substring(0, lane);
   }

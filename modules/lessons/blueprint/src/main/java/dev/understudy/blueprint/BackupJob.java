@@ -100,7 +100,12 @@ final class BackupJob extends Node {
       throw new IllegalStateException("no backup was made, because none of " + members
           + " answered: repair the cluster, and try again");
     }
-    known.numbers().forEach((replica, count) -> notes.put(WRITES + replica, note(count)));
+    SortedMap<String, Long> counts = new TreeMap<>();
+    known
+        .numbers()
+        .forEach((replica, count) ->
+            counts.merge(ActiveReplica.withoutAlias(replica), count, Long::sum));
+    counts.forEach((replica, count) -> notes.put(WRITES + replica, note(count)));
     notes.remove(WRITES + ActiveReplica.RESTORED);
     SortedMap<String, String> data = new TreeMap<>();
     versions.forEach((key, all) -> {
