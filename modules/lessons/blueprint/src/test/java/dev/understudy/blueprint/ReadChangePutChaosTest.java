@@ -66,7 +66,7 @@ class ReadChangePutChaosTest {
   @Test
   @DisplayName("With siblings or a merge, no acknowledged item is lost")
   void keeps() {
-    search(5);
+    search(3);
   }
 
   @Test

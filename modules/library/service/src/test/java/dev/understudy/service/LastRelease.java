@@ -33,12 +33,13 @@ final class LastRelease {
 
   private static final Path ROOT = Path.of("../../..");
   private static final Path FOLDER = Path.of("target", "last-release", COMMIT);
-  private static final Path JAR = FOLDER.resolve("release.jar"); // written last
+  private static final Path JAR = FOLDER.resolve("classes.jar"); // written last
   private static final Path LIBRARIES = FOLDER.resolve("lib");
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
   /** These are compiled, and with them the classes that they use. */
-  private static final String ROOTS = ".*/library/(service|embedded)/.*\\.java";
+  private static final String ROOTS =
+      ".*/(library/(service|embedded)|lessons/(blueprint|crdt))/.*\\.java";
 
   private LastRelease() {}
 
