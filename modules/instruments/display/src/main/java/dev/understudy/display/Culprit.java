@@ -31,17 +31,16 @@ record Culprit(Optional<Duration> moment, Highlight arrow, Optional<Long> faultA
         .or(() ->
             last(events, e -> noticed != null && e.atNanos() == noticed.toNanos() && !isTick(e)));
     long until = caught.map(TraceEvent::atNanos).orElse(Long.MAX_VALUE);
-    Optional<TraceEvent> quoted = last(
-        events,
-        e -> e instanceof Sent sent
-            && e.atNanos() <= until
-            && String.valueOf(sent.message()).endsWith("]")
-            && failure.contains(String.valueOf(sent.message())));
+    List<TraceEvent> past = events.stream().filter(e -> e.atNanos() <= until).toList();
+    QuotedMessages messages = new QuotedMessages(past, failure);
+    Optional<TraceEvent> breach = messages.at(until).or(messages::latecomer);
+    Optional<TraceEvent> quoted = breach.or(messages::last);
     Highlight arrow = quoted
         .or(() -> last(events, e -> e instanceof Delivered && e.atNanos() == until))
         .map(Culprit::arrow)
         .orElse(Highlight.NONE);
-    Optional<TraceEvent> event = caught.or(() -> quoted).or(() -> lastNews(events));
+    Optional<TraceEvent> event =
+        breach.or(() -> caught).or(() -> quoted).or(() -> lastNews(events));
     Optional<TraceEvent> fault = events.stream()
         .filter(e -> e instanceof TraceEvent.ClientCalled call
             && failure.contains(" " + call.client() + " [" + call.call() + "] "))

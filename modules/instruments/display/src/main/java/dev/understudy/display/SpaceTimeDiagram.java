@@ -65,6 +65,7 @@ public final class SpaceTimeDiagram implements Picture {
    * A copy that shows the moment at which a promise was broken, and highlights its message. That is
    * where a node stopped with this failure; else the {@link DiagramOptions#moment} if something
    * happened then; else the last message that the failure quotes; else the last unusual event.
+   * If it quotes two, as in "A replaced B", it is the first delivery of A after one of B.
    * The last fault before it is shown too, if there is room.
    *
    * @param failure the words of the failure; null counts as none

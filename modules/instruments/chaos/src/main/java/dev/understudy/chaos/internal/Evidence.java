@@ -33,6 +33,7 @@ public final class Evidence {
   private static final int LANE_PIXELS = 115; // room for the labels
 
   private final Trace trace;
+  private final Throwable failure;
   private final List<Happening> all;
   private final int room;
   private final TreeSet<Happening> chosen = new TreeSet<>(Comparator.comparing(it -> it.index));
@@ -40,12 +41,17 @@ public final class Evidence {
   /** Selects from this trace, by the topics of the broken promise in this exception or its causes. */
   public Evidence(Trace trace, Throwable failure) {
     this.trace = trace;
+    this.failure = failure;
     List<Topic> topics = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
         .flatMap(it -> it instanceof InvariantBroken broken ? broken.topics().stream() : null)
         .toList();
     all = Happening.in(trace, topics);
     room = topics.stream().anyMatch(topic -> topic.request() >= 0) ? ROOM_FOR_REQUESTS : ROOM;
     List<Integer> end = List.of(all.size());
+    choose(
+        room / 4,
+        List.of(0),
+        it -> it.isSuccession || (it.isMention && it.follows(cause -> cause.isSuccession)));
     choose(room / 3, List.of(0), it -> it.isFirstMention);
     choose(room / 7, end, it -> it.isLastMention);
     choose(4, end, it -> true);
@@ -112,7 +118,7 @@ public final class Evidence {
             || event instanceof TraceEvent.RoleChanged);
   }
 
-  /** Draws them, and highlights the last message that concerns a topic. */
+  /** Draws them, and highlights the delivery that undid another, or the last that concerns a topic. */
   public SpaceTimeDiagram picture(String title) {
     DiagramOptions options = DiagramOptions.titled(title + ", selected events")
         .withWidth(LANE_PIXELS * Math.max(8, trace.lanes().size()));
@@ -121,10 +127,17 @@ public final class Evidence {
         .between(Duration.ofNanos(firstNanos), options.to())
         .inFull()
         .asExcerpt();
+    if (chosen.stream().anyMatch(it -> it.isSuccession && isQuoted((Delivered) it.event))) {
+      return diagram.explaining(failure.getMessage());
+    }
     return chosen.descendingSet().stream()
         .filter(it -> it.isMention && it.event instanceof Delivered)
         .findFirst()
         .map(it -> diagram.highlight("#" + Traces.whole(it.event) + " "))
         .orElseGet(() -> diagram.explaining(null));
+  }
+
+  private boolean isQuoted(Delivered delivery) {
+    return String.valueOf(failure.getMessage()).contains(String.valueOf(delivery.message()));
   }
 }

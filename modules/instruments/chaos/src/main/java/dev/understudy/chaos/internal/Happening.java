@@ -38,6 +38,7 @@ final class Happening {
   boolean isMention; // of a topic
   boolean isFirstMention; // of a topic, by this kind of event in this life of its node
   boolean isLastMention;
+  boolean isSuccession; // the first delivery of one topic after another, in this life of its node
   int omittedRepeats;
 
   private Happening(TraceEvent event, String text) {
@@ -65,7 +66,7 @@ final class Happening {
     Map<List<Object>, Happening> mentions = new LinkedHashMap<>(); // the last of each sort
     Map<String, List<Happening>> repeats = new LinkedHashMap<>();
     List<Happening> kept = new ArrayList<>();
-    for (Happening it : withCauses(trace)) {
+    for (Happening it : withSuccessions(withCauses(trace), topics)) {
       TraceEvent event = it.event;
       String node = event.where();
       if (event instanceof ClientCalled called) {
@@ -93,7 +94,10 @@ final class Happening {
       }
       List<Happening> equal = repeats.computeIfAbsent(
           node + shortened(text).replaceFirst("#\\d+", ""), any -> new ArrayList<>());
-      boolean matters = it.isStep() || it.isFirstMention || it.follows(cause -> cause.isMention);
+      boolean matters = it.isStep()
+          || it.isFirstMention
+          || it.isSuccession
+          || it.follows(cause -> cause.isMention);
       if (equal.size() >= MAX_REPEATS && !matters) {
         equal.get(MAX_REPEATS - 1).omittedRepeats++;
       } else if (!isOfClient || it.isMention || it.isFault()) {
@@ -104,6 +108,25 @@ final class Happening {
     }
     mentions.values().forEach(last -> last.isLastMention = true);
     return kept;
+  }
+
+  /** A repeated message that follows another one may undo it, so it is not just one more repeat. */
+  private static List<Happening> withSuccessions(List<Happening> all, List<Topic> topics) {
+    Map<String, Topic> latest = new LinkedHashMap<>(); // by node
+    Set<List<Object>> seen = new LinkedHashSet<>();
+    for (Happening it : all) {
+      String node = it.event.where();
+      if (it.event instanceof TraceEvent.Started) {
+        seen.removeIf(succession -> succession.contains(node));
+      } else if (it.event instanceof Delivered delivered
+          && topics.contains(Topic.of(delivered.message()))) {
+        Topic topic = Topic.of(delivered.message());
+        Topic before = latest.put(node, topic);
+        it.isSuccession =
+            before != null && !before.equals(topic) && seen.add(List.of(node, before, topic));
+      }
+    }
+    return all;
   }
 
   private static List<Happening> withCauses(Trace trace) {
