@@ -59,6 +59,7 @@ public final class Client extends Node {
   private final int lanes; // members remember one answer for each, so each has one call in flight
   private final Duration deadline;
   private final int maxWaiting;
+  private final boolean backsOff;
   private final List<String> hinted = new ArrayList<>(); // members that are not among the peers
   private final ArrayDeque<Call> queue = new ArrayDeque<>();
   private final Map<Long, Call> inFlight = new LinkedHashMap<>(); // by sequence
@@ -77,14 +78,16 @@ public final class Client extends Node {
    * serves clients. Without names it talks to all members, and to any leader that they name.
    */
   public Client(String... asks) {
-    this(List.of(asks), 1, DEADLINE, Integer.MAX_VALUE);
+    this(List.of(asks), 1, DEADLINE, Integer.MAX_VALUE, true);
   }
 
-  private Client(List<String> asks, int lanes, Duration deadline, int maxWaiting) {
+  private Client(
+      List<String> asks, int lanes, Duration deadline, int maxWaiting, boolean backsOff) {
     this.asks = asks;
     this.lanes = lanes;
     this.deadline = deadline;
     this.maxWaiting = maxWaiting;
+    this.backsOff = backsOff;
   }
 
   /** A {@link #concurrent(Duration, int) concurrent} client with 10 s and 10,000 operations. */
@@ -104,7 +107,15 @@ public final class Client extends Node {
       throw new IllegalArgumentException("expected a deadline of at least 1 ms and at least 0"
           + " waiting operations, but got " + deadline.toMillis() + " ms and " + maxWaiting);
     }
-    return new Client(List.of(), LANES, deadline, maxWaiting);
+    return new Client(List.of(), LANES, deadline, maxWaiting, true);
+  }
+
+  /**
+   * A {@link #concurrent} client for measuring an outage, which a growing wait would lengthen. It
+   * always waits 200 ms for an answer, and asks these members in this order; without names, all.
+   */
+  public static Client withoutBackOff(String... asks) {
+    return new Client(List.of(asks), LANES, DEADLINE, Integer.MAX_VALUE, false);
   }
 
   /** Sets a key. The result is the previous value, or null. */
@@ -333,8 +344,10 @@ public final class Client extends Node {
 
     /** Doubles the wait, with some randomness so that clients do not retry all at the same time. */
     private void onNoAnswer() {
-      long doubled = Math.min(patience.toMillis() * 2, MOST_PATIENCE.toMillis());
-      patience = Duration.ofMillis(doubled * 3 / 4 + random().nextInt((int) doubled / 4));
+      if (backsOff) {
+        long doubled = Math.min(patience.toMillis() * 2, MOST_PATIENCE.toMillis());
+        patience = Duration.ofMillis(doubled * 3 / 4 + random().nextInt((int) doubled / 4));
+      }
       silent = member(target);
       silentUntil = now().plus(patience);
       askAnother();
@@ -343,11 +356,12 @@ public final class Client extends Node {
     /**
      * During an election, skips the member that has just been silent. It is probably the leader that
      * failed, and asking it would cost the doubled wait while its successor is already serving. In
-     * virtual time only clusters that give stamps get this, so that stored seeds and schedules of all
-     * others repeat their runs.
+     * virtual time only clusters that give stamps and clients without back-off get this, so that
+     * stored seeds and schedules of all others repeat their runs.
      */
     private void lookForLeader() {
-      boolean maySkip = (!setting.strict() || wasStamped) && now().compareTo(silentUntil) < 0;
+      boolean maySkip =
+          (!setting.strict() || wasStamped || !backsOff) && now().compareTo(silentUntil) < 0;
       if (maySkip && member(target + 1).equals(silent)) {
         target++;
       }

@@ -1,8 +1,10 @@
 package dev.understudy.blueprint;
 
 import dev.understudy.blueprint.BlueprintDrill.Cost;
+import dev.understudy.blueprint.BlueprintDrill.Impact;
+import dev.understudy.blueprint.BlueprintDrill.Remedy;
+import dev.understudy.blueprint.DrillWatch.Inventory;
 import dev.understudy.checker.Drill;
-import dev.understudy.checker.DrillRun;
 import dev.understudy.checker.History;
 import dev.understudy.checker.Linearizability;
 import dev.understudy.checker.Operation;
@@ -19,18 +21,28 @@ import dev.understudy.cluster.trace.TraceEvent.FaultKind;
 import dev.understudy.cluster.trace.TraceEvent.RoleChanged;
 import dev.understudy.storage.Command;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Computes the cost of a {@link BlueprintDrill} from what the clients saw and the members reported.
  *
  * @param fault the number of the failure, which other faults precede and may follow
+ * @param found what the cluster has in the end, or the one that a person has built in its place
  */
-record DrillAudit(List<TraceEvent> events, long fault, Duration began, Duration ended) {
+record DrillAudit(
+    List<TraceEvent> events, long fault, Duration began, Duration ended, Inventory found) {
+  /** The client whose writes are the mistake, and so are not counted. */
+  static final String OPERATOR = "operator";
+
+  private static final int CALM_PUTS = 25; // the first ones, before any member falls behind
+
   static boolean needs(TraceEvent event) {
     return isCall(event)
         || event instanceof RoleChanged
@@ -38,49 +50,91 @@ record DrillAudit(List<TraceEvent> events, long fault, Duration began, Duration 
         || event instanceof FaultEnded;
   }
 
-  /**
-   * Takes the cart as the auditor has read it: numbers between commas, or siblings of such. Notes
-   * each client's lost puts and appends in the cluster's trace, so that a picture agrees with the cost.
-   */
-  Cost cost(Cluster cluster, String cart, int overwritten, boolean hasConverged) {
+  /** Also notes each client's lost writes in the cluster's trace, so that a picture agrees. */
+  Impact impact(Cluster cluster, int overwritten, Remedy remedy) {
     Trace trace = new Trace(
         0,
         events.stream()
             .filter(it -> isCall(it) || (it instanceof FaultBegan one && one.fault() == fault))
             .toList(),
         0);
-    DrillRun puts = Drill.measure(trace, SteadyWriter.AUDITOR);
     History<Command, String> history = History.of(trace);
     List<Operation<Command, String>> writes = history.operations().stream()
         .filter(call -> call.outcome().isOk() && !call.command().isReadOnly())
+        .filter(call -> !call.client().equals(OPERATOR))
         .toList();
-    Set<String> lostKeys = new TreeSet<>(puts.lostKeys());
-    Set<String> items = new TreeSet<>(List.of(cart.split("\\D+")));
-    Predicate<Operation<Command, String>> isLost =
-        call -> call.command() instanceof Command.Append item
-            ? !items.contains(item.suffix().replace(",", ""))
-            : lostKeys.contains(call.command().key());
-    for (String client : writes.stream().map(Operation::client).distinct().toList()) {
-      List<Duration> times = writes.stream()
-          .filter(isLost.and(it -> it.client().equals(client)))
-          .map(Operation::returned)
-          .toList();
-      cluster.note(client, LostWrites.at(times).remark());
+    List<Operation<Command, String>> kept = writes.stream().filter(this::isKept).toList();
+    List<Operation<Command, String>> lost =
+        writes.stream().filter(it -> !isKept(it)).toList();
+    Map<String, Duration> waits = new TreeMap<>();
+    for (String client : List.of(DrillLoad.NEAR, DrillLoad.FAR)) {
+      List<Duration> lostAt = by(client, lost).map(Operation::returned).toList();
+      cluster.note(client, LostWrites.at(lostAt).remark());
+      if (remedy == Remedy.AUTOMATIC) {
+        waits.put(client, longestWait(client, writes));
+      }
     }
-    return new Cost(
+    Cost cost = new Cost(
         answered(writes),
-        writes.stream()
-            .filter(isLost.negate())
-            .map(it -> it.returned().minus(began))
-            .toList(),
-        writes.stream().filter(isLost).map(it -> it.returned().minus(began)).toList(),
-        puts.rto()
-            .orElseThrow(() -> new InvariantBroken(
-                Guarantee.RECOVERY.promise, "every write after the failure is lost")),
+        kept.stream().map(it -> it.returned().minus(began)).toList(),
+        lost.stream().map(it -> it.returned().minus(began)).toList(),
+        remedy == Remedy.AUTOMATIC ? rto(trace) : BlueprintDrill.UNBOUNDED,
         overwritten,
         twoLeaders(),
         Linearizability.check(history),
-        hasConverged);
+        found.hasConverged());
+    return new Impact(cost, latency(writes), waits, remedy);
+  }
+
+  /** The cart has numbers between commas, or siblings of such. */
+  private boolean isKept(Operation<Command, String> write) {
+    String value = found.data().getOrDefault(write.command().key(), "");
+    if (write.command() instanceof Command.Append item) {
+      return List.of(value.split("\\D+")).contains(item.suffix().replace(",", ""));
+    }
+    return write.command() instanceof Command.Put put && value.equals(put.value());
+  }
+
+  private static Duration rto(Trace trace) {
+    return Drill.longestDowntime(trace, SteadyWriter.AUDITOR)
+        .map(Drill.Downtime::length)
+        .orElseThrow(() -> new InvariantBroken(
+            Guarantee.RECOVERY.promise, "every write after the failure is lost"));
+  }
+
+  /** As for the RTO, service is a put that began after the failure, and was kept. */
+  private Duration longestWait(String client, List<Operation<Command, String>> writes) {
+    List<Operation<Command, String>> puts = by(client, writes)
+        .filter(it -> it.command() instanceof Command.Put && it.called().compareTo(began) > 0)
+        .sorted(Comparator.comparing(Operation::returned))
+        .toList();
+    Duration served = began;
+    Duration longest = Duration.ZERO;
+    for (Operation<Command, String> put : puts) {
+      longest = Collections.max(List.of(longest, put.returned().minus(served)));
+      if (isKept(put)) {
+        served = put.returned();
+      }
+      if (served.compareTo(ended) >= 0) {
+        break;
+      }
+    }
+    return longest;
+  }
+
+  private static Duration latency(List<Operation<Command, String>> writes) {
+    List<Duration> times = by(DrillLoad.NEAR, writes)
+        .filter(it -> it.command() instanceof Command.Put)
+        .limit(CALM_PUTS)
+        .map(it -> it.returned().minus(it.called()))
+        .sorted()
+        .toList();
+    return times.get(times.size() / 2);
+  }
+
+  private static Stream<Operation<Command, String>> by(
+      String client, List<Operation<Command, String>> calls) {
+    return calls.stream().filter(it -> it.client().equals(client));
   }
 
   private List<String> answered(List<Operation<Command, String>> writes) {
