@@ -1,5 +1,6 @@
 package dev.understudy.cluster;
 
+import dev.understudy.cluster.internal.MarkedStory;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.sim.SimulationFailure;
 import java.util.Optional;
@@ -35,21 +36,15 @@ public record Scenario(String name, String moral, Story story) {
    */
   public record Run(Verdict verdict, Trace trace) {}
 
-  private record Virtual(Story story, String reason) implements Story {
-    @Override
-    public Verdict play(Cluster cluster) {
-      return story.play(cluster);
-    }
-  }
-
   /** This scenario, marked as one that real time cannot show. The reason follows "because". */
   public Scenario onlyInVirtualTime(String reason) {
-    return new Scenario(name, moral, new Virtual(story, Require.given("reason", reason)));
+    return new Scenario(
+        name, moral, MarkedStory.of(this).onlyInVirtualTime(Require.given("reason", reason)));
   }
 
   /** Why this scenario needs virtual time; empty if it also plays on {@link Cluster#local()}. */
   public Optional<String> whyVirtualTime() {
-    return story instanceof Virtual virtual ? Optional.of(virtual.reason()) : Optional.empty();
+    return MarkedStory.of(this).whyVirtualTime();
   }
 
   /** Plays this scenario in virtual time; the same seed gives the same run. */

@@ -92,6 +92,11 @@ public final class Findings implements Rendered {
     return violations.size();
   }
 
+  /** How many of the {@link #failures} broke no promise, but could not be judged by the checker. */
+  public int undecided() {
+    return (int) violations.stream().filter(Undecided::is).count();
+  }
+
   /**
    * One sentence for each promise that was broken, or else what was kept and within which bounds. It
    * also names each exception that failed no run, with its line.

@@ -1,7 +1,8 @@
 package dev.understudy.checker;
 
+import dev.understudy.checker.internal.Objection;
+import dev.understudy.checker.internal.Objections;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,7 +32,7 @@ public record DrillRun(
     List<String> violations) {
   public DrillRun {
     lostKeys = List.copyOf(lostKeys);
-    violations = List.copyOf(violations);
+    violations = Objections.of(violations);
   }
 
   /** The number of acknowledged writes that the auditor did not find. */
@@ -49,8 +50,6 @@ public record DrillRun(
 
   /** A copy with one more broken promise, to whose text the seed is added. */
   public DrillRun violating(String violation) {
-    List<String> more = new ArrayList<>(violations);
-    more.add("seed " + seed + ": " + violation);
-    return new DrillRun(seed, acknowledged, lostKeys, setAside, rpo, rto, simulated, more);
+    return Objections.addTo(this, Objection.broken(violation));
   }
 }

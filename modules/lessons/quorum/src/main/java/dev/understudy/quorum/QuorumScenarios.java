@@ -7,6 +7,7 @@ import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
 import dev.understudy.cluster.fault.Fault.Loss;
 import dev.understudy.cluster.fault.Fault.Traffic;
+import dev.understudy.cluster.internal.Harm;
 import dev.understudy.quorum.Rules.Repair;
 import dev.understudy.quorum.lesson.QuorumNode;
 import io.vertx.core.Future;
@@ -29,14 +30,14 @@ public final class QuorumScenarios {
   /** All of them, by name. */
   public static List<Scenario> all() {
     List<Scenario> all = new ArrayList<>(List.of(
-        new Scenario(
+        Harm.DAMAGE.shownBy(new Scenario(
             "quorum-deleted",
             "A delete that outlives its tombstone is undone by the node that missed it",
-            QuorumScenarios::deleted),
-        new Scenario(
+            QuorumScenarios::deleted)),
+        Harm.STALE_READ.shownBy(new Scenario(
             "quorum-half-written",
             "One read sees a write that failed half-way, the next does not, despite read repair",
-            cluster -> halfWritten(cluster, Repair.LATER)),
+            cluster -> halfWritten(cluster, Repair.LATER))),
         new Scenario(
             "quorum-half-written-first",
             "A read that repairs before it answers is never followed by one with an older value",
@@ -45,10 +46,10 @@ public final class QuorumScenarios {
             "quorum-meets",
             "R + W > N: whichever node is unreachable, a read sees every acknowledged write",
             QuorumScenarios::meets),
-        new Scenario(
+        Harm.STALE_READ.shownBy(new Scenario(
             "quorum-misses",
             "R + W <= N: a read may miss an acknowledged write, and nobody notices",
-            QuorumScenarios::misses),
+            QuorumScenarios::misses)),
         new Scenario(
             "quorum-node",
             "QuorumNode, R + W > N: a node that missed a write finds it by a read, and stores it",
@@ -57,10 +58,10 @@ public final class QuorumScenarios {
             "quorum-retry",
             "A write that is retried at another node does not overwrite what came in between",
             QuorumScenarios::retry),
-        new Scenario(
+        Harm.STALE_READ.shownBy(new Scenario(
             "quorum-sloppy",
             "A sloppy quorum accepts writes on both sides of a partition, and reads miss them",
-            QuorumScenarios::sloppy)));
+            QuorumScenarios::sloppy))));
     all.addAll(ConvergenceScenarios.all());
     return List.copyOf(all);
   }

@@ -3,6 +3,7 @@ package dev.understudy.recovery;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
+import dev.understudy.cluster.internal.Harm;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -17,20 +18,23 @@ public final class RecoveryScenarios {
   /** All of them, by name. */
   public static List<Scenario> all() {
     return List.of(
-        new Scenario(
+        Harm.LOSS
+            .shownBy(new Scenario(
                 "five-backups",
                 "Five ways to restore a database, none ever tried: only a copy made by chance is left",
-                RecoveryScenarios::asItWas)
+                RecoveryScenarios::asItWas))
             .onlyInVirtualTime("it takes three weeks"),
-        new Scenario(
+        Harm.LOSS
+            .shownBy(new Scenario(
                 "five-backups-verified",
                 "The same night with one archive that is restored every day: minutes are lost, not hours",
-                RecoveryScenarios::withVerifiedBackups)
+                RecoveryScenarios::withVerifiedBackups))
             .onlyInVirtualTime("it takes three weeks"),
-        new Scenario(
+        Harm.LOSS
+            .shownBy(new Scenario(
                 "restore-in-five-steps",
                 "An outage is detect, provision, restore, verify and switch; one of them grows with the data",
-                RecoveryScenarios::restore)
+                RecoveryScenarios::restore))
             .onlyInVirtualTime("its steps must add up to the outage to the nanosecond"));
   }
 

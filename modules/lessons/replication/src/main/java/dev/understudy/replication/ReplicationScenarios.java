@@ -5,6 +5,7 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
+import dev.understudy.cluster.internal.Harm;
 import dev.understudy.replication.Snapshot.Stamp;
 import dev.understudy.replication.lesson.LogReplica;
 import io.vertx.core.Future;
@@ -23,10 +24,10 @@ public final class ReplicationScenarios {
   /** All of them, by name. */
   public static List<Scenario> all() {
     return List.of(
-        new Scenario(
+        Harm.LOSS.shownBy(new Scenario(
             "async-failover",
             "Asynchronous: writes that the leader acknowledged but had not shipped are lost with it",
-            cluster -> failover(cluster, Mode.ASYNC)),
+            cluster -> failover(cluster, Mode.ASYNC))),
         new Scenario(
             "follower-catches-up",
             "A follower that was down continues from its own position",
@@ -35,10 +36,10 @@ public final class ReplicationScenarios {
             "late-follower",
             "A follower that missed a lot gets a snapshot in chunks while clients write, then the log",
             ReplicationScenarios::lateFollower),
-        new Scenario(
+        Harm.LOSS.shownBy(new Scenario(
             "log-replica",
             "LogReplica, asynchronous: a leader that returns drops the write that only it had",
-            ReplicationScenarios::logReplica),
+            ReplicationScenarios::logReplica)),
         new Scenario(
             "quorum-failover",
             "Quorum: acknowledged writes survive the loss of the leader",
@@ -47,10 +48,11 @@ public final class ReplicationScenarios {
             "sync-failover",
             "Synchronous: every follower has every acknowledged write",
             cluster -> failover(cluster, Mode.SYNC)),
-        new Scenario(
+        Harm.OUTAGE
+            .shownBy(new Scenario(
                 "sync-without-a-follower",
                 "Synchronous: all writes wait until a silent follower is removed from the in-sync set",
-                ReplicationScenarios::removal)
+                ReplicationScenarios::removal))
             .onlyInVirtualTime("it looks one millisecond before an operator acts"),
         new Scenario(
             "zombie-leader",

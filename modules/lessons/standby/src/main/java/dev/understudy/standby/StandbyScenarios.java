@@ -4,6 +4,7 @@ import dev.understudy.checker.DrillReport.Distribution;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
+import dev.understudy.cluster.internal.Harm;
 import java.time.Duration;
 import java.util.List;
 
@@ -14,10 +15,10 @@ public final class StandbyScenarios {
   /** All of them, by name. */
   public static List<Scenario> all() {
     return List.of(
-        new Scenario(
+        Harm.LOSS.shownBy(new Scenario(
             "cold-standby",
             "Cold: a new machine is restored from the last backup; all writes since then are lost",
-            cluster -> drill(cluster, StandbyKind.COLD)),
+            cluster -> drill(cluster, StandbyKind.COLD))),
         new Scenario(
             "hot-standby",
             "Hot: an in-sync member has every acknowledged write, and is promoted immediately",
@@ -26,23 +27,24 @@ public final class StandbyScenarios {
             "lost-disk",
             "The leader's disk is lost: an in-sync member at home takes over without loss",
             cluster -> drill(cluster, Disaster.DISK)),
-        new Scenario(
+        Harm.LOSS
+            .shownBy(new Scenario(
                 "lost-everything",
                 "Both regions are lost: only the last backup is left, to be restored in a third place",
-                cluster -> drill(cluster, Disaster.EVERYTHING))
+                cluster -> drill(cluster, Disaster.EVERYTHING)))
             .onlyInVirtualTime("it takes over ten minutes"),
-        new Scenario(
+        Harm.LOSS.shownBy(new Scenario(
             "lost-region",
             "The home region is lost: the standby abroad lacks only what was still on the WAN",
-            cluster -> drill(cluster, Disaster.REGION)),
+            cluster -> drill(cluster, Disaster.REGION))),
         new Scenario(
             "sync-abroad",
             "An in-sync member abroad would lose nothing, but each write waits for a round trip",
             StandbyScenarios::syncAbroad),
-        new Scenario(
+        Harm.LOSS.shownBy(new Scenario(
             "warm-standby",
             "Warm: an asynchronous standby lacks the writes under way, and waits for a decision",
-            cluster -> drill(cluster, StandbyKind.WARM)));
+            cluster -> drill(cluster, StandbyKind.WARM))));
   }
 
   private static Verdict drill(Cluster cluster, StandbyKind kind) {

@@ -4,6 +4,8 @@ import dev.understudy.checker.History;
 import dev.understudy.checker.Linearizability;
 import dev.understudy.checker.Operation;
 import dev.understudy.checker.Verdict;
+import dev.understudy.checker.internal.Objection;
+import dev.understudy.checker.internal.Objections;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.internal.ClusterWords;
@@ -52,7 +54,7 @@ final class DrilledCluster implements Subject {
   private final Client reader;
   private final List<Client> clients = new ArrayList<>();
   private final SortedMap<String, String> last = new TreeMap<>(); // values, by key
-  private final List<String> violations = new ArrayList<>();
+  private final List<Objection> violations = new ArrayList<>();
   private final List<String> repeats = new ArrayList<>();
   private History.Recorder<Command, String> history = new History.Recorder<>(); // guarded by this
   private long calls; // guarded by this
@@ -280,7 +282,7 @@ final class DrilledCluster implements Subject {
     round++;
     Verdict verdict = Linearizability.check(history.history());
     if (!(verdict instanceof Verdict.Linearizable)) {
-      violations.add(verdict.text());
+      violations.add(Objection.of(verdict));
     }
     history = new History.Recorder<>();
   }
@@ -302,14 +304,15 @@ final class DrilledCluster implements Subject {
     last.forEach((key, value) -> {
       String now = read(key);
       if (!Objects.equals(now, value)) {
-        violations.add(key + " was '" + value + "' and is '" + now + "' after later failures");
+        violations.add(Objection.broken(
+            key + " was '" + value + "' and is '" + now + "' after later failures"));
       }
     });
   }
 
   /** The acknowledged writes, the broken promises and the repeats so far. */
   synchronized ProcessDrill.Report findings() {
-    return new ProcessDrill.Report(List.of(), acknowledged, violations, repeats);
+    return new ProcessDrill.Report(List.of(), acknowledged, new Objections(violations), repeats);
   }
 
   @Override

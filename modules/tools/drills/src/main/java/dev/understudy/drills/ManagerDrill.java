@@ -1,6 +1,8 @@
 package dev.understudy.drills;
 
 import dev.understudy.checker.Verdict;
+import dev.understudy.checker.internal.Objection;
+import dev.understudy.checker.internal.Objections;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,7 +26,7 @@ final class ManagerDrill {
   private final ProcessDrill.Plan plan;
   private final Duration patience;
   private final List<Outages> outages = new ArrayList<>();
-  private final List<String> violations = new ArrayList<>();
+  private final List<Objection> violations = new ArrayList<>();
   private final List<String> repeats = new ArrayList<>();
   private long acknowledged;
   private int clusters;
@@ -48,7 +50,7 @@ final class ManagerDrill {
         drill(manager, manager);
       }
     }
-    return new ProcessDrill.Report(outages, acknowledged, violations, repeats);
+    return new ProcessDrill.Report(outages, acknowledged, new Objections(violations), repeats);
   }
 
   private void drill(String name, String manager) {
@@ -71,11 +73,11 @@ final class ManagerDrill {
           ours.judgeAllKeys();
           acknowledged += ours.findings().acknowledged();
         } else {
-          violations.add(new Verdict.Unknown("a cluster under " + name
-                  + " stopped answering, so its last writes could not be checked")
-              .text());
+          violations.add(Objection.of(new Verdict.Unknown("a cluster under " + name
+              + " stopped answering, so its last writes could not be checked")));
         }
-        violations.addAll(ours.findings().violations()); // also of a cluster that is given up
+        // Also those of a cluster that is given up.
+        violations.addAll(Objections.of(ours.findings().violations()).all());
         repeats.addAll(ours.findings().repeats());
       }
     }

@@ -1,5 +1,6 @@
 package dev.understudy.drills;
 
+import dev.understudy.checker.internal.Objections;
 import dev.understudy.replication.Mode;
 import dev.understudy.service.ProcessProtocol;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ public final class ProcessDrill implements AutoCloseable {
       List<Outages> outages, long acknowledged, List<String> violations, List<String> repeats) {
     public Report {
       outages = outages.stream().filter(one -> !one.millis().isEmpty()).toList();
-      violations = List.copyOf(violations);
+      violations = Objections.of(violations);
       repeats = List.copyOf(repeats);
     }
 

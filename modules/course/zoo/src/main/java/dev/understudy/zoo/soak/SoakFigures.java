@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.chaos.ChaosRun;
 import dev.understudy.chaos.Subject;
+import dev.understudy.chaos.internal.Undecided;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.internal.PassedOver;
 import java.time.Duration;
@@ -31,6 +32,7 @@ public final class SoakFigures {
   private final PassedOver passedOver = new PassedOver();
   private long seeds;
   private long worlds;
+  private long undecided;
   private Duration simulated = Duration.ZERO;
 
   SoakFigures(List<Subject> subjects, long firstSeed) {
@@ -55,12 +57,20 @@ public final class SoakFigures {
     return List.copyOf(failures);
   }
 
+  /** How many of the {@link #failures} broke no promise, but could not be judged by the checker. */
+  public long undecided() {
+    return undecided;
+  }
+
   void completedSeed() {
     seeds++;
   }
 
   void add(Subject subject, ChaosRun.Result result) {
     world(subject.name(), result.simulated());
+    if (result.violation().filter(Undecided::is).isPresent()) {
+      undecided++;
+    }
     result.faults().forEach((kind, many) -> faults.merge(kind, many, Long::sum));
     SortedMap<String, Long> counts = seen.computeIfAbsent(subject.name(), name -> new TreeMap<>());
     result.sometimes().forEach((hope, many) -> counts.merge(hope, many, Long::sum));

@@ -1,5 +1,6 @@
 package dev.understudy.chaos.internal;
 
+import dev.understudy.chaos.Violation;
 import dev.understudy.checker.Verdict;
 import dev.understudy.cluster.InvariantBroken;
 
@@ -27,8 +28,8 @@ public final class Undecided {
     }
   }
 
-  /** True if this report of a failed run is about such a run. */
-  public static boolean isReport(String report) {
-    return report.startsWith(PROMISE);
+  /** True if a run ended with this only because the checker gave up. */
+  public static boolean is(Violation violation) {
+    return violation.invariant().equals(PROMISE);
   }
 }

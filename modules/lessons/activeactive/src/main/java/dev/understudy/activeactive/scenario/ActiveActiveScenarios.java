@@ -11,6 +11,7 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
+import dev.understudy.cluster.internal.Harm;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
@@ -30,10 +31,10 @@ public final class ActiveActiveScenarios {
   /** All of them, by name. */
   public static List<Scenario> all() {
     return List.of(
-        new Scenario(
+        Harm.LOSS.shownBy(new Scenario(
             "cart-wall-clock",
             "Last writer wins, says the clock that is ahead: later items vanish from the cart",
-            cluster -> oneClockAhead(cluster, LastWriterWins.BY_WALL_CLOCK, List.of("apples"))),
+            cluster -> oneClockAhead(cluster, LastWriterWins.BY_WALL_CLOCK, List.of("apples")))),
         new Scenario(
             "cart-hybrid-clock",
             "A hybrid clock is never behind what it has seen: the same items stay",
@@ -45,14 +46,14 @@ public final class ActiveActiveScenarios {
             "cart-siblings",
             "Two carts were filled during a partition: both are kept until a client merges them",
             ActiveActiveScenarios::siblings),
-        new Scenario(
+        Harm.DAMAGE.shownBy(new Scenario(
             "cart-item-returns",
             "A merge that unites two carts brings back what was removed from one of them",
-            ActiveActiveScenarios::itemReturns),
-        new Scenario(
+            ActiveActiveScenarios::itemReturns)),
+        Harm.OUTAGE.shownBy(new Scenario(
             "cart-shards",
             "Keys divided among primaries: no conflicts, but a node that fails takes its keys along",
-            ActiveActiveScenarios::shards));
+            ActiveActiveScenarios::shards)));
   }
 
   private static Shopper start(Cluster cluster, Supplier<? extends Node> nodes) {

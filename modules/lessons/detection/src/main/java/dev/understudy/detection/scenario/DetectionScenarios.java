@@ -3,6 +3,7 @@ package dev.understudy.detection.scenario;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
+import dev.understudy.cluster.internal.Harm;
 import dev.understudy.detection.FailureDetector;
 import dev.understudy.detection.FixedTimeout;
 import dev.understudy.detection.HealthChecker;
@@ -23,10 +24,10 @@ public final class DetectionScenarios {
   /** All of them, by name. */
   public static List<Scenario> all() {
     return List.of(
-        new Scenario(
+        Harm.OUTAGE.shownBy(new Scenario(
             "alive-is-not-ready",
             "A server that loads its data is alive: if you restart it each time, it is never ready",
-            DetectionScenarios::aliveIsNotReady),
+            DetectionScenarios::aliveIsNotReady)),
         new Scenario(
             "one-observer-is-cut-off",
             "One observer behind a broken link is outvoted by the other two",

@@ -5,6 +5,7 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
+import dev.understudy.cluster.internal.Harm;
 import dev.understudy.failover.Orchestrator.Failover;
 import dev.understudy.failover.Switchover;
 import dev.understudy.failover.drill.Deployment;
@@ -30,10 +31,10 @@ public final class FailoverScenarios {
             "automatic-failover",
             "Two of three observers suspect the leader; it is fenced and replaced, its client goes on",
             cluster -> automatic(cluster, Rerouting.LOAD_BALANCER)),
-        new Scenario(
+        Harm.OUTAGE.shownBy(new Scenario(
             "failover-behind-dns",
             "The new leader is ready, but the client uses the old address until it expires",
-            cluster -> automatic(cluster, Rerouting.DNS)),
+            cluster -> automatic(cluster, Rerouting.DNS))),
         new Scenario(
             "failback",
             "The first leader returns as a follower; a planned switchover makes it lead without loss",

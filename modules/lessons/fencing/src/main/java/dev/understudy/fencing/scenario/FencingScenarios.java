@@ -5,6 +5,7 @@ import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.fault.Fault.Traffic;
+import dev.understudy.cluster.internal.Harm;
 import dev.understudy.fencing.FencedStorage;
 import dev.understudy.fencing.Lease;
 import dev.understudy.fencing.LeaseServer;
@@ -26,14 +27,14 @@ public final class FencingScenarios {
   /** All of them, by name. */
   public static List<Scenario> all() {
     return List.of(
-        new Scenario(
+        Harm.DAMAGE.shownBy(new Scenario(
             "fencing-late-write",
             "A lease does not stop a write that is already on its way; the storage can refuse it",
-            FencingScenarios::lateWrite),
-        new Scenario(
+            FencingScenarios::lateWrite)),
+        Harm.DAMAGE.shownBy(new Scenario(
             "fencing-power-switch-lies",
             "If STONITH turns off the wrong machine, only a second fence prevents damage",
-            FencingScenarios::powerSwitchLies),
+            FencingScenarios::powerSwitchLies)),
         new Scenario(
             "fencing-two-nodes",
             "Two nodes without a witness both stop after a partition; with a witness one continues",

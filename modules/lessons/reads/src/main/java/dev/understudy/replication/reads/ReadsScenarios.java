@@ -5,6 +5,7 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
+import dev.understudy.cluster.internal.Harm;
 import dev.understudy.replication.reads.internal.ReadWords;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -23,18 +24,18 @@ public final class ReadsScenarios {
   /** All of them, by name. */
   public static List<Scenario> all() {
     return List.of(
-        new Scenario(
+        Harm.LOSS.shownBy(new Scenario(
             "lost-and-told",
             "Asynchronous: a reader is told that what it had seen was lost with the leader",
-            ReadsScenarios::lost),
-        new Scenario(
+            ReadsScenarios::lost)),
+        Harm.STALE_READ.shownBy(new Scenario(
             "read-your-writes",
             "A lagging replica returns a client's own write if the reader says what it has seen",
-            ReadsScenarios::readYourWrites),
-        new Scenario(
+            ReadsScenarios::readYourWrites)),
+        Harm.STALE_READ.shownBy(new Scenario(
             "stale-leader",
             "An isolated leader cannot guarantee the age of its answers, and says so",
-            ReadsScenarios::staleLeader));
+            ReadsScenarios::staleLeader)));
   }
 
   private static Function<Duration, Future<String>> start(Cluster cluster, boolean mayLose) {

@@ -5,6 +5,7 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
+import dev.understudy.cluster.internal.Harm;
 import dev.understudy.replication.Entry;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Operator;
@@ -26,10 +27,10 @@ public final class TreeScenarios {
             "cascade",
             "The middle of a chain fails: the leaf follows another replica, from its own position",
             TreeScenarios::middleDies),
-        new Scenario(
+        Harm.LOSS.shownBy(new Scenario(
             "cascade-diverged",
             "Entries that an asynchronous failover lost are removed from every standby of the tree",
-            TreeScenarios::failover),
+            TreeScenarios::failover)),
         new Scenario(
             "cascade-orphans",
             "Standbys that are isolated from all members do not follow each other in a cycle",

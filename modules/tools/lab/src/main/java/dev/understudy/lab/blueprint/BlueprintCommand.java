@@ -1,8 +1,8 @@
 package dev.understudy.lab.blueprint;
 
 import dev.understudy.blueprint.BlueprintDrill;
-import dev.understudy.blueprint.BlueprintDrill.Cost;
-import dev.understudy.blueprint.BlueprintDrill.Failure;
+import dev.understudy.blueprint.BlueprintDrill.Impact;
+import dev.understudy.blueprint.BlueprintDrill.Location;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.trace.Recorder.Keep;
@@ -12,7 +12,6 @@ import dev.understudy.lab.cli.BrokenPromise;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.DurationConverter;
 import dev.understudy.lab.cli.EnumNames;
-import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.FileFormat;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.Progress;
@@ -22,7 +21,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -38,9 +36,10 @@ import picocli.CommandLine.Spec;
     abbreviateSynopsis = true,
     description = {
       "Combines a replication mode, an election and fences, or active-active replicas, and measures"
-          + " what a failure costs. Without a design it compares five.",
+          + " what a failure costs. Without options it sums up eight designs.",
       "",
       "  ./lab blueprint --mode async --election bully --fence stonith",
+      "  ./lab blueprint --mode semi-sync --sites home,home,nearby --failure site-lost",
       "  ./lab blueprint --conflicts wall-clock --failure skew",
       "  ./lab blueprint --mode quorum --fence epoch --failure pause --local",
       "  ./lab blueprint --mode quorum --election bully --fence lease --search BP5",
@@ -52,8 +51,20 @@ import picocli.CommandLine.Spec;
           + " design did not recover, 2 wrong usage, 3 unknown (the checker gave up), 130 interrupted."
     })
 public final class BlueprintCommand implements Callable<Integer> {
-  private static final List<Failure> USUAL =
-      List.of(Failure.CRASH, Failure.PARTITION, Failure.PAUSE);
+  private static final List<FailureKind> USUAL =
+      List.of(FailureKind.CRASH, FailureKind.PARTITION, FailureKind.PAUSE);
+
+  @Option(
+      names = "--summary",
+      description =
+          "one line for each of eight designs, as without options; also with --json, --svg, --seed and --seeds")
+  private boolean isSummary;
+
+  @Option(
+      names = "--details",
+      description =
+          "one line for each design and failure, as with any other option; five designs unless one is given")
+  private boolean isDetailed;
 
   @Mixin
   private final DesignOptions design = new DesignOptions();
@@ -65,11 +76,19 @@ public final class BlueprintCommand implements Callable<Integer> {
   private Integer members;
 
   @Option(
+      names = "--sites",
+      paramLabel = "SITE",
+      split = ",",
+      description =
+          "for each member home, nearby (10 ms) or distant (40 ms), beginning with home; unless given, each has its own site at no distance")
+  private List<String> sites;
+
+  @Option(
       names = "--failure",
       paramLabel = "KIND",
       split = ",",
-      description = "any of crash, partition, pause and skew, which sets a clock an hour ahead;"
-          + " the first three unless given")
+      description = "any of crash, partition, pause, skew (a clock is an hour ahead),"
+          + " machine-lost, site-lost and bad-delete; the first three unless given")
   private List<String> failures;
 
   @Option(
@@ -120,12 +139,29 @@ public final class BlueprintCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     FileFormat.SVG.check(svg);
+    if (isSummary && isDetailed) {
+      throw new WrongInput("--summary and --details are two tables: give one of them");
+    }
+    if (isSummary || command.commandLine().getParseResult().matchedOptions().isEmpty()) {
+      return summarize();
+    }
     return search.isAsked() ? search() : measure();
+  }
+
+  private int summarize() {
+    refuse(
+        "the summary has its own designs",
+        "--mode --election --fence --conflicts --timeout --members --sites");
+    refuse(
+        "the summary plays its own failures in virtual time",
+        "--failure --fault-time --lag --local --search --runs --run");
+    return answer(new Summary(SummaryLine.course()));
   }
 
   private int search() {
     refuse("a search draws its own faults in virtual time", "--failure --fault-time --lag --local");
     refuse("a search has --runs and --run", "--seeds --seed");
+    refuse("a search has no sites and no table", "--sites --details");
     Choice choice = design
         .choice()
         .orElseThrow(() -> new WrongInput(
@@ -137,7 +173,7 @@ public final class BlueprintCommand implements Callable<Integer> {
     } else if (svg != null) {
       console.tell("lab: no run broke the promise, so nothing was drawn in " + svg);
     }
-    return result.exit();
+    return result.judgement().exit();
   }
 
   private int measure() {
@@ -145,42 +181,54 @@ public final class BlueprintCommand implements Callable<Integer> {
     if (isLocal) {
       refuse("no seed repeats a run on event loops", "--seed");
     }
-    Comparison comparison = compare(rows(), seeds.list());
-    output.answer(comparison::json, comparison::text);
-    output.write(svg, firstRun == null ? comparison::svg : firstRun.frame()::svg);
-    return Exit.of(comparison.hasConverged());
+    return answer(new Comparison(rows(), design.timeout(), isLocal));
+  }
+
+  private int answer(CostReport report) {
+    playAll(report.rows(), seeds.list());
+    output.answer(report::json, report::text);
+    output.write(svg, firstRun == null ? report::svg : firstRun.frame()::svg);
+    return report.judgement().exit();
   }
 
   private List<Row> rows() {
-    List<Failure> chosen = failures == null
+    List<FailureKind> chosen = failures == null
         ? USUAL
         : failures.stream()
-            .map(word -> DesignOptions.named("failure", word, "", Failure.values()))
+            .map(word -> DesignOptions.named("failure", word, "", FailureKind.values()))
             .distinct()
             .toList();
     if (chosen.isEmpty()) {
-      throw new WrongInput("--failure names nothing: give crash, partition, pause or skew");
+      throw new WrongInput(
+          "--failure names nothing: give crash, partition, pause, skew, machine-lost, site-lost or bad-delete");
     }
     List<Row> rows = new ArrayList<>();
     for (Choice choice : design.choice().map(List::of).orElse(Choice.COURSE)) {
-      chosen.forEach(one -> rows.add(new Row(choice, one, drill(choice, one), new TreeMap<>())));
+      chosen.forEach(one -> rows.add(new Row(choice, one, drill(choice, one))));
     }
     return rows;
   }
 
-  private BlueprintDrill drill(Choice choice, Failure failure) {
-    BlueprintDrill usual = BlueprintDrill.of(choice.blueprint(design.timeout()), failure);
+  private BlueprintDrill drill(Choice choice, FailureKind failure) {
+    BlueprintDrill drill = failure.drill(choice.blueprint(design.timeout()));
     try {
-      return usual
-          .withMembers(members == null ? usual.members() : members)
-          .withFaultTime(faultTime == null ? usual.faultTime() : faultTime)
-          .withLag(lag == null ? usual.lag() : lag);
+      if (sites != null) {
+        drill = drill.withSites(sites.stream()
+            .map(word -> DesignOptions.named("site", word, "", Location.values()))
+            .toArray(Location[]::new));
+      }
+      if (members != null && members != drill.members()) {
+        drill = drill.withMembers(members);
+      }
+      return drill
+          .withFaultTime(faultTime == null ? drill.faultTime() : faultTime)
+          .withLag(lag == null ? drill.lag() : lag);
     } catch (IllegalArgumentException outOfRange) {
       throw new WrongInput(outOfRange.getMessage());
     }
   }
 
-  private Comparison compare(List<Row> rows, List<Long> seeds) {
+  private void playAll(List<Row> rows, List<Long> seeds) {
     int all = rows.size() * seeds.size();
     if (isLocal) {
       long seconds = all * (rows.get(0).drill().faultTime().toSeconds() + 8);
@@ -195,17 +243,15 @@ public final class BlueprintCommand implements Callable<Integer> {
         progress.count("blueprint", ++done, all, "runs");
       }
     }
-    return new Comparison(rows, design.timeout(), isLocal);
   }
 
-  private Cost play(Row row, long seed, boolean isDrawn) {
+  private Impact play(Row row, long seed, boolean isDrawn) {
     try (Cluster cluster = isLocal ? Cluster.local() : Cluster.simulated(seed)) {
       cluster.keep(Keep.NOTHING);
       if (isDrawn) {
-        firstRun =
-            Display.live(cluster, row.choice().name() + ": " + EnumNames.word(row.failure()));
+        firstRun = Display.live(cluster, row.name());
       }
-      return row.drill().play(cluster);
+      return row.drill().measure(cluster);
     } catch (InvariantBroken broken) {
       throw new BrokenPromise(row.choice().name() + ", " + EnumNames.word(row.failure())
           + (isLocal ? "" : ", seed " + seed) + ": nothing was measured. "

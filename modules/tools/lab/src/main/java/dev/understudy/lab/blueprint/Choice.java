@@ -10,12 +10,13 @@ import dev.understudy.raft.RaftNode;
 import dev.understudy.replication.Mode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A design in the words of the command line. */
 sealed interface Choice {
-  /** The designs that sum up the course. */
+  /** The designs of the detailed table. */
   List<Choice> COURSE = List.of(
       new Led(Mode.ASYNC, Election.BULLY, List.of()),
       new Led(Mode.QUORUM, Election.RAFT, List.of(FenceKind.EPOCH)),
@@ -31,6 +32,11 @@ sealed interface Choice {
 
   /** The options that choose it. */
   String options();
+
+  /** What a report must add, because the name alone would mislead. */
+  default Optional<String> remark() {
+    return Optional.empty();
+  }
 
   enum Election {
     BULLY,
@@ -83,6 +89,14 @@ sealed interface Choice {
     public String options() {
       return "--mode " + EnumNames.word(mode) + " --election " + EnumNames.word(election)
           + " --fence " + (fences.isEmpty() ? "none" : fences(","));
+    }
+
+    @Override
+    public Optional<String> remark() {
+      return mode == Mode.SEMI_SYNC
+          ? Optional.of(
+              "semi-sync: this leader waits for one standby and never continues alone, unlike that of ./lab drill.")
+          : Optional.empty();
     }
 
     private String fences(String between) {

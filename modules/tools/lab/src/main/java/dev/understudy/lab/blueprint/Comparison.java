@@ -4,18 +4,23 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.blueprint.BlueprintDrill;
 import dev.understudy.blueprint.BlueprintDrill.Cost;
+import dev.understudy.blueprint.BlueprintDrill.Remedy;
 import dev.understudy.display.Display;
 import dev.understudy.lab.cli.EnumNames;
 import dev.understudy.lab.cli.Output;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The report of a blueprint's drills: as text, as JSON and as a chart. */
-record Comparison(List<Row> rows, Duration timeout, boolean isLocal) {
+/** The detailed report, with a row for each design and failure. */
+record Comparison(List<Row> rows, Duration timeout, boolean isLocal) implements CostReport {
   private static final List<String> HEADER = List.of(
       "design",
       "failure",
@@ -32,11 +37,8 @@ record Comparison(List<Row> rows, Duration timeout, boolean isLocal) {
   private static final int BEFORE = 10; // steps of the chart
   private static final int AFTER = 30;
 
-  boolean hasConverged() {
-    return rows.stream().allMatch(Row::hasConverged);
-  }
-
-  String text() {
+  @Override
+  public String table() {
     List<List<Object>> cells = new ArrayList<>();
     Choice above = null;
     for (Row row : rows) {
@@ -45,11 +47,29 @@ record Comparison(List<Row> rows, Duration timeout, boolean isLocal) {
     }
     List<String> lines = new ArrayList<>(List.of(Display.table(HEADER, cells).text(), ""));
     lines.addAll(legend());
-    rows.stream()
-        .filter(row -> !row.hasConverged())
-        .forEach(row -> lines.add("DOES NOT HOLD: the members of " + name(row)
-            + " still have different data a minute after the failure"));
+    lines.addAll(notes());
+    lines.addAll(List.of("", waits()));
     return String.join("\n", lines);
+  }
+
+  /** A second table, because the RTO counts service to either client. */
+  private String waits() {
+    List<String> header = new ArrayList<>(List.of("wait of near / far"));
+    rows.stream().map(Row::failure).distinct().map(EnumNames::word).forEach(header::add);
+    Map<Choice, List<String>> lines = new LinkedHashMap<>();
+    for (Row row : rows) {
+      String cell = Row.SIDES.stream()
+          .map(side -> row.waitOf(side).map(wait -> outage(row, wait)).orElse(Summary.MANUAL))
+          .collect(Collectors.joining(" / "));
+      lines
+          .computeIfAbsent(row.choice(), it -> new ArrayList<>(List.of(it.name())))
+          .add(cell);
+    }
+    return Display.table(header, List.copyOf(lines.values())).text();
+  }
+
+  private static String outage(Row row, Duration length) {
+    return (row.lastsUntilRepair(length) ? ">" : "") + time(length);
   }
 
   private static List<Object> cells(Row row, String design) {
@@ -61,26 +81,29 @@ record Comparison(List<Row> rows, Duration timeout, boolean isLocal) {
         answered.isEmpty() ? "nobody" : answered.size() == 1 ? answered.get(0) : "both",
         row.worst(Cost::lost),
         time(row.worst(Cost::rpo)),
-        (row.waitsForRepair() ? ">" : "") + time(row.worst(Cost::rto)),
+        row.needsPerson() ? Summary.MANUAL : outage(row, row.worst(Cost::rto)),
         hasLeader ? row.worst(Cost::overwritten) : "",
         hasLeader ? time(row.worst(Cost::twoLeaders)) : "",
-        row.linearizable());
+        Row.linearizable(List.of(row)));
   }
 
   private List<String> legend() {
     BlueprintDrill drill = rows.get(0).drill();
     int runs = rows.get(0).runs().size();
+    String victim = hasLeaders() ? "leader" : "first one";
     List<String> lines = new ArrayList<>();
-    lines.add("%s %s, with %d members. The %s fails for %s (--fault-time). Others are"
+    lines.add("%s %s, with %s. The %s for %s (--fault-time). Others are"
         .formatted(
             runs == 1 ? "One run" : "The worst of " + runs + " runs",
             isLocal ? "on event loops" : "in virtual time",
-            drill.members(),
-            hasLeaders() ? "leader" : "first one",
+            drill.members() == 1 ? "1 member" : drill.members() + " members",
+            rows.stream().allMatch(row -> row.failure().isCatastrophe())
+                ? "clients go on"
+                : victim + " fails",
             time(drill.faultTime())));
     lines.add("up to " + time(drill.lag()) + " behind (--lag)"
         + (hasLeaders() ? ", and elect after " + time(timeout) + " (--timeout)" : "")
-        + ". An RTO includes retry delays.");
+        + ". Clients do not back off.");
     lines.add("answers: the clients that get acknowledgements meanwhile, 'near' the victim or 'far'"
         + " from it.");
     lines.add("lost: acknowledged writes that are gone."
@@ -88,13 +111,42 @@ record Comparison(List<Row> rows, Duration timeout, boolean isLocal) {
     if (hasLeaders()) {
       lines.add("2 leaders: how long an old leader had not yet heard of its successor.");
     }
-    if (rows.stream().anyMatch(Row::waitsForRepair)) {
-      lines.add(">: there was no service until the drill ended the failure.");
-    }
     return lines;
   }
 
-  ObjectNode json() {
+  /** The part of the legend that only some rows need. */
+  private List<String> notes() {
+    List<String> lines = new ArrayList<>();
+    if (any(row -> Row.SIDES.stream()
+        .flatMap(side -> row.waitOf(side).stream())
+        .anyMatch(row::lastsUntilRepair))) {
+      lines.add(">: there was no service until the drill ended the failure.");
+    }
+    if (any(row -> row.remedy() == Remedy.PROMOTION)) {
+      lines.add(
+          "manual: no member took over, so a person has to promote the best copy that is left.");
+    }
+    if (any(row -> row.remedy() == Remedy.RESTORE)) {
+      lines.add(
+          "manual: no copy is left, so a person has to restore the backup, which is 3 s old.");
+    }
+    if (any(Row::needsPerson)) {
+      lines.add(
+          "The drill does that, and does not time it. 'linearizable' is about the time before.");
+    }
+    if (any(row -> !row.drill().sites().isEmpty())) {
+      lines.add(
+          "Sites: nearby is 10 ms from home, and distant 40 ms. A partition cuts home off from the fences too.");
+    } else if (any(row -> row.failure() == FailureKind.SITE_LOST)) {
+      lines.add(
+          "site-lost: each member has a site of its own. With --sites home,home,nearby two share one.");
+    }
+    rows.stream().flatMap(row -> row.choice().remark().stream()).distinct().forEach(lines::add);
+    return lines;
+  }
+
+  @Override
+  public ObjectNode figures() {
     BlueprintDrill drill = rows.get(0).drill();
     ObjectNode object = Output.object("understudy-blueprint-1")
         .put("world", isLocal ? "local" : "simulated")
@@ -102,67 +154,33 @@ record Comparison(List<Row> rows, Duration timeout, boolean isLocal) {
         .put("faultMillis", drill.faultTime().toMillis())
         .put("lagMillis", drill.lag().toMillis())
         .put("timeoutMillis", timeout.toMillis());
+    drill.sites().forEach(site -> object.withArray("sites").add(EnumNames.word(site)));
     ArrayNode array = object.putArray("rows");
-    for (Row row : rows) {
-      ObjectNode one = array
-          .addObject()
-          .put("design", row.choice().name())
-          .put("options", row.choice().options())
-          .put("failure", EnumNames.word(row.failure()))
-          .put("waitedForMember", row.waitsForRepair())
-          .put("linearizable", row.linearizable())
-          .put("converged", row.hasConverged());
-      row.answered().forEach(one.putArray("answered")::add);
-      figures(
-          one,
-          row.worst(Cost::lost),
-          row.worst(Cost::rpo),
-          row.worst(Cost::rto),
-          row.worst(Cost::overwritten),
-          row.worst(Cost::twoLeaders));
-      ArrayNode runs = one.putArray("runs");
-      row.runs()
-          .forEach((seed, run) -> figures(
-              runs.addObject()
-                  .put(isLocal ? "run" : "seed", seed)
-                  .put("acknowledged", run.acknowledged()),
-              run.lost(),
-              run.rpo(),
-              run.rto(),
-              run.overwritten(),
-              run.twoLeaders()));
-    }
+    rows.forEach(row -> RowJson.fill(array.addObject(), row, isLocal));
     return object;
   }
 
-  private static void figures(
-      ObjectNode object, int lost, Duration rpo, Duration rto, int overwritten, Duration two) {
-    object
-        .put("lost", lost)
-        .put("rpoMillis", rpo.toMillis())
-        .put("rtoMillis", rto.toMillis())
-        .put("overwritten", overwritten)
-        .put("twoLeadersMillis", two.toMillis());
-  }
-
   /** The first run of each row along a time axis, from a second before the failure. */
-  String svg() {
+  @Override
+  public String svg() {
     boolean isOneDesign = rows.stream().map(Row::choice).distinct().count() == 1;
     int ends = BEFORE + step(rows.get(0).drill().faultTime());
+    boolean hasCatastrophe = any(row -> row.failure().isCatastrophe()); // its clients stop earlier
     List<List<String>> bands = new ArrayList<>();
     for (Row row : rows) {
-      Cost run = row.runs().get(row.runs().firstKey());
-      String[] states = new String[ends + AFTER];
+      Cost run = row.first();
+      String[] states = new String[hasCatastrophe ? ends : ends + AFTER];
       Arrays.fill(states, "");
       mark(states, run.keptAt(), KEPT);
       mark(states, run.lostAt(), LOST);
-      String name = isOneDesign ? EnumNames.word(row.failure()) : name(row);
+      String name = isOneDesign ? EnumNames.word(row.failure()) : row.name();
       bands.add(Stream.concat(Stream.of(name), Stream.of(states)).toList());
     }
     return Display.bands(
             (isOneDesign ? rows.get(0).choice().name() + ": writes" : "Writes")
                 + ", and gaps without service",
-            "tenths of a second; the failure lasts from " + BEFORE + " to " + ends,
+            "tenths of a second; the failure "
+                + (hasCatastrophe ? "comes at " + BEFORE : "lasts from " + BEFORE + " to " + ends),
             List.of(KEPT, LOST),
             bands)
         .svg();
@@ -180,11 +198,11 @@ record Comparison(List<Row> rows, Duration timeout, boolean isLocal) {
   }
 
   private boolean hasLeaders() {
-    return rows.stream().anyMatch(row -> row.choice() instanceof Choice.Led);
+    return any(row -> row.choice() instanceof Choice.Led);
   }
 
-  private static String name(Row row) {
-    return row.choice().name() + ": " + EnumNames.word(row.failure());
+  private boolean any(Predicate<Row> test) {
+    return rows.stream().anyMatch(test);
   }
 
   /** A time that is not zero never looks as if it were. */

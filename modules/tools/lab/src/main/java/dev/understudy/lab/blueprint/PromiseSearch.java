@@ -5,7 +5,7 @@ import dev.understudy.blueprint.Blueprint;
 import dev.understudy.blueprint.Guarantee;
 import dev.understudy.chaos.Findings;
 import dev.understudy.lab.cli.EnumNames;
-import dev.understudy.lab.cli.Exit;
+import dev.understudy.lab.cli.Judgement;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.WrongInput;
 import java.util.Locale;
@@ -25,18 +25,13 @@ final class PromiseSearch {
     }
 
     /** A run on which the checker gave up has failed, but has broken nothing. */
-    int exit() {
-      return hasFailed() && !findings.summary().contains("broke the promise")
-          ? Exit.UNKNOWN
-          : Exit.of(!hasFailed());
+    Judgement judgement() {
+      return Judgement.of(findings.failures() > findings.undecided(), findings.undecided() == 0);
     }
 
-    String verdict() {
-      return switch (exit()) {
-        case Exit.HOLDS -> "none found";
-        case Exit.UNKNOWN -> "unknown";
-        default -> "DOES NOT HOLD";
-      };
+    /** A search proves nothing, so it never says "holds". */
+    private String verdict() {
+      return judgement() == Judgement.HOLDS ? "none found" : judgement().word();
     }
 
     String text() {

@@ -2,46 +2,98 @@ package dev.understudy.lab.blueprint;
 
 import dev.understudy.blueprint.BlueprintDrill;
 import dev.understudy.blueprint.BlueprintDrill.Cost;
-import dev.understudy.blueprint.BlueprintDrill.Failure;
+import dev.understudy.blueprint.BlueprintDrill.Impact;
+import dev.understudy.blueprint.BlueprintDrill.Remedy;
 import dev.understudy.checker.Verdict;
+import dev.understudy.lab.cli.EnumNames;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The runs of one design under one failure. Each figure is the worst of them.
  *
  * @param runs by seed; on event loops, by number
  */
-record Row(Choice choice, Failure failure, BlueprintDrill drill, SortedMap<Long, Cost> runs) {
+record Row(Choice choice, FailureKind failure, BlueprintDrill drill, SortedMap<Long, Impact> runs) {
+  static final List<String> SIDES = List.of("near", "far");
+
+  /** A row that has not been played yet. */
+  Row(Choice choice, FailureKind failure, BlueprintDrill drill) {
+    this(choice, failure, drill, new TreeMap<>());
+  }
+
+  String name() {
+    return choice.name() + ": " + EnumNames.word(failure);
+  }
+
+  Cost first() {
+    return runs.get(runs.firstKey()).cost();
+  }
+
   <T extends Comparable<T>> T worst(Function<Cost, T> figure) {
-    return runs.values().stream().map(figure).max(Comparator.naturalOrder()).orElseThrow();
+    return highest(run -> figure.apply(run.cost()));
+  }
+
+  Duration writeLatency() {
+    return highest(Impact::writeLatency);
+  }
+
+  Remedy remedy() {
+    return highest(Impact::remedy);
+  }
+
+  boolean needsPerson() {
+    return worst(Cost::needsPerson);
+  }
+
+  /** The longest wait of this client; empty if it depends on a person. */
+  Optional<Duration> waitOf(String side) {
+    return needsPerson()
+        ? Optional.empty()
+        : Optional.of(highest(run -> run.waits().get(side)));
   }
 
   /** The clients that were answered in every run. */
   List<String> answered() {
-    return runs.get(runs.firstKey()).answered().stream()
-        .filter(client -> runs.values().stream().allMatch(run -> run.answered().contains(client)))
+    return SIDES.stream()
+        .filter(side -> costs().allMatch(run -> run.answered().contains(side)))
         .toList();
   }
 
   /** Whether service returned in some run only because the drill ended the failure. */
   boolean waitsForRepair() {
-    Duration length = drill.faultTime();
-    return runs.values().stream().anyMatch(run -> run.rto().compareTo(length) >= 0);
+    return lastsUntilRepair(worst(Cost::rto));
+  }
+
+  boolean lastsUntilRepair(Duration wait) {
+    return !failure.isCatastrophe() && wait.compareTo(drill.faultTime()) >= 0;
   }
 
   /** "yes", "no" or "unknown". */
-  String linearizable() {
-    if (worst(run -> run.history() instanceof Verdict.NotLinearizable)) {
+  static String linearizable(List<Row> rows) {
+    List<Verdict> verdicts =
+        rows.stream().flatMap(Row::costs).map(Cost::history).toList();
+    if (verdicts.stream().anyMatch(Verdict.NotLinearizable.class::isInstance)) {
       return "no";
     }
-    return worst(run -> run.history() instanceof Verdict.Unknown) ? "unknown" : "yes";
+    return verdicts.stream().anyMatch(Verdict.Unknown.class::isInstance) ? "unknown" : "yes";
   }
 
   boolean hasConverged() {
-    return runs.values().stream().allMatch(Cost::hasConverged);
+    return costs().allMatch(Cost::hasConverged);
+  }
+
+  private Stream<Cost> costs() {
+    return runs.values().stream().map(Impact::cost);
+  }
+
+  private <T extends Comparable<T>> T highest(Function<Impact, T> figure) {
+    return runs.values().stream().map(figure).max(Comparator.naturalOrder()).orElseThrow();
   }
 }

@@ -30,7 +30,17 @@ public final class Output {
 
   /** Prints the form that was asked for. The other is not computed. */
   public void answer(Supplier<ObjectNode> object, Supplier<String> text) {
-    console.answer(json ? claimed(object.get()).toString() : claimed(text.get()));
+    console.answer(json ? marked(object.get()).toString() : text.get());
+  }
+
+  /** The verdict on all the work, given that on the part that was done. */
+  public Judgement overall(Judgement soFar) {
+    return isCutShort && soFar == Judgement.HOLDS ? Judgement.INTERRUPTED : soFar;
+  }
+
+  /** False if the work has ended early. */
+  public boolean isComplete() {
+    return !isCutShort;
   }
 
   Console console() {
@@ -42,21 +52,8 @@ public final class Output {
     isCutShort = true;
   }
 
-  private String claimed(String text) {
-    return isCutShort ? text.replaceAll("(?m)^holds: ", "unknown: interrupted; until then ") : text;
-  }
-
-  private ObjectNode claimed(ObjectNode object) {
-    if (isCutShort) {
-      if (object.has("holds")) {
-        object.put("holds", false);
-      }
-      if (object.get("objectives") instanceof ObjectNode objectives) {
-        objectives.put("met", false);
-      }
-      object.put("interrupted", true);
-    }
-    return object;
+  private ObjectNode marked(ObjectNode object) {
+    return isCutShort ? object.put("interrupted", true) : object;
   }
 
   /**

@@ -3,8 +3,8 @@ package dev.understudy.lab.cli;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.LongFunction;
-import java.util.function.Predicate;
 
 /**
  * Plays one round for each seed and reports the progress. After Ctrl-C it finishes the current
@@ -18,10 +18,10 @@ public record Rounds(Output output, Interruption interruption, String task, Stri
    * Plays the rounds, and returns the exit code.
    *
    * @param round adds the round of a seed to the result so far
-   * @param answer prints the result of at least one round, and returns whether the promise holds
+   * @param answer prints the result of at least one round, and returns its {@link Output#overall} verdict
    */
   public <T> int play(
-      List<Long> seeds, T empty, BiFunction<T, Long, T> round, Predicate<T> answer) {
+      List<Long> seeds, T empty, BiFunction<T, Long, T> round, Function<T, Judgement> answer) {
     try (Stoppable stoppable = new Stoppable(interruption)) {
       Console console = output.console();
       Progress progress = new Progress(console);
@@ -38,12 +38,14 @@ public record Rounds(Output output, Interruption interruption, String task, Stri
       if (done < seeds.size()) {
         output.cutShort();
       }
-      return stoppable.exit(answer.test(result));
+      Judgement judgement = answer.apply(result);
+      return stoppable.isStopped() ? Exit.INTERRUPTED : judgement.exit();
     }
   }
 
   /** Plays independent rounds, and answers with the list of their results. */
-  public <T> int collect(List<Long> seeds, LongFunction<T> round, Predicate<List<T>> answer) {
+  public <T> int collect(
+      List<Long> seeds, LongFunction<T> round, Function<List<T>, Judgement> answer) {
     return play(
         seeds,
         new ArrayList<>(),

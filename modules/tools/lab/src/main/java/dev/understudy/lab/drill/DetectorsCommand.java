@@ -10,6 +10,7 @@ import dev.understudy.detection.experiment.Trouble;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.FileFormat;
 import dev.understudy.lab.cli.Interruption;
+import dev.understudy.lab.cli.Judgement;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.Rounds;
 import dev.understudy.lab.cli.Seed;
@@ -81,13 +82,13 @@ public final class DetectorsCommand implements Callable<Integer> {
         done -> answer(experiment.results(), done));
   }
 
-  private boolean answer(List<Result> results, int done) {
+  private Judgement answer(List<Result> results, int done) {
     output.answer(
         () -> json(results, done),
         () -> Figures.table(results).text() + "\n\n" + done + " hours, seed " + seed.value()
             + "; the last four columns: how many of 100 such troubles were taken for a crash");
     output.write(svg, () -> Figures.chart(results).svg());
-    return true; // a measurement makes no promise
+    return Judgement.HOLDS; // a measurement makes no promise
   }
 
   private ObjectNode json(List<Result> results, int done) {

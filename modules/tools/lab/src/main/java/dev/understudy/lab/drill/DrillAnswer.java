@@ -6,8 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.checker.DrillReport;
 import dev.understudy.checker.DrillReport.Distribution;
 import dev.understudy.checker.DrillRun;
-import dev.understudy.checker.Verdict;
+import dev.understudy.checker.internal.Objection;
+import dev.understudy.checker.internal.Objections;
 import dev.understudy.lab.cli.EnumNames;
+import dev.understudy.lab.cli.Judgement;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Victim;
@@ -36,7 +38,7 @@ record DrillAnswer(
   private static final int MOST_VIOLATIONS_TOLD = 5;
 
   /** The report as JSON. A figure that no run has produced is null. */
-  ObjectNode json() {
+  ObjectNode json(boolean isComplete) {
     ObjectNode object = Output.object(SCHEMA)
         .put("mode", task.typedMode())
         .put("failure", EnumNames.word(task.failure()))
@@ -56,7 +58,7 @@ record DrillAnswer(
     if (phases != null) {
       phases.addTo(object);
     }
-    objectives.addTo(object, report);
+    objectives.addTo(object, report, isComplete);
     object.put("class", task.memberClass()).put("waitedForMember", waited);
     assumptions.addTo(object);
     return object;
@@ -79,7 +81,7 @@ record DrillAnswer(
   }
 
   /** The report as text. The last line says whether the promise holds. */
-  String text() {
+  String text(Judgement judgement) {
     StringBuilder text = new StringBuilder();
     text.append(line(
         "drill: %s; %s, %.0f virtual seconds in %.1f s",
@@ -115,7 +117,7 @@ record DrillAnswer(
       text.append(line("%s", story.text()));
     }
     appendViolations(text);
-    return text + verdict();
+    return text + judgement.line(reason());
   }
 
   private String seeds() {
@@ -141,10 +143,10 @@ record DrillAnswer(
   private void appendViolations(StringBuilder text) {
     int told = 0;
     for (DrillRun run : report.runs()) {
-      for (String violation : run.violations()) {
+      for (Objection violation : Objections.of(run.violations()).all()) {
         if (told++ < MOST_VIOLATIONS_TOLD) {
-          String word = isUndecided(violation) ? "CHECK " : "BROKEN";
-          text.append(line("%s %s", word, violation.replace("\n", "\n       ")));
+          String word = violation.isUndecided() ? "CHECK " : "BROKEN";
+          text.append(line("%s %s", word, violation.text().replace("\n", "\n       ")));
           text.append(line("       replay: %s", task.replay(run.seed())));
         }
       }
@@ -157,53 +159,47 @@ record DrillAnswer(
     }
   }
 
-  /** True if nothing is known to be wrong, but the checker gave up on a run. */
-  boolean isUnknown() {
-    return undecided() > 0
-        && undecided() == report.violations().size()
-        && objectives.missed(report).isEmpty();
+  /** The verdict on the runs that were played. */
+  Judgement judgement() {
+    return Judgement.of(
+        broken() > 0 || !objectives.missed(report).isEmpty(),
+        report.violations().isEmpty());
   }
 
-  private int undecided() {
-    return (int) report.violations().stream().filter(DrillAnswer::isUndecided).count();
+  private int broken() {
+    return report.runs().stream()
+        .mapToInt(run -> Objections.of(run.violations()).broken().size())
+        .sum();
   }
 
-  private static boolean isUndecided(String violation) {
-    return violation.replaceFirst("seed -?\\d+: ", "").startsWith(new Verdict.Unknown("").text());
-  }
-
-  private String verdict() {
-    if (isUnknown()) {
-      return "unknown: the checker gave up on " + report.violations().size() + " of "
+  private String reason() {
+    if (judgement() == Judgement.UNKNOWN) {
+      return "the checker gave up on " + report.violations().size() + " of "
           + report.runs().size() + " runs; give a shorter --fault-time or --reaction";
     }
-    int broken = report.violations().size() - undecided();
-    if (broken > 0) {
-      return line(
-              "DOES NOT HOLD: %d broken promises in %d runs",
-              broken, report.runs().size())
-          .stripTrailing();
+    if (broken() > 0) {
+      return broken() + " broken promises in " + report.runs().size() + " runs";
     }
     List<String> missed = objectives.missed(report);
     if (!missed.isEmpty()) {
-      return "DOES NOT HOLD: " + String.join("; ", missed);
+      return String.join("; ", missed);
     }
     return promise() + (objectives.areGiven() ? "; the objectives are met" : "");
   }
 
   private String promise() {
     if (task.mode() == Mode.ASYNC && task.victim() == Victim.FOLLOWER && report.lost() == 0) {
-      return "holds: nothing was lost, since the leader had every write and stayed";
+      return "nothing was lost, since the leader had every write and stayed";
     }
     return switch (task.mode()) {
       case ASYNC ->
-        "holds: what was lost is exactly what the new leader had never received; async promises"
+        "what was lost is exactly what the new leader had never received; async promises"
             + " no more";
       case SEMI_SYNC ->
-        "holds: nothing was lost but what the leader acknowledged while it said that it goes on"
+        "nothing was lost but what the leader acknowledged while it said that it goes on"
             + " alone";
       case QUORUM, SYNC ->
-        "holds: no acknowledged write was lost, and all that clients saw is linearizable";
+        "no acknowledged write was lost, and all that clients saw is linearizable";
     };
   }
 

@@ -10,9 +10,9 @@ import dev.understudy.cluster.trace.Trace;
 import dev.understudy.failover.drill.FailoverDrill;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.EnumNames;
-import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.FileFormat;
 import dev.understudy.lab.cli.Interruption;
+import dev.understudy.lab.cli.Judgement;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.Progress;
 import dev.understudy.lab.cli.Rounds;
@@ -133,7 +133,6 @@ public final class DrillCommand implements Callable<Integer> {
 
   private OutagePhases phases; // null if an operator replaces the leader
   private int waited; // runs in which service returned only when the drill ended the fault
-  private boolean isUnknown;
   private Trace trace; // null unless there is only one run
 
   private final Console console;
@@ -199,12 +198,11 @@ public final class DrillCommand implements Callable<Integer> {
         ? drills.of(task)
         : protocol.map(one -> measured(task, one)).orElseGet(() -> byOperator(task));
     Progress clock = new Progress(console);
-    int exit = new Rounds(output, interruption, "drill", "runs")
+    return new Rounds(output, interruption, "drill", "runs")
         .collect(
             seeds.list(),
             drill,
             runs -> answer(task, assumptions, new DrillReport(runs), clock.elapsed()));
-    return exit == Exit.DOES_NOT_HOLD && isUnknown ? Exit.UNKNOWN : exit;
   }
 
   /** Names the options that were typed, but that a drill with these options does not read. */
@@ -242,23 +240,23 @@ public final class DrillCommand implements Callable<Integer> {
     waited += hasWaitedForMember ? 1 : 0;
   }
 
-  private boolean answer(
+  private Judgement answer(
       DrillTask task, Assumptions assumptions, DrillReport report, Duration wall) {
     DrillRun first = report.runs().get(0);
     RunStory story = trace == null ? null : new RunStory(first, trace);
     boolean isTold = story != null && (isTraced || !first.violations().isEmpty());
     DrillAnswer answer = new DrillAnswer(
         task, report, wall, objectives, assumptions, phases, waited, isTold ? story : null);
-    isUnknown = answer.isUnknown();
+    Judgement judgement = output.overall(answer.judgement());
     output.answer(
         () -> {
-          ObjectNode json = answer.json();
+          ObjectNode json = answer.json(output.isComplete());
           if (isTraced) {
             story.addEverything(json.putArray("trace"));
           }
           return json;
         },
-        () -> (isTraced ? story.everything() : "") + answer.text());
+        () -> (isTraced ? story.everything() : "") + answer.text(judgement));
     String title = task.title() + ", seed " + first.seed();
     if (phases == null) {
       output.write(svg, () -> story.aroundFailure(title));
@@ -267,7 +265,7 @@ public final class DrillCommand implements Callable<Integer> {
     } else if (!phases.isEmpty()) {
       output.write(svg, () -> phases.chart(task.title()).svg());
     }
-    return report.violations().isEmpty() && objectives.missed(report).isEmpty();
+    return judgement;
   }
 
   private DrillTask task(Optional<FailoverDrill.Protocol> protocol) {

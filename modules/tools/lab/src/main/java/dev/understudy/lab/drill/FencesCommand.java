@@ -9,6 +9,7 @@ import dev.understudy.failover.fences.FenceTable;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.FileFormat;
 import dev.understudy.lab.cli.Interruption;
+import dev.understudy.lab.cli.Judgement;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.Rounds;
 import dev.understudy.lab.cli.Seeds;
@@ -65,26 +66,29 @@ public final class FencesCommand implements Callable<Integer> {
     return rounds.play(seeds.list(), FenceTable.empty(), FenceTable::play, this::answer);
   }
 
-  boolean answer(FenceTable table) {
+  Judgement answer(FenceTable table) {
     int damaged = table.cells().stream()
         .filter(cell -> cell.fence() == Fencing.EPOCH && cell.fault() != FenceFault.FENCE_WRONG)
         .mapToInt(FenceCell::damaged)
         .sum();
-    output.answer(() -> json(table, damaged), () -> text(table, damaged));
+    Judgement judgement = output.overall(Judgement.of(damaged == 0));
+    output.answer(() -> json(table, judgement), () -> text(table, damaged, judgement));
     output.write(svg, () -> table.damage().svg());
-    return damaged == 0;
+    return judgement;
   }
 
-  private static String text(FenceTable table, int damaged) {
+  private static String text(FenceTable table, int damaged, Judgement judgement) {
     return table.table().text() + "\n\n"
-        + (damaged == 0
-            ? "holds: no old leader damaged data in a storage that checks epochs and remembers them; "
-                + table.runs() + (table.runs() == 1 ? " run" : " runs") + " for each cell"
-            : "DOES NOT HOLD: " + damaged + " runs damaged data in a storage that checks epochs");
+        + judgement.line(
+            damaged == 0
+                ? "no old leader damaged data in a storage that checks epochs and remembers them; "
+                    + table.runs() + (table.runs() == 1 ? " run" : " runs") + " for each cell"
+                : damaged + " runs damaged data in a storage that checks epochs");
   }
 
-  private static ObjectNode json(FenceTable table, int damaged) {
-    ObjectNode object = Output.object(SCHEMA).put("runs", table.runs()).put("holds", damaged == 0);
+  private static ObjectNode json(FenceTable table, Judgement judgement) {
+    ObjectNode object =
+        Output.object(SCHEMA).put("runs", table.runs()).put("holds", judgement == Judgement.HOLDS);
     ArrayNode cells = object.putArray("cells");
     table
         .cells()

@@ -59,8 +59,8 @@ final class Objectives {
     return missed;
   }
 
-  /** Adds the field {@code objectives}, if there are any. */
-  void addTo(ObjectNode answer, DrillReport report) {
+  /** Adds the field {@code objectives}, if there are any. Only a complete drill can meet them. */
+  void addTo(ObjectNode answer, DrillReport report, boolean isComplete) {
     if (areGiven()) {
       ObjectNode objectives = answer.putObject("objectives");
       if (rto != null) {
@@ -69,7 +69,7 @@ final class Objectives {
       if (rpo != null) {
         objectives.put("rpoMillis", rpo.toMillis());
       }
-      objectives.put("met", missed(report).isEmpty());
+      objectives.put("met", isComplete && missed(report).isEmpty());
     }
   }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.activeactive.skew.SkewCell;
 import dev.understudy.activeactive.skew.SkewTable;
 import dev.understudy.activeactive.skew.Strategy;
+import dev.understudy.lab.cli.Judgement;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.WrongInput;
 import java.nio.file.Path;
@@ -44,13 +45,14 @@ final class SkewDrill {
   }
 
   /** Prints the table, and returns whether the strategies kept their promises. */
-  static boolean answer(SkewTable table, Output output, Path svg) {
-    output.answer(() -> json(table), () -> text(table));
+  static Judgement answer(SkewTable table, Output output, Path svg) {
+    Judgement judgement = output.overall(Judgement.of(table.broken().isEmpty()));
+    output.answer(() -> json(table), () -> text(table, judgement));
     output.write(svg, () -> table.chart().svg());
-    return table.broken().isEmpty();
+    return judgement;
   }
 
-  private static String text(SkewTable table) {
+  private static String text(SkewTable table, Judgement judgement) {
     StringBuilder text = new StringBuilder("Acknowledged writes that were lost, by how far one of"
         + " three clocks is ahead; " + table.runs() + (table.runs() == 1 ? " run" : " runs")
         + " of ActiveActiveNode for each cell\n\n" + table.table().text() + "\n\n");
@@ -66,10 +68,11 @@ final class SkewDrill {
             + "\n       replay: ./lab drill --mode " + MODE + " --seed "
             + cell.broken().orElseThrow() + "\n"));
     return text
-        + (table.broken().isEmpty()
-            ? "holds: siblings and merge lost nothing, hybrid-clock only concurrent writes"
-            : "DOES NOT HOLD: promises were broken in " + table.broken().size() + " of "
-                + table.cells().size() + " cells");
+        + judgement.line(
+            table.broken().isEmpty()
+                ? "siblings and merge lost nothing, hybrid-clock only concurrent writes"
+                : "promises were broken in " + table.broken().size() + " of "
+                    + table.cells().size() + " cells");
   }
 
   private static ObjectNode json(SkewTable table) {

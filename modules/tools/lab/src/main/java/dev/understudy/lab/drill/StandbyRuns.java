@@ -8,6 +8,7 @@ import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.DurationConverter;
 import dev.understudy.lab.cli.FileFormat;
 import dev.understudy.lab.cli.Interruption;
+import dev.understudy.lab.cli.Judgement;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.Rounds;
 import dev.understudy.lab.cli.Seeds;
@@ -131,35 +132,34 @@ final class StandbyRuns {
         .toList();
   }
 
-  private boolean answer(Telling telling, List<StandbyReport> reports) {
+  private Judgement answer(Telling telling, List<StandbyReport> reports) {
     BarChart chart = Figures.phases(telling.title(), reports);
     List<String> broken =
         reports.stream().flatMap(report -> report.violations().stream()).toList();
     Assumptions assumed = assumptions(telling.setting());
+    Judgement judgement = output.overall(Judgement.of(broken.isEmpty()));
     output.answer(
         () -> json(reports, assumed),
-        () -> text(chart, reports, telling.notes().apply(reports), assumed, broken));
+        () -> text(chart, reports, telling.notes().apply(reports), assumed) + "\n\n"
+            + verdict(judgement, broken));
     output.write(svg, () -> chart.svg());
-    return broken.isEmpty();
+    return judgement;
   }
 
   private static String text(
-      BarChart chart,
-      List<StandbyReport> reports,
-      List<String> notes,
-      Assumptions assumed,
-      List<String> broken) {
+      BarChart chart, List<StandbyReport> reports, List<String> notes, Assumptions assumed) {
     List<String> paragraphs = new ArrayList<>(List.of(Figures.table(reports).text(), chart.text()));
     paragraphs.addAll(notes);
     paragraphs.add(assumed.text());
-    paragraphs.add(
-        broken.isEmpty()
-            ? "holds: the phases are what the clients waited, and what is lost is exactly what the one"
-                + " who took over had never received"
-            : broken.stream()
-                .map(promise -> "DOES NOT HOLD: " + promise)
-                .collect(Collectors.joining("\n")));
     return String.join("\n\n", paragraphs);
+  }
+
+  private static String verdict(Judgement judgement, List<String> broken) {
+    return judgement == Judgement.BROKEN
+        ? broken.stream().map(judgement::line).collect(Collectors.joining("\n"))
+        : judgement.line(
+            "the phases are what the clients waited, and what is lost is exactly what the one"
+                + " who took over had never received");
   }
 
   /** Scales the loss of a cold standby to this interval between backups. */

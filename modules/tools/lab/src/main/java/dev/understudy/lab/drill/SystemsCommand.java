@@ -6,6 +6,7 @@ import dev.understudy.checker.DrillReport.Distribution;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.FileFormat;
 import dev.understudy.lab.cli.Interruption;
+import dev.understudy.lab.cli.Judgement;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.Rounds;
 import dev.understudy.lab.cli.Seeds;
@@ -126,38 +127,43 @@ public final class SystemsCommand implements Callable<Integer> {
     return system;
   }
 
-  boolean answer(List<Measurement> measured) {
+  Judgement answer(List<Measurement> measured) {
     Comparison comparison = new Comparison(measured);
     List<String> violations =
         measured.stream().flatMap(one -> one.violations().stream()).toList();
     long first = seeds.list().get(0);
     List<WeakSpots> spots =
         measured.stream().map(one -> WeakSpots.measure(one.system(), first)).toList();
+    Judgement judgement = output.overall(Judgement.of(violations.isEmpty()));
     output.answer(
-        () -> json(measured, spots, violations), () -> text(comparison, spots, violations));
+        () -> json(measured, spots, violations, judgement),
+        () -> text(comparison, spots, violations, judgement));
     output.write(svg, () -> comparison.outages().svg());
-    return violations.isEmpty();
+    return judgement;
   }
 
   private static String text(
-      Comparison comparison, List<WeakSpots> spots, List<String> violations) {
+      Comparison comparison, List<WeakSpots> spots, List<String> violations, Judgement judgement) {
     StringBuilder text = new StringBuilder(comparison.table().text()).append("\n\n");
     text.append(WeakSpots.table(spots).text()).append("\n\n");
     comparison.notes().forEach(note -> text.append(note).append("\n\n"));
     comparison.differences().forEach(line -> text.append(line).append("\n\n"));
     violations.forEach(violation -> text.append(violation).append('\n'));
-    return text.append(
+    return text
+        + judgement.line(
             violations.isEmpty()
-                ? "holds: each system recovered, and lost only what its settings allow"
-                : "DOES NOT HOLD: " + violations.size() + " broken promises")
-        .toString();
+                ? "each system recovered, and lost only what its settings allow"
+                : violations.size() + " broken promises");
   }
 
   private static ObjectNode json(
-      List<Measurement> measured, List<WeakSpots> spots, List<String> violations) {
+      List<Measurement> measured,
+      List<WeakSpots> spots,
+      List<String> violations,
+      Judgement judgement) {
     ObjectNode object = Output.object(SCHEMA)
         .put("runs", measured.get(0).crashes().size())
-        .put("holds", violations.isEmpty());
+        .put("holds", judgement == Judgement.HOLDS);
     ArrayNode systems = object.putArray("systems");
     for (int i = 0; i < measured.size(); i++) {
       Measurement one = measured.get(i);

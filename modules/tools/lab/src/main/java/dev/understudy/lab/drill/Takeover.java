@@ -13,6 +13,7 @@ import dev.understudy.lab.cli.WrongInput;
 import dev.understudy.replication.Failure;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.ReplicationDrill;
+import dev.understudy.replication.SemiSync;
 import dev.understudy.systems.RaftFailover;
 import java.time.Duration;
 import java.util.Map;
@@ -167,6 +168,10 @@ final class Takeover {
       assumed.add("observers suspect the leader " + DETECTORS.get(detector()).words()
           + " (--detector " + detector() + ")");
       assumed.add(fenceWords() + " (--fence " + EnumNames.word(fencing()) + ")");
+    }
+    if (task.mode() == Mode.SEMI_SYNC) {
+      assumed.add("semi-sync waits " + Times.text(SemiSync.DEFAULT.patience())
+          + " for one standby and then continues alone, unlike that of ./lab blueprint");
     }
     addFault(assumed, task, protocol, needsOperator);
     if (faultTime == null ? needsOperator && isLong(reaction()) : isLong(faultTime)) {

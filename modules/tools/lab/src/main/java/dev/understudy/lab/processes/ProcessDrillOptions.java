@@ -1,7 +1,7 @@
 package dev.understudy.lab.processes;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.understudy.checker.Verdict;
+import dev.understudy.checker.internal.Objections;
 import dev.understudy.drills.ProcessDrill;
 import dev.understudy.drills.ProcessDrill.Plan;
 import dev.understudy.drills.ProcessDrill.Report;
@@ -9,6 +9,7 @@ import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.DurationConverter;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Interruption;
+import dev.understudy.lab.cli.Judgement;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.WrongInput;
 import dev.understudy.replication.Mode;
@@ -22,9 +23,6 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code ./lab drill} for real processes, and the drill that they ask for. */
 public final class ProcessDrillOptions {
-  /** How a violation begins if the checker gave up instead of finding one. */
-  private static final String GAVE_UP = new Verdict.Unknown("").text();
-
   @Option(
       names = "--processes",
       description = "kill, pause, wipe and restart three real processes instead; with --mode raft,"
@@ -97,7 +95,7 @@ public final class ProcessDrillOptions {
         output.answer(
             () -> json(plan, word, report, mayLose).put("class", member),
             () -> "CLASS  " + member + "\n" + text(report, mayLose));
-        return exit(report, mayLose);
+        return judgement(report, mayLose).exit();
       }
     });
   }
@@ -130,21 +128,19 @@ public final class ProcessDrillOptions {
   }
 
   private static List<String> wrongKeys(Report report) {
-    return report.violations().stream().filter(one -> !one.startsWith(GAVE_UP)).toList();
+    return Objections.of(report.violations()).broken();
   }
 
   /** Why a part of the drill has no verdict, in sentences that begin with "unknown". */
   private static List<String> unjudged(Report report) {
     return report.acknowledged() == 0
-        ? List.of(GAVE_UP + "no acknowledged write could be checked")
-        : report.violations().stream().filter(one -> one.startsWith(GAVE_UP)).toList();
+        ? List.of(Judgement.UNKNOWN.line("no acknowledged write could be checked"))
+        : Objections.of(report.violations()).undecided();
   }
 
-  static int exit(Report report, boolean mayLose) {
-    if (!mayLose && !wrongKeys(report).isEmpty()) {
-      return Exit.DOES_NOT_HOLD;
-    }
-    return unjudged(report).isEmpty() ? Exit.HOLDS : Exit.UNKNOWN;
+  static Judgement judgement(Report report, boolean mayLose) {
+    return Judgement.of(
+        !mayLose && !wrongKeys(report).isEmpty(), unjudged(report).isEmpty());
   }
 
   static String text(Report report, boolean mayLose) {
@@ -160,11 +156,12 @@ public final class ProcessDrillOptions {
           + " checks saw a loss. One that a later write overwrites is not seen");
     }
     lines.addAll(unjudged(report));
-    if (exit(report, mayLose) == Exit.DOES_NOT_HOLD) {
-      lines.add("DOES NOT HOLD: " + wrong.size() + " keys are wrong");
-    } else if (!mayLose && unjudged(report).isEmpty()) {
-      lines.add("holds: none of " + report.acknowledged()
-          + " acknowledged writes was lost, and all that clients saw is linearizable");
+    Judgement judgement = judgement(report, mayLose);
+    if (judgement == Judgement.BROKEN) {
+      lines.add(judgement.line(wrong.size() + " keys are wrong"));
+    } else if (judgement == Judgement.HOLDS && !mayLose) {
+      lines.add(judgement.line("none of " + report.acknowledged()
+          + " acknowledged writes was lost, and all that clients saw is linearizable"));
     }
     return String.join("\n", lines);
   }

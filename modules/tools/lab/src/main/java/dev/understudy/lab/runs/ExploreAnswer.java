@@ -7,6 +7,7 @@ import dev.understudy.explorer.Choice;
 import dev.understudy.explorer.Counterexample;
 import dev.understudy.explorer.Report;
 import dev.understudy.explorer.Subject;
+import dev.understudy.lab.cli.Judgement;
 import dev.understudy.lab.cli.Output;
 import java.time.Duration;
 import java.util.Locale;

@@ -13,6 +13,7 @@ import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.FileFormat;
 import dev.understudy.lab.cli.Interruption;
+import dev.understudy.lab.cli.Judgement;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.Progress;
 import dev.understudy.lab.cli.Stoppable;

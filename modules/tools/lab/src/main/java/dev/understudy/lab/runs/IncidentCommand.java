@@ -7,6 +7,7 @@ import dev.understudy.lab.cli.Choices;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.FileFormat;
+import dev.understudy.lab.cli.Judgement;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.Seed;
 import dev.understudy.lab.cli.WrongInput;

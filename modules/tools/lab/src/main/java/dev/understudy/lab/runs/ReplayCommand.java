@@ -12,6 +12,7 @@ import dev.understudy.display.Display;
 import dev.understudy.display.TraceViewer;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.FileFormat;
+import dev.understudy.lab.cli.Judgement;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.WrongInput;
 import java.io.IOException;
@@ -76,8 +77,7 @@ public final class ReplayCommand implements Callable<Integer> {
   }
 
   private static Judgement judgement(ChaosRun.Result run) {
-    boolean isUndecided =
-        run.violation().map(Violation::words).filter(Undecided::isReport).isPresent();
+    boolean isUndecided = run.violation().filter(Undecided::is).isPresent();
     return Judgement.of(run.violation().isPresent() && !isUndecided, !isUndecided);
   }
 

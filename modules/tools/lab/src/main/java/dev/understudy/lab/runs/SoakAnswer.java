@@ -1,7 +1,7 @@
 package dev.understudy.lab.runs;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.understudy.chaos.internal.Undecided;
+import dev.understudy.lab.cli.Judgement;
 import dev.understudy.zoo.soak.SoakFigures;
 import java.time.Duration;
 import java.util.Optional;
@@ -13,7 +13,8 @@ import java.util.Optional;
  */
 record SoakAnswer(SoakFigures figures, Duration wall, Optional<String> shortfall) {
   Judgement judgement() {
-    return Judgement.of(broken() > 0 || lacksHope(), shortfall.isEmpty() && undecided() == 0);
+    return Judgement.of(
+        broken() > 0 || lacksHope(), shortfall.isEmpty() && figures.undecided() == 0);
   }
 
   String text() {
@@ -34,18 +35,14 @@ record SoakAnswer(SoakFigures figures, Duration wall, Optional<String> shortfall
       return broken() + " of " + worlds + " broke a promise";
     } else if (lacksHope()) {
       return "what must happen in some run was never seen in " + worlds;
-    } else if (undecided() > 0) {
-      return "the checker gave up on " + undecided() + " of " + worlds;
+    } else if (figures.undecided() > 0) {
+      return "the checker gave up on " + figures.undecided() + " of " + worlds;
     }
     return shortfall.map(why -> why + "; until then ").orElse("") + worlds + " broke no promise";
   }
 
-  private long undecided() {
-    return figures.failures().stream().filter(Undecided::isReport).count();
-  }
-
   private long broken() {
-    return figures.failures().size() - undecided();
+    return figures.failures().size() - figures.undecided();
   }
 
   private boolean lacksHope() {

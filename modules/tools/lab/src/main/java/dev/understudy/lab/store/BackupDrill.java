@@ -8,6 +8,7 @@ import dev.understudy.checker.Median;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.DurationConverter;
 import dev.understudy.lab.cli.Interruption;
+import dev.understudy.lab.cli.Judgement;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.Rounds;
 import dev.understudy.lab.cli.Seeds;
@@ -203,9 +204,9 @@ final class BackupDrill implements Callable<Integer> {
     return new Row(named, reports);
   }
 
-  private boolean answer(List<Row> rows) {
+  private Judgement answer(List<Row> rows) {
     output.answer(() -> json(rows), () -> text(rows));
-    return true; // a measurement makes no promise
+    return Judgement.HOLDS; // a measurement makes no promise
   }
 
   private String text(List<Row> rows) {

@@ -6,10 +6,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.blueprint.BlueprintDrill;
 import dev.understudy.blueprint.BlueprintDrill.Cost;
 import dev.understudy.blueprint.BlueprintDrill.Failure;
+import dev.understudy.blueprint.BlueprintDrill.Impact;
+import dev.understudy.blueprint.BlueprintDrill.Remedy;
+import dev.understudy.blueprint.Guarantee;
+import dev.understudy.chaos.Findings;
+import dev.understudy.chaos.Violation;
+import dev.understudy.chaos.internal.Undecided;
 import dev.understudy.checker.Verdict;
 import dev.understudy.lab.CommandLineOnTrial;
 import dev.understudy.lab.CommandLineOnTrial.Result;
 import dev.understudy.lab.cli.Exit;
+import dev.understudy.lab.cli.Judgement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,16 +50,67 @@ class BlueprintCommandTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("The comparison fits on one screen, and the manual shows what it prints")
+  @DisplayName("A released option gives the detailed table, and the manual shows what it prints")
   void comparison() throws IOException {
     Path svg = folder.resolve("costs.svg");
     Result result = call("--svg", svg.toString());
-    assertThat(result.out().lines())
-        .hasSizeLessThanOrEqualTo(24)
-        .allMatch(it -> it.length() <= 100);
+    assertThat(result.out().lines()).allMatch(it -> it.length() <= 100);
     assertThat(Files.readString(Path.of("../../../docs/BLUEPRINTS.md")).replace("\r\n", "\n"))
         .contains(result.out());
     assertThat(svg).content().startsWith("<svg").contains("active-active, union: partition");
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("The summary fits on one screen, and the README and N17 show what it prints")
+  void summary() throws IOException {
+    Result result = call("");
+    assertThat(result.status()).isEqualTo(Exit.HOLDS);
+    assertThat(result.out().lines()).hasSizeLessThan(24).allMatch(it -> it.length() <= 100);
+    assertThat(Files.readString(Path.of("../../../README.md")).replace("\r\n", "\n"))
+        .contains(result.out());
+    assertThat(Files.readString(Path.of("../../../notebooks/17-choosing-a-design.ipynb")))
+        .contains(result.out().lines().toList());
+  }
+
+  @Test
+  @Tag("thorough")
+  @Tag("exhaustive")
+  @DisplayName("The manual has the summary's chart, and the options of a line repeat its runs")
+  void chartAndOptions() throws IOException {
+    Path svg = folder.resolve("designs.svg");
+    for (JsonNode line : call("--summary --json --svg", svg.toString()).json().get("designs")) {
+      JsonNode repeated = row(line.get("options").asText() + " --failure site-lost");
+      assertThat(repeated.properties()).containsAll(line.get("failures").get(2).properties());
+    }
+    assertThat(Files.readAllLines(svg))
+        .isEqualTo(Files.readAllLines(Path.of("../../../docs/images/designs.svg")));
+  }
+
+  @Test
+  @DisplayName("A recovery by a person has a loss, but no time")
+  void person() throws IOException {
+    JsonNode row = row("--mode semi-sync --sites home --failure machine-lost");
+    assertThat(row.get("remedy").asText()).isEqualTo("restore");
+    assertThat(row.get("lost").asInt()).isBetween(290, 310);
+    assertThat(List.of(row.get("rtoMillis"), row.get("nearWaitMillis"))).allMatch(JsonNode::isNull);
+    assertThat(row.get("remark").asText()).contains("never continues alone");
+  }
+
+  @Test
+  @DisplayName(
+      "A search on which the checker gave up is unknown, unless another run broke the promise")
+  void undecided() {
+    Violation gaveUp = new Violation(Undecided.PROMISE, "it broke the promise", Duration.ZERO);
+    Violation broken = new Violation("BP3", "other words", Duration.ZERO);
+    assertThat(judgement(gaveUp)).isEqualTo(Judgement.UNKNOWN);
+    assertThat(judgement(gaveUp, broken)).isEqualTo(Judgement.BROKEN);
+  }
+
+  private static Judgement judgement(Violation... found) {
+    Findings findings = Findings.of(2, List.of(), List.of(), List.of(found), () -> null);
+    return new PromiseSearch.Result(Choice.COURSE.get(0), Guarantee.LINEARIZABILITY, 3, findings)
+        .judgement();
   }
 
   @Test
@@ -127,10 +184,16 @@ class BlueprintCommandTest {
     Duration none = Duration.ZERO;
     Cost cost = new Cost(
         List.of(), List.of(), List.of(), none, 0, none, new Verdict.Unknown("limit"), false);
-    Row row = new Row(choice, Failure.CRASH, drill, new TreeMap<>(Map.of(1L, cost)));
-    Comparison comparison = new Comparison(List.of(row), DesignOptions.TIMEOUT, false);
-    assertThat(comparison.hasConverged()).isFalse();
-    assertThat(comparison.text()).contains("unknown", "DOES NOT HOLD", "different data");
+    Row row = new Row(choice, FailureKind.CRASH, drill);
+    row.runs().put(1L, new Impact(cost, none, Map.of("near", none, "far", none), Remedy.AUTOMATIC));
+    Summary summary = new Summary(List.of(new SummaryLine("toy", row, row, row, row)));
+    for (CostReport report :
+        List.of(summary, new Comparison(List.of(row), DesignOptions.TIMEOUT, false))) {
+      assertThat(report.judgement().exit()).isEqualTo(Exit.DOES_NOT_HOLD);
+      assertThat(report.json().get("verdict").asText()).isEqualTo("does not hold");
+      assertThat(report.text()).contains("unknown", "DOES NOT HOLD", "different data");
+    }
+    assertThat(summary.svg()).startsWith("<svg").contains(">unknown<");
   }
 
   @Test
@@ -157,6 +220,10 @@ class BlueprintCommandTest {
         "--mode quorum --conflicts siblings | leave out --conflicts",
         "--mode active-active --fence epoch | no leader to elect or to fence",
         "--fence none,lease | one or the other",
+        "--summary --details | give one of them",
+        "--summary --mode async | leave out --mode",
+        "--sites nearby,home | home as the first",
+        "--sites home,nearby --members 3 | one site for each member",
         "--members 1 | give 2 to 7",
         "--fault-time 1h | give 1 to 120 s",
         "--timeout 0 | give 50ms to 3s",

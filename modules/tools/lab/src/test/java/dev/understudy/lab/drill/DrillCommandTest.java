@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.checker.DrillRun;
 import dev.understudy.checker.Verdict;
+import dev.understudy.checker.internal.Objection;
+import dev.understudy.checker.internal.Objections;
 import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.Screen;
 import dev.understudy.lab.cli.Exit;
@@ -76,8 +78,10 @@ class DrillCommandTest extends InEmptyProject {
   @Test
   @DisplayName("A run that the checker could not judge neither holds nor breaks a promise")
   void undecided() {
-    String gaveUp = new Verdict.Unknown("too many steps").text();
-    Drills drills = task -> seed -> run(seed, List.of(), 9).violating(seed == 3 ? "R1" : gaveUp);
+    Objection gaveUp = Objection.of(new Verdict.Unknown("too many steps"));
+    Objection broken = Objection.broken("unknown: these words do not decide");
+    Drills drills =
+        task -> seed -> Objections.addTo(run(seed, List.of(), 9), seed == 3 ? broken : gaveUp);
     assertThat(call(drills, "--mode", "quorum", "--seeds", "2")).isEqualTo(Exit.UNKNOWN);
     assertThat(screen.out()).contains("\nunknown: the checker gave up").doesNotContain("BROKEN");
     assertThat(call(drills, "--mode", "quorum", "--seeds", "3")).isEqualTo(Exit.DOES_NOT_HOLD);

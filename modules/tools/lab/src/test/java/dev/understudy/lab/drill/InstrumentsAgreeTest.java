@@ -9,16 +9,18 @@ import dev.understudy.replication.Failure;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Victim;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Asks every {@link Instrument} the same questions, and compares its answers with those of the
- * automatic drill. A new instrument needs a constant there, and its differences here.
+ * Asks every {@link Instrument} the same questions, and compares the answers of each pair.
+ * A new instrument needs a constant there, and its differences here.
  */
 @Tag("thorough")
 class InstrumentsAgreeTest {
@@ -39,7 +41,12 @@ class InstrumentsAgreeTest {
           Instrument.BLUEPRINT,
           Question.SERVES,
           new Setup(Mode.SYNC, Fencing.STONITH, Failure.PAUSE, Victim.LEADER)::equals,
-          "its STONITH reboots the paused member, and that of an orchestrator leaves it off"));
+          "its STONITH reboots the paused member, and that of an orchestrator leaves it off"),
+      new Difference(
+          Instrument.BLUEPRINT,
+          Question.LOSES_WRITES,
+          setup -> setup.mode() == Mode.SEMI_SYNC && setup.failure() == Failure.PARTITION,
+          "its semi-synchronous leader never continues alone"));
 
   @Test
   @DisplayName("All instruments agree about an asynchronous leader that is cut off")
@@ -48,28 +55,38 @@ class InstrumentsAgreeTest {
   }
 
   @Test
+  @DisplayName(
+      "A semi-synchronous leader that is cut off loses writes everywhere but in a blueprint")
+  void semiSync() {
+    compare(List.of(new Setup(Mode.SEMI_SYNC, Fencing.EPOCH, Failure.PARTITION, Victim.LEADER)));
+  }
+
+  @Test
   @Tag("exhaustive")
   @DisplayName("The instruments agree about every design that they share, or the reason is listed")
   void everyDesign() {
     compare(DrillTheoryTest.all().stream()
         .filter(setup -> SHARED_FENCES.contains(setup.fence()) && setup.victim() == Victim.LEADER)
-        .filter(Instrument.AUTOMATIC::knows)
         .toList());
   }
 
   private static void compare(List<Setup> setups) {
     List<String> surprises = new ArrayList<>();
     for (Setup setup : setups) {
-      Map<Question, Boolean> usual = Instrument.AUTOMATIC.ask(setup);
-      for (Instrument other : Instrument.values()) {
-        if (other != Instrument.AUTOMATIC && other.knows(setup)) {
-          other.ask(setup).forEach((question, answer) -> {
-            List<String> reasons = reasons(other, question, setup);
-            if (answer.equals(usual.get(question)) != reasons.isEmpty()) {
-              surprises.add("%s: %s is %s in %s and %s in AUTOMATIC; listed: %s"
-                  .formatted(setup, question, answer, other, usual.get(question), reasons));
-            }
-          });
+      Map<Instrument, Map<Question, Boolean>> answers = new EnumMap<>(Instrument.class);
+      Stream.of(Instrument.values())
+          .filter(it -> it.knows(setup))
+          .forEach(it -> answers.put(it, it.ask(setup)));
+      for (Question question : Question.values()) {
+        // A listed difference turns an answer round. Then all of them must be equal.
+        long opinions = answers.keySet().stream()
+            .filter(it -> answers.get(it).containsKey(question))
+            .map(it ->
+                answers.get(it).get(question) == reasons(it, question, setup).isEmpty())
+            .distinct()
+            .count();
+        if (opinions > 1) {
+          surprises.add(setup + ", " + question + ": " + answers);
         }
       }
     }

@@ -12,6 +12,7 @@ import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.Screen;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Interruption;
+import dev.understudy.lab.cli.Judgement;
 import dev.understudy.replication.Failure;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.ReplicationDrill;
@@ -48,7 +49,8 @@ class RedVerdictsTest extends InEmptyProject {
             cell.fence() == Fencing.EPOCH && cell.fault() == FenceFault.PAUSE ? 1 : 0,
             0))
         .toList());
-    assertThat(new FencesCommand(screen.console(), interruption).answer(table)).isFalse();
+    assertThat(new FencesCommand(screen.console(), interruption).answer(table))
+        .isEqualTo(Judgement.BROKEN);
     assertThat(screen.out()).contains("DAMAGED 1/1", "DOES NOT HOLD: 1 runs damaged data");
   }
 
@@ -78,7 +80,7 @@ class RedVerdictsTest extends InEmptyProject {
     SystemsCommand command = new SystemsCommand(screen.console(), interruption);
     new CommandLine(command).parseArgs("--seed", "1");
     assertThat(command.answer(List.of(new Measurement(new KafkaController(), runs, runs))))
-        .isFalse();
+        .isEqualTo(Judgement.BROKEN);
     assertThat(screen.out()).contains("acknowledged writes are gone", "DOES NOT HOLD: ");
   }
 

@@ -9,6 +9,7 @@ import dev.understudy.lab.CommandLineOnTrial;
 import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.Screen;
 import dev.understudy.lab.cli.Exit;
+import dev.understudy.lab.cli.Judgement;
 import dev.understudy.lab.cli.Output;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -72,12 +73,12 @@ class SkewDrillTest extends InEmptyProject {
             .toList());
     Screen screen = new Screen();
     Output output = new Output(screen.console());
-    assertThat(SkewDrill.answer(table, output, null)).isFalse();
+    assertThat(SkewDrill.answer(table, output, null)).isEqualTo(Judgement.BROKEN);
     assertThat(screen.out())
         .contains("BROKEN " + words)
         .contains("replay: ./lab drill --mode active-active --seed 7\n")
         .endsWith("DOES NOT HOLD: promises were broken in 1 of 16 cells\n");
-    assertThat(SkewDrill.answer(none, output, null)).isTrue();
+    assertThat(SkewDrill.answer(none, output, null)).isEqualTo(Judgement.HOLDS);
   }
 
   @ParameterizedTest

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.checker.Verdict;
+import dev.understudy.checker.internal.Objection;
+import dev.understudy.checker.internal.Objections;
 import dev.understudy.drills.ProcessDrill.Plan;
 import dev.understudy.drills.ProcessDrill.Report;
 import dev.understudy.service.ProcessProtocol;
@@ -62,19 +64,19 @@ class ProcessDrillOptionsTest {
   })
   void verdicts(
       long acknowledged, boolean isWrong, boolean gaveUp, boolean mayLose, int exit, String line) {
-    List<String> violations = new ArrayList<>();
+    List<Objection> violations = new ArrayList<>();
     if (isWrong) {
-      violations.add("key 'a' is not linearizable");
+      violations.add(Objection.broken("key 'a' is not linearizable"));
     }
     if (gaveUp) {
-      violations.add(new Verdict.Unknown("too long").text());
+      violations.add(Objection.of(new Verdict.Unknown("too long")));
     }
-    Report report = new Report(List.of(), acknowledged, violations);
+    Report report = new Report(List.of(), acknowledged, new Objections(violations));
     assertThat(ProcessDrillOptions.text(report, mayLose).lines())
         .last()
         .asString()
         .startsWith(line);
-    assertThat(ProcessDrillOptions.exit(report, mayLose)).isEqualTo(exit);
+    assertThat(ProcessDrillOptions.judgement(report, mayLose).exit()).isEqualTo(exit);
     assertThat(json(report).path("violations")).hasSize(isWrong ? 1 : 0);
     assertThat(json(report).path("unknown").isEmpty()).isEqualTo(!gaveUp && acknowledged > 0);
   }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
+import dev.understudy.cluster.internal.Harm;
 import dev.understudy.fencing.FencedStorage;
 import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.cli.Exit;
@@ -15,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -149,18 +149,13 @@ class SimCommandTest extends InEmptyProject {
   }
 
   @Test
-  @DisplayName(
-      "Each scenario whose lesson speaks of loss has a warning, and each warning a scenario")
+  @DisplayName("Each scenario whose lesson speaks of loss has a warning")
   void harms() {
     List<Scenario> all = Lessons.scenarios();
     assertThat(all)
-        .extracting(Scenario::name)
-        .containsAll(
-            Stream.of(Harm.values()).flatMap(harm -> harm.scenarios().stream()).toList());
-    assertThat(all)
         .filteredOn(one -> one.moral().matches(".*\\b(lost|gone|vanish|lacks|drops)\\b.*"))
+        .filteredOn(one -> Harm.of(one).orElse(null) != Harm.LOSS)
         .extracting(Scenario::name)
-        .filteredOn(name -> !Harm.LOSS.scenarios().contains(name))
         .containsExactly("lost-disk"); // a disk is lost, and no write
   }
 

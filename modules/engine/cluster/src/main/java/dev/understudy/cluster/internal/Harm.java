@@ -1,0 +1,35 @@
+package dev.understudy.cluster.internal;
+
+import dev.understudy.cluster.Scenario;
+import java.util.Optional;
+
+/** What goes wrong on purpose in a scenario whose promise holds. */
+public enum Harm {
+  LOSS("LOSE ACKNOWLEDGED WRITES"),
+  DAMAGE("DAMAGE DATA"),
+  STALE_READ("RETURN STALE DATA"),
+  TWO_LEADERS("have TWO LEADERS AT ONCE"),
+  OUTAGE("STOP SERVING");
+
+  private final String words;
+
+  Harm(String words) {
+    this.words = words;
+  }
+
+  /** The harm that this scenario shows. */
+  public static Optional<Harm> of(Scenario scenario) {
+    return MarkedStory.of(scenario).harm();
+  }
+
+  /** The scenario, marked as one that shows this harm. */
+  public Scenario shownBy(Scenario scenario) {
+    return new Scenario(
+        scenario.name(), scenario.moral(), MarkedStory.of(scenario).showing(this));
+  }
+
+  /** What the design can do, as in "a design that can STOP SERVING". */
+  public String words() {
+    return words;
+  }
+}

@@ -1,0 +1,2 @@
+/** What other modules of Understudy share with the checker. Internal: any release may change it. */
+package dev.understudy.checker.internal;

@@ -1,0 +1,69 @@
+package dev.understudy.lab.blueprint;
+
+import static dev.understudy.blueprint.BlueprintDrill.Location.DISTANT;
+import static dev.understudy.blueprint.BlueprintDrill.Location.HOME;
+import static dev.understudy.blueprint.BlueprintDrill.Location.NEARBY;
+
+import dev.understudy.blueprint.BlueprintDrill;
+import dev.understudy.blueprint.BlueprintDrill.Location;
+import dev.understudy.blueprint.FenceKind;
+import dev.understudy.lab.blueprint.Choice.Conflicts;
+import dev.understudy.lab.cli.EnumNames;
+import dev.understudy.replication.Mode;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** A design of the summary, with a row for each of its four failures. */
+record SummaryLine(String name, Row machineLost, Row cutOff, Row siteLost, Row badDelete) {
+  static final Duration CUT = Duration.ofSeconds(4);
+
+  /** The designs that sum up the course, not yet played. Each is a small step from the one above. */
+  static List<SummaryLine> course() {
+    Choice async = led(Mode.ASYNC, FenceKind.EPOCH);
+    Choice leased = led(Mode.ASYNC, FenceKind.LEASE, FenceKind.EPOCH);
+    return List.of(
+        of("one server and a backup", async, HOME),
+        of("async standby, with a lease", leased, HOME, NEARBY),
+        of("async standby, no lease", async, HOME, NEARBY),
+        of("plus a sync standby at home", led(Mode.SEMI_SYNC, FenceKind.EPOCH), HOME, HOME, NEARBY),
+        of("quorum of three sites", led(Mode.QUORUM, FenceKind.EPOCH), HOME, NEARBY, DISTANT),
+        of("sync to all three sites", led(Mode.SYNC, FenceKind.EPOCH), HOME, NEARBY, DISTANT),
+        of("active-active, last write", new Choice.Leaderless(Conflicts.WALL_CLOCK), HOME, NEARBY),
+        of("active-active, merge", new Choice.Leaderless(Conflicts.UNION), HOME, NEARBY));
+  }
+
+  List<Row> rows() {
+    return List.of(machineLost, cutOff, siteLost, badDelete);
+  }
+
+  long writeMillis() {
+    return cutOff.writeLatency().toMillis();
+  }
+
+  /** The options that drill this design in detail. */
+  String options() {
+    String sites =
+        cutOff.drill().sites().stream().map(EnumNames::word).collect(Collectors.joining(","));
+    return cutOff.choice().options() + " --sites " + sites + " --fault-time " + CUT.toSeconds()
+        + "s";
+  }
+
+  private static Choice led(Mode mode, FenceKind... fences) {
+    return new Choice.Led(mode, Choice.Election.BULLY, List.of(fences));
+  }
+
+  private static SummaryLine of(String name, Choice choice, Location... sites) {
+    return new SummaryLine(
+        name,
+        row(choice, FailureKind.MACHINE_LOST, sites),
+        row(choice, FailureKind.PARTITION, sites),
+        row(choice, FailureKind.SITE_LOST, sites),
+        row(choice, FailureKind.BAD_DELETE, sites));
+  }
+
+  private static Row row(Choice choice, FailureKind failure, Location... sites) {
+    BlueprintDrill drill = failure.drill(choice.blueprint(DesignOptions.TIMEOUT));
+    return new Row(choice, failure, drill.withSites(sites).withFaultTime(CUT));
+  }
+}
