@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.chaos.Findings;
 import dev.understudy.cluster.trace.TraceEvent.Delivered;
-import dev.understudy.fencing.FencingMessage.Write;
+import dev.understudy.fencing.StorageMessage.Write;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
