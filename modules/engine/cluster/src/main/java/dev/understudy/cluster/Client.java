@@ -356,13 +356,12 @@ public final class Client extends Node {
     /**
      * During an election, skips the member that has just been silent. It is probably the leader that
      * failed, and asking it would cost the doubled wait while its successor is already serving. In
-     * virtual time only clusters that give stamps and clients without back-off get this, so that
-     * stored seeds and schedules of all others repeat their runs.
+     * virtual time only clusters that give stamps get this, so that stored seeds and schedules of all
+     * others repeat their runs. A client without back-off always skips it.
      */
     private void lookForLeader() {
-      boolean maySkip =
-          (!setting.strict() || wasStamped || !backsOff) && now().compareTo(silentUntil) < 0;
-      if (maySkip && member(target + 1).equals(silent)) {
+      boolean maySkip = (!setting.strict() || wasStamped) && now().compareTo(silentUntil) < 0;
+      if ((maySkip || !backsOff) && member(target + 1).equals(silent)) {
         target++;
       }
       askAnother();

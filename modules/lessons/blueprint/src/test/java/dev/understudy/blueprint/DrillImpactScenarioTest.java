@@ -43,7 +43,7 @@ class DrillImpactScenarioTest {
   @Test
   @DisplayName("A synchronous standby takes over from a lost machine, but burns with its site")
   void standby() {
-    Blueprint design = design("semi-sync", "epoch");
+    Blueprint design = design("semi_sync", "epoch");
     Location[] sites = {Location.HOME, Location.HOME, Location.NEARBY};
     Impact machine = measure(BlueprintDrill.of(design, Catastrophe.MACHINE_LOST).withSites(sites));
     assertThat(machine.remedy()).isEqualTo(Remedy.AUTOMATIC);

@@ -74,17 +74,24 @@ record Comparison(List<Row> rows, Duration timeout, boolean isLocal) implements 
 
   private static List<Object> cells(Row row, String design) {
     boolean hasLeader = row.choice() instanceof Choice.Led;
-    List<String> answered = row.answered();
     return Display.row(
         design,
         EnumNames.word(row.failure()),
-        answered.isEmpty() ? "nobody" : answered.size() == 1 ? answered.get(0) : "both",
+        answers(row),
         row.worst(Cost::lost),
         time(row.worst(Cost::rpo)),
         row.needsPerson() ? Summary.MANUAL : outage(row, row.worst(Cost::rto)),
         hasLeader ? row.worst(Cost::overwritten) : "",
         hasLeader ? time(row.worst(Cost::twoLeaders)) : "",
         Row.linearizable(List.of(row)));
+  }
+
+  private static String answers(Row row) {
+    if (row.failure() == FailureKind.BAD_DELETE) {
+      return ""; // no client asks after it
+    }
+    List<String> answered = row.answered();
+    return answered.isEmpty() ? "nobody" : answered.size() == 1 ? answered.get(0) : "both";
   }
 
   private List<String> legend() {
