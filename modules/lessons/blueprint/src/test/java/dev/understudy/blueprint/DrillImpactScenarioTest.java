@@ -1,6 +1,7 @@
 package dev.understudy.blueprint;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.activeactive.ConflictStrategy;
 import dev.understudy.blueprint.BlueprintDrill.Catastrophe;
@@ -63,6 +64,18 @@ class DrillImpactScenarioTest {
     assertThat(impact.remedy()).isEqualTo(Remedy.RESTORE);
     assertThat(impact.cost().rpo().toMillis()).isBetween(2900L, 3100L);
     assertThat(impact.cost().keptAt()).isNotEmpty().allMatch(at -> at.toMillis() <= -3000);
+  }
+
+  @Test
+  @DisplayName("A drill gives no figures if its failure cannot happen as described")
+  void nothingMeasured() {
+    Blueprint hoarding = Blueprint.activeActive(versions -> versions);
+    assertThatThrownBy(() -> measure(BlueprintDrill.of(hoarding, Catastrophe.BAD_DELETE)))
+        .hasMessageContaining("keys are still there");
+    Blueprint hasty = new Combination("quorum", "Raft", "none").blueprint(Duration.ofMillis(50));
+    BlueprintDrill spread = BlueprintDrill.of(hasty, Catastrophe.SITE_LOST)
+        .withSites(Location.HOME, Location.DISTANT, Location.DISTANT);
+    assertThatThrownBy(() -> measure(spread)).hasMessageContaining("give a longer timeout");
   }
 
   @ParameterizedTest(name = "{0}")
