@@ -9,7 +9,9 @@ import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.display.Display;
 import dev.understudy.display.Live;
 import dev.understudy.lab.cli.BrokenPromise;
+import dev.understudy.lab.cli.Choice;
 import dev.understudy.lab.cli.Console;
+import dev.understudy.lab.cli.DesignOptions;
 import dev.understudy.lab.cli.DurationConverter;
 import dev.understudy.lab.cli.EnumNames;
 import dev.understudy.lab.cli.FileFormat;
@@ -21,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -68,6 +71,13 @@ public final class BlueprintCommand implements Callable<Integer> {
 
   @Mixin
   private final DesignOptions design = new DesignOptions();
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      description = "how long an election waits for a silent leader; 300ms unless given")
+  private Duration timeout;
 
   @Option(
       names = "--members",
@@ -166,7 +176,7 @@ public final class BlueprintCommand implements Callable<Integer> {
         .choice()
         .orElseThrow(() -> new WrongInput(
             "which design should be searched? Name one, as in --mode quorum --fence lease"));
-    PromiseSearch.Result result = search.play(choice, choice.blueprint(design.timeout()), members);
+    PromiseSearch.Result result = search.play(choice, choice.blueprint(timeout()), members);
     output.answer(result::json, result::text);
     if (result.hasFailed()) {
       output.write(svg, () -> result.findings().diagram().svg());
@@ -181,7 +191,7 @@ public final class BlueprintCommand implements Callable<Integer> {
     if (isLocal) {
       refuse("no seed repeats a run on event loops", "--seed");
     }
-    return answer(new Comparison(rows(), design.timeout(), isLocal));
+    return answer(new Comparison(rows(), timeout(), isLocal));
   }
 
   private int answer(CostReport report) {
@@ -210,7 +220,7 @@ public final class BlueprintCommand implements Callable<Integer> {
   }
 
   private BlueprintDrill drill(Choice choice, FailureKind failure) {
-    BlueprintDrill drill = failure.drill(choice.blueprint(design.timeout()));
+    BlueprintDrill drill = failure.drill(choice.blueprint(timeout()));
     try {
       if (sites != null) {
         drill = drill.withSites(sites.stream()
@@ -266,5 +276,15 @@ public final class BlueprintCommand implements Callable<Integer> {
         .ifPresent(option -> {
           throw new WrongInput(reason + ": leave out " + option);
         });
+  }
+
+  private Duration timeout() {
+    if (timeout != null && design.choice().orElse(null) instanceof Choice.Leaderless) {
+      throw new WrongInput("active-active has no leader to elect or to fence: leave out --timeout");
+    }
+    if (timeout != null && (timeout.toMillis() < 50 || timeout.toMillis() > 3000)) {
+      throw new WrongInput("--timeout is " + timeout.toMillis() + " ms: give 50ms to 3s");
+    }
+    return Objects.requireNonNullElse(timeout, DesignOptions.TIMEOUT);
   }
 }

@@ -6,6 +6,7 @@ import dev.understudy.blueprint.BlueprintDrill;
 import dev.understudy.blueprint.BlueprintDrill.Cost;
 import dev.understudy.blueprint.BlueprintDrill.Remedy;
 import dev.understudy.display.Display;
+import dev.understudy.lab.cli.Choice;
 import dev.understudy.lab.cli.EnumNames;
 import dev.understudy.lab.cli.Output;
 import java.time.Duration;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.blueprint.Blueprint;
 import dev.understudy.blueprint.Guarantee;
 import dev.understudy.chaos.Findings;
+import dev.understudy.lab.cli.Choice;
 import dev.understudy.lab.cli.EnumNames;
 import dev.understudy.lab.cli.Judgement;
 import dev.understudy.lab.cli.Output;

@@ -5,6 +5,7 @@ import dev.understudy.blueprint.BlueprintDrill.Cost;
 import dev.understudy.blueprint.BlueprintDrill.Impact;
 import dev.understudy.blueprint.BlueprintDrill.Remedy;
 import dev.understudy.checker.Verdict;
+import dev.understudy.lab.cli.Choice;
 import dev.understudy.lab.cli.EnumNames;
 import java.time.Duration;
 import java.util.Comparator;

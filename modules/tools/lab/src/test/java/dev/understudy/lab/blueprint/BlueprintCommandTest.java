@@ -15,6 +15,8 @@ import dev.understudy.chaos.internal.Undecided;
 import dev.understudy.checker.Verdict;
 import dev.understudy.lab.CommandLineOnTrial;
 import dev.understudy.lab.CommandLineOnTrial.Result;
+import dev.understudy.lab.cli.Choice;
+import dev.understudy.lab.cli.DesignOptions;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Judgement;
 import java.io.IOException;

@@ -1,11 +1,10 @@
-package dev.understudy.lab.blueprint;
+package dev.understudy.lab.cli;
 
 import dev.understudy.activeactive.ConflictStrategy;
 import dev.understudy.activeactive.ConflictStrategy.LastWriterWins;
 import dev.understudy.blueprint.Blueprint;
 import dev.understudy.blueprint.FenceKind;
 import dev.understudy.election.BullyNode;
-import dev.understudy.lab.cli.EnumNames;
 import dev.understudy.raft.RaftNode;
 import dev.understudy.replication.Mode;
 import java.time.Duration;
@@ -15,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A design in the words of the command line. */
-sealed interface Choice {
+public sealed interface Choice {
   /** The designs of the detailed table. */
   List<Choice> COURSE = List.of(
       new Led(Mode.ASYNC, Election.BULLY, List.of()),

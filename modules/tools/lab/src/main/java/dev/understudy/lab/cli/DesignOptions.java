@@ -1,11 +1,8 @@
-package dev.understudy.lab.blueprint;
+package dev.understudy.lab.cli;
 
 import dev.understudy.blueprint.FenceKind;
-import dev.understudy.lab.blueprint.Choice.Conflicts;
-import dev.understudy.lab.blueprint.Choice.Election;
-import dev.understudy.lab.cli.DurationConverter;
-import dev.understudy.lab.cli.EnumNames;
-import dev.understudy.lab.cli.WrongInput;
+import dev.understudy.lab.cli.Choice.Conflicts;
+import dev.understudy.lab.cli.Choice.Election;
 import dev.understudy.replication.Mode;
 import java.time.Duration;
 import java.util.List;
@@ -16,9 +13,9 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The options that choose a design, as a mixin. */
-final class DesignOptions {
+public final class DesignOptions {
   /** That of the table of promises, so that its run numbers hold here. */
-  static final Duration TIMEOUT = Duration.ofMillis(300);
+  public static final Duration TIMEOUT = Duration.ofMillis(300);
 
   private enum Replication {
     ASYNC,
@@ -61,15 +58,8 @@ final class DesignOptions {
           + " siblings are kept, or merged by union; siblings unless given")
   private String conflicts;
 
-  @Option(
-      names = "--timeout",
-      paramLabel = "TIME",
-      converter = DurationConverter.class,
-      description = "how long an election waits for a silent leader; 300ms unless given")
-  private Duration timeout;
-
   /** The design; empty if no option names one. */
-  Optional<Choice> choice() {
+  public Optional<Choice> choice() {
     if (Stream.of(mode, election, fences, conflicts).allMatch(Objects::isNull)) {
       return Optional.empty();
     }
@@ -78,17 +68,16 @@ final class DesignOptions {
     return Optional.of(replication == Replication.ACTIVE_ACTIVE ? leaderless() : led(replication));
   }
 
-  Duration timeout() {
-    if (timeout != null && (timeout.toMillis() < 50 || timeout.toMillis() > 3000)) {
-      throw new WrongInput("--timeout is " + timeout.toMillis() + " ms: give 50ms to 3s");
-    }
-    return Objects.requireNonNullElse(timeout, TIMEOUT);
+  /** The word of {@code --mode}, unless another of these options is given too. */
+  public Optional<String> modeAlone() {
+    return Optional.ofNullable(mode)
+        .filter(word -> Stream.of(election, fences, conflicts).allMatch(Objects::isNull));
   }
 
   private Choice leaderless() {
-    if (election != null || !fences().isEmpty() || timeout != null) {
+    if (election != null || !fences().isEmpty()) {
       throw new WrongInput("active-active has no leader to elect or to fence:"
-          + " leave out --election, --fence and --timeout");
+          + " leave out --election and --fence");
     }
     return new Choice.Leaderless(
         named("rule for conflicts", conflicts, "siblings", Conflicts.values()));
@@ -121,7 +110,7 @@ final class DesignOptions {
   }
 
   /** Accepts the spelling of the manual and of Java too: Raft, STONITH, SEMI_SYNC. */
-  static <E extends Enum<E>> E named(String what, String typed, String usual, E[] all) {
+  public static <E extends Enum<E>> E named(String what, String typed, String usual, E[] all) {
     String word = Objects.requireNonNullElse(typed, usual);
     return EnumNames.named(what, word.strip().toLowerCase(Locale.ROOT).replace('_', '-'), all);
   }
