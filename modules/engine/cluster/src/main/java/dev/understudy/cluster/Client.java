@@ -103,11 +103,16 @@ public final class Client extends Node {
    * @param maxWaiting how many more operations may wait; further ones fail at once
    */
   public static Client concurrent(Duration deadline, int maxWaiting) {
+    return concurrent(deadline, maxWaiting, List.of());
+  }
+
+  /** The same, for a client that asks only these members, the first of them first; without names, all. */
+  public static Client concurrent(Duration deadline, int maxWaiting, List<String> asks) {
     if (deadline.toMillis() < 1 || maxWaiting < 0) {
       throw new IllegalArgumentException("expected a deadline of at least 1 ms and at least 0"
           + " waiting operations, but got " + deadline.toMillis() + " ms and " + maxWaiting);
     }
-    return new Client(List.of(), LANES, deadline, maxWaiting, true);
+    return new Client(List.copyOf(asks), LANES, deadline, maxWaiting, true);
   }
 
   /**

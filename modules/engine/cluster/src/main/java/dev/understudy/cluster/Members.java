@@ -41,7 +41,8 @@ final class Members {
     if (byName.containsKey(name)) { // before newJournal, which would open the other disk
       throw new IllegalArgumentException("there is a '" + name + "' already");
     }
-    Member member = new Member(name, part, factory, world.newJournal(name), ids);
+    Member member =
+        new Member(name, part, factory, world.newJournal(name, part == Member.Part.ATTACHED), ids);
     if (member.isMember && world.members().isEmpty()) {
       byName.values().stream()
           .filter(earlier -> earlier.isMember && earlier.isRunning())

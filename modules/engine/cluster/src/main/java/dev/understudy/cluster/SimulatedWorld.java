@@ -165,7 +165,7 @@ final class SimulatedWorld implements ClusterWorld {
   }
 
   @Override
-  public Journal newJournal(String node) {
+  public Journal newJournal(String node, boolean isAttached) {
     RandomStream random = world.random("disk of " + node);
     NodeDisk disk = new NodeDisk(random, world.random("rot of " + node), sync(node));
     disks.put(node, disk);

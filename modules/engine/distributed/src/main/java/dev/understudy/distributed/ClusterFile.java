@@ -22,6 +22,8 @@ import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -52,6 +54,7 @@ public record ClusterFile(
   private static final Duration SHORTEST = Duration.ofMillis(50);
   private static final Duration LONGEST = Duration.ofMinutes(10);
   private static final Duration BEFORE_KILLING = Duration.ofSeconds(3);
+  private static final String ATTACHED = " +"; // in the protocol, before each such name
   private static final String WORD = "[a-z][a-z0-9-]{0,62}";
 
   /** Refuses invalid addresses, and names that cannot be the name of a folder. */
@@ -116,6 +119,33 @@ public record ClusterFile(
     }
     next.put(name, address);
     return new ClusterFile(protocol, timeout, next, clients, identity);
+  }
+
+  /**
+   * The same list, in which these of its processes are attached, as a storage or a fence is. Each has a
+   * folder and an address like a member. But no node takes it for a peer, no client asks it, and it
+   * counts in no majority. Their names become a part of the protocol's, so all processes agree on them.
+   */
+  public ClusterFile withAttached(List<String> names) {
+    if (!members.keySet().containsAll(names) || names.containsAll(members.keySet())) {
+      throw new IllegalArgumentException(
+          "cannot attach " + names + " in a list of " + members.keySet()
+              + ": give each of them an address in the list, next to at least one member");
+    }
+    String marks = names.stream()
+        .distinct()
+        .filter(name -> !attached().contains(name))
+        .map(name -> ATTACHED + name)
+        .collect(Collectors.joining());
+    return new ClusterFile(protocol + marks, timeout, members, clients, identity);
+  }
+
+  /** Those of the listed processes that are {@linkplain #withAttached attached}. */
+  public List<String> attached() {
+    return Stream.of(protocol.split(Pattern.quote(ATTACHED)))
+        .skip(1)
+        .filter(members::containsKey)
+        .toList();
   }
 
   /** True if all members are on the loopback interface. */

@@ -100,6 +100,7 @@ public final class ClusterFolder {
     /** Gives each sound folder its identity, and writes the list. */
     public void write() {
       replaced.forEach(ClusterFolder.this::setAside);
+      sound.keySet().forEach(ClusterFolder.this::heal);
       sound.forEach((name, identity) -> {
         try (MemberFolder folder = MemberFolder.take(data.resolve(name))) {
           IdentityFile.write(
@@ -184,6 +185,21 @@ public final class ClusterFolder {
     return list.members().keySet().stream()
         .anyMatch(
             name -> Endpoint.read(data.resolve(name)).flatMap(Endpoint::process).isPresent());
+  }
+
+  /** The processes to which the messages of this member are dropped. */
+  public List<String> cutsOf(String name) {
+    return new Cuts(data.resolve(name)).read();
+  }
+
+  /** Like {@link RunningMember#cut}, for a member that does not run. */
+  public void cut(String from, String to) {
+    new Cuts(data.resolve(from)).add(to);
+  }
+
+  /** Like {@link RunningMember#heal}, for a member that does not run. */
+  public void heal(String name) {
+    new Cuts(data.resolve(name)).clear();
   }
 
   /** Refuses a copy whose addresses lead to the running members of its original. */

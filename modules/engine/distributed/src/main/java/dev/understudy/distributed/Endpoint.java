@@ -55,6 +55,11 @@ record Endpoint(long pid, String started, long parent, int port, String token, S
     }
   }
 
+  /** True if none of its code runs any more, even if no parent has collected its exit code. */
+  boolean hasEnded() {
+    return process().isEmpty() || stat(pid, STATE).filter("ZX"::contains).isPresent();
+  }
+
   /** The process, unless it has ended. */
   Optional<ProcessHandle> process() {
     return ProcessHandle.of(pid)

@@ -11,8 +11,6 @@ import dev.understudy.distributed.FaultMessage.Kill;
 import dev.understudy.distributed.FaultMessage.Pause;
 import dev.understudy.distributed.FaultMessage.Resume;
 import java.time.Duration;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * Lets clients of the cluster inject faults into the member of this process, as a teacher does in
@@ -26,14 +24,12 @@ final class FaultNode extends Node {
 
   private final Cluster here;
   private final String member;
-  private final Supplier<Condition> condition;
-  private final Consumer<String> end;
+  private final MemberProcess process;
 
-  FaultNode(Cluster here, String member, Supplier<Condition> condition, Consumer<String> end) {
+  FaultNode(Cluster here, String member, MemberProcess process) {
     this.here = here;
     this.member = member;
-    this.condition = condition;
-    this.end = end;
+    this.process = process;
   }
 
   @Override
@@ -42,15 +38,15 @@ final class FaultNode extends Node {
         .on(Inspect.class, (client, question) -> answer())
         .on(Pause.class, (client, order) -> after(() -> here.pause(member)))
         .on(Resume.class, (client, order) -> after(() -> here.resume(member)))
-        .on(Cut.class, (client, order) -> after(() -> here.cut(member, order.to())))
-        .on(Heal.class, (client, order) -> after(here::heal))
+        .on(Cut.class, (client, order) -> after(() -> process.cut(order.to())))
+        .on(Heal.class, (client, order) -> after(process::heal))
         .on(Kill.class, this::onKill)
         .answers(Condition.class);
   }
 
   private void onKill(String client, Kill order) {
     answer();
-    setTimer("kill", TO_ANSWER, () -> end.accept("./lab cluster kill has killed it"));
+    setTimer("kill", TO_ANSWER, () -> process.end("./lab cluster kill has killed it"));
   }
 
   private void after(Runnable fault) {
@@ -59,11 +55,11 @@ final class FaultNode extends Node {
   }
 
   private void answer() {
-    reply(condition.get());
+    reply(process.condition());
   }
 
   @Override
   public Record state() {
-    return condition.get();
+    return process.condition();
   }
 }

@@ -5,9 +5,11 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
@@ -81,6 +83,15 @@ final class MemberFolder implements AutoCloseable {
   /** The folder of the journal. */
   Path journal() {
     return folder.resolve(JOURNAL);
+  }
+
+  /** The folder of an attached node's journal. Not every name of a node can be that of a folder. */
+  Path ofAttached(String node) {
+    String own = node.substring(node.indexOf('/') + 1);
+    String name = own.matches("[a-z0-9-]{1,63}")
+        ? own
+        : "_" + UUID.nameUUIDFromBytes(own.getBytes(StandardCharsets.UTF_8));
+    return folder.resolve("attached").resolve(name);
   }
 
   /**

@@ -42,6 +42,7 @@ public final class ProcessCluster implements AutoCloseable {
 
   /** Starts all members at the same time, and waits until each can be reached. */
   public void startAll() {
+    cluster.members().keySet().forEach(new ClusterFolder(data)::heal);
     startAll(cluster.members().keySet());
   }
 

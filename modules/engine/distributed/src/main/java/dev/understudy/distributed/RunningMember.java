@@ -125,7 +125,7 @@ public final class RunningMember {
         .map(json -> new RecordCodec().decode(Buffer.buffer(json), Status.class));
   }
 
-  /** Loses everything that it sends to this other member. The way back stays open. */
+  /** Drops all from its process to that of another, also after a restart. The way back stays open. */
   public void cut(String to) {
     order("/cut?" + to);
   }

@@ -126,6 +126,20 @@ class AdmissionTest {
   }
 
   @Test
+  @DisplayName("Attached processes neither help to found a cluster, nor are they needed for it")
+  void attached() {
+    ClusterFile fenced =
+        listOf("lock", "power", "x", "y", "z").withAttached(List.of("lock", "power"));
+    Admission lock = empty("lock", fenced);
+    Admission x = empty("x", fenced);
+    meet(lock, empty("power", fenced), x);
+    assertThat(List.of(lock, x)).noneMatch(Admission::isAdmitted);
+    meet(x, empty("y", fenced));
+    meet(x, lock);
+    assertThat(List.of(lock, x)).allMatch(Admission::isAdmitted);
+  }
+
+  @Test
   @DisplayName("Folders with different lists found nothing together")
   void differentLists() {
     meet(a, empty("b", listOf("a", "b")));

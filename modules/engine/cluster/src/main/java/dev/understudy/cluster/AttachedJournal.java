@@ -1,0 +1,219 @@
+package dev.understudy.cluster;
+
+import dev.understudy.storage.UnsyncedLoss;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The journal of a node that is attached in a member's process. It is on the disk, but unlike a member
+ * this node may save records that cannot be encoded. Those last only as long as the process. A log has
+ * no gaps, so from its first such record on, all its changes stay in memory.
+ */
+final class AttachedJournal implements Journal {
+  private static final RecordCodec CODEC = new RecordCodec();
+
+  /** A record as the disk has it. It can be read before the node has named its class. */
+  record Encoded(String type, String json) {
+    /** Takes the place of a state that is in memory, so that no older one comes back. */
+    static final Encoded NONE = new Encoded("", "");
+  }
+
+  /** A record of the log in memory: an {@link Encoded} from the disk, or the node's own. */
+  private record Held(Object content) {}
+
+  private final Journal disk;
+  private final Consumer<String> warning;
+  private final Journal states = new MemoryJournal(); // those that cannot be encoded
+  private Journal log = new MemoryJournal(); // a copy of the disk's, until isLogInMemory
+  private boolean isLogInMemory;
+  private boolean hasWarned;
+
+  AttachedJournal(Journal disk, Consumer<String> warning) {
+    this.disk = disk;
+    this.warning = warning;
+  }
+
+  @Override
+  public Future<Recovered> open() {
+    return disk.open().map(onDisk -> {
+      if (!isLogInMemory) {
+        log = new MemoryJournal();
+        log.replace(onDisk.start(), held(onDisk.snapshot(Encoded.class)));
+        held(onDisk.log(Encoded.class)).forEach(log::append);
+        held(onDisk.staged(Encoded.class)).forEach(log::stage);
+        log.flush();
+      }
+      return new Found(onDisk, states.open().result(), log.open().result());
+    });
+  }
+
+  @Override
+  public void save(String label, Object state) {
+    Optional<Encoded> encoded = encode(state);
+    disk.save(labelOf(label, state.getClass()), encoded.orElse(Encoded.NONE));
+    if (encoded.isEmpty()) {
+      states.save(label, state);
+    }
+  }
+
+  @Override
+  public void append(Object entry) {
+    log.append(new Held(entry));
+    forLogOnDisk(List.of(entry)).ifPresent(encoded -> disk.append(encoded.get(0)));
+  }
+
+  @Override
+  public void truncate(long length) {
+    log.truncate(length);
+    if (!isLogInMemory) {
+      disk.truncate(length);
+    }
+  }
+
+  @Override
+  public boolean isCompacting() {
+    return log.isCompacting() || disk.isCompacting();
+  }
+
+  @Override
+  public Future<Void> compact(long index, List<?> snapshot) {
+    Future<Void> inMemory = log.compact(index, held(snapshot));
+    return forLogOnDisk(snapshot).map(encoded -> disk.compact(index, encoded)).orElse(inMemory);
+  }
+
+  @Override
+  public void stage(Object record) {
+    log.stage(new Held(record));
+    forLogOnDisk(List.of(record)).ifPresent(encoded -> disk.stage(encoded.get(0)));
+  }
+
+  @Override
+  public void unstage() {
+    log.unstage();
+    if (!isLogInMemory) {
+      disk.unstage();
+    }
+  }
+
+  @Override
+  public void replace(long index, List<?> snapshot) {
+    log.replace(index, held(snapshot));
+    forLogOnDisk(snapshot).ifPresent(encoded -> disk.replace(index, encoded));
+  }
+
+  @Override
+  public void setAside(SetAside aside) {
+    disk.setAside(aside);
+  }
+
+  @Override
+  public long setAside(AsideSeries series, long number, Iterator<String> lines) {
+    return disk.setAside(series, number, lines);
+  }
+
+  @Override
+  public List<SetAside> setAside() {
+    return disk.setAside();
+  }
+
+  @Override
+  public Future<Void> flush() {
+    states.flush();
+    log.flush();
+    return disk.flush();
+  }
+
+  @Override
+  public void crash(UnsyncedLoss unflushed) {
+    List.of(states, log, disk).forEach(journal -> journal.crash(unflushed));
+  }
+
+  /** Empty if the log stays in memory, because of these records or of earlier ones. */
+  private Optional<List<Encoded>> forLogOnDisk(List<?> records) {
+    if (isLogInMemory) {
+      return Optional.empty();
+    }
+    List<Encoded> encoded =
+        records.stream().flatMap(record -> encode(record).stream()).toList();
+    isLogInMemory = encoded.size() < records.size();
+    return isLogInMemory ? Optional.empty() : Optional.of(encoded);
+  }
+
+  private Optional<Encoded> encode(Object record) {
+    try {
+      Buffer json = CODEC.encode(record);
+      Object back = CODEC.decode(json, record.getClass());
+      // Two readings differ if the record has no usable equals, as with an array.
+      if (!back.equals(record) && back.equals(CODEC.decode(json, record.getClass()))) {
+        throw new IllegalArgumentException("it would be read back as another value");
+      }
+      Encoded encoded = new Encoded(record.getClass().getSimpleName(), json.toString());
+      CODEC.encode(encoded); // refuses one that is too long
+      return Optional.of(encoded);
+    } catch (IllegalArgumentException unfit) {
+      if (!hasWarned) {
+        hasWarned = true;
+        warning.accept("keeps its " + record.getClass().getSimpleName() + " only in memory, and"
+            + " forgets it when this process ends: " + unfit.getMessage());
+      }
+      return Optional.empty();
+    }
+  }
+
+  private static List<Held> held(List<?> records) {
+    return records.stream().map(Held::new).toList();
+  }
+
+  private static String labelOf(String label, Class<?> type) {
+    return label + type.getName().substring(type.getName().lastIndexOf('.') + 1) + " ";
+  }
+
+  private record Found(Recovered disk, Recovered states, Recovered entries) implements Recovered {
+    @Override
+    public <R> Optional<R> state(String label, Class<R> type) {
+      return disk.state(labelOf(label, type), Encoded.class)
+          .filter(encoded -> !encoded.equals(Encoded.NONE))
+          .map(encoded -> read("state", encoded, type))
+          .or(() -> states.state(label, type));
+    }
+
+    @Override
+    public long start() {
+      return entries.start();
+    }
+
+    @Override
+    public <R> List<R> snapshot(Class<R> type) {
+      return readAll("snapshot", entries.snapshot(Held.class), type);
+    }
+
+    @Override
+    public <E> List<E> log(Class<E> type) {
+      return readAll("log", entries.log(Held.class), type);
+    }
+
+    @Override
+    public <R> List<R> staged(Class<R> type) {
+      return readAll("staging", entries.staged(Held.class), type);
+    }
+
+    private static <R> List<R> readAll(String from, List<Held> records, Class<R> type) {
+      return records.stream().map(held -> read(from, held.content(), type)).toList();
+    }
+
+    private static <R> R read(String from, Object record, Class<R> type) {
+      String found =
+          record instanceof Encoded it ? it.type() : record.getClass().getSimpleName();
+      if (!found.equals(type.getSimpleName())) {
+        throw Journal.otherType(from, found, type);
+      }
+      return record instanceof Encoded it
+          ? CODEC.decode(Buffer.buffer(it.json()), type)
+          : type.cast(record);
+    }
+  }
+}
