@@ -14,7 +14,6 @@
  * <p><b>Source.</b> The new leader copies the most recent log of a quorum, as in the view change of
  * Liskov and Cowling, "Viewstamped Replication Revisited" (2012).
  *
- * <p><b>Left out.</b> Compacting the log and the checkpoints, changing the members, and fences in
- * other processes.
+ * <p><b>Left out.</b> Compacting the log and the checkpoints, and changing the members.
  */
 package dev.understudy.blueprint;
