@@ -2,6 +2,7 @@ package dev.understudy.service;
 
 import dev.understudy.distributed.ClusterFile;
 import dev.understudy.launch.Program;
+import dev.understudy.service.internal.BlueprintProtocol;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -16,7 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The folders of a class in which every laptop runs a member of one Raft cluster.
+ * The folders of a class in which every laptop runs a member of one cluster.
  *
  * @param teacher the name of the teacher's member
  * @param students the names of the other members
@@ -43,8 +44,25 @@ public record Classroom(String teacher, List<String> students, Path handout) {
 
   /** The same with this election timeout, which every member gets with the handout. */
   public static Classroom prepare(Path data, List<String> members, Duration timeout) {
-    ClusterFile list = new ClusterFile("raft", timeout, addresses(members), new TreeMap<>());
+    return prepare(
+        data,
+        members,
+        timeout,
+        ClusterFile.last(data).map(ClusterFile::protocol).orElse("raft"));
+  }
+
+  /** The same with this protocol instead of Raft. A blueprint's fences are on the teacher's machine. */
+  public static Classroom prepare(
+      Path data, List<String> members, Duration timeout, String protocol) {
+    ClusterFile laptops = new ClusterFile(protocol, timeout, addresses(members), new TreeMap<>());
+    if (!laptops.attached().isEmpty()) {
+      throw new IllegalArgumentException(
+          "'" + laptops.attached().get(0) + "' names a fence: choose another name");
+    }
     List<String> names = members.stream().map(member -> member.split("=")[0]).toList();
+    SortedMap<String, String> all =
+        BlueprintProtocol.withAttached(protocol, laptops.members(), names.get(0));
+    ClusterFile list = new ClusterFile(protocol, timeout, all, new TreeMap<>());
     List<String> hosts =
         names.stream().map(name -> HttpAddress.of(list, name).host()).toList();
     Classroom room =
@@ -58,7 +76,9 @@ public record Classroom(String teacher, List<String> students, Path handout) {
       room.copyCertificates(data);
       list.write(room.handout());
       list.write(data); // last, so that an interrupted call can be repeated
-    } else if (!stored.get().members().equals(list.members()) || !Files.exists(room.handout())) {
+    } else if (!stored.get().members().equals(list.members())
+        || !stored.get().protocol().equals(protocol)
+        || !Files.exists(room.handout())) {
       throw new IllegalArgumentException(data + " has a cluster already, of "
           + stored.get().members() + ": continue it with ./lab node NAME --data "
           + Program.quoted(data) + ", or use a new folder");

@@ -16,6 +16,7 @@ import dev.understudy.raft.RaftBackup;
 import dev.understudy.raft.RaftMessage;
 import dev.understudy.replication.LogBounds;
 import dev.understudy.replication.Snapshot;
+import dev.understudy.service.internal.BlueprintProtocol;
 import dev.understudy.storage.Command;
 import dev.understudy.storage.DurableStore;
 import dev.understudy.storage.ExactlyOnceStore;
@@ -104,6 +105,11 @@ public final class ClusterBackup {
       throw new IllegalArgumentException(
           "only your own " + list.protocol() + " knows what its"
               + " journals mean: stop the cluster and copy its folder. ./lab cluster start runs the copy");
+    }
+    if (BlueprintProtocol.optionsIn(list.protocol()).isPresent()) {
+      throw new IllegalArgumentException(
+          "a blueprint's processes have no backup: stop the cluster and"
+              + " copy its folder, or keep your data in Raft");
     }
     ClusterBackup backup = new ClusterBackup(store);
     boolean mayRunElsewhere =

@@ -9,6 +9,7 @@ import dev.understudy.distributed.Tls;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Operator;
 import dev.understudy.service.MemberOrders.View;
+import dev.understudy.service.internal.BlueprintProtocol;
 import io.vertx.core.Future;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -347,6 +348,11 @@ public final class ClusterOperator {
   }
 
   static ProcessProtocol protocolOf(ClusterFile list, String verb) {
+    if (BlueprintProtocol.optionsIn(list.protocol()).isPresent()) {
+      throw new IllegalArgumentException(
+          "a blueprint cannot " + verb + ", because it has fixed members"
+              + " and no operator: use kill, pause or isolate, or start Raft in another folder");
+    }
     return ProcessProtocol.find(list.protocol())
         .orElseThrow(() -> new IllegalArgumentException("a cluster that runs " + list.protocol()
             + " cannot " + verb + ": start a new one in another folder"));

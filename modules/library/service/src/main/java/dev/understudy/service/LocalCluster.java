@@ -5,19 +5,23 @@ import dev.understudy.distributed.ClusterFolder;
 import dev.understudy.distributed.ProcessCluster;
 import dev.understudy.distributed.RunningMember;
 import dev.understudy.launch.Program;
+import dev.understudy.service.internal.BlueprintProtocol;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Starts and stops members that run in the background on this machine, and outlive this process. */
 public final class LocalCluster {
   /** The default election timeout, as in etcd. */
   public static final Duration TIMEOUT = Duration.ofSeconds(1);
 
+  private static final String POWER = "power"; // the node of FenceKind.STONITH
   private static final int MEMBERS = 3;
   private static final int CLIENTS = 4;
   private static final List<String> NAMES = List.of(
@@ -68,18 +72,24 @@ public final class LocalCluster {
    */
   public ClusterFolder.Plan plan(
       Optional<Integer> members, Optional<String> protocol, Optional<Duration> timeout) {
-    List<String> names = names(members.orElse(MEMBERS));
+    List<String> names = new ArrayList<>(names(members.orElse(MEMBERS)));
+    protocol.map(BlueprintProtocol::attachedIn).ifPresent(names::addAll);
     ClusterFile stored = ClusterFile.last(data)
         .orElseGet(() -> ClusterFile.local(
             protocol.orElse(ProcessProtocol.RAFT.word()), TIMEOUT, names, CLIENTS));
     ClusterFolder.Plan plan = folder.plan(timeout.map(stored::withTimeout).orElse(stored));
-    int size = plan.list().members().size();
+    int size = plan.list().members().size() - stored.attached().size();
     if (members.orElse(size) != size
         || !protocol.orElse(stored.protocol()).equals(stored.protocol())) {
       throw new IllegalArgumentException(data + " has the data of " + size + " members that ran "
-          + stored.protocol() + ": start as many with that protocol, or use another folder");
+          + BlueprintProtocol.inWords(stored.protocol())
+          + ": start as many with that protocol, or use another folder");
     }
     if (!plan.unfit().isEmpty()) {
+      if (BlueprintProtocol.optionsIn(stored.protocol()).isPresent()) {
+        throw new IllegalArgumentException(plan.causes() + "A blueprint cannot rebuild a process:"
+            + " put the right folders back, or start a new cluster in another folder");
+      }
       checkMajority(plan, size - plan.unfit().size());
       throw new IllegalArgumentException(String.join("\n", plan.unfit().values()));
     }
@@ -130,6 +140,7 @@ public final class LocalCluster {
     list.members()
         .keySet()
         .forEach(name -> RunningMember.find(data, name).ifPresent(RunningMember::kill));
+    list.members().keySet().forEach(folder::heal);
   }
 
   private void checkMajority(ClusterFolder.Plan plan, int sound) {
@@ -145,8 +156,12 @@ public final class LocalCluster {
   }
 
   private void launch(Collection<String> names) {
-    try (ProcessCluster processes = new ProcessCluster(data, ClusterFile.read(data), command)) {
-      processes.startAll(names);
+    ClusterFile list = ClusterFile.read(data);
+    try (ProcessCluster processes = new ProcessCluster(data, list, command)) {
+      // A power switch starts last, or it would shoot a member that starts slowly.
+      Predicate<String> isSwitch = name -> name.equals(POWER) && list.attached().contains(name);
+      processes.startAll(names.stream().filter(isSwitch.negate()).toList());
+      processes.startAll(names.stream().filter(isSwitch).toList());
       processes.stay();
     }
   }

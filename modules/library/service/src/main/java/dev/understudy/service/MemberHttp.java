@@ -14,6 +14,7 @@ import io.vertx.core.Vertx;
 import java.io.UncheckedIOException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -40,6 +41,8 @@ public final class MemberHttp {
   private final HttpAddress usual;
   private final Map<String, Function<String, Future<String>>> orders = new TreeMap<>();
   private Optional<Integer> chosenPort = Optional.empty();
+  private List<String> asks = List.of(); // empty: all members
+  private Supplier<Future<Void>> furtherCheck = Future::succeededFuture;
   private volatile Optional<Node> node = Optional.empty();
   private volatile String url = "";
 
@@ -55,6 +58,18 @@ public final class MemberHttp {
       throw new IllegalArgumentException(port + " is no port: give 0 to " + HIGHEST_PORT);
     }
     chosenPort = Optional.of(port);
+    return this;
+  }
+
+  /** Passes requests only to these members, the first of them first. */
+  public MemberHttp asking(List<String> members) {
+    asks = List.copyOf(members);
+    return this;
+  }
+
+  /** Lets {@code /ready} also wait for this check, which fails with the reason within three seconds. */
+  public MemberHttp readyAfter(Supplier<Future<Void>> check) {
+    furtherCheck = check;
     return this;
   }
 
@@ -80,9 +95,11 @@ public final class MemberHttp {
   public void open(MemberProcess.Running member) {
     Client client = member
         .cluster()
-        .join(options.name() + "/http", Client.concurrent(Client.DEADLINE, MAX_WAITING));
+        .join(options.name() + "/http", Client.concurrent(Client.DEADLINE, MAX_WAITING, asks));
     MemberMetrics metrics = new MemberMetrics(options.name(), () -> node);
-    Client prober = member.cluster().client(options.name() + "/http-ready");
+    Client prober = member
+        .cluster()
+        .join(options.name() + "/http-ready", new Client(asks.toArray(String[]::new)));
     Token token = Token.random();
     Optional<X509Certificate> certificate = options
         .tls()
@@ -92,7 +109,8 @@ public final class MemberHttp {
       new KeyValueRoutes(command ->
               onThisLoop(member.vertx(), client.execute(command)).onSuccess(metrics::count))
           .addTo(server);
-      new StatusRoutes(member, () -> node, prober, metrics, certificate).addTo(server);
+      new StatusRoutes(member, () -> node, prober, furtherCheck, metrics, certificate)
+          .addTo(server);
       new OperatorRoutes(options, token).addTo(server, orders);
       return server.open(member.vertx());
     });

@@ -1,6 +1,7 @@
 package dev.understudy.service;
 
 import dev.understudy.distributed.ClusterFile;
+import dev.understudy.distributed.ClusterFolder;
 import dev.understudy.distributed.RunningMember;
 import dev.understudy.distributed.Tls;
 import io.vertx.core.buffer.Buffer;
@@ -72,6 +73,21 @@ public final class OperatorClient {
           .map(versions -> versions.getString(member));
     } catch (IllegalArgumentException certificate) {
       return Optional.empty(); // its warnings name the cause
+    }
+  }
+
+  /** The processes to which the member's messages are dropped; none if it is elsewhere and silent. */
+  public static List<String> cuts(Path data, String member) {
+    if (Files.exists(data.resolve(member))) {
+      return new ClusterFolder(data).cutsOf(member);
+    }
+    try {
+      return status(data, member).stream()
+          .flatMap(status -> status.getJsonArray("cutTo", JsonArray.of()).stream())
+          .map(String::valueOf)
+          .toList();
+    } catch (IllegalArgumentException certificate) {
+      return List.of(); // its warnings name the cause
     }
   }
 

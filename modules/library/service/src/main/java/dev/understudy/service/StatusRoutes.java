@@ -2,6 +2,7 @@ package dev.understudy.service;
 
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Node;
+import dev.understudy.cluster.internal.ListedProcess;
 import dev.understudy.distributed.MemberProcess;
 import dev.understudy.distributed.RunningMember;
 import dev.understudy.http.Exchange;
@@ -26,6 +27,7 @@ final class StatusRoutes {
   private final MemberProcess.Running member;
   private final Supplier<Optional<Node>> node;
   private final Readiness readiness;
+  private final Supplier<Future<Void>> furtherCheck;
   private final MemberMetrics metrics;
   private final Optional<X509Certificate> certificate; // as it was at the start
 
@@ -33,10 +35,12 @@ final class StatusRoutes {
       MemberProcess.Running member,
       Supplier<Optional<Node>> node,
       Client prober,
+      Supplier<Future<Void>> furtherCheck,
       MemberMetrics metrics,
       Optional<X509Certificate> certificate) {
     this.member = member;
     this.node = node;
+    this.furtherCheck = furtherCheck;
     this.metrics = metrics;
     this.certificate = certificate;
     readiness = new Readiness(member.vertx(), () -> Readiness.read(prober), this::askNode);
@@ -72,6 +76,10 @@ final class StatusRoutes {
       certificate.ifPresent(
           own -> json.put("certificateExpires", own.getNotAfter().toInstant().toString()));
       member.cluster().placement().ifPresent(it -> json.put("versions", it.versions()));
+      if (member.cluster().placement().orElse(null) instanceof ListedProcess here
+          && !here.cuts().isEmpty()) {
+        json.put("cutTo", here.cuts());
+      }
       exchange.send(200, json.put("warnings", warnings()));
     });
   }
@@ -86,8 +94,7 @@ final class StatusRoutes {
   }
 
   private void onReady(Exchange exchange) {
-    readiness
-        .check()
+    Future.all(readiness.check(), furtherCheck.get())
         .onSuccess(ready -> exchange.send(200, JsonObject.of("ready", true)))
         .onFailure(
             not -> exchange.send(503, JsonObject.of("ready", false, "reason", not.getMessage())));

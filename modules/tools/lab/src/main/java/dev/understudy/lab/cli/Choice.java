@@ -58,13 +58,19 @@ public sealed interface Choice {
       this.strategy = strategy;
     }
 
-    /** A grow-only set. The drill ends each item with a comma, and a search with a bracket. */
+    /** A grow-only set of items between commas. A search ends each item with a bracket instead. */
     private static String union(String one, String other) {
-      return Stream.of(one, other)
+      String all = Stream.of(one, other)
           .flatMap(items -> Stream.of(items.split("(?<=[,>])")))
+          .map(item -> isClosed(item) ? item : item + ",")
           .distinct()
           .sorted()
           .collect(Collectors.joining());
+      return isClosed(one) && isClosed(other) ? all : all.replaceFirst(",$", "");
+    }
+
+    private static boolean isClosed(String items) {
+      return items.isEmpty() || items.endsWith(",") || items.endsWith(">");
     }
   }
 

@@ -2,6 +2,7 @@ package dev.understudy.lab.processes;
 
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Outcome;
+import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.DistributedCluster;
 import dev.understudy.lab.cli.BrokenPromise;
 import dev.understudy.lab.cli.Console;
@@ -43,6 +44,13 @@ public final class ClientCommand {
       scope = ScopeType.INHERIT,
       description = "the folder of the cluster")
   private Path data;
+
+  @Option(
+      names = "--via",
+      paramLabel = "NAME",
+      scope = ScopeType.INHERIT,
+      description = "stand next to this member, on its side of any cut")
+  private String via;
 
   private final Console console;
 
@@ -93,11 +101,20 @@ public final class ClientCommand {
     return ask(client -> client.get(key), value -> value);
   }
 
+  /** No names stand for all members. */
+  private String[] asked() {
+    return via == null
+        ? new String[0]
+        : new ClusterFaults(data, ClusterFile.read(data)).sideOf(via).toArray(String[]::new);
+  }
+
   private int ask(
       Function<Client, Future<Outcome<String>>> operation, Function<String, String> answer) {
     return Processes.told(() -> {
+      String[] asked = asked();
       try (var here = DistributedCluster.connect(data, Client.DEADLINE)) {
-        Outcome<String> outcome = here.cluster().await(operation.apply(here.next()));
+        Outcome<String> outcome = here.cluster()
+            .await(operation.apply(here.cluster().join(here.newName(), new Client(asked))));
         if (outcome instanceof Outcome.Ok<String> ok) {
           String text = answer.apply(ok.value());
           if (text == null) {
@@ -134,9 +151,11 @@ public final class ClientCommand {
           "give at least 1 record, and a --concurrency between 1 and " + MOST_AT_ONCE);
     }
     return Processes.told(() -> {
+      String[] asked = asked();
       try (var here = DistributedCluster.connect(data, Client.DEADLINE)) {
-        List<Client> clients =
-            IntStream.range(0, concurrency).mapToObj(i -> here.next()).toList();
+        List<Client> clients = IntStream.range(0, concurrency)
+            .mapToObj(i -> here.cluster().join(here.newName(), new Client(asked)))
+            .toList();
         Load load = new Load(records);
         long began = System.nanoTime();
         List<Future<Void>> writers = clients.stream()

@@ -1,42 +1,33 @@
 package dev.understudy.lab.processes;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.ClusterFolder;
-import dev.understudy.distributed.DistributedCluster;
 import dev.understudy.distributed.FaultMessage;
-import dev.understudy.distributed.FaultMessage.Condition;
-import dev.understudy.distributed.FaultMessage.Cut;
-import dev.understudy.distributed.FaultMessage.Heal;
-import dev.understudy.distributed.FaultMessage.Inspect;
 import dev.understudy.distributed.FaultMessage.Kill;
 import dev.understudy.distributed.FaultMessage.Pause;
 import dev.understudy.distributed.FaultMessage.Resume;
-import dev.understudy.distributed.RemoteMember;
 import dev.understudy.distributed.RunningMember;
+import dev.understudy.lab.cli.Choice;
 import dev.understudy.lab.cli.Console;
+import dev.understudy.lab.cli.DesignOptions;
 import dev.understudy.lab.cli.DurationConverter;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.WrongInput;
 import dev.understudy.launch.Program;
-import dev.understudy.replication.Mode;
 import dev.understudy.service.Certificates;
 import dev.understudy.service.ClusterOperator;
 import dev.understudy.service.Curl;
 import dev.understudy.service.LocalCluster;
-import dev.understudy.service.OperatorClient;
 import dev.understudy.service.OwnNode;
 import dev.understudy.service.ProcessProtocol;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
@@ -55,8 +46,6 @@ import picocli.CommandLine.ScopeType;
     },
     footer = {"", "Exit code: 0 done, 1 a member does not do it, 2 wrong usage or input."})
 public final class ClusterCommand {
-  private static final Duration LIFETIME = Duration.ofHours(12);
-
   @Option(
       names = "--data",
       paramLabel = "DIR",
@@ -77,7 +66,8 @@ public final class ClusterCommand {
   @Command(
       description =
           "Starts the members, and returns when each can be reached. A cluster that was stopped"
-              + " continues with its data.")
+              + " continues with its data.",
+      footer = {"", ProcessDesign.HELP})
   int start(
       @Option(names = "--nodes", paramLabel = "N", description = "how many; as stored, or else 3")
           Optional<Integer> nodes,
@@ -86,26 +76,27 @@ public final class ClusterCommand {
               paramLabel = "PROTOCOL",
               description = "raft or replication; as stored, or else raft")
           Optional<String> protocol,
-      @Option(names = "--mode", paramLabel = "MODE", description = ModeOption.HELP)
-          Optional<String> mode,
+      @Mixin DesignOptions design,
       @Option(
               names = "--timeout",
               paramLabel = "TIME",
               converter = DurationConverter.class,
-              description = "the election timeout of raft or your node; as stored, or else 1s")
+              description =
+                  "the election timeout of raft, a blueprint or your node; as stored, or else 1s")
           Optional<Duration> timeout,
       @Option(
               names = "--node",
               paramLabel = "FILE.java",
               description = "run your own node instead of a protocol, such as that of exercise 12")
           Optional<Path> source) {
-    if (source.isPresent() && (protocol.isPresent() || mode.isPresent())) {
-      throw new WrongInput("--node and " + (protocol.isPresent() ? "--protocol" : "--mode")
+    if (source.isPresent() && (protocol.isPresent() || design.choice().isPresent())) {
+      String other = design.modeAlone().isPresent() ? "--mode" : "the options of a design";
+      throw new WrongInput("--node and " + (protocol.isPresent() ? "--protocol" : other)
           + " both say what runs: give one of them");
     }
     return done(() -> {
       protocol.ifPresent(ProcessProtocol::named);
-      Optional<String> runs = ModeOption.protocol(data, protocol, mode);
+      Optional<String> runs = ProcessDesign.protocol(data, protocol, design);
       Optional<OwnNode> own = source.map(file -> OwnNode.compile(file, console::tell));
       source.ifPresent(review);
       ClusterFolder.Plan plan =
@@ -119,7 +110,8 @@ public final class ClusterCommand {
       }
       local().start(plan);
       console.answer(String.join(", ", plan.list().members().keySet()) + " run "
-          + plan.list().protocol() + "; try ./lab client put KEY VALUE --data "
+          + ProcessDesign.nameOf(plan.list().protocol())
+          + "; try ./lab client put KEY VALUE --data "
           + Program.quoted(data));
       Curl.put(data, plan.list().members().firstKey()).ifPresent(console::answer);
     });
@@ -132,6 +124,8 @@ public final class ClusterCommand {
       console.tell(warning + "to pass it to your node, add a constructor that takes a Duration");
     } else if (ProcessProtocol.modeOf(protocol).isPresent()) {
       console.tell(warning + "replication has no elections");
+    } else if (ProcessDesign.choiceIn(protocol).orElse(null) instanceof Choice.Leaderless) {
+      console.tell(warning + "active-active has no elections");
     }
   }
 
@@ -208,77 +202,16 @@ public final class ClusterCommand {
   }
 
   private LocalCluster local() {
-    return new LocalCluster(data, name -> Processes.command(data, name, LIFETIME));
+    return Processes.inBackground(data);
   }
 
   private ClusterOperator operator() {
     return new ClusterOperator(data, local()::start, console::tell);
   }
 
-  @Command(description = "Shows the role and the version of each member.")
+  @Command(description = "Shows the role, the version and the cuts of each member.")
   int status(@Option(names = "--json", description = "print one JSON object a line") boolean json) {
-    return done(() -> {
-      ClusterFile list = ClusterFile.read(data);
-      Optional<String> mode = ProcessProtocol.modeOf(list.protocol()).map(ProcessProtocol::word);
-      List<String> roles = new ArrayList<>();
-      list.members().forEach((name, address) -> {
-        Optional<RunningMember> process = member(name);
-        Optional<Condition> condition = process.isPresent()
-            ? process.flatMap(RunningMember::status).map(it -> new Condition(it.role(), it.term()))
-            : remotely(name, new Inspect());
-        condition.map(Condition::role).ifPresent(roles::add);
-        String silent = Files.exists(data.resolve(name)) ? "not running" : "no answer";
-        String role = condition
-            .map(Condition::role)
-            .orElse(process.isPresent() ? "silent, or paused" : silent);
-        new ClusterFolder(data)
-            .lastWords(name)
-            .filter(words -> process.isEmpty()
-                && (words.contains(NodeCommand.ENDS) || words.contains("OutOfMemory")))
-            .ifPresent(words -> console.tell("the log of " + name + " says: " + words));
-        if (condition.isPresent()) {
-          OperatorClient.warnings(data, name)
-              .forEach(text -> console.tell(name + " warns: " + text));
-        }
-        Optional<String> version = condition.isPresent() || !Files.exists(data.resolve(name))
-            ? OperatorClient.version(data, name) // also from another machine
-            : Optional.empty();
-        long pid = process.map(RunningMember::pid).orElse(0L);
-        long term = condition.map(Condition::term).orElse(0L);
-        if (json) {
-          ObjectNode line =
-              JsonNodeFactory.instance.objectNode().put("name", name).put("role", role);
-          line.put("term", term).put("pid", pid).put("address", address);
-          mode.ifPresent(word -> line.put("mode", word));
-          version.ifPresent(word -> line.put("version", word));
-          console.answer(line.toString());
-        } else {
-          console.answer(String.format(
-              Locale.ROOT,
-              "%-14s %-18s term %-4s process %-7s %s",
-              name,
-              role,
-              condition.isPresent() ? term : "-",
-              process.isPresent() ? pid : "-",
-              address
-                  + mode.map(word -> "  mode " + word).orElse("")
-                  + version.map(word -> "  version " + word).orElse("")));
-        }
-      });
-      ProcessProtocol.modeOf(list.protocol())
-          .ifPresent(it -> advise(it, roles, list.members().size()));
-    });
-  }
-
-  /** Replication needs an operator when the leader or, with SYNC, a follower does not answer. */
-  private void advise(Mode mode, List<String> roles, int members) {
-    String promote = ": if it is lost, run ./lab cluster promote --data " + Program.quoted(data);
-    if (roles.contains("follower") && !roles.contains("leader")) {
-      console.tell("no leader answers, and replication elects none" + promote);
-    } else if (mode == Mode.SYNC && roles.contains("leader") && roles.size() < members) {
-      console.tell("a follower does not answer, and clients wait for it as long as it counts as in"
-          + " sync" + promote);
-    }
+    return done(() -> new ClusterStatus(data, console).print(json));
   }
 
   @Command(description = "Kills the process of a member (SIGKILL).")
@@ -302,16 +235,18 @@ public final class ClusterCommand {
       @Parameters(paramLabel = "FROM", description = "who sends") String from,
       @Parameters(paramLabel = "TO", description = "the member that receives nothing from it")
           String to) {
-    return order(from, member -> member.cut(to), new Cut(to));
+    return done(() -> faults().cut(from, to));
+  }
+
+  @Command(
+      description = "Cuts a member from the others, both ways. Clients and fences still reach it.")
+  int isolate(@Parameters(paramLabel = "NAME", description = "which member") String name) {
+    return done(() -> faults().isolate(name));
   }
 
   @Command(description = "Ends every cut.")
   int heal() {
-    return done(() -> {
-      for (String name : ClusterFile.read(data).members().keySet()) {
-        member(name).ifPresentOrElse(RunningMember::heal, () -> remotely(name, new Heal()));
-      }
-    });
+    return done(() -> faults().heal(console::tell));
   }
 
   @Command(
@@ -355,40 +290,11 @@ public final class ClusterCommand {
     });
   }
 
-  private Optional<RunningMember> member(String name) {
-    return RunningMember.find(data, name);
-  }
-
   private int order(String name, Consumer<RunningMember> here, FaultMessage elsewhere) {
-    return done(() -> {
-      if (!ClusterFile.read(data).members().containsKey(name)) {
-        throw new WrongInput("there is no member '" + name + "', only "
-            + String.join(", ", ClusterFile.read(data).members().keySet()));
-      }
-      Optional<RunningMember> member = member(name);
-      if (member.isPresent()) {
-        here.accept(member.get());
-      } else if (Files.exists(data.resolve(name))) {
-        throw new WrongInput(name + " does not run: ./lab node " + name + " --data "
-            + Program.quoted(data) + " starts it");
-      } else if (remotely(name, elsewhere).isEmpty()) {
-        throw new WrongInput(
-            name + " does not run here, and does not answer from elsewhere: start it"
-                + " there with ./lab node " + name + " --data DIR --classroom");
-      }
-    });
+    return done(() -> faults().order(name, here, elsewhere));
   }
 
-  /**
-   * Sends a command to a member on another machine, and returns its condition; empty if it does not
-   * answer.
-   */
-  private Optional<Condition> remotely(String name, FaultMessage order) {
-    if (Files.exists(data.resolve(name))) {
-      return Optional.empty(); // a member of this machine that is not running
-    }
-    try (var client = DistributedCluster.joinAsClient(data, FaultMessage.class)) {
-      return new RemoteMember(client, name).order(order);
-    }
+  private ClusterFaults faults() {
+    return new ClusterFaults(data, ClusterFile.read(data));
   }
 }

@@ -4,6 +4,7 @@ import dev.understudy.distributed.ClusterFile;
 import dev.understudy.lab.cli.WrongInput;
 import dev.understudy.replication.Mode;
 import dev.understudy.service.ProcessProtocol;
+import dev.understudy.service.internal.BlueprintProtocol;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -11,7 +12,6 @@ import java.util.stream.Stream;
 /** What {@code --mode} means for a cluster of processes. */
 final class ModeOption {
   static final String MODES = "async, semi-sync, quorum or sync";
-  static final String HELP = "replication in this mode: " + MODES + "; as stored, or else quorum";
 
   private ModeOption() {}
 
@@ -38,7 +38,9 @@ final class ModeOption {
     }
     if (!stored.orElse(asked).equals(asked)) {
       throw new WrongInput("the cluster in " + data + " runs "
-          + storedMode.map(it -> "in mode " + ProcessProtocol.word(it)).orElse(stored.get())
+          + storedMode
+              .map(it -> "in mode " + ProcessProtocol.word(it))
+              .orElse(BlueprintProtocol.inWords(stored.get()))
           + ", which cannot be changed: leave out --mode " + mode.get()
           + ", or use another folder");
     }

@@ -9,6 +9,7 @@ import dev.understudy.distributed.ProcessCluster;
 import dev.understudy.drills.DrilledManager;
 import dev.understudy.lab.cli.Complaints;
 import dev.understudy.lab.cli.Console;
+import dev.understudy.lab.cli.DesignOptions;
 import dev.understudy.lab.cli.DurationConverter;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Interruption;
@@ -18,19 +19,23 @@ import dev.understudy.launch.internal.OutputWords;
 import dev.understudy.service.LocalCluster;
 import dev.understudy.service.ProcessProtocol;
 import dev.understudy.service.StoreMember;
+import dev.understudy.service.internal.BlueprintProtocol;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -44,7 +49,9 @@ import picocli.CommandLine.Parameters;
       "",
       "Without --members the member joins the cluster that runs in the folder. On several machines"
           + " each gets the same --members; any address but 127.0.0.1 needs mutual TLS, with tls.crt,"
-          + " tls.key and ca.crt in DIR/tls."
+          + " tls.key and ca.crt in DIR/tls.",
+      "",
+      ProcessDesign.HELP
     },
     footer = {
       "",
@@ -84,8 +91,8 @@ public final class NodeCommand implements Callable<Integer> {
       description = "with --members: raft or replication; as stored, or else raft")
   private String protocol;
 
-  @Option(names = "--mode", paramLabel = "MODE", description = "with --members: " + ModeOption.HELP)
-  private String mode;
+  @Mixin
+  private final DesignOptions design = new DesignOptions();
 
   @Option(
       names = "--bind",
@@ -158,7 +165,13 @@ public final class NodeCommand implements Callable<Integer> {
 
   private int run() {
     ClusterFile cluster = list();
-    JoinOptions options = StoreMember.options(data, name, cluster)
+    if (!cluster.isLocal()) {
+      ProcessDesign.checkFitsSeveralMachines(cluster.protocol());
+    }
+    Optional<BlueprintProcess> part = ProcessDesign.choiceIn(cluster.protocol())
+        .map(choice -> new BlueprintProcess(choice, data, name, cluster, this::log));
+    JoinOptions options = part.map(BlueprintProcess::options)
+        .orElseGet(() -> StoreMember.options(data, name, cluster))
         .boundTo(Optional.ofNullable(bind))
         .managedBy(DrilledManager.of(manager, cluster, name));
     StoreMember store = new StoreMember(data, options);
@@ -169,13 +182,7 @@ public final class NodeCommand implements Callable<Integer> {
     if (quorum != null) {
       OtherManagers.load().joinHa(DrilledManager.meeting(cluster, name), quorum);
     }
-    member.telling(status -> console.tell(String.format(
-        Locale.ROOT,
-        "%s %s is %s in term %d",
-        Instant.now().truncatedTo(ChronoUnit.MILLIS),
-        name,
-        status.role(),
-        status.term())));
+    member.telling(status -> log("is " + status.role() + " in term " + status.term()));
     if (classroom) {
       member.obeyingClients();
     }
@@ -186,25 +193,55 @@ public final class NodeCommand implements Callable<Integer> {
       member.endingAfter(lifetime);
     }
     Interruption.Duty duty = interruption.duty(() -> member.end("it was interrupted"));
-    String end = store.run(() ->
-        console.answer(ProcessCluster.READY + ": " + name + " runs " + cluster.protocol() + " at "
-            + cluster.members().get(name) + ", and answers at " + store.http().url()));
+    healIfFirst(cluster);
+    Runnable onReady = () -> announce(cluster, store.http().url());
+    String end = part.isPresent() ? part.get().run(store, onReady) : store.run(onReady);
     duty.done();
     console.tell(OutputWords.LAB + name + ENDS + end);
     return Exit.of(!member.hasFailed());
   }
 
+  /** If all members are here and none runs, this start is that of the cluster, which ends its cuts. */
+  private void healIfFirst(ClusterFile cluster) {
+    ClusterFolder folder = new ClusterFolder(data);
+    Set<String> names = cluster.members().keySet();
+    if (names.stream().map(data::resolve).allMatch(Files::exists) && !folder.isInUse(cluster)) {
+      names.forEach(folder::heal);
+    }
+  }
+
+  private void announce(ClusterFile cluster, String url) {
+    console.answer(
+        ProcessCluster.READY + ": " + name + " runs " + ProcessDesign.nameOf(cluster.protocol())
+            + " at " + cluster.members().get(name) + ", and answers at " + url);
+    for (String other : new ClusterFolder(data).cutsOf(name)) {
+      log("still has its cut to " + other + ": ./lab cluster heal ends it");
+    }
+    if (members != null && !cluster.attached().contains(name)) {
+      for (String other : cluster.attached()) {
+        console.tell("this design also needs ./lab node " + other + " at "
+            + cluster.members().get(other));
+      }
+    }
+  }
+
+  private void log(String text) {
+    console.tell(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + name + " " + text);
+  }
+
   private ClusterFile list() {
-    String runs = ModeOption.protocol(
-            data, Optional.ofNullable(protocol), Optional.ofNullable(mode))
+    String runs = ProcessDesign.protocol(data, Optional.ofNullable(protocol), design)
         .or(() -> ClusterFile.last(data).map(ClusterFile::protocol))
         .orElse(ProcessProtocol.RAFT.word());
     if (members != null) {
       Duration timeout =
           ClusterFile.last(data).map(ClusterFile::timeout).orElse(LocalCluster.TIMEOUT);
+      ClusterFile given =
+          new ClusterFile(runs, timeout, new TreeMap<>(members), new TreeMap<>(clients));
+      SortedMap<String, String> all =
+          BlueprintProtocol.withAttached(runs, members, given.members().firstKey());
       return new ClusterFolder(data)
-          .reconcile(
-              new ClusterFile(runs, timeout, new TreeMap<>(members), new TreeMap<>(clients)));
+          .reconcile(new ClusterFile(runs, timeout, all, given.clients()));
     }
     if (!clients.isEmpty()) {
       console.tell(
@@ -215,8 +252,8 @@ public final class NodeCommand implements Callable<Integer> {
         .map(new ClusterFolder(data)::reconcile)
         .orElseGet(() -> ClusterFile.read(data));
     if (!runs.equals(stored.protocol())) {
-      throw new WrongInput("the cluster in " + data + " runs " + stored.protocol()
-          + ": leave out --protocol " + runs);
+      throw new WrongInput("the cluster in " + data + " runs "
+          + BlueprintProtocol.inWords(stored.protocol()) + ": leave out --protocol " + runs);
     }
     return stored;
   }

@@ -4,6 +4,7 @@ import dev.understudy.lab.cli.BrokenPromise;
 import dev.understudy.lab.cli.PathConverter;
 import dev.understudy.lab.cli.WrongInput;
 import dev.understudy.launch.Program;
+import dev.understudy.service.LocalCluster;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,7 +14,14 @@ import java.util.function.Supplier;
 
 /** The common parts of the commands about clusters of processes. */
 final class Processes {
+  private static final Duration LIFETIME = Duration.ofHours(12);
+
   private Processes() {}
+
+  /** The cluster in this folder, whose members outlive the command that starts them. */
+  static LocalCluster inBackground(Path data) {
+    return new LocalCluster(data, name -> command(data, name, LIFETIME));
+  }
 
   /** The command that runs a member as a child of this process. */
   static List<String> command(Path data, String name, Duration lifetime) {

@@ -1,0 +1,132 @@
+package dev.understudy.lab.processes;
+
+import dev.understudy.activeactive.ActiveActiveMessage;
+import dev.understudy.blueprint.Blueprint;
+import dev.understudy.cluster.Node;
+import dev.understudy.cluster.trace.TraceEvent;
+import dev.understudy.distributed.ClusterFile;
+import dev.understudy.distributed.JoinOptions;
+import dev.understudy.distributed.MemberProcess;
+import dev.understudy.distributed.ProcessOutlet;
+import dev.understudy.distributed.Tls;
+import dev.understudy.election.BullyMessage;
+import dev.understudy.fencing.Fence;
+import dev.understudy.fencing.FencedStorage;
+import dev.understudy.fencing.LeaseMessage;
+import dev.understudy.fencing.StorageMessage;
+import dev.understudy.lab.cli.Choice;
+import dev.understudy.raft.RaftMessage;
+import dev.understudy.replication.ReplicationMessage;
+import dev.understudy.service.StoreMember;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** The process of one node of a blueprint: a member, the storage or a fence. */
+record BlueprintProcess(
+    Choice choice, Path data, String name, ClusterFile list, Consumer<String> log) {
+  /** The order with which the storage says what it has taken. */
+  static final String CHECKPOINTS = "/checkpoints";
+
+  /** The role of the storage and the fences. */
+  static final String ATTACHED = "attached";
+
+  private static final long SECONDS_OFF = 2;
+  private static final List<Class<?>> NOT_FROM_CLIENTS = List.of(
+      ReplicationMessage.class,
+      RaftMessage.class,
+      BullyMessage.class,
+      ActiveActiveMessage.class,
+      Fence.class,
+      LeaseMessage.class,
+      StorageMessage.class);
+
+  JoinOptions options() {
+    return new JoinOptions(
+        name,
+        list,
+        Optional.of(data.resolve(name)),
+        Optional.empty(),
+        Tls.in(data),
+        NOT_FROM_CLIENTS,
+        List.of(),
+        Optional.empty());
+  }
+
+  /** Runs the node like {@link StoreMember#run}, and logs the steps of each takeover. */
+  String run(StoreMember store, Runnable onReady) {
+    store.process().serving(running -> running.cluster().listen(this::logRemark));
+    if (list.attached().contains(name)) {
+      serveAsAttached(store);
+    } else {
+      serveAsMember(store);
+    }
+    ProcessOutlet outlet = new ProcessOutlet(data, this::rebootSoon, log);
+    Supplier<Node> node = () -> blueprint().newNode(name, outlet::switchOff);
+    return store.process().run(store.http().watching(node), onReady);
+  }
+
+  /** A takeover waits longer than the election, because STONITH shoots a member that answers late. */
+  private Blueprint blueprint() {
+    Duration timeout = list.timeout();
+    Blueprint design = choice.blueprint(timeout);
+    return choice instanceof Choice.Led
+        ? design.withTimeout(timeout.multipliedBy(2)).withLease(timeout.multipliedBy(4))
+        : design;
+  }
+
+  private void serveAsMember(StoreMember store) {
+    Promise<ProgressProbe> probe = Promise.promise();
+    store
+        .process()
+        .startingAs(choice instanceof Choice.Led ? "follower" : "active")
+        .serving(running -> probe.complete(ProgressProbe.join(running.cluster(), name)));
+    store
+        .http()
+        .asking(ProcessDesign.askedVia(name, list))
+        .readyAfter(() -> probe.future().compose(ProgressProbe::check));
+  }
+
+  private void serveAsAttached(StoreMember store) {
+    store.process().startingAs(ATTACHED);
+    if (name.equals(Blueprint.STORAGE)) {
+      Promise<MemberProcess.Running> started = Promise.promise();
+      store.process().serving(started::complete);
+      store.http().onOrder(CHECKPOINTS, none -> started.future().compose(this::checkpoints));
+    }
+  }
+
+  private Future<String> checkpoints(MemberProcess.Running here) {
+    return here.vertx()
+        .executeBlocking(() -> here.cluster().state(name, FencedStorage.State.class))
+        .map(state -> "the storage has taken " + state.accepted().size() + " checkpoints, and "
+            + state.overwritten() + " of them overwrote one of a later leader");
+  }
+
+  private void logRemark(TraceEvent event) {
+    if (event instanceof TraceEvent.Noted noted) {
+      log.accept(noted.remark());
+    }
+  }
+
+  private void rebootSoon(String member) {
+    CompletableFuture.delayedExecutor(SECONDS_OFF, TimeUnit.SECONDS).execute(() -> reboot(member));
+  }
+
+  private void reboot(String member) {
+    try {
+      Processes.inBackground(data).start(member);
+      log.accept("has started " + member + " again");
+    } catch (
+        RuntimeException failed) { // also if somebody else was quicker, or has stopped the cluster
+      log.accept("has not started " + member + " again: " + failed.getMessage());
+    }
+  }
+}

@@ -1,0 +1,175 @@
+package dev.understudy.lab.processes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.understudy.distributed.ClusterFile;
+import dev.understudy.lab.CommandLineOnTrial.Result;
+import dev.understudy.lab.Screen;
+import dev.understudy.lab.cli.Complaints;
+import dev.understudy.lab.cli.Console;
+import dev.understudy.lab.cli.Exit;
+import dev.understudy.lab.cli.Interruption;
+import dev.understudy.service.OperatorClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+/** Plays the experiments of the classroom page, with real processes. */
+@Tag("real-time")
+@DisabledOnOs(OS.WINDOWS)
+@Timeout(900)
+class ExperimentsRealTimeTest {
+  private static final Path PAGE = Path.of("../../../docs/CLASSROOM.md");
+  private static final Duration LIMIT = Duration.ofMinutes(4);
+
+  @TempDir
+  private Path data;
+
+  @AfterEach
+  void stop() {
+    lab("cluster stop");
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("Split brain sells a seat twice, and overwrites the storage")
+  void splitBrain() throws IOException {
+    play("split");
+    await("cluster status", "(?s)leader .*leader .*and [1-9]\\d* of them overwrote");
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("A quorum with fences does neither, and STONITH ends a frozen leader")
+  void fenced() throws IOException {
+    play("safe-seat");
+    Matcher leader = await("cluster status", "(?m)^(\\w+) +leader .* process (\\d+)");
+    Optional<ProcessHandle> frozen = ProcessHandle.of(Long.parseLong(leader.group(2)));
+    lab("cluster pause " + leader.group(1));
+    await("client get seat", "alice");
+    frozen.ifPresent(process -> process.onExit().join());
+    assertThat(data.resolve("power/log")).content().contains("process " + leader.group(2));
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("Last writer wins drops a toy, and commands that do not apply change nothing")
+  void lastWriterWins() throws IOException {
+    play("last");
+    ClusterFile before = ClusterFile.read(data);
+    for (String command :
+        List.of("add", "remove athens", "replace athens", "transfer", "promote")) {
+      lab("cluster " + command).assertFailed(Exit.WRONG_INPUT, "a blueprint cannot");
+    }
+    lab("cluster start --conflicts union").assertFailed(Exit.WRONG_INPUT, "cannot be changed");
+    assertThat(ClusterFile.read(data)).isEqualTo(before);
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName(
+      "A merge keeps both toys. A cut is one-way, and outlasts its sender but not its cluster")
+  void merge() throws IOException {
+    play("merge");
+    assertThat(lab("cluster cut athens byzantium").status()).isZero();
+    assertThat(lab("cluster kill athens").status()).isZero();
+    Processes.inBackground(data).start("athens");
+    await("client put pet owl --via athens", "done");
+    await("client put toy kite --via byzantium", "done");
+    await("cluster status --json", "\"cutTo\":\\[\"byzantium\"]");
+    await("client get pet --via byzantium", "no such key");
+    assertThat(OperatorClient.cuts(data, "byzantium")).isEmpty();
+    assertThat(lab("cluster stop").status()).isZero();
+    assertThat(OperatorClient.cuts(data, "athens")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      classroom a=127.0.0.1 --fence stonith                  | give --fence lease or epoch
+      node a --members a=192.0.2.1:7001 --fence stonith      | give --fence lease or epoch
+      classroom storage=127.0.0.1 --election bully           | names a fence
+      cluster start --conflicts union --fence lease          | no leader to elect or to fence
+      cluster start --election bully --protocol raft         | both say what runs
+      cluster start --election bully --node Mine.java        | both say what runs
+      """)
+  @DisplayName("A design that cannot run is refused, and nothing is written")
+  void refusals(String command, String reason) {
+    lab(command).assertFailed(Exit.WRONG_INPUT, reason);
+    assertThat(data).isEmptyDirectory();
+  }
+
+  /** Runs the page's commands for this folder, but for the last one, which stops the cluster. */
+  private void play(String folder) throws IOException {
+    Matcher line = Pattern.compile("(?m)^\\./lab (.*) --data \\.lab/" + folder + "(?: +# (.*))?$")
+        .matcher(Files.readString(PAGE));
+    int answers = 0;
+    while (line.find() && !line.group(1).equals("cluster stop")) {
+      if (line.group(2) == null) {
+        Result result = lab(line.group(1));
+        assertThat(result.status()).as(result.err()).isZero();
+      } else {
+        await(line.group(1), patternFor(line.group(1), line.group(2)));
+        answers++;
+      }
+    }
+    assertThat(answers).isGreaterThanOrEqualTo(3);
+  }
+
+  /** A conditional put that is repeated after a timeout may find its own value. */
+  private static String patternFor(String command, String comment) {
+    return Pattern.quote(comment)
+        + (comment.startsWith("done") ? "|has the value " + command.split(" ", -1)[3] : "");
+  }
+
+  /** Repeats a command until its answer has come true. */
+  private Matcher await(String command, String pattern) {
+    long began = System.nanoTime();
+    while (true) {
+      Result result = lab(command);
+      Matcher found = Pattern.compile(pattern).matcher(result.out() + result.err());
+      if (found.find()) {
+        return found;
+      }
+      assertThat(result.out()).as("a write that must not be acknowledged").doesNotStartWith("done");
+      assertThat(Duration.ofNanos(System.nanoTime() - began))
+          .as("%s should print %s: %s", command, pattern, result)
+          .isLessThan(LIMIT);
+      LockSupport.parkNanos(200_000_000);
+    }
+  }
+
+  private Result lab(String command) {
+    Screen screen = new Screen();
+    Console console = screen.console();
+    List<String> words = new ArrayList<>(List.of(command.split(" ")));
+    words.add("--data=" + data);
+    Object family = switch (words.remove(0)) {
+      case "cluster" -> new ClusterCommand(console, file -> {});
+      case "client" -> new ClientCommand(console);
+      case "node" -> new NodeCommand(console, new Interruption(console));
+      default -> new ClassroomCommand(console, new Interruption(console));
+    };
+    int status = new CommandLine(family)
+        .setExecutionExceptionHandler(new Complaints(console))
+        .execute(words.toArray(String[]::new));
+    return new Result(status, screen.out(), screen.err());
+  }
+}
