@@ -146,17 +146,8 @@ class LessonReadmesRealTimeTest {
   private void assertRuns(String lesson, String readme) throws Exception {
     Matcher blocks = PROGRAM_AND_OUTPUT.matcher(readme);
     assertThat(blocks.find()).as("a program and its output").isTrue();
-    Path arguments = folder.resolve("arguments");
     Path output = folder.resolve("output");
-    String classPath = classPath(lesson);
-    JavaCommand java = new JavaCommand(
-        JavaCommand.ofThisJvm().java(),
-        compile(blocks.group(1), classPath) + File.pathSeparator + classPath,
-        JavaCommand.QUICK_START);
-    String main =
-        FIRST_CLASS.matcher(blocks.group(1)).results().findFirst().orElseThrow().group(1);
-    java.writeArguments(arguments);
-    ProcessBuilder builder = new ProcessBuilder(java.line(arguments, main))
+    ProcessBuilder builder = new ProcessBuilder(commandFor(blocks.group(1), lesson, folder))
         .redirectErrorStream(true)
         .redirectOutput(output.toFile());
     // A JVM announces these variables in its output.
@@ -173,8 +164,22 @@ class LessonReadmesRealTimeTest {
     }
   }
 
+  /** Compiles a program in the folder, and returns the command that runs it with these lessons. */
+  static List<String> commandFor(String program, String lessons, Path folder) throws Exception {
+    Path arguments = folder.resolve("arguments");
+    String classPath = classPath(lessons);
+    JavaCommand java = new JavaCommand(
+        JavaCommand.ofThisJvm().java(),
+        compile(program, classPath, folder) + File.pathSeparator + classPath,
+        JavaCommand.QUICK_START);
+    String main =
+        FIRST_CLASS.matcher(program).results().findFirst().orElseThrow().group(1);
+    java.writeArguments(arguments);
+    return java.line(arguments, main);
+  }
+
   /** Returns the folder of the classes. This JVM's compiler is warm, unlike that of a new one. */
-  private Path compile(String program, String classPath) throws IOException {
+  private static Path compile(String program, String classPath, Path folder) throws IOException {
     Path classes = Files.createTempDirectory(folder, "classes");
     Path source = Files.writeString(classes.resolve("Program.java"), program);
     var messages = new ByteArrayOutputStream();
