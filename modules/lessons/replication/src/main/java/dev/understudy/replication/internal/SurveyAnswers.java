@@ -75,7 +75,7 @@ public record SurveyAnswers(SortedMap<String, Standing> byMember, int asked) {
 
   /** The member with the most recent log. Among equals it is the first by name. */
   public Optional<String> mostRecent() {
-    return mostRecent((one, other) -> 0);
+    return mostRecent(Comparator.reverseOrder());
   }
 
   /** The member with the most recent log. Among equals it is the greatest in this order. */
