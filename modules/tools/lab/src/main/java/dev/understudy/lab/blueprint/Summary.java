@@ -20,15 +20,15 @@ record Summary(List<SummaryLine> lines) implements CostReport {
       """;
   private static final String LINE = "%-27s %6s %-7s %6s %4s  %6s %6s %4s  %6s %4s  %6s %4s";
   private static final String LEGEND = """
-      wait    the longest time in which a client cannot write, or all that it writes is lost later
+      wait    the longest time in which a client has no write that lasts; none means no wait
       lost    how many acknowledged writes are gone; the clients write about 100 a second
       down    the wait lasts until the network is repaired, which here takes 4 s
       manual  the wait lasts until a person promotes a standby or restores the backup
       Linearizable means that no read missed an acknowledged write, before any manual repair.
       The home site has the leader and one client. It loses that machine, is cut off or is destroyed, or
       every key is deleted. The other client and the second site are 10 ms away, and the third site 40 ms.
-      Copies there lag by up to 200 ms. A lease stops a leader that is cut off. Every design has a backup,
-      3 s old. In active-active two sites take writes; in a conflict the last wins, or both are merged.
+      Just before the failure, remote copies fall 200 ms behind. A lease soon stops a leader that is cut
+      off. Every copy repeats a bad delete, so all designs then need their backup, which is 3 s old.
       """;
 
   @Override
