@@ -5,7 +5,7 @@ import java.util.List;
 /** The other members when a node started. Missing a later one matters only if the node reads them. */
 final class Peers {
   private final String node;
-  private final List<String> names;
+  final List<String> names; // for pictures, whose look is no reason for a warning
   private final boolean isWithoutMembers;
   private final Warnings warnings;
   private volatile boolean isRead;

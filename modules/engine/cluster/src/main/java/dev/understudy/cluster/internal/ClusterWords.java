@@ -29,5 +29,8 @@ public final class ClusterWords {
   /** Separates a role from its epoch. */
   public static final String OF_EPOCH = " of epoch ";
 
+  /** The client that reads a cluster for a backup. A live picture shows the backup in its place. */
+  public static final String BACKUP_CLIENT = "backup-job";
+
   private ClusterWords() {}
 }

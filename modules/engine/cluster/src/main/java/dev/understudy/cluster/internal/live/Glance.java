@@ -1,0 +1,50 @@
+package dev.understudy.cluster.internal.live;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The little that a live picture shows of a node. Unlike a {@code NodeView}, it copies no data.
+ *
+ * @param log null if the node has none
+ * @param values by key, or under "" if the node is one value. They are immutable, and the picture
+ *     calls their {@code equals} and {@code toString} on its own thread
+ * @param duty what a node that serves the members is doing, such as "athens holds the lease"; else ""
+ */
+public record Glance(
+    Identity node, Role role, LogShape log, Map<String, Object> values, String duty) {
+  /** The text of a key without a value. */
+  public static final String NO_VALUE = "(none)";
+
+  /** One start of a node. Both numbers count from 1. */
+  public record Identity(
+      String name, int incarnation, int disk, boolean isDown, List<String> peers) {}
+
+  /**
+   * A role, whose name is "" and whose term is 0 if the node has none.
+   *
+   * @param isTraced false if only the node's fields tell it
+   * @param saysTerm true if the node calls the number a term, and not an epoch
+   */
+  public record Role(String name, long term, boolean isTraced, boolean saysTerm) {}
+
+  public String name() {
+    return node.name();
+  }
+
+  public Glance withRole(Role other) {
+    return new Glance(node, other, log, values, duty);
+  }
+
+  public Glance withLog(LogShape other) {
+    return new Glance(node, role, other, values, duty);
+  }
+
+  public Glance withValues(Map<String, Object> others) {
+    return new Glance(node, role, log, others, duty);
+  }
+
+  public Glance withDuty(String other) {
+    return new Glance(node, role, log, values, other);
+  }
+}

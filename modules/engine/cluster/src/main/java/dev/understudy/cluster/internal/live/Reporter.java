@@ -1,0 +1,31 @@
+package dev.understudy.cluster.internal.live;
+
+import dev.understudy.cluster.trace.TraceEvent;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Tells a live picture what the nodes and messages of one lesson mean, so that neither the picture
+ * nor the protocol knows the other. It is a service, and each picture has an instance of its own.
+ */
+public interface Reporter {
+  /**
+   * The glance at a node of this lesson; empty for any other node. This method runs on the
+   * node's event loop, so it must not use this reporter's fields, or take longer for more data.
+   *
+   * @param keys those whose values the picture wants to know
+   */
+  Optional<Glance> describe(Peek peek, List<String> keys);
+
+  /** Reads the next event. This and the methods below are called by one thread at a time. */
+  default void onEvent(TraceEvent event, Consumer<Notice> picture) {}
+
+  /** Reads what {@link #describe} has found, at this time or a little later. */
+  default void onGlance(Glance glance, long atNanos, Consumer<Notice> picture) {}
+
+  /** A few keys whose values are worth showing, the most important first. */
+  default List<String> keys() {
+    return List.of();
+  }
+}
