@@ -1,0 +1,89 @@
+package dev.understudy.crdt.internal;
+
+import dev.understudy.cluster.internal.live.Glance;
+import dev.understudy.cluster.internal.live.Peek;
+import dev.understudy.cluster.internal.live.Reporter;
+import dev.understudy.crdt.GCounter;
+import dev.understudy.crdt.GSet;
+import dev.understudy.crdt.LwwRegister;
+import dev.understudy.crdt.MergingNode;
+import dev.understudy.crdt.MvRegister;
+import dev.understudy.crdt.OrMap;
+import dev.understudy.crdt.OrSet;
+import dev.understudy.crdt.PnCounter;
+import dev.understudy.crdt.TwoPhaseSet;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Shows a live picture the value of a {@link MergingNode}, without what only merging needs. */
+public final class CrdtReporter implements Reporter {
+  private static final int MAX_ELEMENTS = 200;
+
+  private record Shown(Record value) {
+    @Override
+    public String toString() {
+      return text(value);
+    }
+  }
+
+  @Override
+  public Optional<Glance> describe(Peek peek, List<String> keys) {
+    return peek.node() instanceof MergingNode<?> node
+        ? Optional.of(
+            peek.glance().withValues(Collections.singletonMap("", new Shown(node.state()))))
+        : Optional.empty();
+  }
+
+  private static String text(Object value) {
+    if (value instanceof GCounter counter) {
+      return text(counter.value());
+    } else if (value instanceof PnCounter counter) {
+      return text(counter.value());
+    } else if (value instanceof LwwRegister register) {
+      return register.equals(LwwRegister.EMPTY) ? Glance.NO_VALUE : register.value();
+    } else if (value instanceof MvRegister register) {
+      return text(register.values());
+    } else if (value instanceof GSet set) {
+      return text(set.elements());
+    } else if (value instanceof TwoPhaseSet set) {
+      return text(set.elements());
+    } else if (value instanceof OrSet set) {
+      return text(set.elements());
+    } else if (value instanceof OrMap<?> map) {
+      return inBraces(map.keys(), key -> key + ": " + text(map.get(key).orElseThrow()));
+    } else if (value instanceof Set<?> set) {
+      return inBraces(set, String::valueOf);
+    }
+    return value instanceof Record own ? components(own) : String.valueOf(value);
+  }
+
+  private static <T> String inBraces(Set<T> elements, Function<T, String> text) {
+    String end = elements.size() > MAX_ELEMENTS ? ", … " + elements.size() + " in all}" : "}";
+    return elements.stream()
+        .limit(MAX_ELEMENTS)
+        .map(text)
+        .collect(Collectors.joining(", ", "{", end));
+  }
+
+  /** A user's record may consist of CRDTs, and its name would fill the box. */
+  private static String components(Record own) {
+    List<String> parts = new ArrayList<>();
+    for (RecordComponent component : own.getClass().getRecordComponents()) {
+      Method accessor = component.getAccessor();
+      accessor.trySetAccessible();
+      try {
+        parts.add(component.getName() + ": " + text(accessor.invoke(own)));
+      } catch (ReflectiveOperationException hidden) {
+        return own.toString();
+      }
+    }
+    return String.join(", ", parts);
+  }
+}
