@@ -20,14 +20,15 @@ final class Figure {
   }
 
   static String html(String title, String svg, String kind, String detailsHtml) {
-    return image(title.isEmpty() ? kind : title, svg)
+    return image(title.isEmpty() ? kind : title, svg, "")
         + "<details class=\"in-words\"><summary>In words</summary>\n<p>" + Text.escape(kind)
         + "</p>\n" + detailsHtml + "</details>";
   }
 
-  static String image(String description, String svg) {
+  static String image(String description, String svg, String moreAttributes) {
     String data = Base64.getEncoder().encodeToString(svg.getBytes(StandardCharsets.UTF_8));
     return "<img alt=\"" + Text.escape(description)
-        + "\" style=\"max-width:100%;height:auto\" src=\"data:image/svg+xml;base64," + data + "\">";
+        + "\" style=\"max-width:100%;height:auto\" src=\"data:image/svg+xml;base64," + data + "\""
+        + moreAttributes + ">";
   }
 }

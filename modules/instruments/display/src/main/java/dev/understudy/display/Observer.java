@@ -3,53 +3,82 @@ package dev.understudy.display;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.NodeView;
+import dev.understudy.cluster.internal.live.Glance;
+import dev.understudy.cluster.internal.live.Lookout;
+import dev.understudy.cluster.internal.live.Notice;
 import dev.understudy.cluster.trace.TraceEvent;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps the {@link Story} of a cluster up to date. Event loops only put their events into a queue,
- * because a node that waited for a frame could lose an election.
+ * Keeps the {@link Story} of a cluster up to date, from its events and from glances at its nodes.
+ * Event loops only put these into a queue, because a node that waited for a frame could lose an
+ * election.
  */
 final class Observer {
+  private static final Duration TIMEOUT = Duration.ofSeconds(2); // for a node that is stuck
+
+  /** The glances that were asked for at one time. */
+  private record Round(long at, List<Glance> glances) {}
+
   private final Cluster cluster;
+  private final Executor soon;
+  private final Lookout lookout;
+  private final Reporters reporters = new Reporters();
   private final Story story = new Story(); // guarded by this
-  private final Queue<TraceEvent> unread = new ConcurrentLinkedQueue<>();
+  private final Queue<Object> unread = new ConcurrentLinkedQueue<>(); // events, notices and rounds
   private final boolean wasClosed; // before this observer came, so the clock says nothing
   private volatile boolean isClosed;
-  private volatile boolean knowsTermName;
+  private volatile boolean hasReadPast;
+  private Round latest = new Round(0, List.of()); // guarded by this
+  private volatile CompletableFuture<?> polled = CompletableFuture.completedFuture(null);
 
-  Observer(Cluster cluster) {
+  /** The executor runs the looks that an event asks for. In real time it must be no event loop. */
+  Observer(Cluster cluster, Executor soon) {
+    this.soon = soon;
     this.cluster = cluster;
-    List<NodeView> nodes = cluster.view().nodes();
-    refuseOtherProcesses(nodes);
-    cluster.listen(this::take);
-    if (!nodes.isEmpty()) { // a turn that began before we listened ends, and so is in the trace
+    lookout = Lookout.of(cluster);
+    refuseOtherProcesses();
+    lookout.listen(this::take);
+    if (!cluster
+        .members()
+        .isEmpty()) { // a turn that began before we listened ends, and so is in the trace
       cluster.read(Node.class, node -> true);
     }
-    List<TraceEvent> past = cluster.trace().events();
-    Set<TraceEvent> queued = Collections.newSetFromMap(new IdentityHashMap<>());
-    queued.addAll(unread);
-    past.stream().filter(event -> !queued.contains(event)).forEach(story::read);
+    readPast();
     cluster.onClose(() -> isClosed = true);
     wasClosed = isClosed;
+    catchUp();
+    Round first = askNodes().join();
+    catchUp();
     if (!wasClosed) {
-      story.complete(cluster.view(), cluster.leaders());
+      story.complete(first.at(), first.glances());
     }
-    learnTermName();
+    read(first);
+    hasReadPast = true;
+    if (cluster.isSimulated() && !wasClosed) {
+      cluster.afterEachTurn(this::lookIfDue);
+    }
   }
 
-  /** Reads the new events, and returns the time since the last news. */
+  /** Reads what is new, and returns the time since the last news. */
   synchronized Duration catchUp() {
-    for (TraceEvent event = unread.poll(); event != null; event = unread.poll()) {
-      story.read(event);
+    for (Object next = unread.poll(); next != null; next = unread.poll()) {
+      read(next);
     }
+    reporters.chooseKeys(story.copies.followedKeys());
     return cluster.now().minusNanos(story.lastNewsAt());
   }
 
@@ -58,15 +87,19 @@ final class Observer {
     story.onAlarm(name, state, cluster.now().toNanos());
   }
 
-  /** Asks the members once whether they count terms or epochs. It waits for them, so hold no lock. */
-  void learnTermName() {
-    if (!knowsTermName && mayWait() && !cluster.members().isEmpty()) {
-      List<NodeView> nodes = cluster.view().nodes();
-      if (nodes.stream()
-          .anyMatch(it -> it.term() != NodeView.NONE && it.termName().equals("term"))) {
-        story.termName = "term";
-      }
-      knowsTermName = nodes.stream().anyMatch(it -> it.status() != NodeView.Status.DOWN);
+  /** Looks at the nodes as they are now. It waits for them if it may, so hold no lock. */
+  void look() {
+    catchUp();
+    CompletableFuture<?> done = askNodes().thenAccept(unread::add);
+    if (mayWait()) {
+      done.join();
+    }
+  }
+
+  /** Looks at the nodes without waiting, unless the last poll is still open. */
+  void poll() {
+    if (polled.isDone()) {
+      lookLater();
     }
   }
 
@@ -83,17 +116,85 @@ final class Observer {
   }
 
   private void take(TraceEvent event) {
-    if (!isClosed && !(event instanceof TraceEvent.TimerFired)) {
-      unread.add(event);
-      if (cluster.isSimulated()) {
-        catchUp();
+    if (isClosed) {
+      return;
+    }
+    boolean beginsRepair =
+        event instanceof TraceEvent.FaultEnded || event instanceof TraceEvent.RoleChanged;
+    if (beginsRepair && hasReadPast) {
+      soon.execute(this::lookLater); // the repair may be over before the next poll
+    }
+    unread.add(event);
+  }
+
+  private void lookLater() {
+    catchUp();
+    polled = askNodes().thenAccept(unread::add);
+  }
+
+  /** In virtual time. No event tells of a role in a field, so that needs a look after each turn. */
+  private synchronized void lookIfDue() {
+    boolean hasRoleInField = latest.glances().stream()
+        .map(Glance::role)
+        .anyMatch(role -> !role.isTraced() && !role.name().isEmpty());
+    boolean isDue = cluster.now().minusNanos(latest.at()).compareTo(Alarms.POLL_INTERVAL) >= 0;
+    if (isDue || hasRoleInField || latest.glances().isEmpty()) {
+      look();
+      catchUp();
+    }
+  }
+
+  /** A node that throws or does not answer is left out. */
+  private CompletableFuture<Round> askNodes() {
+    long at = cluster.now().toNanos();
+    List<Future<Glance>> answers = lookout.look(reporters.reader());
+    CompletableFuture<Void> ended = new CompletableFuture<>();
+    Future.join(answers).onComplete(all -> ended.complete(null));
+    return ended
+        .completeOnTimeout(null, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        .thenApply(unused -> new Round(
+            at, answers.stream().filter(Future::succeeded).map(Future::result).toList()));
+  }
+
+  /** Reads the trace, and each earlier announcement at its place in it. */
+  private void readPast() {
+    lookout.onAnnouncement(unread::add);
+    List<TraceEvent> past = cluster.trace().events();
+    Set<Object> queued = Collections.newSetFromMap(new IdentityHashMap<>());
+    queued.addAll(unread);
+    Deque<Notice> notices = new ArrayDeque<>();
+    unread.stream().filter(Notice.class::isInstance).map(Notice.class::cast).forEach(notices::add);
+    for (TraceEvent event : past) {
+      while (!notices.isEmpty() && notices.peek().atNanos() <= event.atNanos()) {
+        unread.remove(notices.peek());
+        read(notices.remove());
+      }
+      if (!queued.contains(event)) {
+        read(event);
       }
     }
   }
 
-  private void refuseOtherProcesses(List<NodeView> nodes) {
-    List<String> here = nodes.stream().map(NodeView::name).toList();
-    if (cluster.placement().isPresent() && !here.containsAll(cluster.members())) {
+  private void read(Object next) {
+    if (next instanceof TraceEvent event) {
+      reporters.onEvent(event, story::onNotice);
+      story.read(event);
+    } else if (next instanceof Notice notice) {
+      story.onNotice(notice);
+    } else if (next instanceof Round round && round.at() >= latest.at()) {
+      latest = round;
+      long at = wasClosed ? story.now() : round.at();
+      round.glances().forEach(glance -> reporters.onGlance(glance, at, story::onNotice));
+      story.onGlances(at, round.glances());
+    }
+  }
+
+  private void refuseOtherProcesses() {
+    if (cluster.placement().isEmpty()) {
+      return;
+    }
+    List<String> here = cluster.view().nodes().stream().map(NodeView::name).toList();
+    if (!here.containsAll(cluster.members())) {
       throw new IllegalArgumentException("a live picture must see all of the members "
           + cluster.members() + ", but this process runs " + (here.isEmpty() ? "none" : here)
           + ": use Cluster.local(), or watch a cluster of processes in its dashboard");

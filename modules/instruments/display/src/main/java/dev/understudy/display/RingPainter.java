@@ -2,17 +2,23 @@ package dev.understudy.display;
 
 import java.util.List;
 
-/** Draws the nodes of a {@link Moment} as boxes in a ring, with the links between them. */
+/**
+ * Arranges the members of a {@link Moment} in a ring, with the links between them. Many links hide a
+ * partition, so the sides of a larger cluster stand one below the other instead.
+ */
 final class RingPainter {
   static final double WIDTH = 400;
 
   private static final String WHITE = "#ffffff";
-  private static final double BOX_WIDTH = 176;
-  private static final double BOX_HEIGHT = 54;
+  private static final int MAX_SPLIT_RING = 3; // nodes
+  private static final double GAP = 8; // between the boxes of one side
+  private static final double RIFT = 30; // between two sides
   private static final double NOTE = 22; // the height of the line about other nodes
 
   private final Moment moment;
   private final List<String> names;
+  private final List<List<String>> sides;
+  private final BoxPainter boxes;
   private final int levels; // of boxes, from top to bottom
   private final double spacing;
 
@@ -20,41 +26,79 @@ final class RingPainter {
     this.moment = moment;
     names = moment.drawn();
     levels = (names.size() + 1) / 2;
-    spacing = BOX_HEIGHT + (levels <= 2 ? 50 : 28);
+    sides = names.size() > MAX_SPLIT_RING ? moment.sides() : List.of(names);
+    boxes = new BoxPainter(moment);
+    spacing = Math.max(levels <= 2 ? 104 : 0, boxes.height() + 28);
   }
 
   double height() {
-    return Math.max(158, (levels - 1) * spacing + BOX_HEIGHT)
-        + (moment.undrawn().isEmpty() ? 0 : NOTE);
+    double ofBoxes = sides.size() > 1
+        ? sides.stream().mapToDouble(side -> heightOf(side) + RIFT).sum() - RIFT
+        : (levels - 1) * spacing + boxes.height();
+    return Math.max(158, ofBoxes) + (moment.undrawn().isEmpty() ? 0 : NOTE);
   }
 
   void paint(Svg svg, double top) {
-    for (int i = 0; i < names.size(); i++) {
-      for (int j = 0; j < i; j++) {
-        paintLink(svg, top, i, j);
-      }
+    if (sides.size() > 1) {
+      paintSides(svg, top);
+    } else {
+      paintRing(svg, top);
     }
-    svg.group("text-anchor", "middle");
-    for (int i = 0; i < names.size(); i++) {
-      paintNode(svg, names.get(i), x(i), top + y(i));
-    }
-    svg.endGroup();
     if (!moment.undrawn().isEmpty()) {
       String note = Text.cut(moment.undrawn(), StoryPicture.TEXT, WIDTH);
       svg.text(StoryPicture.MARGIN, top + height() - 2, note, "fill", Palette.MUTED);
     }
   }
 
+  private void paintRing(Svg svg, double top) {
+    for (int i = 0; i < names.size(); i++) {
+      for (int j = 0; j < i; j++) {
+        paintLink(svg, top, i, j);
+      }
+    }
+    for (int i = 0; i < names.size(); i++) {
+      boxes.paint(svg, names.get(i), x(i), top + y(i));
+    }
+  }
+
+  private void paintSides(Svg svg, double top) {
+    double middle = StoryPicture.MARGIN + WIDTH / 2;
+    double y = top;
+    for (List<String> side : sides) {
+      if (y > top) {
+        paintRift(svg, middle, y - RIFT / 2);
+      }
+      for (int i = 0; i < side.size(); i++) {
+        int level = i / 2;
+        double x = middle + (i % 2 == 0 ? -1 : 1) * (BoxPainter.WIDTH + GAP) / 2;
+        boxes.paint(svg, side.get(i), x, y + level * (boxes.height() + GAP) + boxes.height() / 2);
+      }
+      y += heightOf(side) + RIFT;
+    }
+  }
+
+  private static void paintRift(Svg svg, double middle, double y) {
+    svg.group("stroke", Palette.RUST, "stroke-width", 4, "stroke-dasharray", "10 6");
+    svg.line(middle - WIDTH / 2, y, middle - 50, y).line(middle + 50, y, middle + WIDTH / 2, y);
+    svg.endGroup()
+        .text(middle, y + 5.5, "partition", "text-anchor", "middle", "fill", Palette.RUST);
+  }
+
+  private double heightOf(List<String> side) {
+    int rows = (side.size() + 1) / 2;
+    return rows * (boxes.height() + GAP) - GAP;
+  }
+
   /** The nodes are read like lines of text. Of an odd number, the first has a level to itself. */
   private double x(int node) {
     int place = node + names.size() % 2;
     double side = node == 0 && place == 1 ? 0 : place % 2 == 0 ? -1 : 1;
-    return StoryPicture.MARGIN + WIDTH / 2 + side * (WIDTH - BOX_WIDTH) / 2;
+    return StoryPicture.MARGIN + WIDTH / 2 + side * (WIDTH - BoxPainter.WIDTH) / 2;
   }
 
   private double y(int node) {
     int level = (node + names.size() % 2) / 2;
-    return BOX_HEIGHT / 2 + (levels == 1 ? 50 : level * spacing);
+    return levels == 1 ? 77 : boxes.height() / 2 + level * spacing;
   }
 
   /** A cut link has a cross or, if one direction still works, an arrow in that direction. */
@@ -89,25 +133,5 @@ final class RingPainter {
       svg.path(there && back ? "M-8 -8L8 8M8 -8L-8 8" : "M-10 0H8M1 -8L9 0L1 8");
       svg.endGroup().endGroup();
     }
-  }
-
-  private void paintNode(Svg svg, String name, double x, double y) {
-    NodeRow node = moment.story().nodes.get(name);
-    boolean isStill = node.isDown() || node.isPaused();
-    svg.group(
-        "fill", isStill ? Palette.FAINT : node.leads() ? Palette.ORANGE : WHITE,
-        "stroke",
-            isStill || node.leads() ? Palette.INK : Palette.role(node.role().state()),
-        "stroke-width", 3,
-        "stroke-dasharray", isStill ? "7 5" : "none");
-    svg.rect(x - BOX_WIDTH / 2, y - BOX_HEIGHT / 2, BOX_WIDTH, BOX_HEIGHT, "rx", 10)
-        .endGroup();
-    svg.text(
-        x, y - 3, Text.cutName(name, 23, BOX_WIDTH - 6), "font-size", 21, "font-weight", "bold");
-    String state = moment.state(name);
-    if (Text.width(state, StoryPicture.TEXT) > BOX_WIDTH) {
-      state = node.isPaused() ? NodeRow.PAUSED : node.role().state();
-    }
-    svg.text(x, y + 18, Text.cut(state, StoryPicture.TEXT, BOX_WIDTH));
   }
 }

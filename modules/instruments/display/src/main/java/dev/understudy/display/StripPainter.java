@@ -12,7 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Draws the past of a {@link Moment}: rows for the faults, and one for each node, client and alarm. */
+/** Draws the past of a {@link Moment}: rows for the faults and backups, and one for each node, client and alarm. */
 final class StripPainter {
   private static final String WHITE = "#ffffff";
   private static final String BLUSH = "#fbe3d4";
@@ -47,7 +47,12 @@ final class StripPainter {
         .filter(fault -> fault.to() >= axis.start())
         .sorted(Comparator.comparingLong(fault -> fault.from() - Math.min(fault.to(), story.now())))
         .forEach(this::place);
-    rows = faultRows.size() + moment.drawn().size() + story.clients.size() + story.alarms.size();
+    int backupRows = story.backups.spans.isEmpty() ? 0 : 1;
+    rows = faultRows.size()
+        + backupRows
+        + moment.rows().size()
+        + story.clients.size()
+        + story.alarms.size();
     pitch = Math.max(MIN_ROW, Math.min(MAX_ROW, Math.floor((room - AXIS - LEGEND) / rows)));
   }
 
@@ -64,7 +69,11 @@ final class StripPainter {
       boolean saysMore = hiddenFaults > 0 && i == faultRows.size() - 1;
       endRow(i == 0 ? "faults" : saysMore ? "and " + hiddenFaults + " more" : "");
     }
-    moment.drawn().forEach(this::paintNode);
+    if (!story.backups.spans.isEmpty()) {
+      paintMarks(story.backups, Palette.BLUE);
+      endRow("backups");
+    }
+    moment.rows().forEach(this::paintNode);
     story.clients.forEach(this::paintClient);
     story.alarms.forEach(this::paintAlarm);
     paintAxis(top);
@@ -114,14 +123,37 @@ final class StripPainter {
             role.state() + story.term(role.term()),
             Palette.ORANGE,
             Palette.INK);
-      } else if (role.state().equals(NodeRow.DOWN)) {
-        bar(role, NodeRow.DOWN, Palette.FAINT, Palette.INK);
+      } else if (NodeRow.isDown(role.state())) {
+        bar(role, role.state(), Palette.FAINT, Palette.INK);
       } else if (axis.x(role.to()) > axis.x(role.from())) {
         paintMinor(role);
       }
     }
     pauses.forEach(pause -> bar(pause, NodeRow.PAUSED, WHITE, Palette.INK));
+    paintMarks(node.marks, Palette.RUST);
     endRow(name);
+  }
+
+  /** A mark has its label inside, or on the right, or else on the left, if there is room. */
+  private void paintMarks(Marks marks, String colour) {
+    List<Span> visible =
+        marks.spans.all().stream().filter(it -> it.to() >= axis.start()).toList();
+    double free = LEFT;
+    for (int i = 0; i < visible.size(); i++) {
+      Span mark = visible.get(i);
+      double width = Text.width(mark.state(), TEXT);
+      double before = axis.x(mark.from()) - 2 - width;
+      double after = axis.x(mark.to()) + 6;
+      double next = i + 1 < visible.size() ? axis.x(visible.get(i + 1).from()) : RIGHT;
+      double left = after + width <= next ? after : before;
+      boolean isOutside = left >= free && axis.x(mark.to()) - axis.x(mark.from()) < width + 4;
+      bar(mark, isOutside ? "" : mark.state(), colour, WHITE);
+      if (isOutside) {
+        svg.rect(left, y + pitch / 2 - 10, width, 20, "fill", WHITE);
+        svg.text(left + 2, y + pitch / 2 + 5.5, mark.state(), "fill", colour);
+      }
+      free = Math.max(after, left + width);
+    }
   }
 
   /** A follower is a plain line. A role that is less usual has its name on the line. */

@@ -73,7 +73,7 @@ public final class TraceViewer {
         : page.replace("</body>", "<script>" + testScript + "</script>\n</body>");
   }
 
-  private static String resource(String name) {
+  static String resource(String name) {
     try (InputStream stream = TraceViewer.class.getResourceAsStream("viewer/" + name)) {
       return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException failure) {

@@ -122,7 +122,7 @@ class LiveTest {
   void powerOff() {
     cluster.powerOff("a");
     assertThat(Display.live(cluster, "").text())
-        .contains("a: down", "power off")
+        .contains("a: down, switched off", "power off")
         .doesNotContain("crash");
   }
 
@@ -253,7 +253,7 @@ class LiveTest {
     assertThat(live.frame().svg()).hasSizeLessThan(200_000);
     assertThat(live.text())
         .contains(Story.OTHERS + ": 1600 acknowledged")
-        .containsPattern("No running leader for 20\\d\\d s");
+        .containsPattern("No running leader for 20\\d\\d\\.\\d s");
   }
 
   @Test

@@ -1,0 +1,30 @@
+package dev.understudy.display;
+
+import dev.understudy.cluster.trace.TraceEvent;
+
+/**
+ * A leader whose pause has ended after another took over. It counts as a second leader, from that end
+ * on, only if it does not step down in its first turn. The messages of a turn leave after it, so a
+ * node that handles an event and then sends has finished one.
+ */
+final class Waking {
+  private static final long MAX_SILENCE = FoldedAxis.SECOND / 4; // for a leader that never sends
+
+  final long since;
+  private boolean hasHandled;
+  private boolean hasSent;
+
+  Waking(long since) {
+    this.since = since;
+  }
+
+  /** Takes an event of this node. */
+  void read(TraceEvent event) {
+    hasHandled |= event instanceof TraceEvent.Delivered || event instanceof TraceEvent.TimerFired;
+    hasSent |= hasHandled && event instanceof TraceEvent.Sent;
+  }
+
+  boolean goesOnLeading(long now) {
+    return hasSent || now - since >= MAX_SILENCE;
+  }
+}
