@@ -212,4 +212,36 @@ class JupyterBrowserTest {
       tab.awaitHtml(picture, "reloaded", false); // only the last frame lacks the word
     }
   }
+
+  @Test
+  @DisplayName(
+      "The newest moving picture stays beside the cells of a wide window, and hides no code")
+  void dock() throws Exception {
+    Chromium page = tab.open("lab", emptyNotebook());
+    String dock = "document.querySelector('.live-dock:not([hidden])')";
+    page.show(1440, 790, "light");
+    tab.run("""
+        import dev.understudy.cluster.*;
+        import dev.understudy.display.*;
+        Display.live(Cluster.local(), "First")""", "");
+    page.until(dock + "?.alt.startsWith('First')");
+    tab.run("// a long line".repeat(200), "");
+    tab.run("var second = Cluster.local(); Display.live(second, \"Second\")", "");
+    page.until(dock + "?.alt.startsWith('Second')");
+    page.until("""
+        ((box) => box.top > 0 && box.bottom < innerHeight && [...document.querySelectorAll('.cm-line')]
+            .every((line) => line.getBoundingClientRect().right <= box.left))(%s.getBoundingClientRect())""".formatted(dock));
+    tab.photograph("live-dock");
+
+    tab.run("second.close();", "");
+    page.until(dock + "?.alt.startsWith('First')");
+    page.show(800, 790, "light");
+    page.until("!" + dock + " && document.querySelector('[data-live]').checkVisibility()");
+    page.show(1440, 790, "light");
+    page.until(dock);
+
+    tab.reload();
+    page.until("document.querySelector('.jp-OutputArea img[alt^=First]')?.complete");
+    assertThat(page.evaluate("!" + dock)).as("a saved frame stays in its cell").isEqualTo(true);
+  }
 }

@@ -223,7 +223,7 @@ class LivePictureTest {
     assertShows("c holds the lease");
     cluster.pause("c");
     run(4);
-    cluster.slow("c", Duration.ofMillis(1)); // so its first turn takes time, as on an event loop
+    cluster.slow("c", Duration.ofMillis(20)); // its first turn is late, as on a busy machine
     cluster.resume("c");
     assertShows("b holds the lease", "waking up");
     run(1);
@@ -234,7 +234,7 @@ class LivePictureTest {
   }
 
   @Test
-  @DisplayName("A leader that wakes up and goes on is a second leader at once")
+  @DisplayName("A leader that wakes up and goes on is a second leader, from the end of its pause")
   void wakesAndLeads() {
     SHOP.start(cluster, "a", "b", "c");
     run(1);
@@ -242,7 +242,9 @@ class LivePictureTest {
     cluster.pause("c");
     run(2);
     cluster.resume("c");
-    cluster.runFor(Duration.ofMillis(20));
+    cluster.runFor(Duration.ofMillis(5));
+    assertShows("waking up");
+    cluster.runFor(Duration.ofMillis(15));
     assertThat(live.text()).contains("2 leaders", "Several running leaders for 20 ms");
   }
 
@@ -258,6 +260,17 @@ class LivePictureTest {
     run(1);
     cluster.close();
     assertShows("a has dropped its write cart = <i>", "the copies agree: cart = bread");
+  }
+
+  @Test
+  @DisplayName("A write that loses to an earlier one with a fast clock is named too")
+  void skew() {
+    Blueprint.activeActive(LastWriterWins.BY_WALL_CLOCK).start(cluster, "a", "b");
+    cluster.skew("a", Duration.ofHours(1));
+    cluster.await(cluster.join("alice", new Client("a")).put("cart", "apples"));
+    run(1);
+    cluster.await(cluster.join("bob", new Client("b")).put("cart", "bread"));
+    assertShows("b has dropped its write cart = bread");
   }
 
   @Test

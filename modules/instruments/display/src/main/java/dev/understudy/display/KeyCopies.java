@@ -30,11 +30,7 @@ final class KeyCopies {
 
   /** True if nodes have different values, and do not merely lack one. */
   boolean isConflict() {
-    return texts.values().stream()
-            .filter(text -> !text.equals(Glance.NO_VALUE))
-            .distinct()
-            .count()
-        > 1;
+    return presentTexts().size() > 1;
   }
 
   /** Such as "cart = apples". */
@@ -46,9 +42,17 @@ final class KeyCopies {
     if (!differ) {
       return "the copies agree: " + at(texts.keySet().iterator().next());
     }
-    List<String> sides = texts.values().stream().distinct().toList();
+    List<String> sides =
+        isConflict() ? presentTexts() : texts.values().stream().distinct().toList();
     return (key.isEmpty() ? "the copies differ" : cut(key, MAX_WIDTH) + " differs")
         + (sides.size() > 1 ? ": " + String.join(" vs ", sides) : "");
+  }
+
+  private List<String> presentTexts() {
+    return texts.values().stream()
+        .filter(text -> !text.equals(Glance.NO_VALUE))
+        .distinct()
+        .toList();
   }
 
   /** Long values that begin alike are shown from just before the first difference. */

@@ -134,9 +134,9 @@ final class Observer {
 
   /** In virtual time. No event tells of a role in a field, so that needs a look after each turn. */
   private synchronized void lookIfDue() {
-    boolean hasRoleInField = latest.glances().stream()
-        .map(Glance::role)
-        .anyMatch(role -> !role.isTraced() && !role.name().isEmpty());
+    List<Glance.Role> roles = latest.glances().stream().map(Glance::role).toList();
+    boolean hasRoleInField = roles.stream().noneMatch(Glance.Role::isTraced)
+        && roles.stream().anyMatch(role -> !role.name().isEmpty());
     boolean isDue = cluster.now().minusNanos(latest.at()).compareTo(Alarms.POLL_INTERVAL) >= 0;
     if (isDue || hasRoleInField || latest.glances().isEmpty()) {
       look();
@@ -144,8 +144,8 @@ final class Observer {
     }
   }
 
-  /** A node that throws or does not answer is left out. */
-  private CompletableFuture<Round> askNodes() {
+  /** All nodes answer the rounds in the same order. One that throws or is stuck is left out. */
+  private synchronized CompletableFuture<Round> askNodes() {
     long at = cluster.now().toNanos();
     List<Future<Glance>> answers = lookout.look(reporters.reader());
     CompletableFuture<Void> ended = new CompletableFuture<>();

@@ -4,10 +4,11 @@ import dev.understudy.cluster.trace.TraceEvent;
 
 /**
  * A leader whose pause has ended after another took over. It counts as a second leader, from that end
- * on, only if it does not step down in its first turn. The messages of a turn leave after it, so a
- * node that handles an event and then sends has finished one.
+ * on, only if it does not step down at once: in its first turn, or within a few milliseconds. The
+ * messages of a turn leave after it, so a node that handles an event and then sends has finished one.
  */
 final class Waking {
+  private static final long AT_ONCE = FoldedAxis.SECOND / 100; // a sync and a round trip
   private static final long MAX_SILENCE = FoldedAxis.SECOND / 4; // for a leader that never sends
 
   final long since;
@@ -25,6 +26,6 @@ final class Waking {
   }
 
   boolean goesOnLeading(long now) {
-    return hasSent || now - since >= MAX_SILENCE;
+    return now - since >= (hasSent ? AT_ONCE : MAX_SILENCE);
   }
 }

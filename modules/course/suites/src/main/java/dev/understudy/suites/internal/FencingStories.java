@@ -92,7 +92,6 @@ public final class FencingStories {
         Holder lease = leases.create(LOCKS.size(), LEASE, LEASE.dividedBy(10));
         return new Leader(LOCKS, lease.onGranted(), lease.isValid(), List.of(STORAGE));
       });
-      stage.live().alarm("refused", () -> (long) leader(cluster, "athens").refused());
       List<String> fences = Stream.concat(LOCKS.stream(), Stream.of(STORAGE)).toList();
       Operator operator = cluster.join("operator", new Operator(fences, 3));
       operator.replaceBy("athens");

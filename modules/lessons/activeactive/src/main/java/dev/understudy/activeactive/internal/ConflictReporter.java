@@ -77,15 +77,14 @@ public final class ConflictReporter implements Reporter {
 
   @Override
   public void onGlance(Glance glance, long atNanos, Consumer<Notice> picture) {
-    for (String key : conflicts) {
-      if (glance.values().get(key) instanceof Shown shown && writes.containsKey(key)) {
-        for (Accepted write : List.copyOf(writes.get(key))) {
-          if (write.node().equals(glance.name())
-              && write.atNanos() < atNanos
-              && isDropped(write.version(), shown)) {
-            writes.get(key).remove(write);
-            picture.accept(new Notice(atNanos, Notice.Kind.DROPPED, write.node(), lossOf(write)));
-          }
+    for (String key : keys()) {
+      for (Accepted write : List.copyOf(writes.getOrDefault(key, List.of()))) {
+        boolean wasHere = write.node().equals(glance.name()) && write.atNanos() < atNanos;
+        if (wasHere
+            && glance.values().get(key) instanceof Shown shown
+            && isDropped(write.version(), shown)) {
+          writes.get(key).remove(write);
+          picture.accept(new Notice(atNanos, Notice.Kind.DROPPED, write.node(), lossOf(write)));
         }
       }
     }
