@@ -28,7 +28,9 @@ final class AttachedJournal implements Journal {
   private final Journal disk;
   private final Consumer<String> warning;
   private final Journal states = new MemoryJournal(); // those that cannot be encoded
-  private Journal log = new MemoryJournal(); // a copy of the disk's, until isLogInMemory
+  private Journal copy = new MemoryJournal(); // the log, and the states that this process saved
+  private long changes; // of the disk
+  private volatile long syncedChanges = -1;
   private boolean isLogInMemory;
   private boolean hasWarned;
 
@@ -37,24 +39,26 @@ final class AttachedJournal implements Journal {
     this.warning = warning;
   }
 
+  /** A restart within the process gets its own records back, unless the disk may have other ones. */
   @Override
   public Future<Recovered> open() {
     return disk.open().map(onDisk -> {
-      if (!isLogInMemory) {
-        log = new MemoryJournal();
-        log.replace(onDisk.start(), held(onDisk.snapshot(Encoded.class)));
-        held(onDisk.log(Encoded.class)).forEach(log::append);
-        held(onDisk.staged(Encoded.class)).forEach(log::stage);
-        log.flush();
+      if (!isLogInMemory && syncedChanges != changes) {
+        copy = new MemoryJournal();
+        copy.replace(onDisk.start(), held(onDisk.snapshot(Encoded.class)));
+        held(onDisk.log(Encoded.class)).forEach(copy::append);
+        held(onDisk.staged(Encoded.class)).forEach(copy::stage);
+        copy.flush();
       }
-      return new Found(onDisk, states.open().result(), log.open().result());
+      return new Found(onDisk, states.open().result(), copy.open().result());
     });
   }
 
   @Override
   public void save(String label, Object state) {
+    copy.save(label, state);
     Optional<Encoded> encoded = encode(state);
-    disk.save(labelOf(label, state.getClass()), encoded.orElse(Encoded.NONE));
+    diskToChange().save(labelOf(label, state.getClass()), encoded.orElse(Encoded.NONE));
     if (encoded.isEmpty()) {
       states.save(label, state);
     }
@@ -62,47 +66,49 @@ final class AttachedJournal implements Journal {
 
   @Override
   public void append(Object entry) {
-    log.append(new Held(entry));
-    forLogOnDisk(List.of(entry)).ifPresent(encoded -> disk.append(encoded.get(0)));
+    copy.append(new Held(entry));
+    forLogOnDisk(List.of(entry)).ifPresent(encoded -> diskToChange().append(encoded.get(0)));
   }
 
   @Override
   public void truncate(long length) {
-    log.truncate(length);
+    copy.truncate(length);
     if (!isLogInMemory) {
-      disk.truncate(length);
+      diskToChange().truncate(length);
     }
   }
 
   @Override
   public boolean isCompacting() {
-    return log.isCompacting() || disk.isCompacting();
+    return copy.isCompacting() || disk.isCompacting();
   }
 
   @Override
   public Future<Void> compact(long index, List<?> snapshot) {
-    Future<Void> inMemory = log.compact(index, held(snapshot));
-    return forLogOnDisk(snapshot).map(encoded -> disk.compact(index, encoded)).orElse(inMemory);
+    Future<Void> inMemory = copy.compact(index, held(snapshot));
+    return forLogOnDisk(snapshot)
+        .map(encoded -> diskToChange().compact(index, encoded))
+        .orElse(inMemory);
   }
 
   @Override
   public void stage(Object record) {
-    log.stage(new Held(record));
-    forLogOnDisk(List.of(record)).ifPresent(encoded -> disk.stage(encoded.get(0)));
+    copy.stage(new Held(record));
+    forLogOnDisk(List.of(record)).ifPresent(encoded -> diskToChange().stage(encoded.get(0)));
   }
 
   @Override
   public void unstage() {
-    log.unstage();
+    copy.unstage();
     if (!isLogInMemory) {
-      disk.unstage();
+      diskToChange().unstage();
     }
   }
 
   @Override
   public void replace(long index, List<?> snapshot) {
-    log.replace(index, held(snapshot));
-    forLogOnDisk(snapshot).ifPresent(encoded -> disk.replace(index, encoded));
+    copy.replace(index, held(snapshot));
+    forLogOnDisk(snapshot).ifPresent(encoded -> diskToChange().replace(index, encoded));
   }
 
   @Override
@@ -123,13 +129,19 @@ final class AttachedJournal implements Journal {
   @Override
   public Future<Void> flush() {
     states.flush();
-    log.flush();
-    return disk.flush();
+    copy.flush();
+    long flushed = changes;
+    return disk.flush().onSuccess(durable -> syncedChanges = flushed);
   }
 
   @Override
   public void crash(UnsyncedLoss unflushed) {
-    List.of(states, log, disk).forEach(journal -> journal.crash(unflushed));
+    List.of(states, copy, disk).forEach(journal -> journal.crash(unflushed));
+  }
+
+  private Journal diskToChange() {
+    changes++;
+    return disk;
   }
 
   /** Empty if the log stays in memory, because of these records or of earlier ones. */
@@ -172,33 +184,38 @@ final class AttachedJournal implements Journal {
     return label + type.getName().substring(type.getName().lastIndexOf('.') + 1) + " ";
   }
 
-  private record Found(Recovered disk, Recovered states, Recovered entries) implements Recovered {
+  private record Found(Recovered disk, Recovered states, Recovered copy) implements Recovered {
     @Override
     public <R> Optional<R> state(String label, Class<R> type) {
+      return copy.state(label, type)
+          .or(() -> stateOnDisk(label, type))
+          .or(() -> states.state(label, type));
+    }
+
+    private <R> Optional<R> stateOnDisk(String label, Class<R> type) {
       return disk.state(labelOf(label, type), Encoded.class)
           .filter(encoded -> !encoded.equals(Encoded.NONE))
-          .map(encoded -> read("state", encoded, type))
-          .or(() -> states.state(label, type));
+          .map(encoded -> read("state", encoded, type));
     }
 
     @Override
     public long start() {
-      return entries.start();
+      return copy.start();
     }
 
     @Override
     public <R> List<R> snapshot(Class<R> type) {
-      return readAll("snapshot", entries.snapshot(Held.class), type);
+      return readAll("snapshot", copy.snapshot(Held.class), type);
     }
 
     @Override
     public <E> List<E> log(Class<E> type) {
-      return readAll("log", entries.log(Held.class), type);
+      return readAll("log", copy.log(Held.class), type);
     }
 
     @Override
     public <R> List<R> staged(Class<R> type) {
-      return readAll("staging", entries.staged(Held.class), type);
+      return readAll("staging", copy.staged(Held.class), type);
     }
 
     private static <R> List<R> readAll(String from, List<Held> records, Class<R> type) {

@@ -3,8 +3,11 @@ package dev.understudy.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -16,6 +19,18 @@ class AttachedJournalTest {
   private final Journal disk = new MemoryJournal();
   private final List<String> warnings = new ArrayList<>();
   private final Journal journal = new AttachedJournal(disk, warnings::add);
+
+  @Test
+  @DisplayName("A restart within the process keeps even the order of a set, which a disk does not")
+  void ownRecords() {
+    record Queue(Set<String> names) {}
+    journal.open();
+    journal.save(new Queue(new LinkedHashSet<>(List.of("z", "a"))));
+    journal.flush();
+    journal.crash(null);
+    assertThat(journal.open().result().state(Queue.class).orElseThrow().names())
+        .containsExactly("z", "a");
+  }
 
   static List<Box> unfit() {
     return List.of(new Box(new Object()), new Box(new Epoch(1))); // the second comes back as a map
