@@ -112,6 +112,7 @@ public final class ClientCommand {
       Function<Client, Future<Outcome<String>>> operation, Function<String, String> answer) {
     return Processes.told(() -> {
       String[] asked = asked();
+      ClusterFile list = ClusterFile.read(data);
       try (var here = DistributedCluster.connect(data, Client.DEADLINE)) {
         Outcome<String> outcome = here.cluster()
             .await(operation.apply(here.cluster().join(here.newName(), new Client(asked))));
@@ -124,6 +125,10 @@ public final class ClientCommand {
           return Exit.HOLDS;
         }
         console.tell("lab: " + outcome);
+        new ClusterFaults(data, list)
+            .fencesThatAreDown()
+            .forEach(fence -> console.tell("lab: " + fence
+                + " does not run, and a leader may need it: ./lab node " + fence + " starts it"));
         return outcome instanceof Outcome.Unknown<String> ? Exit.UNKNOWN : Exit.DOES_NOT_HOLD;
       }
     });

@@ -108,6 +108,10 @@ record ClusterFaults(Path data, ClusterFile list) {
         : remotely(name, new Inspect());
   }
 
+  List<String> fencesThatAreDown() {
+    return list.attached().stream().filter(this::isDownHere).toList();
+  }
+
   boolean isOfThisFolder(String name) {
     return Files.exists(data.resolve(name));
   }

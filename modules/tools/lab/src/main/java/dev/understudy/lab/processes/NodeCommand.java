@@ -182,7 +182,8 @@ public final class NodeCommand implements Callable<Integer> {
     if (quorum != null) {
       OtherManagers.load().joinHa(DrilledManager.meeting(cluster, name), quorum);
     }
-    member.telling(status -> log("is " + status.role() + " in term " + status.term()));
+    String inTerm = part.isPresent() ? " in epoch " : " in term ";
+    member.telling(status -> log("is " + status.role() + inTerm + status.term()));
     if (classroom) {
       member.obeyingClients();
     }
