@@ -213,7 +213,7 @@ public final class BlueprintCommand implements Callable<Integer> {
           "--failure names nothing: give crash, partition, pause, skew, machine-lost, site-lost or bad-delete");
     }
     List<Row> rows = new ArrayList<>();
-    for (Choice choice : design.choice().map(List::of).orElse(Choice.COURSE)) {
+    for (Choice choice : design.choice().map(List::of).orElse(Choice.course())) {
       chosen.forEach(one -> rows.add(new Row(choice, one, drill(choice, one))));
     }
     return rows;

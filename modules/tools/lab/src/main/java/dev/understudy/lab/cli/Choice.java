@@ -16,12 +16,14 @@ import java.util.stream.Stream;
 /** A design in the words of the command line. */
 public sealed interface Choice {
   /** The designs of the detailed table. */
-  List<Choice> COURSE = List.of(
-      new Led(Mode.ASYNC, Election.BULLY, List.of()),
-      new Led(Mode.QUORUM, Election.RAFT, List.of(FenceKind.EPOCH)),
-      new Led(Mode.SYNC, Election.BULLY, List.of(FenceKind.LEASE)),
-      new Leaderless(Conflicts.WALL_CLOCK),
-      new Leaderless(Conflicts.UNION));
+  static List<Choice> course() {
+    return List.of(
+        new Led(Mode.ASYNC, Election.BULLY, List.of()),
+        new Led(Mode.QUORUM, Election.RAFT, List.of(FenceKind.EPOCH)),
+        new Led(Mode.SYNC, Election.BULLY, List.of(FenceKind.LEASE)),
+        new Leaderless(Conflicts.WALL_CLOCK),
+        new Leaderless(Conflicts.UNION));
+  }
 
   /** Builds it, with this timeout for an election. */
   Blueprint blueprint(Duration timeout);

@@ -111,7 +111,7 @@ class BlueprintCommandTest {
 
   private static Judgement judgement(Violation... found) {
     Findings findings = Findings.of(2, List.of(), List.of(), List.of(found), () -> null);
-    return new PromiseSearch.Result(Choice.COURSE.get(0), Guarantee.LINEARIZABILITY, 3, findings)
+    return new PromiseSearch.Result(Choice.course().get(0), Guarantee.LINEARIZABILITY, 3, findings)
         .judgement();
   }
 
@@ -180,7 +180,7 @@ class BlueprintCommandTest {
   @DisplayName(
       "Members that keep different data, and a check that gave up, are not reported as good")
   void red() {
-    Choice choice = Choice.COURSE.get(0);
+    Choice choice = Choice.course().get(0);
     BlueprintDrill drill =
         BlueprintDrill.of(choice.blueprint(DesignOptions.TIMEOUT), Failure.CRASH);
     Duration none = Duration.ZERO;
