@@ -11,10 +11,16 @@ record ServicePainter(Moment moment) {
   private static final double GAP = 8;
   private static final double WIDTH = (StoryPicture.WIDTH - 2 * MARGIN + GAP) / PER_ROW - GAP;
   private static final double HEIGHT = 46;
+  private static final double LINE = 20;
 
   double height() {
     int rows = (moment.services().size() + PER_ROW - 1) / PER_ROW;
-    return rows * (HEIGHT + GAP);
+    return isAlone() ? LINE + GAP : rows * (HEIGHT + GAP);
+  }
+
+  /** A single box is twice as wide and has one line, which leaves more of a slide to the strip. */
+  private boolean isAlone() {
+    return moment.services().size() == 1;
   }
 
   void paint(Svg svg, double top) {
@@ -32,20 +38,32 @@ record ServicePainter(Moment moment) {
     boolean isStill = node.isDown() || node.isPaused();
     svg.group(
         "stroke", Palette.MUTED, "stroke-width", 2, "stroke-dasharray", isStill ? "7 5" : "none");
-    svg.rect(left, top, WIDTH, HEIGHT, "fill", isStill ? Palette.FAINT : "#ffffff")
+    double width = isAlone() ? 2 * WIDTH : WIDTH;
+    double baseline = top + (isAlone() ? 17 : 19);
+    svg.rect(
+            left,
+            top,
+            width,
+            isAlone() ? LINE + 3 : HEIGHT,
+            "fill",
+            isStill ? Palette.FAINT : "#ffffff")
         .endGroup();
     double room = WIDTH - 2 * GAP;
     String writes = Text.cut(moment.writes(name), TEXT, room * 2 / 3);
     String title = Text.cutName(name, TEXT * 1.1, room - Text.width(writes, TEXT));
-    svg.text(left + GAP, top + 19, title, "font-weight", "bold");
+    svg.text(left + GAP, baseline, title, "font-weight", "bold");
     svg.text(
-        left + GAP + room,
-        top + 19,
+        left + width - GAP,
+        baseline,
         writes,
         "text-anchor",
         "end",
         "fill",
         isStill ? Palette.INK : Palette.RUST);
-    svg.text(left + GAP, top + 38, Text.cut(moment.state(name), TEXT, room));
+    double indent = isAlone() ? Text.width(title, TEXT * 1.1) + GAP : 0;
+    svg.text(
+        left + GAP + indent,
+        isAlone() ? baseline : top + 38,
+        Text.cut(moment.state(name), TEXT, room));
   }
 }

@@ -18,7 +18,7 @@ final class StripPainter {
   private static final String BLUSH = "#fbe3d4";
   private static final double LEFT = 146;
   private static final double RIGHT = StoryPicture.WIDTH - StoryPicture.MARGIN;
-  private static final double MIN_ROW = 22;
+  private static final double MIN_ROW = 20;
   private static final double MAX_ROW = 28;
   private static final double AXIS = 26;
   private static final double LEGEND = 24;
