@@ -61,12 +61,25 @@ class ExperimentsRealTimeTest {
   @DisplayName("A quorum with fences does neither, and STONITH ends a frozen leader")
   void fenced() throws IOException {
     play("safe-seat");
+    // The returning cyrene may take over between the status and the pause. Nobody shoots a
+    // follower.
+    for (int missed = 0; !isFrozenLeaderShot(); missed++) {
+      assertThat(missed).as("leaders that were frozen, and not shot").isLessThan(3);
+    }
+    await("client get seat", "alice");
+  }
+
+  private boolean isFrozenLeaderShot() throws IOException {
     Matcher leader = await("cluster status", "(?m)^(\\w+) +leader .* process (\\d+)");
     Optional<ProcessHandle> frozen = ProcessHandle.of(Long.parseLong(leader.group(2)));
     lab("cluster pause " + leader.group(1));
-    await("client get seat", "alice");
+    await("cluster status", "(?m)^\\w+ +leader ");
+    if (!Files.readString(data.resolve("power/log")).contains("process " + leader.group(2))) {
+      lab("cluster resume " + leader.group(1));
+      return false;
+    }
     frozen.ifPresent(process -> process.onExit().join());
-    assertThat(data.resolve("power/log")).content().contains("process " + leader.group(2));
+    return true;
   }
 
   @Test
