@@ -18,7 +18,6 @@ record Summary(List<SummaryLine> lines) implements CostReport {
       design                       takes izable    wait lost    home   away lost    wait lost    wait lost
       ─────────────────────────── ────── ─────── ───────────  ──────────────────  ───────────  ───────────
       """;
-  private static final String LINE = "%-27s %6s %-7s %6s %4s  %6s %6s %4s  %6s %4s  %6s %4s";
   private static final String LEGEND = """
       wait    the longest time in which a client has no write that lasts; none means no wait
       lost    how many acknowledged writes are gone; the clients write about 100 a second
@@ -47,7 +46,7 @@ record Summary(List<SummaryLine> lines) implements CostReport {
 
   private static String format(SummaryLine line) {
     return String.format(
-        LINE,
+        "%-27s %6s %-7s %6s %4s  %6s %6s %4s  %6s %4s  %6s %4s",
         line.name(),
         SummaryCell.write(line).text(),
         Row.linearizable(line.rows()),
