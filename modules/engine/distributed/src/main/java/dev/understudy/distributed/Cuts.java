@@ -20,6 +20,9 @@ final class Cuts {
   }
 
   List<String> read() {
+    if (!Files.exists(file)) { // as it mostly is, and a member asks several times a second
+      return List.of();
+    }
     try {
       return Files.readAllLines(file, StandardCharsets.ISO_8859_1);
     } catch (NoSuchFileException none) {

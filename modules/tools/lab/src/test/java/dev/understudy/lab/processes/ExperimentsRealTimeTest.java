@@ -3,6 +3,7 @@ package dev.understudy.lab.processes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.distributed.ClusterFile;
+import dev.understudy.distributed.ClusterFolder;
 import dev.understudy.lab.CommandLineOnTrial.Result;
 import dev.understudy.lab.Screen;
 import dev.understudy.lab.cli.Complaints;
@@ -110,6 +111,9 @@ class ExperimentsRealTimeTest {
     await("cluster status --json", "\"cutTo\":\\[\"byzantium\"]");
     await("client get pet --via byzantium", "no such key");
     assertThat(OperatorClient.cuts(data, "byzantium")).isEmpty();
+    new ClusterFolder(data).heal("athens"); // as heal does for a member that is still starting
+    await("client get pet --via byzantium", "owl");
+    assertThat(lab("cluster cut athens byzantium").status()).isZero();
     assertThat(lab("cluster stop").status()).isZero();
     assertThat(OperatorClient.cuts(data, "athens")).isEmpty();
   }
