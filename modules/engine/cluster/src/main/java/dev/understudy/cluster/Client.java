@@ -57,7 +57,7 @@ public final class Client extends Node {
 
   private final List<String> asks; // empty: all members
   private final int lanes; // members remember one answer for each, so each has one call in flight
-  private final Duration deadline;
+  final Duration deadline;
   private final int maxWaiting;
   private final boolean backsOff;
   private final List<String> hinted = new ArrayList<>(); // members that are not among the peers
@@ -166,7 +166,7 @@ public final class Client extends Node {
 
   /** Like {@link #execute(Command)}, with a requested durability, which the protocol defines. */
   public Future<Outcome<String>> execute(Command command, String wish) {
-    return call(command, wish, false);
+    return call(command, wish, false, deadline);
   }
 
   /**
@@ -174,12 +174,18 @@ public final class Client extends Node {
    * client gives up on an operation before it, it fails with {@link #NOT_SENT}.
    */
   public Future<Outcome<String>> offer(Command command) {
-    return call(command, "", true);
+    return call(command, "", true, deadline);
   }
 
-  private Future<Outcome<String>> call(Command command, String wish, boolean failsInOutage) {
+  /** Like {@link #execute(Command)}, with another deadline than this client's. */
+  Future<Outcome<String>> executeWithin(Command command, Duration limit) {
+    return call(command, "", false, limit);
+  }
+
+  private Future<Outcome<String>> call(
+      Command command, String wish, boolean failsInOutage, Duration limit) {
     Duration calledAt = setting != null && isConcurrent() ? now() : Duration.ZERO;
-    Call call = new Call(command, wish, calledAt, failsInOutage);
+    Call call = new Call(command, wish, calledAt, limit, failsInOutage);
     return entrance.begin(promise -> enqueue(call, promise), call::onClientDown);
   }
 
@@ -249,7 +255,8 @@ public final class Client extends Node {
     while (inFlight.size() < lanes && !queue.isEmpty()) {
       Call call = queue.poll();
       if (call.isOverdue()) {
-        call.drop("it has waited " + limit() + " for the operations before it; retry later");
+        call.drop(
+            "it has waited " + limit(call.deadline) + " for the operations before it; retry later");
       } else {
         call.start();
       }
@@ -292,7 +299,7 @@ public final class Client extends Node {
     return targets.get(target % targets.size());
   }
 
-  private String limit() {
+  private static String limit(Duration deadline) {
     long millis = deadline.toMillis();
     return millis % 1000 == 0 ? millis / 1000 + " s" : millis + " ms";
   }
@@ -302,6 +309,7 @@ public final class Client extends Node {
     private final Command command;
     private final String wish;
     private final Duration calledAt;
+    private final Duration deadline;
     private final boolean failsInOutage;
     private Promise<Outcome<String>> promise;
     private volatile boolean isSent; // the thread that stops the client reads it
@@ -313,10 +321,12 @@ public final class Client extends Node {
     private String silent = ""; // the member that last gave no answer
     private Duration silentUntil = Duration.ZERO;
 
-    Call(Command command, String wish, Duration calledAt, boolean failsInOutage) {
+    Call(
+        Command command, String wish, Duration calledAt, Duration deadline, boolean failsInOutage) {
       this.command = command;
       this.wish = wish;
       this.calledAt = calledAt;
+      this.deadline = deadline;
       this.failsInOutage = failsInOutage;
     }
 
@@ -423,7 +433,7 @@ public final class Client extends Node {
     private void giveUp() {
       List<String> troubles = setting.world().troubles();
       String silence = ClusterWords.NO_ANSWER
-          + limit()
+          + limit(deadline)
           + (troubles.isEmpty() ? "" : ": " + String.join("; ", troubles));
       List<Call> hopeless = isConcurrent()
           ? List.of()

@@ -2,12 +2,14 @@ package dev.understudy.cluster;
 
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.trace.Recorder;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The faults that are in effect in a cluster, by their numbers in the trace. Each begins and ends
@@ -16,7 +18,9 @@ import java.util.function.Supplier;
  * <p>Nodes and timers begin and end faults, too, so each is one {@link ClusterWorld#change}.
  */
 final class Faults {
-  private record Running(Fault fault, Runnable undo) {}
+  private static final Duration UNTIL_HEALED = Duration.ofDays(1);
+
+  private record Running(Fault fault, String text, Runnable undo) {}
 
   private final ClusterWorld world;
   private final Recorder recorder;
@@ -89,6 +93,48 @@ final class Faults {
     });
   }
 
+  /** Each group has names that are separated by blanks. */
+  void partition(String... groups) {
+    List<List<String>> names =
+        Stream.of(groups).map(group -> List.of(group.strip().split("\\s+"))).toList();
+    replace("partition", new Fault.Partition(names));
+  }
+
+  /** Separates a member from the other members. The cuts of several members add up. */
+  void cutOff(String member) {
+    members.checkKnown(member);
+    List<String> others =
+        new ArrayList<>(world.placement().isPresent() ? world.members() : members.names());
+    if (!others.remove(member) || others.isEmpty()) {
+      throw new IllegalArgumentException("'" + member + "' is not one of several members, so it"
+          + " cannot be cut off from the others: isolate(name) cuts all links of any node");
+    }
+    replace("cut off " + member, new Fault.Partition(List.of(List.of(member), others)));
+  }
+
+  /** Holds messages back. Traces and tools take that for a delay, which ends by healing. */
+  void hold(String sender, String type) {
+    HeldMessages held = members.get(sender).held;
+    Fault delay =
+        new Fault.Delay(new Fault.Traffic(sender, "", type), UNTIL_HEALED, UNTIL_HEALED, 0);
+    String text = "every " + type + " from " + sender + " is held";
+    world.atomically(() -> {
+      if (held.begin(type)) {
+        long number = recorder.begin(world.nowNanos(), delay.kind(), delay.nodes(), text);
+        synchronized (running) {
+          running.put(number, new Running(delay, text, () -> held.release(world)));
+        }
+      }
+    });
+  }
+
+  /** Crashes a node, and ends that crash after this time. */
+  void reboot(String name, Duration down) {
+    Require.notNegative("down", down);
+    long crash = begin(new Fault.Crash(name, null));
+    world.afterDetached(down, () -> end(crash));
+  }
+
   /** Crashes a node that has not crashed. */
   void crash(String name) {
     if (members.get(name).hasCrashed()) {
@@ -138,9 +184,8 @@ final class Faults {
   List<String> inWords() {
     synchronized (running) {
       return running.values().stream()
-          .map(Running::fault)
-          .filter(fault -> !(fault instanceof Fault.Crash || fault instanceof Fault.Pause))
-          .map(fault -> fault.kind().words() + ": " + fault.text())
+          .filter(it -> !(it.fault() instanceof Fault.Crash || it.fault() instanceof Fault.Pause))
+          .map(it -> it.fault().kind().words() + ": " + it.text())
           .toList();
     }
   }
@@ -188,7 +233,7 @@ final class Faults {
       recorder.end(world.nowNanos(), number);
     } else if (!isForGood(fault)) {
       synchronized (running) {
-        running.put(number, new Running(fault, undo));
+        running.put(number, new Running(fault, fault.text(), undo));
       }
     }
     return number;

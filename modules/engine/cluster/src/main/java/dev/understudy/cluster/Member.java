@@ -48,6 +48,7 @@ final class Member {
 
   final Failpoints failpoints = new Failpoints();
   final Failpoints pausepoints = new Failpoints();
+  final HeldMessages held = new HeldMessages();
 
   Member(
       String name, Part part, Supplier<? extends Node> factory, Journal journal, MessageIds ids) {

@@ -21,6 +21,7 @@ final class Members {
   private final ClusterWorld world;
   private final Recorder recorder;
   private final MessageIds ids;
+  final Leaderships leaderships = new Leaderships();
   final MessageLimit limit;
   private final Map<String, Member> byName = new LinkedHashMap<>();
   private final Warnings warnings = new Warnings();
@@ -281,6 +282,8 @@ final class Members {
         member.ids,
         member.failpoints,
         member.pausepoints,
+        member.held,
+        leaderships,
         world.isStrict(),
         limit,
         warnings,

@@ -124,6 +124,11 @@ final class SimulatedWorld implements ClusterWorld {
   }
 
   @Override
+  public void deliver(Envelope envelope) {
+    outside.runOnContext(v -> transmit(outside.owner(), envelope));
+  }
+
+  @Override
   public List<World.InFlight> inFlight() {
     return world.inFlight();
   }

@@ -1,6 +1,8 @@
 package dev.understudy.cluster;
 
 import dev.understudy.cluster.internal.LostWrites;
+import dev.understudy.storage.Command;
+import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,6 +43,7 @@ public final class SteadyWriter {
   private final Duration pause;
   private final List<Receipt> receipts = Collections.synchronizedList(new ArrayList<>());
   private volatile boolean isStopped;
+  private Outcome<String> lastOutcome; // of tryWrite
 
   private SteadyWriter(Cluster cluster, Client client, Duration pause) {
     this.cluster = cluster;
@@ -55,6 +58,19 @@ public final class SteadyWriter {
 
   /** The same with another pause. With none, the client writes as fast as the cluster answers. */
   public static SteadyWriter start(Cluster cluster, String name, Duration pause) {
+    SteadyWriter writer = create(cluster, name, pause);
+    writer.client.begin(unused -> writer.keepWriting());
+    return writer;
+  }
+
+  /** A writer that waits for {@link #write}, so that its counts are the same in every run. */
+  public static SteadyWriter idle(Cluster cluster, String name) {
+    SteadyWriter writer = create(cluster, name, PAUSE);
+    writer.stop();
+    return writer;
+  }
+
+  private static SteadyWriter create(Cluster cluster, String name, Duration pause) {
     Require.notNegative("pause", pause);
     if (AUDITOR.equals(name)) {
       throw new IllegalArgumentException(
@@ -64,9 +80,44 @@ public final class SteadyWriter {
       throw new IllegalStateException(
           "'" + name + "' has nobody to write to: start the members first");
     }
-    SteadyWriter writer = new SteadyWriter(cluster, cluster.client(name), pause);
-    writer.client.begin(unused -> writer.write());
-    return writer;
+    return new SteadyWriter(cluster, cluster.client(name), pause);
+  }
+
+  /**
+   * Runs the cluster until this many further writes are acknowledged.
+   *
+   * @throws IllegalStateException if one of them is not
+   */
+  public void write(int count) {
+    int acknowledged = tryWrite(count, client.deadline);
+    if (acknowledged < count) {
+      throw new IllegalStateException("only " + acknowledged + " of " + count + " writes of '"
+          + client.self() + "' were acknowledged: end the faults, or call tryWrite if you expect"
+          + " that. The last one ended with " + lastOutcome);
+    }
+  }
+
+  /**
+   * Like {@link #write}, but gives up at the first write that is not acknowledged within the timeout.
+   * That one gets no receipt, although it may take effect.
+   *
+   * @return how many were acknowledged
+   */
+  public int tryWrite(int count, Duration timeout) {
+    if (count < 0 || Require.given("timeout", timeout).toMillis() < 1) {
+      throw new IllegalArgumentException(
+          "expected at least 0 writes and a timeout of at least 1 ms," + " but got " + count
+              + " and " + timeout.toMillis() + " ms");
+    }
+    for (int done = 0; done < count; done++) {
+      lastOutcome =
+          cluster.await(client.begin(outcome -> put(nextNumber(), timeout).onComplete(outcome)));
+      if (!lastOutcome.isOk()) {
+        return done;
+      }
+      cluster.runFor(pause);
+    }
+    return count;
   }
 
   /** The writes that were acknowledged so far, the oldest first. */
@@ -74,7 +125,7 @@ public final class SteadyWriter {
     return List.copyOf(receipts);
   }
 
-  /** Begins no further write. One that is in flight may still get its receipt. */
+  /** Begins no further write by itself. One that is in flight may still get its receipt. */
   public void stop() {
     isStopped = true;
   }
@@ -109,23 +160,36 @@ public final class SteadyWriter {
         + receipts.size() + " receipts";
   }
 
-  private void write() {
+  private void keepWriting() {
     if (isStopped) {
       return;
     }
-    long number = ++client.steadyWrites;
-    String key = client.self() + "/" + number;
-    String value = "order " + number;
-    Duration sent = cluster.now();
-    client.put(key, value).onSuccess(outcome -> {
-      if (outcome.isOk()) {
-        receipts.add(new Receipt(key, value, sent, cluster.now()));
-      }
+    long number = nextNumber();
+    put(number, client.deadline).onSuccess(outcome -> {
       if (outcome.isOk() && pause.isZero()) {
-        write();
+        keepWriting();
       } else {
         Duration wait = pause.isZero() ? PAUSE : pause; // a refusal may come at once
-        client.begin(unused -> client.setTimer("write after " + key, wait, this::write));
+        client.begin(
+            unused -> client.setTimer("write after " + key(number), wait, this::keepWriting));
+      }
+    });
+  }
+
+  private long nextNumber() {
+    return ++client.steadyWrites;
+  }
+
+  private String key(long number) {
+    return client.self() + "/" + number;
+  }
+
+  private Future<Outcome<String>> put(long number, Duration timeout) {
+    String value = "order " + number;
+    Duration sent = cluster.now();
+    return client.executeWithin(new Command.Put(key(number), value), timeout).onSuccess(outcome -> {
+      if (outcome.isOk()) {
+        receipts.add(new Receipt(key(number), value, sent, cluster.now()));
       }
     });
   }

@@ -162,4 +162,14 @@ abstract class RolesContract {
     assertThatThrownBy(() -> cluster.awaitLeaderOtherThan("rome"))
         .hasMessageContaining("no 'rome'");
   }
+
+  @Test
+  @DisplayName(
+      "A member that began to lead later succeeds a leader whose last epoch nobody learned")
+  void lowerEpoch() {
+    become("cyrene", "leader", 5);
+    cluster.crash("cyrene");
+    become("byzantium", "leader", 4);
+    assertThat(cluster.awaitLeaderOtherThan("cyrene")).isEqualTo("byzantium");
+  }
 }

@@ -1,5 +1,6 @@
 package dev.understudy.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.DisplayName;
@@ -17,6 +18,50 @@ class RolesScenarioTest extends RolesContract {
     become("athens", "leader", 1);
     assertThatThrownBy(() -> cluster.awaitLeaderOtherThan("athens"))
         .hasMessageContaining("until a node other than athens leads");
+  }
+
+  @Test
+  @DisplayName("A deposed leader that restarts in its old role is no successor")
+  void restartedLeader() {
+    become("cyrene", "leader", 1);
+    cluster.crash("cyrene");
+    become("athens", "leader", 2);
+    cluster.crash("athens");
+    cluster.restart("cyrene");
+    become("cyrene", "leader", 1);
+    assertNoSuccessorOf("athens");
+  }
+
+  @Test
+  @DisplayName(
+      "A member that is promoted late, to an epoch that its peers have left, is no successor")
+  void latePromotion() {
+    become("athens", "leader", 3);
+    become("byzantium", "follower", 3);
+    become("cyrene", "leader", 2);
+    assertNoSuccessorOf("athens");
+  }
+
+  @Test
+  @DisplayName("A deposed leader stays so when the one that replaced it resigns")
+  void resigned() {
+    become("cyrene", "leader", 1);
+    become("athens", "leader", 2);
+    become("athens", "follower", 2);
+    assertNoSuccessorOf("athens");
+  }
+
+  @Test
+  @DisplayName("A candidate's higher epoch deposes nobody")
+  void candidate() {
+    become("athens", "leader", 1);
+    become("cyrene", "leader", 2);
+    become("athens", "candidate", 9);
+    assertThat(cluster.awaitLeaderOtherThan("athens")).isEqualTo("cyrene");
+  }
+
+  private void assertNoSuccessorOf(String old) {
+    assertThatThrownBy(() -> cluster.awaitLeaderOtherThan(old)).hasMessageContaining("Waited");
   }
 
   @Test

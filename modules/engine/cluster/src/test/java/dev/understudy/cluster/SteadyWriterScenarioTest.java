@@ -76,6 +76,33 @@ class SteadyWriterScenarioTest {
   }
 
   @Test
+  @DisplayName("An idle writer writes just as often as it is told")
+  void idle() {
+    SteadyWriter alice = SteadyWriter.idle(cluster.start(Store::new, "athens"), "alice");
+    alice.write(2);
+    cluster.runFor(SECOND);
+    assertThat(alice.tryWrite(1, SECOND)).isOne();
+    assertThat(alice.receipts())
+        .extracting(Receipt::key)
+        .containsExactly("alice/1", "alice/2", "alice/3");
+    assertThatThrownBy(() -> alice.write(-1)).hasMessageContaining("at least 0 writes");
+  }
+
+  @Test
+  @DisplayName("It gives up at its timeout, and a later answer brings no receipt")
+  void givesUp() {
+    SteadyWriter alice = SteadyWriter.idle(cluster.start(Store::new, "athens"), "alice");
+    cluster.hold("athens", Done.class);
+    Duration start = cluster.now();
+    assertThat(alice.tryWrite(5, SECOND)).isZero();
+    assertThat(cluster.now().minus(start).toMillis()).isBetween(1000L, 1010L);
+    assertThatThrownBy(() -> alice.write(3)).hasMessageContainingAll("0 of 3", "tryWrite", "10 s");
+    cluster.heal();
+    alice.write(1);
+    assertThat(alice.receipts()).extracting(Receipt::key).containsExactly("alice/3");
+  }
+
+  @Test
   @DisplayName("A key with another value is lost")
   void replaced() {
     SteadyWriter alice = writeToByzantium();
