@@ -115,6 +115,13 @@ public final class JmhRun {
     return measured(name).valueStream().map(JmhRun::samples).toList();
   }
 
+  /** For each fork, the median of its samples: the smallest that half of them do not exceed. */
+  public List<Double> medians(String name) {
+    return forks(name).stream()
+        .map(fork -> fork.stream().sorted().toList().get((fork.size() - 1) / 2))
+        .toList();
+  }
+
   /** For each iteration of each fork: the times of calls in {@code SampleTime}, else its score. */
   public List<List<Double>> iterations(String name) {
     List<List<Double>> all = new ArrayList<>();

@@ -24,7 +24,7 @@ public final class NotebookLint {
 
   private static final Pattern MAGIC = Pattern.compile("(?m)^\\s*%{1,2}\\w+");
   private static final Pattern KERNEL_FUNCTION =
-      Pattern.compile("(?<![.\\w])(display|render|updateDisplay)\\s*\\(");
+      Pattern.compile("(?<![.\\w])(render|updateDisplay)\\s*\\(");
   private static final Pattern ABSOLUTE_PATH = Pattern.compile(
       "(?<![\\w.:/])(/(home|Users|root|tmp|var|opt|mnt|usr|work)/[^\\s\"')]*|[A-Za-z]:\\\\\\\\?[^\\s\"')]*)");
   private static final Pattern RECORD = Pattern.compile("\\brecord\\s+(\\w+)\\s*(<[^(]*>\\s*)?\\(");

@@ -33,6 +33,10 @@ class JmhRunRealTimeTest {
     assertThat(run.forks("parse 7")).extracting(List::size).containsExactly(2, 2);
     List<List<Double>> iterations = run.iterations("parse 7 sample");
     assertThat(iterations).hasSize(4).noneMatch(List::isEmpty);
+    assertThat(run.medians("parse 7"))
+        .isEqualTo(run.forks("parse 7").stream()
+            .map(two -> Math.min(two.get(0), two.get(1)))
+            .toList());
     int count = run.forks("parse 7 sample").stream().mapToInt(List::size).sum();
     assertThat(run.toString())
         .startsWith("Benchmark ")

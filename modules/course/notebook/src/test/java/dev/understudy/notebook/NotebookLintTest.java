@@ -64,7 +64,7 @@ class NotebookLintTest {
                 + " write \"Java\", which every Java kernel answers to",
             "careless.ipynb, cell 3: the id \"c01\" is there twice; give each cell an id of its own",
             "careless.ipynb, cell 1: a magic of one kernel: %maven; write it in plain Java",
-            "careless.ipynb, cell 2: a function of one kernel: display(; end the cell with the value to show",
+            "careless.ipynb, cell 2: a function of one kernel: render(; end the cell with the value to show",
             "careless.ipynb, cell 3: an absolute path: /home/me/data.csv; use one that is relative to the project",
             "careless.ipynb, cell 5: the record P is declared in cell 4 too;"
                 + " declare it once, or tag the cell redeclares: values of the first are not values of the second",
@@ -76,7 +76,7 @@ class NotebookLintTest {
   void innocent() throws Exception {
     Path notebook = folder.resolve("innocent.ipynb");
     String source =
-        "int half = 7 % 2; // display(half) at https://example.org/home/page\\n\\\"%d of %s\\\".formatted(1, 2)";
+        "int half = 7 % 2; // render(half) at https://example.org/home/page\\n\\\"%d of %s\\\".formatted(1, 2)";
     Files.writeString(
         notebook,
         Files.readString(Notebooks.copy("endless.ipynb", folder))

@@ -4,6 +4,7 @@ import dev.understudy.storage.Disk;
 import dev.understudy.storage.DiskFile;
 import dev.understudy.storage.HeldFile;
 import dev.understudy.storage.RealDisk;
+import dev.understudy.storage.SimulatedDisk;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -14,6 +15,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 
 /** A target in one folder: a real one, or any {@link Disk}. */
 public final class DirectoryTarget implements BackupTarget {
@@ -34,6 +36,11 @@ public final class DirectoryTarget implements BackupTarget {
   /** A target on a disk. Use only one object for it at a time. */
   public static DirectoryTarget on(Disk disk, String where) {
     return new DirectoryTarget(disk, where, Optional.empty());
+  }
+
+  /** An empty target on a simulated disk, for experiments. Its backups end with the JVM. */
+  public static DirectoryTarget inMemory() {
+    return on(new SimulatedDisk(new Random(0)), "vault");
   }
 
   /**
