@@ -32,7 +32,8 @@ class DecksTest {
   static Stream<String> notebooks() {
     return new Course(ROOT)
         .filesIn("notebooks", "notebooks/[^/]+\\.ipynb")
-        .map(file -> file.replaceAll("^notebooks/|\\.ipynb$", ""));
+        .map(file -> file.replaceAll("^notebooks/|\\.ipynb$", ""))
+        .filter(name -> !name.equals("tour")); // it is shown running
   }
 
   private static Document page(String folder, String notebook) {

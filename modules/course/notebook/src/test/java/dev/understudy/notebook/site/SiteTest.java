@@ -103,7 +103,8 @@ class SiteTest {
       assertThat(lesson.select(".subjects").text())
           .isNotEmpty()
           .isEqualTo(row.child(2).text());
-      assertThat(lesson.select(".facts").text()).matches("\\d+ min Slides.*");
+      assertThat(lesson.select(".facts").text())
+          .matches(lesson.text().startsWith("A tour") ? "60 min" : "\\d+ min Slides.*");
       assertThat(lesson.select("[href^=exercises]").eachAttr("href"))
           .as(lesson.text())
           .isEqualTo(row.child(3).select("a").eachAttr("href").stream()

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,11 +23,12 @@ import java.util.stream.Stream;
  */
 record NotebookFiles(Path folder) {
   private static final String SUFFIX = ".ipynb";
+  private static final String TOUR = "tour";
   private static final Pattern NUMBER = Pattern.compile("[nN]?(\\d{1,6})([a-zA-Z]?)");
   private static final Pattern NUMBERED = Pattern.compile("(\\d{1,6})([a-z]?)-.*");
 
   /**
-   * All notebooks, in order. Having none is an error, because a check of nothing proves nothing.
+   * All notebooks, the tour first. Having none is an error, because a check of nothing proves nothing.
    */
   List<Path> all() {
     List<Path> notebooks = list();
@@ -56,8 +58,14 @@ record NotebookFiles(Path folder) {
     return chosen;
   }
 
-  /** The name of the one notebook in the folder that has these names, as part of a URI. */
+  /**
+   * The name of the one notebook in the folder that has these names, as part of a URI. Without names
+   * that is the tour, or "" if the course has none.
+   */
   String toOpen(List<String> names) {
+    if (names.isEmpty()) {
+      return isTour(all().get(0)) ? TOUR : "";
+    }
     List<Path> named = named(names);
     if (named.size() > 1 || !all().contains(named.get(0).toAbsolutePath().normalize())) {
       throw new WrongInput("to open, name one notebook in " + folder + ", not " + named);
@@ -106,12 +114,19 @@ record NotebookFiles(Path folder) {
     return nameOf(notebook).replaceFirst("^\\d+[a-z]?-", "");
   }
 
+  private static boolean isTour(Path notebook) {
+    return nameOf(notebook).equals(TOUR);
+  }
+
   private List<Path> list() {
     if (!Files.isDirectory(folder)) {
       return List.of();
     }
     try (Stream<Path> files = Files.list(folder)) {
-      return files.filter(file -> file.toString().endsWith(SUFFIX)).sorted().toList();
+      return files
+          .filter(file -> file.toString().endsWith(SUFFIX))
+          .sorted(Comparator.comparing((Path file) -> !isTour(file)).thenComparing(file -> file))
+          .toList();
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }

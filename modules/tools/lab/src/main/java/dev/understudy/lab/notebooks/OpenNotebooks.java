@@ -46,7 +46,7 @@ public final class OpenNotebooks {
     JavaRuntime.requireJShell();
     NotebookFiles files = new NotebookFiles(project.notebooks());
     List<Path> notebooks = files.all();
-    String page = names.isEmpty() ? "" : files.toOpen(names);
+    String page = files.toOpen(names);
     Optional<Jupyter> jupyter = options.isEmbedded() ? Optional.empty() : findJupyter();
     if (jupyter.isPresent()) {
       Optional<Integer> status = serve(jupyter.get(), page, port, options);

@@ -25,11 +25,7 @@ class EmbeddedPagesRealTimeTest extends InEmptyProject {
   void servesNotebooks() throws Exception {
     lab.notebook("01-sum", "1234567 * 8");
     var call = CompletableFuture.supplyAsync(() -> lab.call("--embedded", "--no-browser"));
-    while (!lab.printed().endsWith("\n")) {
-      assertThat(call).isNotDone();
-      TimeUnit.MILLISECONDS.sleep(20);
-    }
-    URI address = URI.create(lab.printed().strip());
+    URI address = awaitAddress(call);
     assertThat(address.getHost()).isEqualTo("127.0.0.1");
     assertThat(get(address)).contains("01-sum.html");
     assertThat(get(address.resolve("01-sum.html"))).contains("1234567", "notebook.js");
@@ -41,17 +37,27 @@ class EmbeddedPagesRealTimeTest extends InEmptyProject {
   }
 
   @Test
+  @DisplayName("Without a name the tour opens, and it is the first in the list")
+  void opensTour() throws Exception {
+    lab.notebook("00-sum", "20 + 22");
+    lab.notebook("tour", "1234567 * 8");
+    var call = CompletableFuture.supplyAsync(() -> lab.call("--embedded", "--no-browser"));
+    URI address = awaitAddress(call);
+
+    assertThat(get(address)).contains("1234567");
+    assertThat(get(address.resolve("/"))).containsSubsequence("tour.html", "00-sum.html");
+    lab.interrupt();
+    assertThat(call.get().status()).isEqualTo(Exit.INTERRUPTED);
+  }
+
+  @Test
   @DisplayName("A number opens that notebook, and the others are served too")
   void opensByNumber() throws Exception {
     lab.notebook("09-sum", "20 + 22");
     lab.notebook("09b-my product", "1234567 * 8");
     var call = CompletableFuture.supplyAsync(
         () -> lab.call("notebooks", "9b", "--embedded", "--no-browser"));
-    while (!lab.printed().endsWith("\n")) {
-      assertThat(call).isNotDone();
-      TimeUnit.MILLISECONDS.sleep(20);
-    }
-    URI address = URI.create(lab.printed().strip());
+    URI address = awaitAddress(call);
     assertThat(address.getFragment()).startsWith("token=");
     assertThat(get(address)).contains("1234567", "notebook.js");
     assertThat(get(address.resolve("/"))).contains("09-sum.html");
@@ -67,6 +73,14 @@ class EmbeddedPagesRealTimeTest extends InEmptyProject {
       lab.call("--port", String.valueOf(taken.getLocalPort()))
           .assertRefused("Port " + taken.getLocalPort() + " is taken");
     }
+  }
+
+  private URI awaitAddress(CompletableFuture<?> call) throws InterruptedException {
+    while (!lab.printed().endsWith("\n")) {
+      assertThat(call).isNotDone();
+      TimeUnit.MILLISECONDS.sleep(20);
+    }
+    return URI.create(lab.printed().strip());
   }
 
   private static String get(URI page) throws IOException {

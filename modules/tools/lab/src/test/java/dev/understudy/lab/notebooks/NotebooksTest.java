@@ -139,7 +139,7 @@ class NotebooksTest {
         .toList();
     assertThat(main.stream().filter(NotebookCell::isCode).count())
         .as(notebook + ": code cells")
-        .isLessThanOrEqualTo(25);
+        .isLessThanOrEqualTo(notebook.endsWith("tour.ipynb") ? 30 : 25);
     assertThat(main.stream().map(NotebookCell::source).toList().toString())
         .contains("**Try it 1.**", "**Try it 2.**", "**Try it 3.**");
     String trials = notebook.getFileName().toString().replace(".ipynb", ".txt");
