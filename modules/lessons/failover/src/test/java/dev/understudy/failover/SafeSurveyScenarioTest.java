@@ -44,6 +44,17 @@ class SafeSurveyScenarioTest extends WithCluster {
         .containsExactly(Orchestrator.Failover.UNKNOWN);
   }
 
+  @Test
+  @DisplayName("It also serves if the emptied member first hears of its peer after a survey")
+  void servesAfterCut() {
+    Deployment deployment =
+        new Deployment(cluster, new Deployment.Plan(Mode.QUORUM, Fencing.EPOCH), Orchestrator::new);
+    cluster.begin(new Fault.Broken("byzantium", "cyrene"));
+    Client alice = loseLeaderAndDisk(deployment);
+
+    assertThat(cluster.await(alice.get("shop"))).isEqualTo(Outcome.ok("open"));
+  }
+
   @ParameterizedTest
   @EnumSource(names = {"ASYNC", "SEMI_SYNC"})
   @DisplayName("A mode that may lose writes does not wait")

@@ -149,6 +149,10 @@ final class Rejoin {
   private void onSurvey(String sender, Survey message) {
     boolean promises = message.epoch() > replica.lastAcceptedEpoch().number();
     if (isInProgress && promises && !node.peers().contains(sender)) {
+      if (node.peers().stream().noneMatch(peer -> isNewTo(peer, message.epoch()))) {
+        node.reply(replica.standing(false)); // it could follow no leader of this epoch
+        return;
+      }
       operatorsEpoch = message.epoch();
     }
     replica.onSurvey(sender, message);
@@ -164,18 +168,22 @@ final class Rejoin {
 
   /** False if it may have promised a later epoch. It would give a replaced leader a majority. */
   private boolean mayFollow(String leader, long epoch) {
-    return (hasEnoughAnswers() || hasSeenPromotion(leader, epoch))
+    return (hasEnoughAnswers() || hasHelpedToPromote(leader, epoch))
         && answers.values().stream().allMatch(peer -> peer.epoch() <= epoch);
   }
 
+  /** A leader that was promoted with this member's promise may have no other follower. */
+  private boolean hasHelpedToPromote(String leader, long epoch) {
+    return epoch == operatorsEpoch && isNewTo(leader, epoch);
+  }
+
   /**
-   * A leader that was promoted with this member's promise may have no other follower. With QUORUM the
-   * promise is not enough, because an operator that is behind asks for an epoch that began long ago.
+   * A survey may be late, or come from an operator that is behind. So with QUORUM, an epoch counts as
+   * new only if the peer had not reached it when the disk was lost.
    */
-  private boolean hasSeenPromotion(String leader, long epoch) {
-    Standing first = firstAnswers.get(leader);
-    boolean beganLater = first != null && first.lastEpoch() < epoch;
-    return epoch == operatorsEpoch && (beganLater || mode != Mode.QUORUM);
+  private boolean isNewTo(String peer, long epoch) {
+    Standing first = firstAnswers.get(peer);
+    return mode != Mode.QUORUM || (first != null && first.epoch() < epoch);
   }
 
   /** True if this log again has every entry that the lost one may have helped to commit. */

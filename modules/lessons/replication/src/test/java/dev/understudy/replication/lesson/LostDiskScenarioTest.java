@@ -208,6 +208,30 @@ class LostDiskScenarioTest extends WithCluster {
         .isFalse();
   }
 
+  @Test
+  @DisplayName("A late survey and a late promotion of a replaced epoch give its leader no majority")
+  void lateSurveyAndPromotion() {
+    start(Mode.QUORUM, "a", "b", "c");
+    put("bear");
+    cluster.members().forEach(member -> cluster.tell("colleague", member, new Survey(2)));
+    cluster.runFor(SECOND);
+    cluster.partition("a", "b c operator alice");
+    cluster.await(promote());
+    put("owl");
+    cluster.crash("c");
+    loseDisk("b");
+    cluster.heal();
+    cluster.runFor(SECOND);
+
+    cluster.tell("colleague", "b", new Survey(2));
+    cluster.tell(
+        "colleague", "a", new Promote(new Configuration(2, 0, Mode.QUORUM, cluster.members())));
+
+    Client bob = cluster.join("bob", new Client("a"));
+    assertThat(cluster.await(bob.put("toy", "fox")).isOk()).isFalse();
+    assertThat(cluster.leaders()).containsExactly("a");
+  }
+
   private void start(Mode mode, String... names) {
     cluster.start(() -> new LogReplica(mode), names);
     operator = cluster.join("operator", new Operator());
