@@ -10,6 +10,9 @@ import dev.understudy.benchmarks.harness.LastWriterWins;
 import dev.understudy.benchmarks.harness.Replicas;
 import dev.understudy.benchmarks.statistics.Forks;
 import dev.understudy.cluster.Node;
+import dev.understudy.raft.KeyValueMachine;
+import dev.understudy.raft.RaftOptions;
+import dev.understudy.raft.RaftServer;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Replica;
 import dev.understudy.replication.SemiSync;
@@ -73,6 +76,13 @@ public class ModesBenchmark {
   /** The implementation without a leader, in which the last writer wins. It is asynchronous. */
   public static final String ACTIVE_ACTIVE = "ActiveActiveNode";
 
+  /** The implementation with consensus. It waits for a quorum, and syncs in parallel. */
+  public static final String RAFT = "RaftServer";
+
+  private static final Map<String, Mode> ONLY_MODE =
+      Map.of(ACTIVE_ACTIVE, Mode.ASYNC, RAFT, Mode.QUORUM);
+  private static final RaftOptions QUICK_ELECTION = // each iteration begins with one
+      RaftOptions.defaults().withElectionTimeout(Duration.ofMillis(150));
   private static final int FIRST_WRITES = 3; // not measured, because they start threads
   private static final List<Subject> FLOORS =
       Stream.of(Syncs.values()).map(Subject::floor).toList();
@@ -99,6 +109,11 @@ public class ModesBenchmark {
       return new Subject(null, syncs.name(), null);
     }
 
+    /** True if the leader syncs while its followers do. */
+    public boolean syncsInParallel() {
+      return implementation.equals(PARALLEL) || implementation.equals(RAFT);
+    }
+
     /** A round of turns. Rows in memory have two, because placement changes them most. */
     public static List<Subject> round() {
       if (Boolean.getBoolean(HAS_MODES)) {
@@ -116,6 +131,7 @@ public class ModesBenchmark {
           all.add(new Subject(setting, PARALLEL, Mode.QUORUM));
         }
         all.add(new Subject(setting, ACTIVE_ACTIVE, Mode.ASYNC));
+        all.add(new Subject(setting, RAFT, Mode.QUORUM));
         if (System.getProperty(NODE) != null) {
           Class<?> node = own().rewritten(unchanged -> unchanged);
           all.add(new Subject(setting, node.getSimpleName(), null));
@@ -155,8 +171,8 @@ public class ModesBenchmark {
     public Setting setting;
 
     /**
-     * Also {@code LogReplica}, {@link #PARALLEL} or {@link #ACTIVE_ACTIVE}. With {@code all}, all rows
-     * take turns.
+     * Also {@code LogReplica}, {@link #PARALLEL}, {@link #ACTIVE_ACTIVE} or {@link #RAFT}. With {@code
+     * all}, all rows take turns.
      */
     @Param("Replica")
     public String implementation;
@@ -175,9 +191,10 @@ public class ModesBenchmark {
     /** Starts a learner's stores, which live through the fork because elections take long. */
     @Setup
     public void choose() {
-      if (implementation.equals(ACTIVE_ACTIVE) && mode != Mode.ASYNC) {
-        throw new IllegalArgumentException(ACTIVE_ACTIVE
-            + " waits for no other member, so it has no mode " + mode + ": add -p mode=ASYNC");
+      Mode possible = ONLY_MODE.getOrDefault(implementation, mode);
+      if (mode != possible) {
+        throw new IllegalArgumentException(
+            implementation + " has no mode " + mode + ": add -p mode=" + possible);
       }
       subjects = implementation.equals("all")
           ? Subject.round()
@@ -200,7 +217,8 @@ public class ModesBenchmark {
     /** A class with records of its own would otherwise be encoded by cold code, and look slow. */
     private void warmUpEachClass() {
       for (Subject subject : subjects) {
-        if (subject.setting() == Setting.DISK && subject.mode() == Mode.ASYNC) {
+        Mode first = ONLY_MODE.getOrDefault(subject.implementation(), Mode.ASYNC);
+        if (subject.setting() == Setting.DISK && subject.mode() == first) {
           try (Replicas replicas = start(() -> replica(subject, yours), Setting.DISK)) {
             replicas.warmUp(16);
           }
@@ -308,10 +326,12 @@ public class ModesBenchmark {
       case "LogReplica" -> new LogReplica(subject.mode());
       case PARALLEL -> new Replica(subject.mode()).withParallelSync();
       case ACTIVE_ACTIVE -> new LastWriterWins();
+      case RAFT -> new RaftServer(new KeyValueMachine(), QUICK_ELECTION);
       case YOURS -> create(yours, subject.mode());
       default ->
-        throw new IllegalArgumentException("expected the implementation Replica, LogReplica, "
-            + PARALLEL + " or " + ACTIVE_ACTIVE + ", but got " + subject.implementation());
+        throw new IllegalArgumentException(
+            "expected the implementation Replica, LogReplica, " + PARALLEL + ", " + ACTIVE_ACTIVE
+                + " or " + RAFT + ", but got " + subject.implementation());
     };
   }
 

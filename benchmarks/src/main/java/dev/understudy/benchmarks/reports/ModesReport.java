@@ -2,6 +2,7 @@ package dev.understudy.benchmarks.reports;
 
 import static dev.understudy.benchmarks.ModesBenchmark.ACTIVE_ACTIVE;
 import static dev.understudy.benchmarks.ModesBenchmark.PARALLEL;
+import static dev.understudy.benchmarks.ModesBenchmark.RAFT;
 
 import dev.understudy.benchmarks.ModesBenchmark;
 import dev.understudy.benchmarks.ModesBenchmark.Setting;
@@ -96,6 +97,7 @@ record ModesReport(
     String modeName() {
       return switch (mode == null ? "" : implementation) {
         case PARALLEL -> words(mode) + ", parallel sync";
+        case RAFT -> "consensus";
         case ACTIVE_ACTIVE -> "last writer wins";
         default -> words(mode);
       };
@@ -176,8 +178,7 @@ record ModesReport(
     }
     return switch (subject.mode()) {
       case ASYNC -> Steps.ONE_SYNC;
-      case SEMI_SYNC, QUORUM ->
-        subject.implementation().equals(PARALLEL) ? Steps.ONE_SYNC : Steps.TWO_SYNCS;
+      case SEMI_SYNC, QUORUM -> subject.syncsInParallel() ? Steps.ONE_SYNC : Steps.TWO_SYNCS;
       case SYNC -> subject.setting() == Setting.DISTANT ? Steps.SYNCS_AND_TRIP : Steps.TWO_SYNCS;
     };
   }
@@ -189,8 +190,7 @@ record ModesReport(
     }
     return switch (subject.mode()) {
       case ASYNC -> subject.implementation().equals(ACTIVE_ACTIVE) ? Syncs.ALONE : Syncs.LEADER;
-      case SEMI_SYNC, QUORUM ->
-        subject.implementation().equals(PARALLEL) ? Syncs.MAJORITY_AT_ONCE : Syncs.MAJORITY;
+      case SEMI_SYNC, QUORUM -> subject.syncsInParallel() ? Syncs.MAJORITY_AT_ONCE : Syncs.MAJORITY;
       case SYNC -> Syncs.ALL;
     };
   }

@@ -2,6 +2,7 @@ package dev.understudy.benchmarks.reports;
 
 import static dev.understudy.benchmarks.ModesBenchmark.ACTIVE_ACTIVE;
 import static dev.understudy.benchmarks.ModesBenchmark.PARALLEL;
+import static dev.understudy.benchmarks.ModesBenchmark.RAFT;
 import static dev.understudy.benchmarks.reports.ModesReport.time;
 import static dev.understudy.benchmarks.reports.ModesReport.words;
 
@@ -145,6 +146,7 @@ final class ModesText {
     paragraphs.add(distant(waiting));
     if (hasQuorum) {
       paragraphs.add(parallelSync());
+      paragraphs.add(consensus());
       paragraphs.add(lastWriterWins());
     }
     return paragraphs;
@@ -164,6 +166,14 @@ final class ModesText {
         + exact(report.find(Setting.DISK, PARALLEL, Mode.QUORUM).p50Micros())
         + ". It pays at a restart: followers may have entries that the leader has lost, so the leader"
         + " cannot just go on, and clients wait until a leader is promoted.";
+  }
+
+  private String consensus() {
+    Row raft = report.find(Setting.DISK, RAFT, Mode.QUORUM);
+    Row parallel = report.find(Setting.DISK, PARALLEL, Mode.QUORUM);
+    return "Raft waits for the same messages and syncs as that quorum, because it votes only when a"
+        + " leader has failed. Its write takes " + exact(raft.p50Micros()) + ", which is "
+        + raft.p50().over(parallel.p50()).text() + " times as long.";
   }
 
   private String lastWriterWins() {

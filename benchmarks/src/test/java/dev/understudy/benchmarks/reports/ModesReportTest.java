@@ -87,6 +87,16 @@ class ModesReportTest {
   }
 
   @Test
+  @DisplayName(
+      "Raft is measured against the floor and the quorum that sync in parallel, as it does")
+  void consensus() throws IOException {
+    assertThat(printed(130))
+        .contains("RaftServer consensus 400 400 1.00 one sync 4.00")
+        .contains("RaftServer consensus leader and one follower at once 1.48 100 170 130")
+        .contains("Its write takes 400 µs, which is 1.00 times as long.");
+  }
+
+  @Test
   @DisplayName("Writes that beat their floor leave no negative time for our code")
   void beaten() throws IOException {
     assertThat(printed(-10))
