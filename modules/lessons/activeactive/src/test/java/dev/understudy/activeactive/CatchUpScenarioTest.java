@@ -14,6 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CatchUpScenarioTest {
@@ -142,6 +143,27 @@ class CatchUpScenarioTest {
       cluster.runFor(A_WHILE);
 
       assertThat(dots(cluster, "cyrene")).hasSize(10).isEqualTo(dots(cluster, "byzantium"));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"x, 15", "日, 9"})
+  @DisplayName("A peer is spared the replaced writes, if the current ones surely fit one message")
+  void replacedWrites(String letter, int inFirstMessage) {
+    try (Cluster cluster = Cluster.simulated(1)) {
+      writeInPartition(cluster, 0);
+      for (int round = 0; round < 3; round++) {
+        Context seen = new Context(cluster.state("athens", State.class).known(), HybridTime.ZERO);
+        for (int key = 0; key < 15; key++) {
+          cluster.tell("alice", "athens", new Write("key" + key, TENTH.replace("x", letter), seen));
+        }
+        cluster.runFor(A_WHILE);
+      }
+      cluster.heal();
+      cluster.runFor(A_WHILE);
+
+      assertThat(sizesSentTo(cluster, "cyrene")).startsWith(inFirstMessage);
+      assertConverged(cluster, 15);
     }
   }
 
