@@ -30,7 +30,13 @@ final class RecentReads {
   private record Seen(long sequence, VersionVector writes) {}
 
   private final Map<Reader, Seen> reads = new LinkedHashMap<>(); // the most recent one last
+  private final Visits visits = new Visits();
   private long characters;
+
+  /** Comes first for each request that this member answers itself. */
+  void onServed(Request request) {
+    visits.onServed(request);
+  }
 
   /** A repeated or late request changes nothing: the client may never look at its answer. */
   void onRead(Request request, VersionVector writes) {
@@ -57,9 +63,12 @@ final class RecentReads {
     });
   }
 
-  /** Empty if this client has not read this key here, or if that is forgotten. */
+  /** Empty if this client has not read this key since it came here, or if that is forgotten. */
   Optional<VersionVector> seenBy(Request request) {
-    return Optional.ofNullable(reads.get(Reader.of(request))).map(Seen::writes);
+    Reader reader = Reader.of(request);
+    return Optional.ofNullable(reads.get(reader))
+        .filter(seen -> !visits.wasAwayAfter(reader.client(), seen.sequence()))
+        .map(Seen::writes);
   }
 
   private void remember(Request request, VersionVector writes) {

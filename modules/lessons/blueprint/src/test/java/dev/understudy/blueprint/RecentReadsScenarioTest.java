@@ -7,6 +7,7 @@ import dev.understudy.activeactive.ConflictStrategy;
 import dev.understudy.activeactive.VersionVector;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.ClientMessage.Request;
+import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.WithCluster;
 import dev.understudy.storage.Command;
@@ -113,6 +114,24 @@ class RecentReadsScenarioTest extends WithCluster {
     cluster.runFor(Duration.ofMillis(100));
     spread(bob.put("cart", "rabbit"));
     assertCart("bear", "rabbit");
+  }
+
+  @Test
+  @DisplayName("A client that returns from another member is in no conflict with itself")
+  void returns() {
+    try (Cluster two = Cluster.simulated(1)) {
+      Blueprint.activeActive(new ConflictStrategy.Siblings()).start(two, "athens", "cyrene");
+      Client carol = two.client("carol");
+      two.await(carol.get("toy"));
+      two.isolate("athens");
+      two.await(carol.put("toy", "bear"));
+      two.heal();
+      two.runFor(Duration.ofSeconds(1));
+      two.isolate("cyrene");
+      two.await(carol.put("toy", "fox"));
+
+      assertThat(two.await(carol.get("toy"))).isEqualTo(Outcome.ok("fox"));
+    }
   }
 
   @Test
