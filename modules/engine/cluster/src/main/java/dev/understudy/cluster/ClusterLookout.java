@@ -9,8 +9,11 @@ import dev.understudy.cluster.trace.TraceEvent;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -29,6 +32,8 @@ final class ClusterLookout implements Lookout {
 
   private final ClusterWorld world;
   private final Members members;
+  private final Map<Class<?>, Class<?>> seenStates =
+      Collections.synchronizedMap(new LinkedHashMap<>());
   private final Recorder recorder;
   private final Deque<Notice> announcements = new ArrayDeque<>(); // guarded by this
   private final List<Consumer<Notice>> listeners = new ArrayList<>(); // guarded by this
@@ -45,7 +50,7 @@ final class ClusterLookout implements Lookout {
     for (Member member : members.all()) {
       Node node = member.lastStarted();
       if (!member.client && node != null && node.life.hasStarted()) {
-        glances.add(read(node, () -> reader.apply(new NodePeek(node))));
+        glances.add(read(node, () -> reader.apply(new NodePeek(node, seenStates))));
       }
     }
     return glances;

@@ -27,17 +27,20 @@ final class Leaderships {
   }
 
   /**
-   * True if one of the peers has led a later epoch, and one of the witnesses has reached it. A later
-   * epoch alone says nothing, because a candidate that is cut off counts up too.
+   * True if a peer has taken over with a later epoch, which one of the witnesses has reached. A later
+   * epoch alone says nothing: a candidate that is cut off counts up too, and shards count apart.
+   *
+   * @param old the leader whose successor is sought; it also deposes one that was promoted late
    */
   synchronized boolean isDeposed(
-      RoleChanged leader, List<String> peers, List<RoleChanged> witnesses) {
+      RoleChanged leader, String old, List<String> peers, List<RoleChanged> witnesses) {
     long reached =
         witnesses.stream().mapToLong(RoleChanged::epoch).reduce(leader.epoch(), Math::max);
     return peers.stream()
-        .map(last::get)
-        .anyMatch(
-            other -> other != null && leader.epoch() < other.epoch() && other.epoch() <= reached);
+        .filter(last::containsKey)
+        .filter(peer -> peer.equals(old) || last.get(peer).number() > numberOf(leader))
+        .mapToLong(peer -> last.get(peer).epoch())
+        .anyMatch(epoch -> leader.epoch() < epoch && epoch <= reached);
   }
 
   private long numberOf(RoleChanged leader) {

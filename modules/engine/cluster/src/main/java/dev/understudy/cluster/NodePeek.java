@@ -7,13 +7,14 @@ import dev.understudy.cluster.trace.TraceEvent.RoleChanged;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 
 /**
  * Finds a node's role, term and log under the same names as {@link NodeReader}. It prefers the node's
  * fields to its state, which may copy all of its data.
  */
-record NodePeek(Node node) implements Peek {
+final class NodePeek implements Peek {
   /** The class that {@code state()} is declared to return. */
   private static final ClassValue<Class<?>> STATE = new ClassValue<>() {
     @Override
@@ -25,6 +26,20 @@ record NodePeek(Node node) implements Peek {
       }
     }
   };
+
+  private final Node node;
+  private final Map<Class<?>, Class<?>> seenStates; // by the class of node; from earlier looks
+  private Record state; // null until this look needs it
+
+  NodePeek(Node node, Map<Class<?>, Class<?>> seenStates) {
+    this.node = node;
+    this.seenStates = seenStates;
+  }
+
+  @Override
+  public Node node() {
+    return node;
+  }
 
   @Override
   public Glance glance() {
@@ -78,16 +93,30 @@ record NodePeek(Node node) implements Peek {
   }
 
   private boolean has(String name) {
-    return NodeReader.hasField(STATE.get(node.getClass()), name) || find(name) != null;
+    return NodeReader.hasField(classOfState(), name) || find(name) != null;
   }
 
   /** A field of the node or else of its state; null if neither has one. */
   private Object find(String name) {
     Object own = NodeReader.fieldOf(node, name);
-    Class<?> declared = STATE.get(node.getClass());
-    boolean mayBeInState = declared == Record.class || NodeReader.hasField(declared, name);
-    Record state = own == null && mayBeInState ? node.state() : null;
-    return state == null ? own : NodeReader.fieldOf(state, name);
+    Class<?> type = classOfState();
+    boolean mayBeInState = type == Record.class || NodeReader.hasField(type, name);
+    return own == null && mayBeInState && state() != null ? NodeReader.fieldOf(state(), name) : own;
+  }
+
+  private Class<?> classOfState() {
+    return seenStates.getOrDefault(node.getClass(), STATE.get(node.getClass()));
+  }
+
+  /** A state with an interface may be one of several kinds, so its class is not remembered. */
+  private Record state() {
+    if (state == null) {
+      state = node.state();
+      if (state != null && state.getClass().getInterfaces().length == 0) {
+        seenStates.put(node.getClass(), state.getClass());
+      }
+    }
+    return state;
   }
 
   private static long termOf(Object entry) {

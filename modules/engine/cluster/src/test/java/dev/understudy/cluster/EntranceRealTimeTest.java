@@ -8,6 +8,9 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
@@ -75,6 +78,19 @@ class EntranceRealTimeTest extends EntranceContract {
       orphan.await(orphan.startAsync(Probe::new, "delphi"));
       assertThat(orphan.isRunning("delphi")).isTrue();
     }
+  }
+
+  @Test
+  @DisplayName("Another thread may reuse a list as soon as it has handed it to the node")
+  void reusedList() {
+    CompletableFuture<Void> reused = new CompletableFuture<>();
+    athens.onLoop(reused::join);
+    List<Toys> buffer = new ArrayList<>(List.of(new Toys(List.of("bear"))));
+    athens.setAside("toys", buffer);
+    buffer.clear();
+    reused.complete(null);
+    inTurn(() -> {});
+    assertThat(cluster.setAside("athens").get(0).text()).contains("bear");
   }
 
   @Test

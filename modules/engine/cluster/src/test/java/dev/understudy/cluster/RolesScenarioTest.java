@@ -3,6 +3,8 @@ package dev.understudy.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.understudy.cluster.fault.Fault;
+import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -62,6 +64,35 @@ class RolesScenarioTest extends RolesContract {
 
   private void assertNoSuccessorOf(String old) {
     assertThatThrownBy(() -> cluster.awaitLeaderOtherThan(old)).hasMessageContaining("Waited");
+  }
+
+  @Test
+  @DisplayName("The earlier leader of another shard deposes nobody, and a later leader does")
+  void shards() {
+    become("byzantium", "leader", 7);
+    become("byzantium", "follower", 7);
+    become("athens", "leader", 1);
+    become("cyrene", "leader", 2);
+    assertThat(cluster.awaitLeaderOtherThan("athens")).isEqualTo("cyrene");
+    become("byzantium", "leader", 8);
+    become("byzantium", "follower", 8);
+    assertNoSuccessorOf("athens");
+  }
+
+  @Test
+  @DisplayName(
+      "A listener hears of a leader that is crashed at once, if its term was durable before")
+  void shortReign() {
+    become("athens", "candidate", 1);
+    cluster.onRole("athens", this::note);
+    cluster.begin(new Fault.SlowDisk("athens", Duration.ofSeconds(1)));
+    Node athens = cluster.nodeOf("athens");
+    athens.begin(never -> {
+      athens.append(new Break());
+      athens.traceRole("leader", 1);
+    });
+    cluster.crash(cluster.awaitLeader());
+    assertTold("candidate 1", "leader 1 leads", "down 0");
   }
 
   @Test
