@@ -64,13 +64,14 @@ class BlueprintCommandTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("The summary fits on one screen, and the README and N17 show what it prints")
+  @DisplayName("The summary fits on one screen, N17 shows all of it, and the README its table")
   void summary() throws IOException {
     Result result = call("");
     assertThat(result.status()).isEqualTo(Exit.HOLDS);
     assertThat(result.out().lines()).hasSizeLessThan(24).allMatch(it -> it.length() <= 100);
+    String table = result.out().substring(0, result.out().indexOf("\n\n"));
     assertThat(Files.readString(Path.of("../../../README.md")).replace("\r\n", "\n"))
-        .contains(result.out());
+        .contains(table + "\n```");
     assertThat(Files.readString(Path.of("../../../notebooks/17-choosing-a-design.ipynb")))
         .contains(result.out().lines().toList());
   }
