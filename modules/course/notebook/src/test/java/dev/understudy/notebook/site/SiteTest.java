@@ -64,7 +64,7 @@ class SiteTest {
     assertThat(pages.get("notebooks/04-asynchronous-replication-and-lag.html").select("nav a"))
         .extracting(Element::text)
         .contains("Understudy", "Glossary")
-        .anyMatch(text -> text.startsWith("\u2190 N03 · "))
+        .anyMatch(text -> text.equals("\u2190 Write your own node"))
         .anyMatch(text -> text.startsWith("N04b · "));
   }
 
@@ -359,7 +359,7 @@ class SiteTest {
       assertThat(page.select(".answer:not([open]):has(> .output):has(> p)"))
           .as(name)
           .hasSameSizeAs(page.select(".cell > p > strong:matches(^Predict\\.)"));
-      assertThat(page.select(".question")).as(name).isNotEmpty();
+      assertThat(page.select(".question").isEmpty()).as(name).isEqualTo(name.endsWith("/tour.html"));
       assertThat(page.text()).doesNotContain("write your answer first", "Quiz.check");
     }
     assertThat(pages.get("notes.html").select(".screen:has(li)")).hasSameSizeAs(notebooks);
