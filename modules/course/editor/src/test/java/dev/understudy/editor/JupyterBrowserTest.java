@@ -95,7 +95,7 @@ class JupyterBrowserTest {
     assertThat(tab.showsProse(second + 1)).as("although it is selected").isFalse();
     assertThat(browser.evaluate("getComputedStyle(document.querySelector("
             + "'.jp-OutputPlaceholder .jp-Placeholder-content'), '::before').content"))
-        .isEqualTo("\"Click to see the answer\"");
+        .isEqualTo("\"Run the cell or click to see the answer\"");
     tab.click(cell(second) + ".jp-Placeholder-content", "");
     tab.await(cell(second) + ".jp-OutputArea", "");
     assertThat(tab.showsProse(second + 1)).isTrue();
@@ -243,5 +243,25 @@ class JupyterBrowserTest {
     tab.reload();
     page.until("document.querySelector('.jp-OutputArea img[alt^=First]')?.complete");
     assertThat(page.evaluate("!" + dock)).as("a saved frame stays in its cell").isEqualTo(true);
+  }
+
+  @Test
+  @DisplayName(
+      "The picture of a running cell comes into view in that cell, until the reader goes on")
+  void runningCell() throws Exception {
+    Chromium page = tab.open("lab", emptyNotebook());
+    page.show(1440, 790, "light");
+    tab.write("//\n".repeat(50) + """
+        var cluster = dev.understudy.cluster.Cluster.local();
+        display(dev.understudy.display.Display.live(cluster, "An experiment"));
+        cluster.waitFor(() -> false, Duration.ofMinutes(20));""");
+    tab.advance();
+    tab.awaitFrames(0);
+    page.until("""
+        ((box) => box?.height > 0 && box.top > 0 && box.top < innerHeight / 4)(
+            document.querySelector('[data-live]')?.getBoundingClientRect())""");
+
+    tab.advance();
+    page.until("document.querySelector('.live-dock:not([hidden])')");
   }
 }

@@ -14,18 +14,33 @@ function createDock() {
   const style = panel.appendChild(document.createElement('style'));
   const dock = panel.appendChild(Object.assign(new Image(), { className: 'live-dock', hidden: true }));
   const timer = setInterval(() => panel.isConnected ? show() : clearInterval(timer), 500);
+  let revealed;
 
   /* A saved frame is never followed by another, and the last frame has no id. */
   function isMoving({ id, cell, movedAt }) {
     return Date.now() - movedAt < MAX_SILENCE_MILLIS && cell.isConnected && cell.querySelector(`[data-live='${id}']`);
   }
 
+  /* The reader has just started this cell, and it plays a whole experiment. Its picture need not leave it. */
+  function isWatched({ cell }) {
+    const isRunning = cell.querySelector('.jp-InputPrompt')?.textContent.includes('*');
+    return isRunning && [cell, cell.nextElementSibling].some((it) => it?.matches('.jp-mod-active'));
+  }
+
+  function reveal({ id, cell }) {
+    if (revealed !== id) cell.querySelector(`[data-live='${id}']`).scrollIntoView({ block: 'start' });
+    revealed = id;
+  }
+
   function show() {
-    const picture = panel.clientWidth >= MIN_WIDTH && [...pictures.values()].findLast(isMoving);
+    const newest = [...pictures.values()].findLast(isMoving);
+    const staysInCell = newest && isWatched(newest);
+    const picture = panel.clientWidth >= MIN_WIDTH && !staysInCell && newest;
     dock.hidden = !picture;
     if (picture && dock.src !== picture.src) Object.assign(dock, { src: picture.src, alt: picture.alt });
     const rules = picture ? rulesFor(picture.id) : '';
     if (style.textContent !== rules) keepingPlace(() => style.textContent = rules);
+    if (staysInCell) reveal(newest);
   }
 
   function rulesFor(id) {
