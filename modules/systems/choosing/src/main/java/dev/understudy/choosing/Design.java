@@ -10,9 +10,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
- * A cluster as its owner describes it, in a JSON file.
+ * A cluster as its owner describes it: in a JSON file, or in code that begins with {@link #of}.
  *
  * @param sites the data centres, each with its region
  * @param members the machines that hold the data, and those that only vote
@@ -200,6 +201,200 @@ public record Design(
    */
   public static Design read(byte[] json) {
     return DesignFile.read(json);
+  }
+
+  /**
+   * The simplest design, from which the {@code with} methods derive others: one machine with 1 GiB
+   * of data, asynchronous replication, no backup, and no drill so far. It is suspected after three
+   * missed checks, 5 s apart with a timeout of 2 s, and a person then decides in 15 minutes.
+   *
+   * @param sites the region of each site; the design sorts them by name
+   * @throws IllegalArgumentException if the member is no primary, or is in none of the sites
+   */
+  public static Design of(
+      String name, Objectives objectives, Map<String, String> sites, Member primary) {
+    return new Design(
+            name,
+            objectives,
+            new TreeMap<>(sites),
+            List.of(),
+            Mode.ASYNC,
+            1,
+            new Detection(Duration.ofSeconds(5), Duration.ofSeconds(2), 3),
+            Optional.empty(),
+            Duration.ofMinutes(15),
+            NEVER,
+            List.of())
+        .withMembers(primary);
+  }
+
+  /** The same design under another name. */
+  public Design named(String name) {
+    return new Design(
+        name,
+        objectives,
+        sites,
+        members,
+        replication,
+        gigabytes,
+        detection,
+        automatic,
+        decision,
+        lastDrill,
+        backups,
+        minCopies);
+  }
+
+  /**
+   * The same design with these machines in place of its own.
+   *
+   * @throws IllegalArgumentException unless they have different names, are in the design's sites,
+   *     and exactly one is the primary
+   */
+  public Design withMembers(Member... members) {
+    return new Design(
+        name,
+        objectives,
+        sites,
+        checked(List.of(members)),
+        replication,
+        gigabytes,
+        detection,
+        automatic,
+        decision,
+        lastDrill,
+        backups,
+        minCopies);
+  }
+
+  /** The same design, in which a write waits for the copies that this mode asks for. */
+  public Design withReplication(Mode replication) {
+    return new Design(
+        name,
+        objectives,
+        sites,
+        members,
+        replication,
+        gigabytes,
+        detection,
+        automatic,
+        decision,
+        lastDrill,
+        backups,
+        minCopies);
+  }
+
+  /** The same design with this amount of data, which is at least 1 GiB. */
+  public Design withGigabytes(int gigabytes) {
+    Require.atLeast("gigabytes", gigabytes, 1);
+    return new Design(
+        name,
+        objectives,
+        sites,
+        members,
+        replication,
+        gigabytes,
+        detection,
+        automatic,
+        decision,
+        lastDrill,
+        backups,
+        minCopies);
+  }
+
+  /** The same design with another way to notice a failure. */
+  public Design withDetection(Detection detection) {
+    return new Design(
+        name,
+        objectives,
+        sites,
+        members,
+        replication,
+        gigabytes,
+        detection,
+        automatic,
+        decision,
+        lastDrill,
+        backups,
+        minCopies);
+  }
+
+  /** The same design with this automatic failover. */
+  public Design withFailover(Automatic failover) {
+    return new Design(
+        name,
+        objectives,
+        sites,
+        members,
+        replication,
+        gigabytes,
+        detection,
+        Optional.of(failover),
+        decision,
+        lastDrill,
+        backups,
+        minCopies);
+  }
+
+  /** The same design, in which a person needs this long to decide. */
+  public Design withDecision(Duration decision) {
+    Require.notNegative("decision", decision);
+    return new Design(
+        name,
+        objectives,
+        sites,
+        members,
+        replication,
+        gigabytes,
+        detection,
+        automatic,
+        decision,
+        lastDrill,
+        backups,
+        minCopies);
+  }
+
+  /** The same design with these backups in place of its own. Each must be in one of its sites. */
+  public Design withBackups(Backup... backups) {
+    for (Backup backup : backups) {
+      requireSite("a backup", backup.site());
+    }
+    return new Design(
+        name,
+        objectives,
+        sites,
+        members,
+        replication,
+        gigabytes,
+        detection,
+        automatic,
+        decision,
+        lastDrill,
+        List.of(backups),
+        minCopies);
+  }
+
+  private List<Member> checked(List<Member> machines) {
+    machines.forEach(machine -> requireSite(machine.name(), machine.site()));
+    List<String> names = machines.stream().map(Member::name).toList();
+    if (names.stream().distinct().count() < names.size()) {
+      throw new IllegalArgumentException(
+          "the members are " + names + ": give each a name of its own");
+    }
+    long primaries =
+        machines.stream().filter(machine -> machine.role() == Role.PRIMARY).count();
+    if (primaries != 1) {
+      throw new IllegalArgumentException("the members " + names + " have " + primaries
+          + " primaries: give exactly one the role PRIMARY");
+    }
+    return machines;
+  }
+
+  private void requireSite(String what, String site) {
+    if (!sites.containsKey(site)) {
+      throw new IllegalArgumentException(
+          what + " is in the unknown site '" + site + "': take one of " + sites.keySet());
+    }
   }
 
   /** The machine that accepts the writes. */
