@@ -4,6 +4,8 @@ import dev.understudy.notebook.CellHtml;
 import dev.understudy.notebook.Notebook;
 import dev.understudy.notebook.NotebookCell;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.commonmark.Extension;
 import org.commonmark.ext.gfm.tables.TablesExtension;
@@ -42,14 +44,27 @@ final class SafeHtml {
       "<p>&lt;details&gt;\\s*&lt;summary&gt;([^<]*)&lt;/summary&gt;</p>(.*?)<p>&lt;/details&gt;</p>",
       Pattern.DOTALL);
 
+  /** A fold on one line, as the renderer escapes it. Its text is HTML, and not Markdown. */
+  private static final Pattern FOLDED_LINE = Pattern.compile(
+      "<p>&lt;details&gt;&lt;summary&gt;([^<]*?)&lt;/summary&gt;([^<]*)&lt;/details&gt;</p>");
+
+  private static final Safelist IN_FOLDED_LINE = Safelist.simpleText().addTags("code");
+
   private static final CellHtml CELLS =
       new CellHtml(SafeHtml::ofMarkdown, html -> Jsoup.clean(html, SHOWN));
 
   private SafeHtml() {}
 
   static String ofMarkdown(String text) {
-    return FOLD.matcher(render(parse(Unseen.withoutComments(text, before -> {}))))
+    String html = render(parse(Unseen.withoutComments(text, before -> {})));
+    return FOLD.matcher(FOLDED_LINE.matcher(html).replaceAll(SafeHtml::foldOf))
         .replaceAll("<details class=\"fold\"><summary>$1</summary>$2</details>");
+  }
+
+  private static String foldOf(MatchResult line) {
+    String asWritten = Jsoup.parseBodyFragment(line.group(2)).text();
+    return Matcher.quoteReplacement("<details class=\"fold\"><summary>" + line.group(1)
+        + "</summary><p>" + Jsoup.clean(asWritten, IN_FOLDED_LINE) + "</p></details>");
   }
 
   static Node parse(String markdown) {

@@ -92,6 +92,16 @@ class SiteTest {
   }
 
   @Test
+  @DisplayName("A fold on one line keeps code and emphasis, and no other HTML")
+  void foldedLine() {
+    String line = "<details><summary>See</summary><code onclick=x>a -&gt; $1</code> is <em>b</em>"
+        + "<script>c</script><img src=x></details>";
+    assertThat(SafeHtml.ofMarkdown(line))
+        .contains("<summary>See</summary><p><code>a -&gt; $1</code> is <em>b</em></p></details>");
+    assertThat(SafeHtml.ofMarkdown("`" + line + "`")).doesNotContain("<details");
+  }
+
+  @Test
   @DisplayName("The course's table has the subjects and the exercises that the front page shows")
   void table() {
     List<Element> rows = Page.read(new Course(ROOT), Course.LESSONS).body().select("td:eq(1)");

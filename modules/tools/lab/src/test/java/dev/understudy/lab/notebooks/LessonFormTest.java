@@ -15,7 +15,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,6 +28,13 @@ class LessonFormTest {
   private static final Pattern PICTURE = Pattern.compile("image/svg\\+xml;base64,([\\w+/=]+)");
   private static final Pattern OF_THE_LIBRARY = Pattern.compile(
       "ok\\(null\\)|\\bPT[\\d.]+[HMS]|\\bzoo-z\\d|Class\\.forName|\\.verdict\\(\\)\\.seen\\(\\)");
+
+  /**
+   * A quotation that ends with a fold on one line. JupyterLab's export closes a fold at an empty
+   * line, and Markdown's backticks mean nothing in a line of HTML.
+   */
+  private static final Pattern FOLDED_TASK = Pattern.compile(
+      "(?s).*\n>\n> <details><summary>What you should see</summary>[^`\n]+</details>\\s*");
 
   @ParameterizedTest
   @MethodSource(NOTEBOOKS)
@@ -95,17 +101,16 @@ class LessonFormTest {
 
   @ParameterizedTest
   @MethodSource(NOTEBOOKS)
-  @DisplayName("In the central notebooks, each task says in a fold what the student should see")
+  @DisplayName("Each task ends with one folded line that says what the student should see")
   void tasks(Path notebook) {
-    if (notebook.getFileName().toString().matches("(0[3458]|1[345]b?)-.*")) {
-      List<String> tasks = Notebook.read(notebook).cells().stream()
-          .flatMap(cell -> Stream.of(cell.source().split("\\*\\*Try it \\d")).skip(1))
-          .toList();
-      assertThat(tasks)
-          .isNotEmpty()
-          .allSatisfy(task -> assertThat(task)
-              .containsSubsequence(
-                  "<details><summary>What you should see</summary>", "</details>"));
+    for (NotebookCell cell : Notebook.read(notebook).cells()) {
+      for (String block : cell.source().split("\n\n|(?=\\*\\*Try it)", -1)) {
+        if (block.startsWith("**Try it")) {
+          assertThat(block)
+              .as(notebook.getFileName() + ": a task in the form of docs/AUTHORING.md")
+              .matches(FOLDED_TASK);
+        }
+      }
     }
   }
 
