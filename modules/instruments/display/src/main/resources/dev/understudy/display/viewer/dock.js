@@ -27,9 +27,15 @@ function createDock() {
     return isRunning && [cell, cell.nextElementSibling].some((it) => it?.matches('.jp-mod-active'));
   }
 
+  /* Jupyter holds the next cell in place, so a new row of the picture or a printed line pushes the picture up. */
   function reveal({ id, cell }) {
-    if (revealed !== id) cell.querySelector(`[data-live='${id}']`).scrollIntoView({ block: 'start' });
-    revealed = id;
+    const image = cell.querySelector(`[data-live='${id}']`);
+    const shape = `${id} ${image.height}`;
+    if (image.complete && revealed !== shape) {
+      revealed = shape;
+      image.style.scrollMarginTop = '40px';
+      image.scrollIntoView({ block: 'start' });
+    }
   }
 
   function show() {
