@@ -223,6 +223,15 @@ class OwnPartsScenarioTest {
   }
 
   @Test
+  @DisplayName("Without its unused parts a design starts, and keeps the parts that it uses")
+  void withoutUnusedParts() {
+    Blueprint unused = PLAIN.withStorage(Forgetful::new).withLeaseServer(length -> null);
+    write(unused.withoutUnusedParts());
+    Blueprint fenced = unused.fencedBy(FenceKind.EPOCH).withoutUnusedParts();
+    assertThat(fenced.newNode(Blueprint.STORAGE)).isInstanceOf(Forgetful.class);
+  }
+
+  @Test
   @DisplayName("A part that would not be used, is missing or has another state is refused")
   void refusals() {
     Blueprint unused = PLAIN.withStorage(Forgetful::new);
