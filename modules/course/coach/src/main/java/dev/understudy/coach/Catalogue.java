@@ -33,6 +33,7 @@ public record Catalogue(Path folder) {
    * @param writesTests whether the learner writes tests, and not a node
    * @param parts by the name of each part, the folders that can supply it, the preferred one first
    * @param groupOfParts the group of tests that the learner's own parts run in, after a pass
+   * @param substitutes the groups that test a function which ours can replace in the other groups
    */
   private record Facts(
       String title,
@@ -45,7 +46,8 @@ public record Catalogue(Path folder) {
       boolean optional,
       boolean writesTests,
       Map<String, List<String>> parts,
-      String groupOfParts) {}
+      String groupOfParts,
+      List<String> substitutes) {}
 
   /**
    * All exercises, in the order of the course. Having none is an error, because
@@ -126,6 +128,14 @@ public record Catalogue(Path folder) {
         "as groupOfParts the name of a group",
         facts.parts() == null
             || facts.groups().stream().anyMatch(it -> it.name().equals(facts.groupOfParts())));
+    require(
+        file,
+        "as substitutes the names of groups",
+        facts.substitutes() == null
+            || facts.groups().stream()
+                .map(Exercise.Group::name)
+                .toList()
+                .containsAll(facts.substitutes()));
     return new Exercise(
         folder,
         facts.title(),

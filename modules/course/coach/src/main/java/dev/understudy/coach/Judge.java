@@ -1,12 +1,16 @@
 package dev.understudy.coach;
 
+import dev.understudy.coach.internal.Substitutes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -45,6 +49,7 @@ public final class Judge implements AutoCloseable {
   private final List<String> jvmFlags;
   private Witness next;
   private boolean judgesProject;
+  private Optional<Consumer<String>> audience = Optional.empty();
 
   private Judge(Duration limit, boolean keepsJvm, List<String> jvmFlags) {
     this.limit = limit;
@@ -72,6 +77,16 @@ public final class Judge implements AutoCloseable {
    */
   public static Judge forWatching(Duration limit) {
     return new Judge(limit, true, IN_A_HURRY);
+  }
+
+  /**
+   * Creates a judge that passes on each text at the moment that a test publishes it, and "" for each
+   * picture. Each class runs in its own JVM.
+   */
+  public static Judge telling(Duration limit, Consumer<String> audience) {
+    Judge judge = new Judge(limit);
+    judge.audience = Optional.of(audience);
+    return judge;
   }
 
   /**
@@ -127,6 +142,7 @@ public final class Judge implements AutoCloseable {
         flags.addAll(OPTIMIZING); // it runs long enough for the optimizing compiler
       }
       next = Witness.start(flags);
+      audience.ifPresent(next::tellTo);
     }
   }
 
@@ -217,15 +233,40 @@ public final class Judge implements AutoCloseable {
   /**
    * Judges a class for points. Every test runs with its usual seeds and then with the secret ones,
    * which no failure names. If the class ends or blocks its JVM, the remaining groups get a new one.
+   * A group that fails only through a function with a group of its own is earned.
    */
   public Verdict grade(Exercise exercise, String text, String shownAs, List<Long> secretSeeds)
       throws InterruptedException {
-    Question all = new Question(List.of(), false);
     ClassFiles files = compiled(exercise, text, shownAs);
-    Verdict verdict = run(exercise, files, all, secretSeeds, Set.of(), Purpose.MARK, "");
-    for (int runs = 1; runs < exercise.groups().size() && verdict.hasUndecidedGroups(); runs++) {
-      verdict = verdict.continuedBy(
-          run(exercise, files, all, secretSeeds, verdict.decidedGroups(), Purpose.MARK, ""));
+    Verdict verdict = gradeAllBut(Set.of(), exercise, files, secretSeeds);
+    Set<String> failed = verdict.groupsWith(Verdict.Result.FAILED);
+    List<String> slips =
+        Substitutes.groupsOf(exercise).stream().filter(failed::contains).toList();
+    failed.removeAll(slips);
+    if (slips.isEmpty() || failed.isEmpty()) {
+      return verdict;
+    }
+    Set<String> settled = verdict.decidedGroups();
+    settled.removeAll(failed);
+    ClassFiles withOurs = (javac, folder) -> {
+      Substitutes.request(slips, folder);
+      return files.write(javac, folder);
+    };
+    return verdict.regradedBy(gradeAllBut(settled, exercise, withOurs, secretSeeds), slips);
+  }
+
+  private Verdict gradeAllBut(
+      Set<String> groups, Exercise exercise, ClassFiles files, List<Long> secretSeeds)
+      throws InterruptedException {
+    Question all = new Question(List.of(), false);
+    Set<String> skipped = new TreeSet<>(groups);
+    Verdict verdict = run(exercise, files, all, secretSeeds, skipped, Purpose.MARK, "");
+    for (int runs = 1;
+        runs < exercise.groups().size() && verdict.hasUndecidedGroups(groups);
+        runs++) {
+      skipped.addAll(verdict.decidedGroups());
+      verdict =
+          verdict.continuedBy(run(exercise, files, all, secretSeeds, skipped, Purpose.MARK, ""));
     }
     return verdict;
   }

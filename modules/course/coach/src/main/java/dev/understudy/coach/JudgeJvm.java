@@ -104,6 +104,7 @@ public final class JudgeJvm {
       Class<?> suite = Class.forName(order.suite(), false, own);
       SuiteRun run = SuiteRun.of(launcher, suite, order.groups());
       testimony.planned(run);
+      run.tellTo(testimony::told);
       Set<String> skippedGroups = new TreeSet<>(order.skippedGroups());
       for (int test = 0; test < run.size(); test++) {
         if (skippedGroups.contains(run.group(test))) {

@@ -48,11 +48,17 @@ public final class Stories implements AutoCloseable {
    * @throws ExerciseException with the compiler's errors, if there are any
    */
   public Stories(Exercise exercise, UnaryOperator<byte[]> rewrite) throws IOException {
+    this(exercise, List.of(), rewrite);
+  }
+
+  /** The same with these parts from the learner's earlier exercises in place of ours. */
+  public Stories(Exercise exercise, List<Foundation> parts, UnaryOperator<byte[]> rewrite)
+      throws IOException {
     this.exercise = exercise;
     JUNIT.setLevel(Level.SEVERE); // it warns about its configuration before each test
     folder = Files.createTempDirectory("understudy-stories");
     try {
-      compile(rewrite);
+      compile(parts, rewrite);
       classes = OwnClasses.in(folder);
       suite = SuiteRun.of(SuiteRun.launcher(), load(exercise.trialName()), exercise.tags());
     } catch (IOException | RuntimeException failure) {
@@ -99,10 +105,14 @@ public final class Stories implements AutoCloseable {
     LISTENER.get().accept(new Told(seed, cluster -> story.tell(Search.judged(cluster))));
   }
 
-  private void compile(UnaryOperator<byte[]> rewrite) throws IOException {
+  private void compile(List<Foundation> parts, UnaryOperator<byte[]> rewrite) throws IOException {
     String name = exercise.learnersFile().getFileName().toString();
-    List<String> problems =
-        Compilation.of(exercise, exercise.learnersText(), name, folder).problems();
+    List<String> problems = new ArrayList<>();
+    try (Javac javac = new Javac()) {
+      problems.addAll(PartsCompilation.compile(exercise, parts, javac, folder));
+      problems.addAll(
+          Compilation.of(exercise, exercise.learnersText(), name, folder, javac).problems());
+    }
     if (!problems.isEmpty()) {
       throw new ExerciseException(String.join("\n", problems));
     }

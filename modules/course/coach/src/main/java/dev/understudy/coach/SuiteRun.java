@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.reporting.ReportEntry;
@@ -33,6 +34,7 @@ final class SuiteRun {
 
   private final List<String> published = new ArrayList<>();
   private final List<String> pictures = new ArrayList<>();
+  private Consumer<String> audience = text -> {};
 
   private SuiteRun(Launcher launcher) {
     this.launcher = launcher;
@@ -55,6 +57,11 @@ final class SuiteRun {
         !tags.isEmpty() && test.getTags().stream().noneMatch(tag -> tags.contains(tag.getName())));
     run.tests.removeIf(test -> !run.search.wants(test.getDisplayName()));
     return run;
+  }
+
+  /** Passes on each text at the moment that a test publishes it, and "" for each picture. */
+  void tellTo(Consumer<String> audience) {
+    this.audience = audience;
   }
 
   int size() {
@@ -102,9 +109,7 @@ final class SuiteRun {
         new TestExecutionListener() {
           @Override
           public void reportingEntryPublished(TestIdentifier one, ReportEntry entry) {
-            entry
-                .getKeyValuePairs()
-                .forEach((key, value) -> (key.equals("picture") ? pictures : published).add(value));
+            entry.getKeyValuePairs().forEach(SuiteRun.this::onPublished);
           }
 
           @Override
@@ -124,6 +129,12 @@ final class SuiteRun {
         .map(result -> result.getThrowable().orElseGet(() -> new AssertionError("no message")))
         .or(() -> Optional.of(new AssertionError(NO_SUCH_RUN)).filter(any -> search.isReplay()))
         .filter(thrown -> !(thrown instanceof Search.Held));
+  }
+
+  private void onPublished(String key, String value) {
+    boolean isPicture = key.equals("picture");
+    (isPicture ? pictures : published).add(value);
+    audience.accept(isPicture ? "" : value);
   }
 
   private void collect(TestPlan plan, TestIdentifier node) {

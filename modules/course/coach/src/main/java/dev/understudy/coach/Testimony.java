@@ -11,6 +11,7 @@ import dev.understudy.coach.Verdict.Test;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,6 +55,22 @@ final class Testimony implements AutoCloseable {
     }
     ObjectNode line = line("ended").put("test", test);
     write(failure.map(why -> with(line, why)).orElse(line));
+  }
+
+  /** Reports a text that a test has just published; "" for a picture, which ends a story. */
+  void told(String text) {
+    write(line("told").put("text", text));
+  }
+
+  /** What was {@linkplain #told told} so far, in a report that may still be growing. */
+  static List<String> toldIn(Path file) throws IOException {
+    byte[] written = Files.isRegularFile(file) ? Files.readAllBytes(file) : new byte[0];
+    return new String(written, StandardCharsets.UTF_8)
+        .lines()
+        .map(Testimony::parse)
+        .filter(line -> line.path("event").asText().equals("told"))
+        .map(line -> line.path("text").asText())
+        .toList();
   }
 
   boolean hasFailure() {
@@ -117,6 +134,7 @@ final class Testimony implements AutoCloseable {
       switch (line.path("event").asText()) {
         case "planned" -> line.path("tests").forEach(test -> tests.add(planned(test)));
         case "began" -> running = line.path("test").asInt();
+        case "told" -> {} // "done" repeats it
         case "ended" -> {
           tests.set(running, ended(tests.get(running), line));
           running = -1;

@@ -145,12 +145,14 @@ public record Verdict(
     return decided;
   }
 
-  /** True if the JVM ended in a test, before it came to another group. */
-  boolean hasUndecidedGroups() {
-    return problems.isEmpty() && !decidedGroups().containsAll(groupsWith(Result.NOT_RUN));
+  /** True if the JVM ended in a test, before it came to another group that was to run. */
+  boolean hasUndecidedGroups(Set<String> skipped) {
+    Set<String> open = groupsWith(Result.NOT_RUN);
+    open.removeAll(skipped);
+    return problems.isEmpty() && !decidedGroups().containsAll(open);
   }
 
-  private Set<String> groupsWith(Result result) {
+  Set<String> groupsWith(Result result) {
     return tests.stream()
         .filter(test -> test.result() == result)
         .map(Test::group)
@@ -166,6 +168,31 @@ public record Verdict(
       }
     }
     return new Verdict(all, next.problems, printed, warnings, pictures);
+  }
+
+  /**
+   * Takes the results of a run with our functions for these groups. A failure that only that run shows
+   * says so, and has no replay.
+   */
+  Verdict regradedBy(Verdict next, List<String> groups) {
+    if (!next.problems.isEmpty()) {
+      return this;
+    }
+    String remark = "\n(with our code in place of yours for: " + String.join(", ", groups) + ")";
+    List<Test> all = new ArrayList<>(tests);
+    for (int i = 0; i < all.size(); i++) {
+      Test again = next.tests.get(i);
+      boolean isSame = again.result() == all.get(i).result()
+          && again.failure().map(Failure::text).equals(all.get(i).failure().map(Failure::text));
+      if (again.result() != Result.NOT_RUN && !isSame) {
+        Optional<Failure> failure = again
+            .failure()
+            .map(it -> new Failure(
+                it.text() + remark, it.seed(), it.place(), it.lastEvents(), it.picture()));
+        all.set(i, new Test(again.moral(), again.group(), again.result(), failure));
+      }
+    }
+    return new Verdict(all, problems, printed, warnings, pictures);
   }
 
   /** True if all tests of the suite ran and passed. */

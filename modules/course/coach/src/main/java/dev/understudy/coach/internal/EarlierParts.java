@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.coach.Catalogue;
 import dev.understudy.coach.Exercise;
+import dev.understudy.coach.Foundation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,6 +24,13 @@ import java.util.Map;
  */
 public record EarlierParts(Map<String, List<Exercise>> sources, String group) {
   private static final ObjectMapper JSON = new ObjectMapper();
+
+  /**
+   * The learner's parts that can be used.
+   *
+   * @param faults why each other part that the learner has begun cannot
+   */
+  public record Usable(List<Foundation> files, List<String> faults) {}
 
   /** Copies the map. */
   public EarlierParts {
@@ -48,7 +56,7 @@ public record EarlierParts(Map<String, List<Exercise>> sources, String group) {
   }
 
   /** The catalogue has checked this file. An exercise that is made in code has none. */
-  private static JsonNode factsOf(Exercise exercise) {
+  static JsonNode factsOf(Exercise exercise) {
     Path file = exercise.folder().resolve("exercise.json");
     try {
       return Files.exists(file) ? JSON.readTree(file.toFile()) : JSON.missingNode();
