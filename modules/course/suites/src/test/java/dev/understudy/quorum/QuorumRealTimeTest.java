@@ -17,7 +17,7 @@ class QuorumRealTimeTest {
       "In real time too a read meets every acknowledged write, with all nodes and without one")
   void meets() {
     try (Cluster cluster = Cluster.local()) {
-      new LiveStage(cluster, "Keeper").play(QuorumStories.readsMeetWrites(Keeper::new));
+      new LiveStage(cluster, "Keeper", step -> {}).play(QuorumStories.readsMeetWrites(Keeper::new));
     }
   }
 }

@@ -15,6 +15,7 @@ import dev.understudy.activeactive.skew.Strategy;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Node;
 import dev.understudy.coach.Trial;
+import dev.understudy.coach.internal.Substitutes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -391,7 +392,10 @@ public abstract class VersionVectorsSuite {
       clients.writeUnread("alice", "athens", "w", "apples");
       clients.writeUnread("alice", "athens", "x", "bread");
       Values found = clients.read("alice", "athens", "x");
-      clients.write("alice", "byzantium", add("cheese", "x", found));
+      Write write = Substitutes.isRequested(getClass(), "siblings")
+          ? new Write("x", "bread cheese", found.context())
+          : add("cheese", "x", found);
+      clients.write("alice", "byzantium", write);
       clients.heal();
       clients.expectEverywhere("w", COMPLETE, "apples");
     });

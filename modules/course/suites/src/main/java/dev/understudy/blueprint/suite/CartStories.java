@@ -10,9 +10,9 @@ import java.util.List;
 
 /** What a cart must survive, in virtual time. */
 record CartStories(OwnCluster yours) {
-  static final String KEY = "cart";
-  static final String KEEPS = "after a partition every member has every item, once";
-  static final String SERVES = "the cart serves every side of a partition";
+  private static final String KEY = "cart";
+  private static final String KEEPS = "after a partition every member has every item, once";
+  private static final String SERVES = "the cart serves every side of a partition";
 
   /** What the merge of {@link #obeysTheMerge} gives. */
   static final String MARK = "merged,";
@@ -76,7 +76,7 @@ record CartStories(OwnCluster yours) {
     return itemsOf(read).stream().sorted().toList().equals(sorted);
   }
 
-  static List<String> itemsOf(Outcome<String> read) {
+  private static List<String> itemsOf(Outcome<String> read) {
     return read instanceof Outcome.Ok<String> cart && cart.value() != null
         ? OwnFunctions.items(cart.value())
         : List.of();

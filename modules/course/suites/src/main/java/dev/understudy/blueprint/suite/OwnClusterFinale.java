@@ -1,15 +1,14 @@
 package dev.understudy.blueprint.suite;
 
-import dev.understudy.blueprint.Blueprint;
 import dev.understudy.blueprint.CommitRule;
-import dev.understudy.cluster.Cluster;
 import dev.understudy.coach.Exercise;
 import dev.understudy.coach.Trial;
-import dev.understudy.display.Display;
-import dev.understudy.display.Live;
+import dev.understudy.suites.internal.ChosenParts;
+import dev.understudy.suites.internal.LiveCart;
+import dev.understudy.suites.internal.LiveShop;
+import dev.understudy.suites.internal.LiveStory;
 import java.util.List;
 import java.util.function.BinaryOperator;
-import java.util.function.Function;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
@@ -35,7 +34,7 @@ public abstract class OwnClusterFinale {
   @Test
   @Order(1)
   @DisplayName("the rehearsal in virtual time")
-  void rehearsal() {
+  void rehearsal(TestReporter reporter) {
     OwnCluster replaced = yoursWith((own, followers) -> 0, (one, other) -> CartStories.MARK);
     ShopStories shop = new ShopStories(yours(), chosen());
     CartStories cart = new CartStories(yours());
@@ -48,39 +47,22 @@ public abstract class OwnClusterFinale {
         shop::stepsDownAlone,
         shop::usesItsParts,
         cart::keepsAllItems,
-        new CartStories(replaced)::obeysTheMerge,
-        cluster -> ThreeFaults.ofShop(shop.design(), cluster).play(),
-        cluster -> ThreeFaults.ofCart(cart.design(), cluster).play());
+        new CartStories(replaced)::obeysTheMerge);
     stories.forEach(story -> Trial.withSeeds(1, story));
+    liveStories().forEach(story -> story.rehearse(reporter));
   }
 
   @Test
   @Order(2)
-  @DisplayName("the shop on event loops")
-  void shop(TestReporter reporter) {
-    Blueprint design = new ShopStories(yours(), chosen()).design();
-    String heading = "The shop has your commit rule, " + chosen().owners() + ".";
-    tell("Your shop", heading, cluster -> ThreeFaults.ofShop(design, cluster), reporter);
+  @DisplayName("the run on event loops")
+  void onEventLoops(TestReporter reporter) {
+    liveStories().forEach(story -> story.playOnEventLoops(reporter));
   }
 
-  @Test
-  @Order(3)
-  @DisplayName("the cart on event loops")
-  void cart(TestReporter reporter) {
-    Blueprint design = new CartStories(yours()).design();
-    String heading = "The cart has your merge, and no leader.";
-    tell("Your cart", heading, cluster -> ThreeFaults.ofCart(design, cluster), reporter);
-  }
-
-  private static void tell(
-      String title, String heading, Function<Cluster, ThreeFaults> start, TestReporter reporter) {
-    Live live;
-    try (Cluster cluster = Cluster.local()) {
-      ThreeFaults story = start.apply(cluster);
-      live = Display.live(cluster, title);
-      reporter.publishEntry(heading + "\n" + String.join("\n", story.play()));
-    }
-    reporter.publishEntry("picture", live.frame().svg()); // the last frame has the whole run
+  private List<LiveStory> liveStories() {
+    return List.of(
+        LiveShop.story(new ShopStories(yours(), chosen()).design(), chosen().owners()),
+        LiveCart.story(new CartStories(yours()).design()));
   }
 
   private ChosenParts chosen() {

@@ -1,24 +1,17 @@
 package dev.understudy.blueprint.suite;
 
-import dev.understudy.blueprint.Blueprint;
-import dev.understudy.blueprint.BlueprintDrill;
-import dev.understudy.blueprint.BlueprintDrill.Cost;
 import dev.understudy.blueprint.BlueprintDrill.Failure;
 import dev.understudy.blueprint.CommitRule;
 import dev.understudy.blueprint.Guarantee;
-import dev.understudy.blueprint.suite.OwnCluster.Answers;
-import dev.understudy.blueprint.suite.OwnCluster.Outage;
 import dev.understudy.blueprint.suite.OwnCluster.Prediction;
 import dev.understudy.blueprint.suite.OwnCluster.Served;
 import dev.understudy.chaos.Findings;
-import dev.understudy.checker.Verdict;
-import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.InvariantBroken;
-import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.coach.Trial;
+import dev.understudy.coach.internal.Substitutes;
+import dev.understudy.suites.internal.ChosenParts;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Random;
 import java.util.function.BinaryOperator;
 import org.junit.jupiter.api.DisplayName;
@@ -38,7 +31,6 @@ public abstract class OwnClusterSuite {
       List.of(Failure.CRASH, Failure.PARTITION, Failure.PAUSE);
   private static final Duration SHOP_FAULT = Duration.ofSeconds(4); // time for several elections
   private static final Duration CART_FAULT = Duration.ofSeconds(1);
-  private static final Duration SHORT_OUTAGE = Duration.ofMillis(100);
   private static final int RUNS = 100; // of a search, from which each seed picks one
 
   /** A new object of the learner's class. */
@@ -84,7 +76,7 @@ public abstract class OwnClusterSuite {
   @Tag("shop")
   @DisplayName("The shop serves although two of five members have crashed")
   void failsOver() {
-    Trial.withSeeds(1, cluster -> shop(yours()).failsOver(cluster));
+    Trial.withSeeds(1, cluster -> shop(designs()).failsOver(cluster));
   }
 
   @Test
@@ -93,7 +85,7 @@ public abstract class OwnClusterSuite {
   @DisplayName("The shop acknowledges an order when your rule says so, and not before")
   void obeysTheRule() {
     Trial.withSeeds(1, cluster -> shop(replaced()).obeysTheRule(cluster));
-    Trial.withSeeds(1, cluster -> shop(yours()).waitsForCopies(cluster));
+    Trial.withSeeds(1, cluster -> shop(designs()).waitsForCopies(cluster));
   }
 
   @Test
@@ -101,7 +93,7 @@ public abstract class OwnClusterSuite {
   @Tag("shop")
   @DisplayName("The shop keeps an order although the election chooses a member that lacks it")
   void asksAMajority() {
-    Trial.withSeeds(1, cluster -> shop(yours()).asksAMajority(cluster));
+    Trial.withSeeds(1, cluster -> shop(designs()).asksAMajority(cluster));
   }
 
   @Test
@@ -109,7 +101,7 @@ public abstract class OwnClusterSuite {
   @Tag("shop")
   @DisplayName("The shop's storage refuses the late checkpoints of an old leader")
   void refusesLateCheckpoints() {
-    Trial.withSeeds(1, cluster -> shop(yours()).refusesLateCheckpoints(cluster));
+    Trial.withSeeds(1, cluster -> shop(designs()).refusesLateCheckpoints(cluster));
   }
 
   @Test
@@ -117,7 +109,7 @@ public abstract class OwnClusterSuite {
   @Tag("shop")
   @DisplayName("A leader of the shop that is cut off from everything steps down")
   void stepsDownAlone() {
-    Trial.withSeeds(1, cluster -> shop(yours()).stepsDownAlone(cluster));
+    Trial.withSeeds(1, cluster -> shop(designs()).stepsDownAlone(cluster));
   }
 
   @Test
@@ -125,7 +117,7 @@ public abstract class OwnClusterSuite {
   @Tag("shop")
   @DisplayName("The shop runs the election, the storage and the lease server that it is given")
   void usesItsParts() {
-    Trial.withSeeds(1, cluster -> shop(yours()).usesItsParts(cluster));
+    Trial.withSeeds(1, cluster -> shop(designs()).usesItsParts(cluster));
   }
 
   @Test
@@ -135,7 +127,7 @@ public abstract class OwnClusterSuite {
   void survivesChaos() {
     Trial.withSeeds(1, cluster -> {
       int run = 1 + new Random(cluster.trace().seed()).nextInt(RUNS);
-      Findings findings = Guarantee.LINEARIZABILITY.replay(shop(yours()).design(), run);
+      Findings findings = Guarantee.LINEARIZABILITY.replay(shop(designs()).design(), run);
       if (findings.failures() > 0) {
         throw new AssertionError(findings.report());
       }
@@ -147,7 +139,7 @@ public abstract class OwnClusterSuite {
   @Tag("cart")
   @DisplayName("The cart serves every side of a partition, and keeps what each has added")
   void keepsAllItems() {
-    Trial.withSeeds(1, cluster -> new CartStories(yours()).keepsAllItems(cluster));
+    Trial.withSeeds(1, cluster -> new CartStories(designs()).keepsAllItems(cluster));
   }
 
   @Test
@@ -166,8 +158,8 @@ public abstract class OwnClusterSuite {
     for (Failure failure : FAILURES) {
       Trial.withSeeds(1, cluster -> {
         Prediction predicted = given(yours().predictShop(failure), "predictShop", failure);
-        Cost cost = drill(shop(yours()).design(), failure, SHOP_FAULT, cluster);
-        compare(predicted, cost, isLinearizable(cost), "shop", failure);
+        DrillResult drill = DrillResult.of(shop(designs()).design(), failure, SHOP_FAULT, cluster);
+        drill.compare(predicted, "shop", drill.isLinearizable());
       });
     }
   }
@@ -180,8 +172,9 @@ public abstract class OwnClusterSuite {
     for (Failure failure : FAILURES) {
       Trial.withSeeds(1, cluster -> {
         Prediction predicted = given(yours().predictCart(failure), "predictCart", failure);
-        Cost cost = drill(new CartStories(yours()).design(), failure, CART_FAULT, cluster);
-        compare(predicted, cost, served(cost) == Served.BOTH, "cart", failure);
+        DrillResult drill =
+            DrillResult.of(new CartStories(designs()).design(), failure, CART_FAULT, cluster);
+        drill.compare(predicted, "cart", drill.served() == Served.BOTH);
       });
     }
   }
@@ -195,6 +188,19 @@ public abstract class OwnClusterSuite {
     return new ShopStories(designs, new ChosenParts(getClass().getClassLoader()));
   }
 
+  /** The learner's class, with our function in place of one that has already cost its points. */
+  private OwnCluster designs() {
+    OwnCluster yours = yours();
+    boolean isOurRule = Substitutes.isRequested(getClass(), "rule");
+    boolean isOurMerge = Substitutes.isRequested(getClass(), "merge");
+    if (!isOurRule && !isOurMerge) {
+      return yours;
+    }
+    return yoursWith(
+        isOurRule ? OwnFunctions::ourRule : yours::committed,
+        isOurMerge ? OwnFunctions::ourMerge : yours::merge);
+  }
+
   private OwnCluster replaced() {
     return yoursWith((own, followers) -> 0, (one, other) -> CartStories.MARK);
   }
@@ -203,55 +209,5 @@ public abstract class OwnClusterSuite {
     InvariantBroken.unless(
         predicted != null, "there is a prediction", method + "(" + failure + ") returns null");
     return predicted;
-  }
-
-  private static Cost drill(Blueprint design, Failure failure, Duration time, Cluster cluster) {
-    cluster.keep(Keep.NOTHING); // a wrong prediction has no events that explain it
-    return BlueprintDrill.of(design, failure).withFaultTime(time).play(cluster);
-  }
-
-  private static void compare(
-      Prediction predicted, Cost cost, boolean works, String design, Failure failure) {
-    String where = "in a " + failure.name().toLowerCase(Locale.ROOT);
-    InvariantBroken.unless(
-        works && cost.lost() == 0,
-        "a prediction counts only for a " + design + " that keeps its promises",
-        () -> where + " the drill shows: " + cost + ", and the answers are "
-            + (isLinearizable(cost) ? "" : "not ") + "linearizable");
-    String promise = "the " + design + " does what you predict " + where;
-    InvariantBroken.unless(
-        predicted.served() == served(cost),
-        promise,
-        "you predict Served." + predicted.served() + ", and in the second half of the failure "
-            + (cost.answered().size() == 1 ? "only " : "")
-            + (cost.answered().isEmpty() ? "nobody" : String.join(" and ", cost.answered()))
-            + " had writes acknowledged");
-    InvariantBroken.unless(
-        predicted.outage()
-            == (cost.rto().compareTo(SHORT_OUTAGE) < 0 ? Outage.UNDER_100_MS : Outage.LONGER),
-        promise,
-        "you predict Outage." + predicted.outage() + ", and the longest time in which neither"
-            + " client had a write acknowledged was " + cost.rto().toMillis() + " ms");
-    InvariantBroken.unless(
-        predicted.answers()
-            == (isLinearizable(cost) ? Answers.LINEARIZABLE : Answers.NOT_LINEARIZABLE),
-        promise,
-        "you predict Answers." + predicted.answers() + ", and "
-            + (isLinearizable(cost)
-                ? "a single copy could have given every answer"
-                : "a client has missed an item that was acknowledged before it asked"));
-  }
-
-  private static Served served(Cost cost) {
-    return switch (String.join(" ", cost.answered())) {
-      case "" -> Served.NOBODY;
-      case "near" -> Served.NEAR;
-      case "far" -> Served.FAR;
-      default -> Served.BOTH;
-    };
-  }
-
-  private static boolean isLinearizable(Cost cost) {
-    return cost.history() instanceof Verdict.Linearizable;
   }
 }

@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Checks a commit rule and a merge alone, on all small inputs. */
+/** Checks a commit rule and a merge alone, on all small inputs, and has a substitute for each. */
 final class OwnFunctions {
   private static final List<String> FOLLOWERS =
       List.of("byzantium", "cyrene", "delphi", "ephesus", "gortyn", "knossos");
@@ -31,6 +33,17 @@ final class OwnFunctions {
       "");
 
   private OwnFunctions() {}
+
+  static long ourRule(long own, SortedMap<String, Long> followers) {
+    return Stream.concat(Stream.of(own), followers.values().stream())
+        .filter(entry -> 2 * disksWith(entry, own, followers) > followers.size() + 1)
+        .reduce(0L, Math::max);
+  }
+
+  static String ourMerge(String one, String other) {
+    return new TreeSet<>(items(one + other))
+        .stream().map(item -> item + ",").collect(Collectors.joining());
+  }
 
   static void checkRule(CommitRule rule, int members) {
     for (long own : INDEXES) {
@@ -54,9 +67,7 @@ final class OwnFunctions {
   private static void checkIndex(long index, long own, SortedMap<String, Long> followers) {
     int members = followers.size() + 1;
     for (long entry : List.of(index, index + 1)) {
-      long disks = Stream.concat(Stream.of(own), followers.values().stream())
-          .filter(last -> last >= entry)
-          .count();
+      long disks = disksWith(entry, own, followers);
       InvariantBroken.unless(
           (2 * disks > members) == (entry == index),
           entry == index
@@ -65,6 +76,12 @@ final class OwnFunctions {
           () -> "committed(" + own + ", " + followers + ") gives " + index + ", and entry " + entry
               + " is on " + disks + " of " + members + " disks");
     }
+  }
+
+  private static long disksWith(long entry, long own, SortedMap<String, Long> followers) {
+    return Stream.concat(Stream.of(own), followers.values().stream())
+        .filter(last -> last >= entry)
+        .count();
   }
 
   static void checkItems(BinaryOperator<String> merge) {

@@ -10,11 +10,15 @@ import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.fault.Fault.Traffic;
 import dev.understudy.fencing.FencedStorage;
+import dev.understudy.fencing.StorageMessage.Write;
+import dev.understudy.replication.lesson.LogReplica;
+import dev.understudy.suites.internal.ChosenParts;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /** What a shop must survive, in virtual time. Each story needs another choice in its design. */
 record ShopStories(OwnCluster yours, ChosenParts chosen) {
@@ -93,16 +97,34 @@ record ShopStories(OwnCluster yours, ChosenParts chosen) {
   void refusesLateCheckpoints(Cluster cluster) {
     String promise = "no checkpoint replaces one of a later epoch, however late it arrives";
     String leader = start(design(), cluster, THREE);
+    long epoch = cluster.state(leader, LogReplica.State.class).epoch().number();
     cluster.begin(new Fault.Delay(new Traffic(leader, Blueprint.STORAGE, ""), LATE, LATE, 0));
     // No crash, because that may lose what is in flight.
     cluster.partition(leader, String.join(" ", others(cluster, leader)));
-    cluster.runFor(LATE.plus(SECOND));
-    FencedStorage.State storage = cluster.state(Blueprint.STORAGE, FencedStorage.State.class);
-    InvariantBroken.unless(
-        storage.overwritten() == 0,
-        promise,
-        "the storage has accepted checkpoints of " + leader + " that were in flight for 4 s, after"
-            + " those of its successor");
+    BooleanSupplier isHarmed = () -> stored(cluster).overwritten() > 0;
+    if (!cluster.waitFor(isHarmed, LATE.plus(SECOND))) {
+      // The same goes for STONITH, so the network delivers a copy that it has held back.
+      cluster.heal();
+      cluster.waitFor(() -> cluster.isRunning(leader), LATE);
+      cluster.tell(leader, Blueprint.STORAGE, new Write(epoch, 1));
+      cluster.waitFor(isHarmed, SECOND);
+    }
+    List<Write> accepted = stored(cluster).accepted();
+    for (int i = 1; i < accepted.size(); i++) {
+      Write newer = accepted.get(i - 1);
+      Write late = accepted.get(i);
+      InvariantBroken.unless(
+          late.epoch() >= newer.epoch(),
+          promise,
+          () -> "the checkpoint " + late + " of " + leader
+              + " was in flight for seconds, and has replaced " + newer + " of its successor",
+          newer,
+          late);
+    }
+  }
+
+  private static FencedStorage.State stored(Cluster cluster) {
+    return cluster.state(Blueprint.STORAGE, FencedStorage.State.class);
   }
 
   void stepsDownAlone(Cluster cluster) {
@@ -111,8 +133,8 @@ record ShopStories(OwnCluster yours, ChosenParts chosen) {
     InvariantBroken.unless(
         cluster.waitFor(() -> !cluster.leaders().contains(leader), STEPPING_DOWN),
         "a leader that reaches nobody steps down within 2 s",
-        leader + " still leads. No message can tell it of a successor, and a bully election never"
-            + " gives up by itself");
+        () -> leader + " still leads, and the leaders are now " + cluster.leaders()
+            + ". No message can tell it of a successor, and a bully election never gives up by itself");
   }
 
   void usesItsParts(Cluster cluster) {
@@ -143,8 +165,9 @@ record ShopStories(OwnCluster yours, ChosenParts chosen) {
     return design;
   }
 
+  /** A shop that lacks a fence must start, so that a story can show the harm. */
   private Blueprint design(Parts parts) {
-    return given(yours.shop(parts), "shop");
+    return given(yours.shop(parts), "shop").withoutUnusedParts();
   }
 
   /** Returns the leader, once the first election has settled. */
@@ -177,7 +200,7 @@ record ShopStories(OwnCluster yours, ChosenParts chosen) {
     return order.succeeded() && order.result().isOk();
   }
 
-  static List<String> others(Cluster cluster, String member) {
+  private static List<String> others(Cluster cluster, String member) {
     return cluster.members().stream().filter(name -> !name.equals(member)).toList();
   }
 

@@ -91,13 +91,13 @@ public final class ElectionStories {
         + (leader.equals(old) ? "leads again." : leader + " leads."));
   }
 
-  private static Fault cutOff(String member) {
+  static Fault cutOff(String member) {
     List<String> others =
         LiveStage.CITIES.stream().filter(name -> !name.equals(member)).toList();
     return new Fault.Partition(List.of(List.of(member), others));
   }
 
-  private static String awaitLeader(LiveStage stage, String except, String what) {
+  static String awaitLeader(LiveStage stage, String except, String what) {
     List<String> found = new ArrayList<>();
     stage.await(what, () -> {
       stage.cluster.leaders().stream().filter(name -> !name.equals(except)).forEach(found::add);

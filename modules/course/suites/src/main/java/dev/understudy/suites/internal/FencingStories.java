@@ -231,7 +231,7 @@ public final class FencingStories {
     return cluster.state(name, Leader.State.class);
   }
 
-  private static FencedStorage.State stored(Cluster cluster) {
+  static FencedStorage.State stored(Cluster cluster) {
     return cluster.state(STORAGE, FencedStorage.State.class);
   }
 }

@@ -1,11 +1,7 @@
 package dev.understudy.suites.internal;
 
-import dev.understudy.cluster.Cluster;
 import dev.understudy.coach.Exercise;
-import dev.understudy.coach.Trial;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
@@ -18,21 +14,6 @@ import org.junit.jupiter.api.TestReporter;
 @Tag(Exercise.FINALE)
 @TestMethodOrder(OrderAnnotation.class)
 public abstract class LiveFinale {
-  /** A failure whose report has no class name before its words. */
-  private static final class InWords extends AssertionError {
-    private static final long serialVersionUID = 1;
-
-    InWords(RuntimeException cause) {
-      super(Objects.requireNonNullElse(cause.getMessage(), cause.toString()), cause);
-    }
-
-    @Override
-    @SuppressWarnings("OverrideThrowableToString") // the judge reports this text
-    public String toString() {
-      return getMessage();
-    }
-  }
-
   /** The stories with the learner's class, each for a cluster of its own. */
   protected abstract List<LiveStory> stories();
 
@@ -41,18 +22,7 @@ public abstract class LiveFinale {
   @Order(1)
   @DisplayName("the rehearsal in virtual time")
   protected void rehearsal(TestReporter reporter) {
-    for (LiveStory story : stories()) {
-      List<LiveStage> stages = new ArrayList<>();
-      try {
-        Trial.withSeeds(1, cluster -> {
-          stages.add(0, new LiveStage(cluster, story.title() + " (rehearsal)"));
-          stages.get(0).play(story);
-        });
-      } catch (AssertionError failure) {
-        stages.stream().limit(1).forEach(last -> publish(last, reporter));
-        throw failure;
-      }
-    }
+    stories().forEach(story -> story.rehearse(reporter));
   }
 
   /** A story that fails is told and drawn as far as it got. */
@@ -60,23 +30,6 @@ public abstract class LiveFinale {
   @Order(9)
   @DisplayName("the run on event loops")
   protected void onEventLoops(TestReporter reporter) {
-    for (LiveStory story : stories()) {
-      Cluster cluster = Cluster.local();
-      LiveStage stage = new LiveStage(cluster, story.title());
-      try (cluster) {
-        stage.play(story);
-      } catch (RuntimeException failure) {
-        throw new InWords(failure);
-      } finally {
-        publish(stage, reporter);
-      }
-    }
-  }
-
-  private static void publish(LiveStage stage, TestReporter reporter) {
-    if (!stage.told().isEmpty()) {
-      reporter.publishEntry(stage.told());
-    }
-    stage.picture().ifPresent(svg -> reporter.publishEntry("picture", svg));
+    stories().forEach(story -> story.playOnEventLoops(reporter));
   }
 }

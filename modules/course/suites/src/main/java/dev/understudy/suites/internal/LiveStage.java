@@ -17,10 +17,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
-/** The cluster of a {@link LiveStory}, with what the story has told so far and its picture. */
+/** The cluster of a {@link LiveStory}, with its audience and its picture. */
 public final class LiveStage {
   static final List<String> CITIES = List.of("athens", "byzantium", "cyrene");
   static final Duration REAL_LIMIT = Duration.ofMinutes(1); // the machine may be busy
@@ -41,13 +41,14 @@ public final class LiveStage {
 
   final Cluster cluster;
   private final String title;
-  private final List<String> sentences = new ArrayList<>();
+  private final Consumer<String> audience;
   private Live live; // null until the nodes have started
 
-  /** Creates the stage for a cluster without nodes. */
-  public LiveStage(Cluster cluster, String title) {
+  /** Creates the stage for a cluster without nodes. The audience hears each step at once. */
+  public LiveStage(Cluster cluster, String title, Consumer<String> audience) {
     this.cluster = cluster;
     this.title = title;
+    this.audience = audience;
   }
 
   /** Plays a story to its end, and throws what it or a node throws. */
@@ -63,13 +64,6 @@ public final class LiveStage {
           overdue.getMessage() + "\nNo rule was seen to break. If the machine is busy, try again.",
           overdue);
     }
-  }
-
-  /** The sentences so far, each on lines of its own. */
-  public String told() {
-    return sentences.stream()
-        .map(one -> one.replaceAll("(?=.{" + WIDTH + "})(.{1," + (WIDTH - 2) + "}) ", "$1\n  "))
-        .collect(Collectors.joining("\n"));
   }
 
   /** The last frame; empty if the nodes did not start. */
@@ -89,7 +83,8 @@ public final class LiveStage {
   }
 
   void tell(String sentence) {
-    sentences.add(sentence);
+    audience.accept(
+        sentence.replaceAll("(?=.{" + WIDTH + "})(.{1," + (WIDTH - 2) + "}) ", "$1\n  "));
   }
 
   /** Lets a fault or a calm last, so that the picture shows it. No verdict may need this time. */

@@ -1,4 +1,4 @@
-package dev.understudy.blueprint.suite;
+package dev.understudy.suites.internal;
 
 import dev.understudy.blueprint.suite.OwnCluster.Parts;
 import dev.understudy.election.TermBullyNode;
@@ -14,13 +14,14 @@ import java.util.function.UnaryOperator;
  * Finds the learner's parts that the judge has compiled next to a suite. Each comes with a class of
  * the exercise's folder {@code parts}, which puts it in the place of ours.
  */
-record ChosenParts(ClassLoader classes) {
+public record ChosenParts(ClassLoader classes) {
   private static final Duration TIMEOUT = Duration.ofMillis(300);
   private static final String RAFT = "RaftElection";
   private static final String BULLY = "BullyElection";
   private static final String FENCES = "EpochsAndLeases";
 
-  Parts parts() {
+  /** The learner's parts, and ours for the others. */
+  public Parts parts() {
     Parts parts = new Parts(() -> new RaftNode(TIMEOUT), FencedStorage::new, LeaseServer::new);
     for (String name : List.of(BULLY, RAFT, FENCES)) {
       parts = find(name).orElse(UnaryOperator.identity()).apply(parts);
@@ -29,7 +30,7 @@ record ChosenParts(ClassLoader classes) {
   }
 
   /** The same with an election that also chooses a member without a majority. */
-  Parts withBully() {
+  public Parts withBully() {
     Parts parts = parts();
     return find(BULLY).isPresent()
         ? parts
@@ -37,7 +38,7 @@ record ChosenParts(ClassLoader classes) {
   }
 
   /** Such as "your election (E11), and our storage and lease server". */
-  String owners() {
+  public String owners() {
     String election = find(RAFT)
         .map(found -> "your election (E11)")
         .or(() -> find(BULLY).map(found -> "your election (E10)"))

@@ -1,0 +1,81 @@
+package dev.understudy.suites.internal;
+
+import dev.understudy.cluster.NodeView;
+import dev.understudy.cluster.SteadyWriter;
+import dev.understudy.cluster.SteadyWriter.Receipt;
+import dev.understudy.cluster.trace.TraceEvent;
+import dev.understudy.fencing.internal.FenceReporter;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/**
+ * Tells what a cluster with leases does by itself: each takeover, each shot of STONITH, and each
+ * outage with its cause. A script could not, because these depend on the election and on the machine.
+ */
+final class Commentary {
+  private static final long MIN_OUTAGE_MILLIS = 400; // a picture marks those above 500
+
+  private final LiveStage stage;
+  private final SteadyWriter alice;
+  private final Queue<TraceEvent> news = new ConcurrentLinkedQueue<>(); // filled by the event loops
+  private String leader;
+  private boolean hasLeaderFailed;
+  private String cause = ""; // of an outage that ends after the last takeover
+  private long takeoverNanos;
+  private int receiptsSeen;
+
+  Commentary(LiveStage stage, SteadyWriter alice, String leader) {
+    this.stage = stage;
+    this.alice = alice;
+    this.leader = leader;
+    stage.cluster.listen(news::add);
+  }
+
+  /** The story has made the leader fail. */
+  void onFailure() {
+    hasLeaderFailed = true;
+  }
+
+  /** Tells what has happened since the last call. */
+  void tellNews() {
+    List<Receipt> receipts = alice.receipts(); // first, so that no outage is told before its cause
+    for (TraceEvent event = news.poll(); event != null; event = news.poll()) {
+      if (event instanceof TraceEvent.RoleChanged change && NodeView.isLeading(change.role())) {
+        onTakeover(change);
+      } else if (event instanceof TraceEvent.TimerFired fired
+          && fired.timer().startsWith(FenceReporter.SWITCH_OFF)) {
+        String silent = fired.timer().substring(FenceReporter.SWITCH_OFF.length());
+        stage.tell("STONITH switches " + silent
+            + " off, because it does not answer the winner of the election.");
+      }
+    }
+    receipts.stream().skip(receiptsSeen).forEach(this::onReceipt);
+    receiptsSeen = receipts.size();
+  }
+
+  private void onTakeover(TraceEvent.RoleChanged change) {
+    stage.tell(LiveStage.capital(change.node()) + " takes over in epoch " + change.epoch()
+        + (hasLeaderFailed
+            ? "."
+            : ": it has won another election, although no leader has failed."));
+    cause = hasLeaderFailed
+        ? "the others had to notice the silence of " + leader
+            + ", elect a successor, and let the old lease run out"
+        : "the lease of " + leader + " had to run out before that takeover";
+    leader = change.node();
+    hasLeaderFailed = false;
+    takeoverNanos = change.atNanos();
+  }
+
+  private void onReceipt(Receipt receipt) {
+    long millis = receipt.acknowledged().minus(receipt.sent()).toMillis();
+    if (millis >= MIN_OUTAGE_MILLIS) {
+      stage.tell("Alice has waited " + millis + " ms: "
+          + (receipt.sent().toNanos() < takeoverNanos
+              ? cause
+              : "the leader is the same, but a member or this machine was slow to answer")
+          + ".");
+    }
+  }
+}
