@@ -33,7 +33,6 @@
       <groupId>dev.understudy</groupId>
       <artifactId>understudy-suites</artifactId>
       <version>${project.version}</version>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>dev.understudy</groupId>

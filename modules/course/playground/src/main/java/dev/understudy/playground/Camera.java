@@ -40,7 +40,8 @@ final class Camera {
       List<Scene.Line> moves,
       Verdict verdict,
       boolean isOver,
-      Function<List<Scene.Span>, String> whyNot) {
+      Function<List<Scene.Span>, String> whyNot,
+      List<Challenge.Standing> challenges) {
     Trace trace = cluster.trace();
     past.readUpTo(cluster.now(), trace.events(), probe.names());
     List<Scene.Actor> actors = actors();
@@ -65,7 +66,8 @@ final class Camera {
         match
             .filter(Match::hasWriter)
             .map(played -> played.isByHand() ? "manual" : "automatic")
-            .orElse(""));
+            .orElse(""),
+        challenges);
   }
 
   static String shortened(Object value) {

@@ -1,5 +1,7 @@
 package dev.understudy.playground;
 
+import dev.understudy.blueprint.Blueprint;
+import dev.understudy.blueprint.suite.OwnCluster;
 import dev.understudy.chaos.ChaosRun;
 import dev.understudy.chaos.Schedule;
 import dev.understudy.chaos.Subject;
@@ -7,9 +9,12 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.ClusterProbe;
 import dev.understudy.coach.Exercise;
 import dev.understudy.coach.ExerciseException;
+import dev.understudy.coach.Foundation;
 import dev.understudy.coach.Stories;
+import dev.understudy.coach.internal.EarlierParts;
 import dev.understudy.notebook.TimeLimit;
 import dev.understudy.service.OwnNode;
+import dev.understudy.zoo.games.BlueprintGame;
 import dev.understudy.zoo.games.Game;
 import dev.understudy.zoo.games.NodeGame;
 import java.io.IOException;
@@ -21,7 +26,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** What a person brings to the playground: a node, an exercise or a schedule. */
+/** What a person brings to the playground: a node, a design, an exercise or a schedule. */
 public final class Guest {
   /**
    * What can be played of it.
@@ -33,11 +38,13 @@ public final class Guest {
    */
   record Loaded(
       Optional<Class<?>> node,
+      List<Design> designs,
       List<Replay> replays,
       String opening,
       String problem,
       Runnable release) {
-    static final Loaded NOTHING = new Loaded(Optional.empty(), List.of(), "", "", () -> {});
+    static final Loaded NOTHING =
+        new Loaded(Optional.empty(), List.of(), List.of(), "", "", () -> {});
 
     Optional<Game> game() {
       return node.map(
@@ -46,7 +53,7 @@ public final class Guest {
 
     Loaded withProblem(String other) {
       String shown = opening.isEmpty() ? "" : "\nBelow is the last version that compiled.";
-      return new Loaded(node, replays, opening, other + shown, release);
+      return new Loaded(node, designs, replays, opening, other + shown, release);
     }
   }
 
@@ -68,11 +75,40 @@ public final class Guest {
     return new Guest(() -> OwnNode.sources(source), sandbox -> compile(source));
   }
 
+  /**
+   * A design for free play.
+   *
+   * @param words its name on the page, from which that in a link is made
+   * @param source Java statements that declare it as {@code design}, for the button "As Java"
+   */
+  public static Guest design(String words, Blueprint blueprint, String source) {
+    String name = "design-" + words.replaceAll("\\W+", "-");
+    Game.Label label = new Game.Label(
+        "Your design",
+        words,
+        "Crash nodes, pause them and cut links: which promise can you break?");
+    Design design = new Design(BlueprintGame.of(name, label, blueprint), source, List.of());
+    return new Guest(
+        List::of,
+        sandbox -> new Loaded(Optional.empty(), List.of(design), List.of(), name, "", () -> {}));
+  }
+
   /** The learner's class of an exercise, and the tests of its suite up to the first that fails. */
   public static Guest exercise(Exercise exercise) {
+    return exercise(exercise, () -> new EarlierParts.Usable(List.of(), List.of()));
+  }
+
+  /** The same, where free play has the learner's earlier parts. They are asked for at each save. */
+  public static Guest exercise(Exercise exercise, Supplier<EarlierParts.Usable> parts) {
     List<Path> files = new ArrayList<>(List.of(exercise.learnersFile()));
     exercise.foundation().ifPresent(earlier -> files.add(earlier.exercise().learnersFile()));
-    return new Guest(() -> files, sandbox -> judge(exercise, sandbox));
+    EarlierParts.of(exercise).exercises().forEach(earlier -> files.add(earlier.learnersFile()));
+    return new Guest(() -> files, sandbox -> {
+      Stories stories = storiesOf(exercise, List.of());
+      return OwnCluster.class.isAssignableFrom(stories.learnersClass())
+          ? judgeDesigns(exercise, stories, parts.get(), sandbox)
+          : judge(exercise, stories, List.of(), sandbox);
+    });
   }
 
   /** A schedule of faults. */
@@ -83,7 +119,8 @@ public final class Guest {
         "schedule", label, schedule.seed(), cluster -> ChaosRun.tell(cluster, subject, schedule));
     return new Guest(
         List::of,
-        sandbox -> new Loaded(Optional.empty(), List.of(replay), replay.name(), "", () -> {}));
+        sandbox ->
+            new Loaded(Optional.empty(), List.of(), List.of(replay), replay.name(), "", () -> {}));
   }
 
   /** Changes when a file is saved; "" if there are no files. */
@@ -103,15 +140,40 @@ public final class Guest {
     List<String> errors = new ArrayList<>();
     try {
       Class<?> type = OwnNode.compile(source, errors::add).rewritten(TimeLimit::stoppable);
-      return new Loaded(Optional.of(type), List.of(), NodeGame.YOURS, "", () -> {});
+      return new Loaded(Optional.of(type), List.of(), List.of(), NodeGame.YOURS, "", () -> {});
     } catch (IllegalArgumentException wrong) {
       errors.add(wrong.getMessage());
       throw new IllegalArgumentException(String.join("\n", errors), wrong);
     }
   }
 
-  private static Loaded judge(Exercise exercise, Sandbox sandbox) {
-    Stories stories = storiesOf(exercise);
+  /** The tests keep our parts, as in their reports. So the designs have classes of their own. */
+  private static Loaded judgeDesigns(
+      Exercise exercise, Stories stories, EarlierParts.Usable parts, Sandbox sandbox) {
+    List<String> problems = new ArrayList<>(parts.faults());
+    List<Foundation> files = parts.files();
+    Stories withParts = stories;
+    try {
+      withParts = files.isEmpty() ? stories : storiesOf(exercise, files);
+    } catch (IllegalArgumentException unfit) {
+      problems.add("Our parts replace yours, because of one of them: " + unfit.getMessage());
+      files = List.of();
+    }
+    List<Design> designs = new OwnDesigns(withParts.learnersClass(), files, sandbox).both();
+    Loaded tests = judge(exercise, stories, designs, sandbox);
+    problems.add(tests.problem());
+    List<Stories> both = List.of(stories, withParts);
+    return new Loaded(
+        tests.node(),
+        designs,
+        tests.replays(),
+        tests.opening(),
+        String.join("\n", problems).strip(),
+        () -> both.forEach(Stories::close));
+  }
+
+  private static Loaded judge(
+      Exercise exercise, Stories stories, List<Design> designs, Sandbox sandbox) {
     Optional<Class<?>> node =
         Optional.<Class<?>>of(stories.learnersClass()).filter(type -> isMember(type, sandbox));
     List<Replay> replays = new ArrayList<>();
@@ -138,18 +200,20 @@ public final class Guest {
     } catch (IllegalArgumentException stopped) {
       problem = stopped.getMessage();
     }
-    String opening = node.isPresent() ? NodeGame.YOURS : "";
-    if (!replays.isEmpty() && (hasFailed || node.isEmpty())) {
+    String opening = node.isPresent()
+        ? NodeGame.YOURS
+        : designs.stream().map(design -> design.game().name()).findFirst().orElse("");
+    if (!replays.isEmpty() && (hasFailed || opening.isEmpty())) {
       opening = replays.get(replays.size() - 1).name();
     } else if (opening.isEmpty() && problem.isEmpty()) {
       problem = exercise.name() + " passes, and has no cluster to show.";
     }
-    return new Loaded(node, replays, opening, problem, stories::close);
+    return new Loaded(node, designs, replays, opening, problem, stories::close);
   }
 
-  private static Stories storiesOf(Exercise exercise) {
+  private static Stories storiesOf(Exercise exercise, List<Foundation> parts) {
     try {
-      return new Stories(exercise, TimeLimit::stoppable);
+      return new Stories(exercise, parts, TimeLimit::stoppable);
     } catch (ExerciseException | IOException wrong) {
       throw new IllegalArgumentException(wrong.getMessage(), wrong);
     }

@@ -6,7 +6,9 @@ import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.zoo.games.Game;
 import dev.understudy.zoo.games.Match;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** A game in progress. It goes on after a broken promise, to show what follows, but not after a node has thrown. */
@@ -23,12 +25,18 @@ final class LiveRun {
   private final JavaCell cell = new JavaCell();
   private final Player player;
   private final Camera camera;
+  private final Map<Challenge, Challenge.Standing> challenges = new LinkedHashMap<>();
   private Link reached;
   private Duration goalMissedAt = Duration.ZERO;
   private Verdict verdict; // null until the goal is reached
   private boolean hasThrown;
+  private boolean hasWipedDisk;
 
   LiveRun(Game game, Goal goal, Link.Setup setup) {
+    this(game, goal, List.of(), setup);
+  }
+
+  LiveRun(Game game, Goal goal, List<Challenge> offered, Link.Setup setup) {
     int size = setup.nodes() == 0 ? game.sizes().get(0) : setup.nodes();
     if (!game.sizes().contains(size)) {
       throw new IllegalArgumentException(
@@ -36,6 +44,7 @@ final class LiveRun {
     }
     this.game = game;
     this.goal = goal;
+    offered.forEach(challenge -> challenges.put(challenge, challenge.open()));
     cluster = Cluster.simulated(setup.seed()).wakeOrder(setup.order()).offloadTime(setup.offload());
     match = game.start(cluster, game.names().subList(0, size), new Sometimes());
     player = new Player(cluster, cell);
@@ -64,7 +73,8 @@ final class LiveRun {
 
   Scene scene() {
     boolean isOver = hasThrown || cluster.now().equals(LONGEST);
-    return camera.scene(player.diary(), verdict, isOver, this::whyNot);
+    return camera.scene(
+        player.diary(), verdict, isOver, this::whyNot, List.copyOf(challenges.values()));
   }
 
   /** Says nothing before the first move, after a win, and outside the game of a mission. */
@@ -88,6 +98,7 @@ final class LiveRun {
   }
 
   private void make(Move move) {
+    hasWipedDisk |= move.kind() == Move.Kind.WIPE;
     cell.add(JavaCell.until(cluster.now()));
     int button = move.kind() == Move.Kind.ACT ? Link.number(move.arguments().get(0)) : -1;
     if (button >= 0 && button < game.buttons().size()) {
@@ -138,6 +149,8 @@ final class LiveRun {
   }
 
   private void check() {
+    challenges.replaceAll((challenge, standing) ->
+        standing.isMet() ? standing : challenge.judge(cluster, match, hasWipedDisk));
     try {
       goal.promise().accept(cluster, match);
       goalMissedAt = cluster.now();

@@ -21,19 +21,25 @@ final class Playground implements AutoCloseable {
       List<Integer> sizes,
       List<String> buttons,
       boolean isReplay,
-      List<String> parts) {
+      List<String> parts,
+      boolean isDesign) {
     static Offer of(Game game) {
+      return of(game, false);
+    }
+
+    static Offer of(Game game, boolean isDesign) {
       return new Offer(
           game.name(),
           game.label(),
           game.sizes(),
           game.buttons().stream().map(game::words).toList(),
           false,
-          game.parts());
+          game.parts(),
+          isDesign);
     }
 
     static Offer of(Replay replay) {
-      return new Offer(replay.name(), replay.label(), List.of(), List.of(), true, List.of());
+      return new Offer(replay.name(), replay.label(), List.of(), List.of(), true, List.of(), false);
     }
   }
 
@@ -67,7 +73,8 @@ final class Playground implements AutoCloseable {
       }
     }
     List<Offer> offers = Stream.concat(
-            games().map(Offer::of), loaded.replays().stream().map(Offer::of))
+            games().map(game -> Offer.of(game, design(game.name()).isPresent())),
+            loaded.replays().stream().map(Offer::of))
         .toList();
     return new Menu(offers, Mission.ALL, edition, loaded.opening(), loaded.problem());
   }
@@ -83,6 +90,10 @@ final class Playground implements AutoCloseable {
 
   String asJava(Link link) {
     LiveRun run = runTo(link);
+    Optional<Design> design = design(link.setup().game());
+    if (design.isPresent()) {
+      return design.get().asJava(run);
+    }
     if (!link.setup().game().equals(NodeGame.YOURS)) {
       return run.asJava("Lessons.game(\"" + link.setup().game() + "\")");
     }
@@ -116,7 +127,13 @@ final class Playground implements AutoCloseable {
 
   private LiveRun start(Link link) {
     Goal goal = missionOf(link).map(Mission::goal).orElse(Goal.ANY);
-    return new LiveRun(game(link.setup().game()), goal, link.setup());
+    List<Challenge> challenges =
+        design(link.setup().game()).map(Design::challenges).orElse(List.of());
+    return new LiveRun(game(link.setup().game()), goal, challenges, link.setup());
+  }
+
+  private Optional<Design> design(String name) {
+    return loaded.designs().stream().filter(it -> it.game().name().equals(name)).findFirst();
   }
 
   private static Optional<Mission> missionOf(Link link) {
@@ -133,7 +150,9 @@ final class Playground implements AutoCloseable {
   }
 
   private Stream<Game> games() {
-    return Stream.concat(loaded.game().stream(), Lessons.games().stream());
+    Stream<Game> guests =
+        Stream.concat(loaded.game().stream(), loaded.designs().stream().map(Design::game));
+    return Stream.concat(guests, Lessons.games().stream());
   }
 
   private static IllegalArgumentException unknown(String kind, String name) {

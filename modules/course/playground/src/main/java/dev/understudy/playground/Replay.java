@@ -3,6 +3,7 @@ package dev.understudy.playground;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.ClusterProbe;
 import dev.understudy.zoo.games.Game;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -29,10 +30,11 @@ record Replay(String name, Game.Label label, long seed, Consumer<Cluster> story)
     try {
       story.accept(cluster);
     } catch (Cut reached) {
-      return camera.scene(player.diary(), null, false, spans -> "");
+      return camera.scene(player.diary(), null, false, spans -> "", List.of());
     } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
-      return camera.scene(player.diary(), Verdict.of(thrown, cluster.now()), true, spans -> "");
+      return camera.scene(
+          player.diary(), Verdict.of(thrown, cluster.now()), true, spans -> "", List.of());
     }
-    return camera.scene(player.diary(), null, true, spans -> "");
+    return camera.scene(player.diary(), null, true, spans -> "", List.of());
   }
 }

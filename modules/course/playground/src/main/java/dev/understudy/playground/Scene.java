@@ -33,7 +33,8 @@ record Scene(
     boolean isOver,
     String hash,
     String whyNot,
-    String writer) {
+    String writer,
+    List<Challenge.Standing> challenges) {
   /**
    * A member, a helper or a client.
    *

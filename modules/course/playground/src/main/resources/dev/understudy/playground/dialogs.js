@@ -112,13 +112,13 @@ export function partition(page) {
 export function choose(page) {
   const { missions, games } = page.menu;
   const concept = name => games.find(game => game.name === name).label.concept;
-  const firsts = games.filter(game => game === games.find(other => other.label.concept === game.label.concept));
+  const firsts = games.filter(game => game.isDesign || game === games.find(other => !other.isDesign && other.label.concept === game.label.concept));
   open(page, 'Missions', 'large', [
     html('div', { class: 'cards' }, missions.map(({ name, title, game }, index) =>
       html('button', { click: () => page.visit(`mission=${name}`, 20), 'data-name': name }, [
         html('small', {}, `${index + 1} · ${concept(game)}${page.wins().includes(name) ? ' · won ✓' : ''}`), title,
       ]))),
-    group('Free play', firsts.map(({ name, label }) => button(label.concept, () => page.visit(`game=${name}`, 20)))),
+    group('Free play', firsts.map(({ name, label, isDesign }) => button(isDesign ? label.design : label.concept, () => page.visit(`game=${name}`, 20)))),
   ]);
 }
 

@@ -9,6 +9,7 @@ import { Run } from './run.js';
 import { drawTimeline, momentAt } from './timeline.js';
 
 const SLOWDOWNS = [200, 20, 5, 2, 1];
+const DESIGN_SLOWDOWN = 5; // a design may wait a whole lease for its first leader
 const LOOK_FOR_SAVES = 500; // milliseconds
 const BETWEEN_SEEN = 100; // milliseconds of the run
 
@@ -23,7 +24,7 @@ let drawn = []; // what the picture was made of
 
 const isCloser = (one, other) => Math.abs(one.at - page.run.now) < Math.abs(other.at - page.run.now);
 
-/** The names of the missions that were won. A cookie, unlike local storage, outlasts a change of the server's port. */
+/** The names of the missions and challenges that were won. A cookie, unlike local storage, outlasts a change of the server's port. */
 function wins() {
   return document.cookie.match(/(?:^|; )understudy-won=([^;]+)/)?.[1].split('.') ?? [];
 }
@@ -70,19 +71,20 @@ function onScene(scene, askedAt) {
   if (scene.isOver || (page.scene && outcome !== 'open' && outcome !== run.outcome(page.scene))) page.isPlaying = false;
   if (run.now === askedAt) run.goTo(scene.at);
   if (outcome === 'won' && String(run.moves) !== run.mission.solution) rememberWin(run.mission.name);
+  scene.challenges.filter(({ isMet }) => isMet).forEach(({ name }) => rememberWin(name));
   if (!page.furthest || scene.at >= page.furthest.at) page.furthest = scene;
   if (seen.every(({ at }) => Math.abs(at - scene.at) >= BETWEEN_SEEN)) seen.push(scene);
   if (!page.scene || !isCloser(page.scene, scene)) page.scene = scene;
   trouble = '';
 }
 
-/** After a save, a live game plays the same moves again, and an exercise opens at its new first failure. */
+/** After a save, a live game plays the same moves again, and an exercise opens at its new first failure, unless one of its designs is open. */
 async function fetchMenu() {
   const notice = setTimeout(() => show('busy', page.menu ? 'Compiling and running your code …' : ''), LOOK_FOR_SAVES);
   try {
     const menu = await (isRecorded ? recordedMenu() : ask('menu'));
     if (menu.edition !== page.menu?.edition) {
-      const reopens = page.run?.game.isReplay || menu.opening !== page.menu?.opening;
+      const reopens = page.run?.game.isReplay || (!page.run?.game.isDesign && menu.opening !== page.menu?.opening);
       page.menu = menu;
       if (page.run) history.replaceState(null, '', reopens ? '#' : `#${page.run.link()}`);
       openLink(page.isPlaying);
@@ -110,10 +112,12 @@ function remember() {
 /** A link with a time opens paused at that time, and so does a recording in a lesson. With reduced motion, only a click starts a run. */
 function openLink(keepsPlaying, link = location.hash.slice(1), isClicked = false) {
   dialogs.close();
+  const wasDesign = page.run?.game.isDesign;
   [page.run, page.scene, page.furthest, answered, trouble, seen, unrecorded] = [null, null, null, null, '', [], []];
   if (page.menu.problem && !page.menu.opening && !location.hash) return;
   try {
     page.run = new Run(page.menu, link);
+    if (page.run.game.isDesign && !wasDesign) page.slowdown = DESIGN_SLOWDOWN;
     page.isPlaying = keepsPlaying || (page.run.now === 0 && !(isRecorded && isFramed) && (isClicked || !prefersStill()));
     if (isRecorded) page.furthest = recordedScene(page.run, Infinity);
   } catch (wrong) {
@@ -176,7 +180,7 @@ function drawPage({ run, scene }) {
   if (scene && isRecorded) drawOtherDesign(run);
   if (scene) [drawRing, drawPanels, drawTimeline, drawControls, dialogs.draw, tell].forEach(draw => draw(page));
   else if (page.menu) drawEmptyCard(run && !trouble ? 'Loading …' : 'Nothing to show');
-  show('trouble', [page.menu?.problem, trouble].filter(Boolean).join('\n\n'));
+  show('trouble', [...new Set([page.menu?.problem, trouble])].filter(Boolean).join('\n\n'));
   byId('share').disabled = !scene;
   byId('export').disabled = !scene || run.game.isReplay;
   if (unrecorded.length > 0) remember();

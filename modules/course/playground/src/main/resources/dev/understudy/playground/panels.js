@@ -46,6 +46,12 @@ function missionButtons(page, outcome) {
   ];
 }
 
+/** Each challenge needs another version of the file, so one that was met stays marked. */
+function challenge({ name, task, isMet, remark }, wins) {
+  const state = isMet ? '✓ Challenge met' : wins.includes(name) ? 'Challenge, done before' : 'Challenge';
+  return html('li', { class: isMet ? 'met' : '' }, [html('b', {}, `${state}: `), task, remark && html('b', {}, ` This does not count. ${remark}`)]);
+}
+
 function drawMission(page) {
   const { run, scene, menu } = page;
   const { mission, game: { label, isReplay } } = run;
@@ -66,6 +72,7 @@ function drawMission(page) {
   const task = run.isRepair ? mission.moral : isRecorded ? 'Watch what the faults on the timeline do to this design.'
     : mission?.task ?? label.about;
   show('verdict', isReplay && found ? `${task}\n${found}` : found ?? task);
+  show('challenges', scene.challenges, () => scene.challenges.map(each => challenge(each, page.wins())));
   show('why', !isRecorded && scene.whyNot && `Not yet: ${scene.whyNot}`);
   show('hint', [mission, given], () => given > 0 && hintText(mission, given));
   show('legend', guide(scene));
@@ -74,7 +81,7 @@ function drawMission(page) {
 
 export function drawEmptyCard(title) {
   byId('mission').className = '';
-  ['standing', 'verdict', 'why', 'hint', 'offers'].forEach(id => show(id, ''));
+  ['standing', 'verdict', 'challenges', 'why', 'hint', 'offers'].forEach(id => show(id, ''));
   show('title', title);
 }
 
@@ -89,16 +96,19 @@ function alternatives(game, designs, part) {
 function drawDesigns(page) {
   const { game, mission, nodes, seed } = page.run;
   const designs = page.menu.games.filter(each => each.label.concept === game.label.concept);
+  const own = designs.filter(each => each.isDesign);
   const change = changes => () => page.visit(page.run.link(changes));
   const missionIn = name => [mission?.game, mission?.repair].includes(name) ? mission.name : '';
   const otherSize = game.sizes.find(size => size !== nodes);
   show('designs', [game, mission, nodes, seed, designs], () => [
     html('b', {}, game.label.concept),
+    own.length > 1 && html('div', { class: 'switch' }, own.map(({ name, label }) =>
+      button(label.design, () => page.visit(`game=${name}`), { 'aria-pressed': name === game.name }))),
     designs.some(each => each.isReplay)
       ? html('select', { 'aria-label': 'Run', 'data-name': 'run', change: event => page.visit(`game=${event.target.value}`) },
         designs.map(({ name, label }) =>
           html('option', { value: name, selected: name === game.name ? '' : undefined }, `${label.design}: ${label.about}`)))
-      : designs.length > 1 && game.parts.map((_, part) => html('div', { class: 'switch' }, alternatives(game, designs, part).map(({ name, parts }) =>
+      : designs.length > 1 && !game.isDesign && game.parts.map((_, part) => html('div', { class: 'switch' }, alternatives(game, designs, part).map(({ name, parts }) =>
         button(parts[part], change({ game: name, mission: missionIn(name) }), { 'aria-pressed': name === game.name })))),
   ]);
   const { writer } = page.scene;
