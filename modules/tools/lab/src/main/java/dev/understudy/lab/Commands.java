@@ -98,7 +98,7 @@ record Commands(
         new Entry(
             "play",
             "break a live cluster in the browser",
-            () -> new PlayCommand(project, console, interruption)),
+            () -> new PlayCommand(project, console, interruption, desk()::usableParts)),
         new Entry(
             "explore",
             "try every order of events in a small cluster",

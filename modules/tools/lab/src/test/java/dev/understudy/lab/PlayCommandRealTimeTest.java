@@ -52,10 +52,33 @@ class PlayCommandRealTimeTest extends InEmptyProject {
   }
 
   @Test
+  @DisplayName("The options of a blueprint open the page with that design")
+  void design() throws Exception {
+    var call = CompletableFuture.supplyAsync(
+        () -> lab.call("play", "--election", "bully", "--fence", "stonith,epoch", "--no-browser"));
+    while (!lab.printed().endsWith("\n")) {
+      assertThat(call).isNotDone();
+      TimeUnit.MILLISECONDS.sleep(20);
+    }
+    try (InputStream menu =
+        URI.create(lab.printed().strip()).resolve("/menu").toURL().openStream()) {
+      assertThat(menu)
+          .asString(StandardCharsets.UTF_8)
+          .contains("\"opening\":\"design-quorum-bully-stonith-epoch\"");
+    } finally {
+      lab.interrupt();
+    }
+    assertThat(call.get().status()).isEqualTo(Exit.INTERRUPTED);
+  }
+
+  @Test
   @DisplayName("What cannot be played is refused in one line")
   void refuses() throws IOException {
     lab.call("play", "lost-wirte").assertRefused("lost-write");
     lab.call("play", "raft", "--exercise", "11").assertRefused("not both");
+    lab.call("play", "raft", "--fence", "lease").assertRefused("not both");
+    lab.call("play", "--exercise", "23", "--mode", "sync").assertRefused("not both");
+    lab.call("play", "--fence", "leas").assertRefused("lease");
     lab.call("play", "raft", "--level", "1").assertRefused("give it with --exercise");
     lab.call("play", Files.writeString(folder.resolve("a.jsonl"), "{}").toString())
         .assertRefused("line 1");

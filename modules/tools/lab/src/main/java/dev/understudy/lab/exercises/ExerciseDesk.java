@@ -9,6 +9,7 @@ import dev.understudy.coach.Judge;
 import dev.understudy.coach.Judge.Question;
 import dev.understudy.coach.Report;
 import dev.understudy.coach.Verdict;
+import dev.understudy.coach.internal.EarlierParts;
 import dev.understudy.lab.cli.AtomicFile;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Interruption;
@@ -115,6 +116,16 @@ public record ExerciseDesk(
         warnOfFoundation(file);
       }
       return verdict.passed();
+    }
+  }
+
+  /** The parts from the learner's earlier exercises that pass their own tests; none if interrupted. */
+  public EarlierParts.Usable usableParts(Exercise exercise) {
+    try {
+      return new Jobs(interruption).run(new PartsDesk(this, exercise)::usable);
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+      return new EarlierParts.Usable(List.of(), List.of());
     }
   }
 

@@ -28,7 +28,7 @@ final class LiveCommand implements Callable<Integer> {
       "Exit code: 0 it survived, 1 it did not, 2 wrong usage or input, 130 interrupted.";
 
   /** Longer than the waits of a story, which can say what they have waited for. */
-  private static final Duration LIMIT = Duration.ofMinutes(10);
+  static final Duration LIMIT = Duration.ofMinutes(10);
 
   @Parameters(
       arity = "0..1",
@@ -37,6 +37,7 @@ final class LiveCommand implements Callable<Integer> {
   private String name;
 
   private final ExerciseDesk desk;
+  private boolean hasTold;
 
   LiveCommand(ExerciseDesk desk) {
     this.desk = desk;
@@ -67,17 +68,20 @@ final class LiveCommand implements Callable<Integer> {
     say(exercise.name() + ": first a rehearsal in virtual time, then real event loops.\n");
     Verdict verdict = new Jobs(desk.interruption())
         .run(() -> desk.judge(
-            new Judge(LIMIT),
+            Judge.telling(LIMIT, this::tell),
             exercise.only(Exercise.FINALE),
             EarlierParts.withoutFinal(exercise, text),
             Question.FIRST_FAILURE));
-    tell(exercise, verdict);
+    if (!hasTold && !verdict.printed().isBlank()) {
+      tell(verdict.printed()); // the output of a class whose story has not begun
+    }
+    savePictures(exercise, verdict);
     if (!verdict.passed()) {
       explain(verdict);
       say("\nThat costs no points. This tests your class rule by rule: " + watch);
       desk.unfinishedFoundation(exercise).ifPresent(this::say);
     } else {
-      say("Your " + exercise.className()
+      say((exercise.className().startsWith("Your") ? "" : "Your ") + exercise.className()
           + " survived this story on real event loops. That earns no points.");
       if (!desk.memory(exercise).passed().equals(Optional.of(text))) {
         say("One story misses most mistakes, so run the tests on this version too: " + watch);
@@ -92,11 +96,13 @@ final class LiveCommand implements Callable<Integer> {
         : exercise.name() + " has no story.";
   }
 
-  /** Prints the story as far as it got, and saves its pictures or else that of the failure. */
-  private void tell(Exercise exercise, Verdict verdict) {
-    if (!verdict.printed().isBlank()) {
-      say(verdict.printed().indent(2).replaceAll("(?m) +$", ""));
-    }
+  private void tell(String step) {
+    hasTold = true;
+    say(step.indent(2).replaceAll("(?m) +$", "").stripTrailing());
+  }
+
+  /** Saves the pictures of the story as far as it got, or else that of the failure. */
+  private void savePictures(Exercise exercise, Verdict verdict) {
     List<String> pictures = verdict.pictures().isEmpty()
         ? verdict.firstFailure().flatMap(Verdict.Test::failure).stream()
             .map(Verdict.Failure::picture)

@@ -1,6 +1,5 @@
 package dev.understudy.lab.exercises;
 
-import dev.understudy.coach.Bounded;
 import dev.understudy.coach.Exercise;
 import dev.understudy.coach.ExerciseException;
 import dev.understudy.coach.Foundation;
@@ -23,8 +22,6 @@ import java.util.stream.Collectors;
  * faults of a part do not show in a few runs of a cluster.
  */
 final class PartsDesk {
-  private static final int MAX_FAULT = 200;
-
   private final ExerciseDesk desk;
   private final Exercise exercise;
   private final EarlierParts parts;
@@ -44,7 +41,7 @@ final class PartsDesk {
   /** Leaves what it has found out about the parts for {@link #report}. */
   Verdict judge(Judge judge, String text, Question question) throws InterruptedException {
     String file = desk.shown(exercise.learnersFile());
-    if (exercise.groups().stream().anyMatch(group -> group.name().equals(Exercise.FINALE))) {
+    if (isFinale()) {
       return finale(judge, text, file, question);
     }
     Verdict verdict = judge.judge(exercise, text, file, question);
@@ -62,9 +59,14 @@ final class PartsDesk {
       return "";
     }
     return verdict.passed()
-        ? "\n" + desk.memory(exercise).parts()
+        ? "\n" + desk.memory(exercise).parts() + "\n./lab play --exercise " + exercise.number()
+            + " lets you break what you have built."
         : "\n  parts    our " + String.join(" and ", parts.sources().keySet())
             + "; yours replace them after a pass";
+  }
+
+  private boolean isFinale() {
+    return exercise.groups().stream().anyMatch(group -> group.name().equals(Exercise.FINALE));
   }
 
   private Verdict finale(Judge judge, String text, String file, Question question)
@@ -73,8 +75,7 @@ final class PartsDesk {
     faults.forEach(fault -> desk.console().answer(fault + "\n"));
     Verdict verdict = judge.judgeWith(List.copyOf(chosen.values()), exercise, text, file, question);
     if (!verdict.passed()) {
-      boolean areSuspect = !chosen.isEmpty()
-          && judge.judgeWith(List.of(), exercise, text, file, question).passed();
+      boolean areSuspect = !chosen.isEmpty() && holdsWithOurs(text, file, question);
       String tests = chosen.values().stream()
           .filter(part -> areSuspect)
           .map(part -> "\n  With our parts the story holds. " + command(part.exercise())
@@ -83,6 +84,22 @@ final class PartsDesk {
       desk.console().answer(owners() + tests + "\n");
     }
     return verdict;
+  }
+
+  /** Has a judge of its own, so that the story is not told twice. */
+  private boolean holdsWithOurs(String text, String file, Question question)
+      throws InterruptedException {
+    try (Judge silent = new Judge(LiveCommand.LIMIT)) {
+      return silent.judgeWith(List.of(), exercise, text, file, question).passed();
+    }
+  }
+
+  /** The learner's parts that pass their own tests. */
+  EarlierParts.Usable usable() throws InterruptedException {
+    try (Judge judge = new Judge(Judge.DEFAULT_LIMIT)) {
+      choose(judge);
+    }
+    return new EarlierParts.Usable(List.copyOf(chosen.values()), faults);
   }
 
   private void choose(Judge judge) throws InterruptedException {
@@ -133,6 +150,9 @@ final class PartsDesk {
     if (known.isPresent()) {
       return known.get();
     }
+    if (isFinale()) {
+      desk.console().tell("testing your " + part.exercise().name() + ", which the story may use");
+    }
     String fault =
         fault(judge.judge(part.exercise(), text, part.shownAs(), Question.FIRST_FAILURE));
     memory.rememberFaultAsPart(text, fault);
@@ -170,15 +190,16 @@ final class PartsDesk {
     return "./lab exercises run " + earlier.number();
   }
 
-  /** One line; "" if nothing has failed. */
+  /** The whole first failure, in one line; "" if nothing has failed. */
   private static String fault(Verdict verdict) {
     String text = verdict
         .firstFailure()
         .flatMap(Verdict.Test::failure)
         .map(failure -> (failure.place().isEmpty() ? "" : failure.place() + ": ")
             + FailureText.promise(FailureText.plain(failure.text())))
-        .orElseGet(() -> String.join("\n", verdict.problems()));
-    return Bounded.text(FailureText.headline(text), MAX_FAULT).replaceAll("\\s+", " ");
+        .or(() -> verdict.problems().stream().findFirst())
+        .orElse("");
+    return text.strip().replaceAll("\\s*\\R\\s*(\\^\\s*)?", " ");
   }
 
   private List<String> lines() {

@@ -3,9 +3,12 @@ package dev.understudy.lab.runs;
 import dev.understudy.chaos.Schedule;
 import dev.understudy.coach.Catalogue;
 import dev.understudy.coach.Exercise;
+import dev.understudy.coach.internal.EarlierParts;
 import dev.understudy.http.ReverseProxy;
 import dev.understudy.lab.cli.Browser;
+import dev.understudy.lab.cli.Choice;
 import dev.understudy.lab.cli.Console;
+import dev.understudy.lab.cli.DesignOptions;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Interruption;
 import dev.understudy.lab.cli.NearMisses;
@@ -27,7 +30,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -37,7 +42,9 @@ import picocli.CommandLine.Parameters;
     description = {
       "Opens a live cluster in the browser, for you to break.",
       "",
-      "Your own node is loaded again when you save it. A failed exercise or a schedule file opens at the moment of the violation."
+      "Your own node is loaded again when you save it. A failed exercise or a schedule file opens at the moment of the violation.",
+      "",
+      "--mode, --election, --fence and --conflicts choose a design, as for ./lab blueprint."
     },
     footer = {"", "Exit code: 0 after --list, 2 wrong usage or file, 130 interrupted."})
 public final class PlayCommand implements Callable<Integer> {
@@ -52,6 +59,9 @@ public final class PlayCommand implements Callable<Integer> {
 
   @Option(names = "--level", paramLabel = "N", description = "only this level of a project")
   private Integer level;
+
+  @Mixin
+  private final DesignOptions design = new DesignOptions();
 
   @Option(names = "--list", description = "name the missions and games")
   private boolean list;
@@ -81,12 +91,18 @@ public final class PlayCommand implements Callable<Integer> {
   private final Project project;
   private final Console console;
   private final Interruption interruption;
+  private final Function<Exercise, EarlierParts.Usable> parts;
 
-  /** Creates the command. */
-  public PlayCommand(Project project, Console console, Interruption interruption) {
+  /** Creates the command, with what finds the learner's earlier parts of an exercise. */
+  public PlayCommand(
+      Project project,
+      Console console,
+      Interruption interruption,
+      Function<Exercise, EarlierParts.Usable> parts) {
     this.project = project;
     this.console = console;
     this.interruption = interruption;
+    this.parts = parts;
   }
 
   @Override
@@ -143,12 +159,21 @@ public final class PlayCommand implements Callable<Integer> {
   }
 
   private Guest guest(Set<String> choices) {
+    Optional<Choice> choice = design.choice();
     if (level != null && exercise == null) {
       throw new WrongInput("--level is for a project: give it with --exercise, such as p1");
     } else if (exercise != null && what != null) {
       throw new WrongInput("give either " + what + " or --exercise, not both");
+    } else if (choice.isPresent() && (exercise != null || what != null)) {
+      throw new WrongInput("give either " + Objects.requireNonNullElse(what, "--exercise")
+          + " or the options of a design, not both");
+    } else if (choice.isPresent()) {
+      Choice chosen = choice.get();
+      return Guest.design(
+          chosen.name(), chosen.blueprint(DesignOptions.TIMEOUT), DesignSource.of(chosen));
     } else if (exercise != null) {
-      return Guest.exercise(level == null ? find(exercise) : find(exercise).level(level));
+      Exercise found = level == null ? find(exercise) : find(exercise).level(level);
+      return Guest.exercise(found, () -> parts.apply(found));
     } else if (what == null || choices.contains(what)) {
       return Guest.none();
     } else if (!new File(what).isFile()) {

@@ -10,11 +10,14 @@ import dev.understudy.lab.cli.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -36,6 +39,32 @@ class LiveCommandRealTimeTest extends InEmptyProject {
         .content()
         .contains("<svg", "alice");
     assertThat(lab.call("exercises").out()).contains("0 passed");
+  }
+
+  @Test
+  @Timeout(600)
+  @DisplayName("A step is printed while its story still runs, and only once")
+  void tellsAtOnce() throws Exception {
+    Path heard = folder.resolve("heard");
+    TinyExercise.in(folder).learnerWrites("return 4;").write("suite/TinyFinale.java", """
+        import org.junit.jupiter.api.*;
+
+        class TinyFinale {
+          @Test @Tag("finale")
+          void story(TestReporter reporter) throws Exception {
+            reporter.publishEntry("It begins.");
+            while (!new java.io.File(new java.net.URI("%s")).exists()) Thread.sleep(20);
+          }
+        }
+        """.formatted(
+            heard.toUri()));
+    var call = CompletableFuture.supplyAsync(() -> lab.call("exercises", "live", "01"));
+    while (!lab.printed().contains("It begins.")) {
+      assertThat(call).isNotDone();
+      TimeUnit.MILLISECONDS.sleep(20);
+    }
+    Files.createFile(heard);
+    assertThat(call.get().out()).containsOnlyOnce("It begins.").contains("survived");
   }
 
   @ParameterizedTest

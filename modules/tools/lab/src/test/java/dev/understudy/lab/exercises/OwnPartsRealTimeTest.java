@@ -51,7 +51,8 @@ class OwnPartsRealTimeTest extends InEmptyProject {
         .contains("passed, all", "RaftElection.java:", "./lab exercises run 11")
         .contains("Your E16 epochs and leases fails its own tests", "./lab exercises run 16")
         .contains("Parts: our election, our fences.")
-        .doesNotContain("run 10");
+        .contains("./lab play --exercise 23")
+        .doesNotContain("run 10", "characters in all");
     assertThat(result.status()).isEqualTo(Exit.HOLDS);
   }
 
