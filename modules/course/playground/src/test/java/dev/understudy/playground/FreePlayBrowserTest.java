@@ -19,7 +19,7 @@ class FreePlayBrowserTest {
     student.saves();
     try (var server = new PlaygroundServer(Guest.exercise(student.exercise()), 0, Table.PATIENCE);
         Chromium browser = new Chromium(folder.resolve("profile"))) {
-      browser.show(390, 844, "light");
+      browser.show(390, 1600, "light"); // so high that no click needs scrolling
       browser.reduceMotion();
       browser.open(server.address());
       see(browser, "title", "your shop");
