@@ -81,8 +81,12 @@ final class Shoppers {
         staleRead.isEmpty(), "a single copy could have given every answer", staleRead);
   }
 
+  /** The page writes what precedes the first semicolon into the member's circle. */
   String describe(String member) {
-    return (held(member).isEmpty() ? "no cart" : held(member))
+    String carts = held(member);
+    long toys =
+        ledger.acknowledged().keySet().stream().filter(it -> has(carts, it)).count();
+    return (carts.isEmpty() ? "no cart" : toys + (toys == 1 ? " toy; " : " toys; ") + carts)
         + (lastReads.containsKey(member) ? "; " + lastReads.get(member) : "");
   }
 
