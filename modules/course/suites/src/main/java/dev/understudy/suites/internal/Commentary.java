@@ -5,9 +5,9 @@ import dev.understudy.cluster.SteadyWriter;
 import dev.understudy.cluster.SteadyWriter.Receipt;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.fencing.internal.FenceReporter;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * Tells what a cluster with leases does by itself: each takeover, each shot of STONITH, and each
@@ -18,7 +18,7 @@ final class Commentary {
 
   private final LiveStage stage;
   private final SteadyWriter alice;
-  private final Queue<TraceEvent> news = new ConcurrentLinkedQueue<>(); // filled by the event loops
+  private final List<TraceEvent> news = Collections.synchronizedList(new ArrayList<>());
   private String leader;
   private boolean hasLeaderFailed;
   private String cause = ""; // of an outage that ends after the last takeover
@@ -40,7 +40,8 @@ final class Commentary {
   /** Tells what has happened since the last call. */
   void tellNews() {
     List<Receipt> receipts = alice.receipts(); // first, so that no outage is told before its cause
-    for (TraceEvent event = news.poll(); event != null; event = news.poll()) {
+    while (!news.isEmpty()) {
+      TraceEvent event = news.remove(0); // the event loops only add
       if (event instanceof TraceEvent.RoleChanged change && NodeView.isLeading(change.role())) {
         onTakeover(change);
       } else if (event instanceof TraceEvent.TimerFired fired
