@@ -86,7 +86,7 @@ public final class Guest {
     Game.Label label = new Game.Label(
         "Your design",
         words,
-        "Crash nodes, pause them and cut links: which promise can you break?");
+        "Crash nodes, pause them and cut links: can you make this design lose a write, or do other harm?");
     Design design = new Design(BlueprintGame.of(name, label, blueprint), source, List.of());
     return new Guest(
         List::of,

@@ -150,7 +150,7 @@ final class LiveRun {
 
   private void check() {
     challenges.replaceAll((challenge, standing) ->
-        standing.isMet() ? standing : challenge.judge(cluster, match, hasWipedDisk));
+        challenge.judge(cluster, match, hasWipedDisk && !standing.isMet()));
     try {
       goal.promise().accept(cluster, match);
       goalMissedAt = cluster.now();

@@ -1,7 +1,9 @@
 package dev.understudy.playground;
 
 import dev.understudy.cluster.NodeView;
+import dev.understudy.cluster.internal.live.Notice;
 import dev.understudy.cluster.trace.TraceEvent;
+import dev.understudy.fencing.internal.FenceReporter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,6 +27,7 @@ final class Timeline {
       new LinkedHashMap<>(); // by node, or by node and fault
   private final Map<String, String> roles = new TreeMap<>(); // a node may trace the same role again
   private final List<TraceEvent> news = new ArrayList<>();
+  private final FenceReporter fences = new FenceReporter();
   private final Map<List<String>, TraceEvent> lastSent = new HashMap<>(); // by sender and receiver
 
   /** Reads the events that are new since the last call, given all events and all nodes so far. */
@@ -74,6 +77,7 @@ final class Timeline {
   }
 
   private void read(TraceEvent event) {
+    fences.onEvent(event, this::onNotice);
     if (event instanceof TraceEvent.Sent sent) {
       onSent(sent);
     } else if (event instanceof TraceEvent.RoleChanged change) {
@@ -84,6 +88,16 @@ final class Timeline {
       fault.nodes().forEach(node -> close(List.of(node, fault.fault()), fault));
     } else if (event instanceof TraceEvent.Noted) {
       news.add(event);
+    }
+  }
+
+  /** An old leader may write many times a second, which must not push the other news out. */
+  private void onNotice(Notice notice) {
+    boolean isRepeated = !news.isEmpty()
+        && news.get(news.size() - 1) instanceof TraceEvent.Noted last
+        && last.remark().equals(notice.text());
+    if (!isRepeated) {
+      news.add(new TraceEvent.Noted(notice.atNanos(), notice.node(), notice.text()));
     }
   }
 

@@ -53,7 +53,9 @@ class OwnDesignsTest {
   void checkpoint() throws IOException {
     String pause = SHOP + "2000:pause:LEADER,5000:resume:LEADER";
     assertThat(standings(pause)).containsExactly("open", "open");
+    assertThat(scene(pause).lines().toString()).contains("storage refuses a stale write");
     save(Student.FENCES, "FenceKind.LEASE");
+    assertThat(scene(pause).lines().toString()).contains("overwrites newer data");
     assertThat(standings(pause)).containsExactly("met", "open");
     assertThat(standings(SHOP + "2000:crash:LEADER")).containsExactly("open", "open");
     save(Student.FENCES, "");
@@ -93,6 +95,7 @@ class OwnDesignsTest {
     save("(one + other)", "one");
     assertThat(standings(merged)).containsExactly("open");
     assertThat(table.scene(merged).verdict().words()).contains("is gone");
+    assertThat(standings(merged.replace("600:heal", "400:act:4,600:heal"))).containsExactly("open");
     save(
         "new ConflictStrategy.Merge(this::merge)", "ConflictStrategy.LastWriterWins.BY_WALL_CLOCK");
     assertThat(standings(merged)).containsExactly("open");
@@ -140,15 +143,16 @@ class OwnDesignsTest {
   }
 
   /** LEADER in the link is the shop's leader after 2 s, and OTHERS are its peers. */
-  private List<String> standings(String link) {
+  private Scene scene(String link) {
     Map<Boolean, String> names = table.scene("game=your-shop&at=2000").actors().stream()
         .filter(Scene.Actor::isMember)
         .collect(Collectors.toMap(
             Scene.Actor::leads, Scene.Actor::name, (one, other) -> one + "_" + other));
-    return table
-        .scene(link.replace("LEADER", names.get(true)).replace("OTHERS", names.get(false)))
-        .challenges()
-        .stream()
+    return table.scene(link.replace("LEADER", names.get(true)).replace("OTHERS", names.get(false)));
+  }
+
+  private List<String> standings(String link) {
+    return scene(link).challenges().stream()
         .map(it -> it.isMet() ? "met" : it.remark().isEmpty() ? "open" : it.remark())
         .toList();
   }

@@ -369,7 +369,9 @@ class SiteTest {
       assertThat(page.select(".answer:not([open]):has(> .output):has(> p)"))
           .as(name)
           .hasSameSizeAs(page.select(".cell > p > strong:matches(^Predict\\.)"));
-      assertThat(page.select(".question").isEmpty()).as(name).isEqualTo(name.endsWith("/tour.html"));
+      assertThat(page.select(".question").isEmpty())
+          .as(name)
+          .isEqualTo(name.endsWith("/tour.html"));
       assertThat(page.text()).doesNotContain("write your answer first", "Quiz.check");
     }
     assertThat(pages.get("notes.html").select(".screen:has(li)")).hasSameSizeAs(notebooks);

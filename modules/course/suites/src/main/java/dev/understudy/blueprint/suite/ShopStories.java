@@ -58,7 +58,8 @@ record ShopStories(OwnCluster yours, ChosenParts chosen) {
         cluster.waitFor(() -> !cluster.leaders().isEmpty(), FAILOVER),
         promise,
         "none of the other three members leads 3 s after " + String.join(" and ", down)
-            + " have crashed");
+            + " have crashed. A winner of the election leads only when enough members have told it"
+            + " about their logs, and when its fences have answered");
     order(cluster, "rabbit", promise);
     checkKept(cluster, "bear", "two of five members have crashed");
   }

@@ -47,6 +47,8 @@ public final class LiveShop {
     String paused = replace(Fault.Pause::new, "is paused", "is no longer paused");
     expectRefusal(paused, checkpoints.get(checkpoints.size() - 1));
     stage.audit(alice, cluster.client("bob"));
+    stage.tell("The picture also counts his reads. If a member has dropped entries, nobody had a"
+        + " receipt for them.");
     FencingStories.expectNoOverwrite(cluster);
   }
 

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
  */
 final class Shoppers {
   private static final String KEY = "cart";
+  private static final String AND = " and "; // between concurrent carts
   private static final List<String> NAMES = List.of("alice", "bob", "carol");
   private static final List<String> TOYS = List.of("bear", "kite", "drum", "rabbit", "train");
 
@@ -87,6 +88,7 @@ final class Shoppers {
     long toys =
         ledger.acknowledged().keySet().stream().filter(it -> has(carts, it)).count();
     return (carts.isEmpty() ? "no cart" : toys + (toys == 1 ? " toy; " : " toys; ") + carts)
+        + (carts.contains(AND) ? ", which a read resolves" : "")
         + (lastReads.containsKey(member) ? "; " + lastReads.get(member) : "");
   }
 
@@ -98,7 +100,7 @@ final class Shoppers {
         .getOrDefault(KEY, List.of())
         .stream()
         .map(version -> '"' + version.value() + '"')
-        .collect(Collectors.joining(" and "));
+        .collect(Collectors.joining(AND));
   }
 
   private static boolean has(String carts, int write) {
