@@ -20,7 +20,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -57,12 +56,18 @@ class NotebooksTest {
     }
   }
 
-  @Test
+  /** The tour mostly waits for real time, so it runs next to the chapters, and not after them. */
+  static Stream<List<Path>> chaptersAndTour() throws IOException {
+    Path tour = COURSE.resolve("tour.ipynb");
+    return Stream.of(notebooks().stream().filter(it -> !it.equals(tour)).toList(), List.of(tour));
+  }
+
+  @ParameterizedTest(name = "{index}")
+  @MethodSource("chaptersAndTour")
   @Tag("thorough")
   @Execution(ExecutionMode.CONCURRENT)
   @DisplayName("Notebooks run without an error and give the outputs that are committed with them")
-  void outputs() throws IOException {
-    List<Path> all = notebooks();
+  void outputs(List<Path> all) throws IOException {
     assertThat(NotebooksJvm.summary(NotebooksJvm.start(RunMode.COMPARE, all, folder)))
         .as("./lab notebooks --run --update writes new outputs, if they are meant to be new")
         .matches(withoutErrors(all));
