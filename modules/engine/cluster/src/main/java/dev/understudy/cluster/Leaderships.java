@@ -11,6 +11,7 @@ final class Leaderships {
   private record Leadership(long number, long epoch) {}
 
   private final Map<String, Leadership> last = new TreeMap<>();
+  private final Map<String, Long> firstNumbers = new TreeMap<>();
   private long begun;
 
   /** A leader that repeats its role, also after a restart, goes on with its old leadership. */
@@ -18,12 +19,18 @@ final class Leaderships {
     Leadership before = last.get(role.node());
     if (NodeView.isLeading(role.role()) && (before == null || before.epoch() != role.epoch())) {
       last.put(role.node(), new Leadership(++begun, role.epoch()));
+      firstNumbers.putIfAbsent(role.node(), begun);
     }
   }
 
   /** A successor's epoch can be the lower one, if nobody has heard of the old leader's last. */
   synchronized boolean succeeds(RoleChanged leader, RoleChanged old) {
     return leader.epoch() >= old.epoch() || numberOf(leader) > numberOf(old);
+  }
+
+  /** True if the old leader had led before this one began, whatever it has done since. */
+  synchronized boolean hasReplaced(RoleChanged leader, RoleChanged old) {
+    return numberOf(leader) > firstNumbers.get(old.node());
   }
 
   /**

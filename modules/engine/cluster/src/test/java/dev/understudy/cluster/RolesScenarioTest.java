@@ -62,6 +62,22 @@ class RolesScenarioTest extends RolesContract {
     assertThat(cluster.awaitLeaderOtherThan("athens")).isEqualTo("cyrene");
   }
 
+  @Test
+  @DisplayName(
+      "The comeback of a crashed leader deposes its successor only if a peer has heard of it")
+  void comeback() {
+    become("cyrene", "leader", 2);
+    become("byzantium", "leader", 4);
+    become("athens", "follower", 4);
+    become("cyrene", "leader", 5);
+    assertNoSuccessorOf("cyrene");
+    cluster.crash("cyrene");
+    assertThat(cluster.awaitLeaderOtherThan("cyrene")).isEqualTo("byzantium");
+    become("athens", "follower", 5);
+    cluster.crash("athens");
+    assertNoSuccessorOf("cyrene");
+  }
+
   private void assertNoSuccessorOf(String old) {
     assertThatThrownBy(() -> cluster.awaitLeaderOtherThan(old)).hasMessageContaining("Waited");
   }
