@@ -88,6 +88,10 @@ final class Members {
     Member member = get(name);
     if (!member.hasCrashed()) {
       boolean hasFailed = member.node != null && member.node.life.failure().isComplete();
+      if (!hasFailed && member.node != null && member.node.life.end().isComplete()) {
+        throw new IllegalStateException("'" + name + "' has not crashed, but has ended for good,"
+            + " as all nodes do when their cluster closes: start it in a new cluster");
+      }
       throw new IllegalStateException("'" + name
           + (hasFailed ? "' has stopped by itself, and has not crashed" : "' is running")
           + ": crash it first");

@@ -33,6 +33,12 @@ final class RoleListeners {
     refresh(member.name);
   }
 
+  /** True if this node runs, and one of its listeners has not yet been told of its latest term. */
+  boolean areBehind(String name) {
+    return subscriptions.stream()
+        .anyMatch(each -> each.member.name.equals(name) && each.isBehind());
+  }
+
   /** A caller's callback may run on the context of a node, but its listener outlives that node. */
   private Context contextOfCaller() {
     Context current = Vertx.currentContext();
@@ -77,6 +83,14 @@ final class RoleListeners {
       boolean isNew = followed != node;
       followed = node;
       return isNew;
+    }
+
+    boolean isBehind() {
+      Node node = member.node;
+      TraceEvent.RoleChanged traced = node == null ? null : node.tracedRole;
+      return traced != null
+          && member.status() == NodeView.Status.UP
+          && node.life.role().epoch() != traced.epoch();
     }
 
     /** Reads the role under the lock, so that a late call cannot tell an old one. */

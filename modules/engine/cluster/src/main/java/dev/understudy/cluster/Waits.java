@@ -14,14 +14,21 @@ final class Waits {
   private static final Duration GLANCE = Duration.ofMillis(1); // between two checks of runUntil
   private static final Duration ELECTION = Duration.ofSeconds(5);
   private static final Duration REAL_ELECTION = Duration.ofSeconds(30); // the machine may be busy
+  private static final Duration SYNC = Duration.ofSeconds(1); // enough unless the disk is stalled
   private static final Duration FAILOVER = Duration.ofMinutes(1); // with detection and fences
 
   private final ClusterWorld world;
+  private final RoleListeners listeners;
   private final Supplier<String> view;
   private final Supplier<LastEvents> lastEvents;
 
-  Waits(ClusterWorld world, Supplier<String> view, Supplier<LastEvents> lastEvents) {
+  Waits(
+      ClusterWorld world,
+      RoleListeners listeners,
+      Supplier<String> view,
+      Supplier<LastEvents> lastEvents) {
     this.world = world;
+    this.listeners = listeners;
     this.view = view;
     this.lastEvents = lastEvents;
   }
@@ -50,10 +57,13 @@ final class Waits {
     return awaitFirst("a node other than " + old + " leads", successors, FAILOVER);
   }
 
+  /** A listener hears of a new term one sync later, and the caller may expect that it has heard. */
   private String awaitFirst(String what, Supplier<List<String>> names, Duration limit) {
     List<String> found = new ArrayList<>();
     runUntil(what, () -> found.addAll(names.get()), limit);
-    return found.get(0);
+    String leader = found.get(0);
+    waitFor(() -> !listeners.areBehind(leader), SYNC);
+    return leader;
   }
 
   void runFor(Duration duration) {

@@ -124,6 +124,22 @@ abstract class RolesContract {
   }
 
   @Test
+  @DisplayName("A listener that restarts a node which is down learns that the cluster has closed")
+  void restartAtClose() {
+    cluster.onRole("athens", role -> {
+      if (role.equals(MemberRole.DOWN)) {
+        try {
+          cluster.restart("athens");
+        } catch (IllegalStateException refused) {
+          told.add(refused.getMessage());
+        }
+      }
+    });
+    cluster.close();
+    assertThat(told).singleElement().asString().contains("when their cluster closes");
+  }
+
+  @Test
   @DisplayName("A listener does not hear of a term that a crash takes back")
   void durableTerm() {
     cluster.onRole("athens", this::note);

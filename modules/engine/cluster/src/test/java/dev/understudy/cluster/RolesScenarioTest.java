@@ -15,6 +15,27 @@ class RolesScenarioTest extends RolesContract {
   }
 
   @Test
+  @DisplayName("A listener has heard of a leader and its new term when the wait for it returns")
+  void listenerFirst() {
+    cluster.onRole("athens", this::note);
+    cluster.onRole("cyrene", this::note);
+    leadInNewTerm("athens", 1);
+    assertThat(cluster.awaitLeader()).isEqualTo("athens");
+    assertThat(told).endsWith("leader 1 leads");
+    leadInNewTerm("cyrene", 2);
+    assertThat(cluster.awaitLeaderOtherThan("athens")).isEqualTo("cyrene");
+    assertThat(told).endsWith("leader 2 leads");
+  }
+
+  private void leadInNewTerm(String name, int term) {
+    Node node = cluster.nodeOf(name);
+    node.begin(never -> {
+      node.save(new Probe.Number(term));
+      node.traceRole("leader", term);
+    });
+  }
+
+  @Test
   @DisplayName("Waiting in vain for a successor names the old leader")
   void noSuccessor() {
     become("athens", "leader", 1);
