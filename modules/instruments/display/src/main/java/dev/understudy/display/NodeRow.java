@@ -49,6 +49,10 @@ final class NodeRow {
     }
   }
 
+  boolean hasResumedSince(long at) {
+    return !pauses.isEmpty() && pauses.last().to() >= at;
+  }
+
   Span role() {
     return roles.last();
   }

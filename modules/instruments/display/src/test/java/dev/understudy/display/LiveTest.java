@@ -80,6 +80,21 @@ class LiveTest {
   }
 
   @Test
+  @DisplayName("A node that crashes during its pause is not said to wake up first")
+  void crashInPause() {
+    Live live = Display.live(cluster, "");
+    NAMES.forEach(cluster::pause);
+    run(1);
+    cluster.crash("a");
+    assertThat(live.text()).contains("crash: a").doesNotContain("the pause ends");
+    cluster.resume("b");
+    cluster.crash("c");
+    run(1);
+    cluster.crash("b");
+    assertThat(live.text()).containsOnlyOnce("the pause ends");
+  }
+
+  @Test
   @DisplayName("An election that nobody wins, or that is won late, does not look fine")
   void lateLeader() {
     Live live = Display.live(cluster, "");
