@@ -48,8 +48,8 @@ function missionButtons(page, outcome) {
 
 /** Each challenge needs another version of the file, so one that was met stays marked. */
 function challenge({ name, task, isMet, remark }, wins) {
-  const state = isMet ? '✓ Challenge met' : wins.includes(name) ? 'Challenge, done before' : 'Challenge';
-  return html('li', { class: isMet ? 'met' : '' }, [html('b', {}, `${state}: `), task, remark && html('b', {}, ` This does not count. ${remark}`)]);
+  const state = isMet ? '✓ Challenge met' : wins.includes(name) ? '✓ Challenge, done before' : 'Challenge';
+  return html('li', { class: isMet ? 'met' : '' }, [html('b', {}, `${state}: `), task, remark && html('b', {}, ` This run does not count. ${remark}`)]);
 }
 
 function drawMission(page) {

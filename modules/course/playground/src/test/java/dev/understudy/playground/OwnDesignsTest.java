@@ -93,13 +93,23 @@ class OwnDesignsTest {
             .get(0))
         .contains("wiped a disk");
     save("(one + other)", "one");
-    assertThat(standings(merged)).containsExactly("open");
+    assertThat(standings(merged).get(0)).contains("loses toys");
     assertThat(table.scene(merged).verdict().words()).contains("is gone");
-    assertThat(standings(merged.replace("600:heal", "400:act:4,600:heal"))).containsExactly("open");
+    assertThat(standings(stale).get(0)).as("before any merge").contains("loses toys");
+    save("(one + other)", "(one + other.substring(99))");
+    assertThat(standings(stale).get(0)).as("with a merge that throws").contains("loses toys");
     save(
         "new ConflictStrategy.Merge(this::merge)", "ConflictStrategy.LastWriterWins.BY_WALL_CLOCK");
-    assertThat(standings(merged)).containsExactly("open");
+    assertThat(standings(merged).get(0)).contains("loses toys");
     assertThat(table.scene(merged).writes().lost()).hasSize(2);
+  }
+
+  @Test
+  @DisplayName("The cart's clients are drawn from the start, so that no member changes its place")
+  void places() {
+    assertThat(table.scene("game=your-cart&at=10").actors())
+        .extracting(Scene.Actor::name)
+        .containsExactly("athens", "byzantium", "cyrene", "carol", "bob", "alice");
   }
 
   @Test

@@ -30,8 +30,11 @@ final class Shoppers {
   Shoppers(Cluster cluster, Ledger ledger) {
     this.cluster = cluster;
     this.ledger = ledger;
-    for (String member : cluster.members()) {
-      clients.put(member, cluster.join(NAMES.get(clients.size()), new Client(member)));
+    // The page draws a client once it has spoken. In this order, each stands below its member.
+    for (int i = NAMES.size() - 1; i >= 0; i--) {
+      String member = cluster.members().get(i);
+      clients.put(member, cluster.join(NAMES.get(i), new Client(member)));
+      var unused = clients.get(member).get(KEY);
     }
   }
 
