@@ -4,10 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.understudy.activeactive.ActiveActiveNode;
+import dev.understudy.activeactive.ConflictStrategy.Siblings;
+import dev.understudy.activeactive.Version;
+import dev.understudy.blueprint.Blueprint;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.crdt.CrdtNode;
 import dev.understudy.crdt.GSet;
+import dev.understudy.distributed.ClusterFile;
+import dev.understudy.election.BullyNode;
+import dev.understudy.fencing.FencedStorage;
 import dev.understudy.lab.cli.Exit;
+import dev.understudy.replication.Mode;
+import dev.understudy.replication.lesson.LogReplica;
 import dev.understudy.text.Text;
 import dev.understudy.text.TextCodec;
 import java.io.IOException;
@@ -17,6 +26,7 @@ import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -43,6 +53,7 @@ class ReleasedFilesTest {
   void copyFiles() throws IOException, URISyntaxException {
     copy("version-1", folder);
     copy("1.4.0", folder.resolve("1.4.0"));
+    copy("1.5.0", folder.resolve("1.5.0"));
     lab = new CommandLineOnTrial(folder.resolve("project"));
   }
 
@@ -166,19 +177,55 @@ class ReleasedFilesTest {
   @Test
   @DisplayName("A large CRDT value: its copy has 1,200 elements, and two deltas add one each")
   void crdtDeltas() throws IOException {
-    String journal = "wal-0000000000000001.log";
     try (Cluster cluster = Cluster.local(folder.resolve("nodes"))) {
       cluster.start(() -> new CrdtNode<>(GSet.EMPTY), "athens");
-      cluster.crash("athens");
-      Files.copy(
-          folder.resolve("1.4.0/crdt-deltas").resolve(journal),
-          folder.resolve("nodes/athens").resolve(journal),
-          StandardCopyOption.REPLACE_EXISTING);
-      cluster.restart("athens");
+      restartOn("1.4.0/crdt-deltas", cluster, "athens");
       assertThat(cluster.state("athens", GSet.class).elements())
           .hasSize(1202)
           .contains("bear", "kite");
     }
+  }
+
+  @Test
+  @DisplayName("A blueprint's cluster: its file, a member's log and the storage's highest epoch")
+  void blueprint() throws IOException {
+    assertThat(ClusterFile.last(folder.resolve("1.5.0/blueprint")).orElseThrow().attached())
+        .containsExactly("storage");
+    try (Cluster cluster = Cluster.local(folder.resolve("nodes"))) {
+      cluster.attach(FencedStorage::new, "storage");
+      restartOn("1.5.0/blueprint/storage", cluster, "storage");
+      assertThat(cluster.state("storage", FencedStorage.State.class).highestEpoch())
+          .isPositive();
+      cluster.crash("storage");
+      var design = Blueprint.of(Mode.QUORUM, () -> new BullyNode(Duration.ofSeconds(1)));
+      cluster.start(design::newMember, "cyrene");
+      restartOn("1.5.0/blueprint/cyrene", cluster, "cyrene");
+      assertThat(cluster.state("cyrene", LogReplica.State.class).log().toString())
+          .contains("toy", "bear");
+    }
+  }
+
+  @Test
+  @DisplayName("Two siblings that were written at one member")
+  void siblings() throws IOException {
+    try (Cluster cluster = Cluster.local(folder.resolve("nodes"))) {
+      cluster.start(Blueprint.activeActive(new Siblings())::newMember, "athens");
+      restartOn("1.5.0/siblings", cluster, "athens");
+      assertThat(
+              cluster.state("athens", ActiveActiveNode.State.class).versions().get("toy"))
+          .extracting(Version::value)
+          .containsExactlyInAnyOrder("bear", "kite");
+    }
+  }
+
+  private void restartOn(String sample, Cluster cluster, String node) throws IOException {
+    String journal = "wal-0000000000000001.log";
+    cluster.crash(node);
+    Files.copy(
+        folder.resolve(sample).resolve(journal),
+        folder.resolve("nodes").resolve(node).resolve(journal),
+        StandardCopyOption.REPLACE_EXISTING);
+    cluster.restart(node);
   }
 
   @Test
