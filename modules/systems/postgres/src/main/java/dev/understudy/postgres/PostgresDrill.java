@@ -94,7 +94,7 @@ public final class PostgresDrill implements AutoCloseable {
     cluster.keep(Keep.EVENTS); // a drill is short, and a failed wait shows the last events
     cluster.startEach(
         name -> new ServerNode(servers.get(name), mode), servers.keySet().toArray(String[]::new));
-    cluster.attach(() -> new Observer(INTERVAL, this::detector), "observer");
+    cluster.attach(() -> new Observer(INTERVAL, TIMEOUT, this::detector), "observer");
     cluster.attach(() -> fence, "fence");
     cluster.join("clients", writers);
     cluster.attach(() -> new Router("clients"), "router");
@@ -131,11 +131,17 @@ public final class PostgresDrill implements AutoCloseable {
 
   /**
    * Causes a failure of the primary under load, and waits until another server serves the clients.
+   * If the standby is missing, as after a false alarm on a busy machine, it first rejoins.
    */
   public void failOver(Failure failure) throws IOException, InterruptedException {
     awaitWrites();
     int served = writers.state().services().size();
     PostgresServer victim = primary();
+    if (!hasStandby(victim)) {
+      restoreStandby();
+      failOver(failure);
+      return;
+    }
     long failedAt = System.nanoTime();
     switch (failure) {
       case CRASH -> victim.crash();
@@ -145,8 +151,25 @@ public final class PostgresDrill implements AutoCloseable {
     await("no other server takes writes", () -> writers.state().services().size() > served);
     long servedAt = writers.state().services().get(served).sinceNanos();
     takeovers.add(new Takeover(failedAt, servedAt));
-    await("the failover does not end", () -> orchestrator().phase() == Phase.WATCH);
+    awaitWatch();
     cluster.heal();
+  }
+
+  private boolean hasStandby(PostgresServer primary) {
+    return servers.values().stream().anyMatch(server -> server != primary && server.isReady());
+  }
+
+  private void restoreStandby() throws IOException, InterruptedException {
+    awaitWatch();
+    try {
+      rejoin();
+    } catch (SQLException failed) {
+      throw new IllegalStateException("the standby cannot rejoin: " + failed.getMessage(), failed);
+    }
+  }
+
+  private void awaitWatch() {
+    await("the failover does not end", () -> orchestrator().phase() == Phase.WATCH);
   }
 
   private void awaitWrites() {
@@ -187,6 +210,8 @@ public final class PostgresDrill implements AutoCloseable {
 
   /** Ends the clients, and compares what was acknowledged with the table. */
   public Report report() throws InterruptedException, SQLException {
+    cluster.pause("observer"); // a false alarm would kill the server that is being read
+    awaitWatch();
     List<Row> kept = writers.keptBy(primary());
     Writers.State seen = writers.state();
     long lost = seen.acknowledged() - kept.size();

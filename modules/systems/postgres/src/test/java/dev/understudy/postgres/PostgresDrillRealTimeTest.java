@@ -71,6 +71,20 @@ class PostgresDrillRealTimeTest {
 
   @Test
   @Tag("thorough")
+  @DisplayName("After a failover that left no standby, the drill does not crash its last server")
+  void lastServer() throws Exception {
+    try (PostgresDrill drill = new PostgresDrill(installation, folder, Mode.SYNC)) {
+      drill.start();
+      drill.failOver(Failure.CRASH); // ends as a false alarm does, with one server
+      drill.failOver(Failure.CRASH);
+      Report report = drill.report();
+      assertThat(report.outages()).hasSize(2);
+      assertThat(report.lost()).isZero();
+    }
+  }
+
+  @Test
+  @Tag("thorough")
   @DisplayName("A fence that stops nothing leaves two primaries, and the drill says so")
   void lyingFence() throws Exception {
     try (PostgresDrill drill = new PostgresDrill(installation, folder, Mode.ASYNC)) {
