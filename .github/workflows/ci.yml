@@ -11,7 +11,7 @@ permissions:
   contents: read
 
 env:
-  LAST_RELEASE: cdda5818745b9320f1d9a9672d3e9f9b1d91b180 # 1.4.0, as in LastRelease.java
+  LAST_RELEASE: a0f92ce87e1f63615d78e7b5f0b336bafa47f23b # 1.5.0, as in LastRelease.java
   UNDERSTUDY_UPGRADE_TESTS: required # the rolling upgrade from that commit fails instead of being skipped
 
 # The Linux jobs name their image, because they use its PostgreSQL, Chromium and later JDKs.
