@@ -105,11 +105,12 @@ class EntranceScenarioTest extends EntranceContract {
   }
 
   @Test
-  @DisplayName("A closed simulation has no leader, can be read, and frees its nodes for another")
+  @DisplayName(
+      "A closed simulation can be read as it was at its end, and frees its nodes for another")
   void afterClose() {
     inTurn(() -> athens.traceRole("leader", 1));
     cluster.close();
-    assertThat(cluster.leaders()).isEmpty();
+    assertThat(cluster.leaders()).containsExactly("athens");
     assertThat(cluster.deploy(new Probe()).cause()).hasMessageContaining("is closed");
     assertThat(cluster.read(Probe.class, Probe::state)).hasSize(2);
     cluster = Cluster.simulated(2).start(() -> athens, "athens");
