@@ -3,54 +3,82 @@ package dev.understudy.crdt;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.internal.NodeHandle;
 import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
- * Says when a node sends its whole value next. That is every 100 ms, unless the value is large and
- * nothing has happened for a second. Then the interval grows with the value, from one second to three.
+ * Says when a node sends its whole value to a peer. That is in each round of 100 ms, unless the value
+ * is large and both know that the other has it. Then the interval grows with the value, from one
+ * second to three. A silent peer may be behind a partition, so it is offered the value in each round.
  */
 final class GossipTimer {
-  private static final Duration TICK = Duration.ofMillis(100);
-  private static final int QUICK_ROUNDS = 10;
+  private static final Duration ROUND = Duration.ofMillis(100);
   private static final long LARGE_WEIGHT = 2000; // see Values.weight
-  private static final long MIN_IDLE_TICKS = 10;
-  private static final long MAX_IDLE_TICKS = 30;
-  private static final long WEIGHT_PER_FURTHER_TICK = 5000;
+  private static final long MIN_IDLE_ROUNDS = 10;
+  private static final long MAX_IDLE_ROUNDS = 30;
+  private static final long WEIGHT_PER_FURTHER_ROUND = 5000;
+  private static final long MAX_REPEAT_ROUNDS = 7; // an idle peer's messages are further apart
+
+  /** A peer whose last message was this node's whole value. */
+  private static final class Agreement {
+    boolean isUnconfirmed = true; // the peer does not know yet that this node has the value
+    long lastHeard = -1; // the round of its last message; -1 if this node has sent since
+  }
 
   private final NodeHandle node;
-  private int quickRounds = QUICK_ROUNDS; // those that are left
+  private long round;
+
+  // Since the value last changed.
+  private final Map<String, Agreement> agreements = new TreeMap<>(); // by peer
+  private long weight; // 0 until it is needed
 
   GossipTimer(Node node) {
     this.node = NodeHandle.of(node);
   }
 
-  /** Makes the next rounds quick, because the replicas may differ. */
-  void hurry() {
-    quickRounds = QUICK_ROUNDS;
+  /** No peer is known to have the new value. */
+  void onChange() {
+    agreements.clear();
+    weight = 0;
   }
 
-  /** Waits for the round after the one that has sent this value. */
-  void start(Record sent, Runnable nextRound) {
-    if (quickRounds > 0) {
-      quickRounds--;
-      await(1, nextRound);
-    } else {
-      await(idleTicks(Values.weight(sent)), nextRound);
+  /** Notes whether a peer's message, now that it is merged in, equals the whole value. */
+  void onMessage(String peer, boolean isWholeValue) {
+    if (!isWholeValue) {
+      agreements.remove(peer);
+      return;
+    }
+    Agreement agreement = agreements.computeIfAbsent(peer, first -> new Agreement());
+    long gap = round - agreement.lastHeard;
+    if (agreement.lastHeard >= 0 && gap > 0 && gap <= MAX_REPEAT_ROUNDS) {
+      agreement.isUnconfirmed = true; // the peer has restarted, or the confirmation was lost
+    }
+    agreement.lastHeard = round;
+  }
+
+  /** Runs the action that sends the value to this peer, unless this round can do without it. */
+  void sendIfDue(String peer, Record value, Runnable send) {
+    Agreement agreement = agreements.get(peer);
+    if (agreement == null) {
+      send.run();
+    } else if (agreement.isUnconfirmed || round % idleRounds(value) == 0) {
+      agreement.isUnconfirmed = false;
+      agreement.lastHeard = -1;
+      send.run();
     }
   }
 
-  private static long idleTicks(long weight) {
-    return weight < LARGE_WEIGHT
-        ? 1
-        : Math.min(MAX_IDLE_TICKS, MIN_IDLE_TICKS + weight / WEIGHT_PER_FURTHER_TICK);
+  void awaitRound(Runnable next) {
+    round++;
+    node.setTimer("gossip", ROUND, next);
   }
 
-  private void await(long ticks, Runnable nextRound) {
-    node.setTimer("gossip", TICK, () -> {
-      if (ticks == 1 || quickRounds > 0) {
-        nextRound.run();
-      } else {
-        await(ticks - 1, nextRound);
-      }
-    });
+  private long idleRounds(Record value) {
+    if (weight == 0) {
+      weight = Values.weight(value);
+    }
+    return weight < LARGE_WEIGHT
+        ? 1
+        : Math.min(MAX_IDLE_ROUNDS, MIN_IDLE_ROUNDS + weight / WEIGHT_PER_FURTHER_ROUND);
   }
 }

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class GossipTimerScenarioTest extends WithCluster {
   private static final Duration SECOND = Duration.ofSeconds(1);
@@ -53,6 +54,46 @@ class GossipTimerScenarioTest extends WithCluster {
     assertThat(sentByAthensIn(SECOND.multipliedBy(6))).isEqualTo(messages);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1500, 2300, 9050})
+  @DisplayName(
+      "A peer that has missed a change gets it in one round, however long the partition was")
+  void afterPartition(int millis) {
+    settleWith(1_600_000);
+    cluster.isolate("cyrene");
+    write(1_600_001);
+    cluster.runFor(Duration.ofMillis(millis));
+    cluster.heal();
+    cluster.runFor(Duration.ofMillis(110));
+    assertThat(nodes.get("cyrene").state().text().length()).isEqualTo(1_600_001);
+  }
+
+  @Test
+  @DisplayName("A node that restarts soon learns that its idle peer has the value, and slows down")
+  void afterRestart() {
+    settleWith(9_000_000);
+    cluster.runFor(SECOND); // so that the peer's next idle round is far away
+    cluster.crash("athens");
+    cluster.restart("athens");
+    assertThat(sentByAthensIn(SECOND.multipliedBy(2))).isLessThanOrEqualTo(5);
+  }
+
+  @Test
+  @DisplayName("A peer that had the value when it fell silent is not offered it more often")
+  void silentPeer() {
+    settleWith(200_000);
+    cluster.crash("cyrene");
+    assertThat(sentByAthensIn(SECOND.multipliedBy(6))).isEqualTo(6);
+  }
+
+  @Test
+  @DisplayName("Duplicated messages do not keep idle nodes talking")
+  void duplicates() {
+    cluster.duplicate(1);
+    settleWith(200_000);
+    assertThat(sentByAthensIn(SECOND.multipliedBy(6))).isEqualTo(6);
+  }
+
   @Test
   @DisplayName("The first rounds after a change or a start are quick, however large the value is")
   void quickRounds() {
@@ -88,5 +129,20 @@ class GossipTimerScenarioTest extends WithCluster {
     cluster.await(athens.remove("bear"));
     cluster.runFor(Duration.ofMillis(300));
     assertThat(athens.state().tombstones().elements()).isEmpty();
+  }
+
+  @Test
+  @DisplayName("A node with tombstones also repairs a long partition in one round")
+  void tombstonesAfterPartition() {
+    cluster.start(TombstoneNode::new, "athens", "cyrene");
+    TombstoneNode athens = cluster.read("athens", TombstoneNode.class, node -> node);
+    athens.add("x".repeat(200_000));
+    cluster.runFor(SECOND.multipliedBy(2));
+    cluster.isolate("cyrene");
+    athens.add("bear");
+    cluster.runFor(Duration.ofMillis(2300));
+    cluster.heal();
+    cluster.runFor(Duration.ofMillis(110));
+    assertThat(cluster.state("cyrene", TombstoneNode.State.class).elements()).hasSize(2);
   }
 }
