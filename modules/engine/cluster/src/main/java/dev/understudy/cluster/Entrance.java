@@ -8,13 +8,11 @@ import dev.understudy.sim.internal.Callbacks;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 
 /**
  * The way into a node from outside its turns. A caller outlives the node, so its future ends at the
@@ -29,27 +27,57 @@ final class Entrance {
   private final RetryBrake brake = new RetryBrake();
   private volatile Context loop; // null before the start
   private volatile boolean isClosed;
-
-  // The open calls that must be told of the end; guarded by this.
-  private final Set<Call<?>> awaited = new LinkedHashSet<>();
-  private final Set<Call<?>> unobserved = ObservedPromises.weakSet();
+  private volatile LastAnswers lastAnswers = LastAnswers.none();
+  private final OpenCalls<Call<?>> calls = new OpenCalls<>(); // guarded by this
 
   Entrance(Node node) {
     this.node = node;
   }
 
-  /** Lets calls in. A loop of retries that was held back before the start now goes on. */
+  /** Lets calls in, also into a guest. A loop of retries that was held back now goes on. */
   void open(Context context) {
+    LastAnswers ofBoth = LastAnswers.of(node, context);
+    if (node.guest != null) {
+      node.guest.node().entrance.open(context, ofBoth);
+    }
+    open(context, ofBoth);
+  }
+
+  private void open(Context context, LastAnswers answers) {
     synchronized (this) {
       loop = context;
       if (!node.life.end().isComplete()) {
         isClosed = false; // it may have ended with an earlier simulation
+        lastAnswers = answers;
+        if (mayForget()) {
+          calls.beginForgetting();
+        }
       }
     }
     endAll(call -> call.moment == Moment.BEFORE_START);
   }
 
-  /** Ends the open calls, and refuses later ones. */
+  /** Comes before the node drops its queued work, which may be all that holds an older call. */
+  void expectEnd() {
+    if (node.guest != null) {
+      node.guest.node().entrance.expectEnd();
+    }
+    synchronized (this) {
+      calls.keepAll();
+    }
+  }
+
+  /** The node has stopped by itself, so Vert.x does not call its {@code stop()}. */
+  void expectNoAnswers() {
+    AfterChange.run(lastAnswers::end);
+  }
+
+  /** Notes that a save, or work that may save, came too late for a node that is cut off. */
+  void droppedWork() {
+    lastAnswers.onDroppedWork();
+  }
+
+  /** Refuses later calls, and ends those that are open after the node's last answers. */
   void close() {
     synchronized (this) {
       if (isClosed) {
@@ -57,16 +85,20 @@ final class Entrance {
       }
       isClosed = true;
     }
-    AfterChange.run(() -> endAll(call -> true));
+    AfterChange.run(() -> lastAnswers.whenOver(() -> endAll(call -> true)));
   }
 
   /** Does the work of {@link Node#begin}. */
   <T> Future<T> begin(Consumer<Promise<T>> action, Ending<T> ending) {
     return call(ending, outside -> {
       Promise<T> inside = node.failures.own.promise();
-      inside
-          .future()
-          .onComplete(result -> run(() -> node.outbox.whenDurable(() -> outside.handle(result))));
+      inside.future().onComplete(result -> {
+        if (outside instanceof Call<T> && isClosed && !hasEnded()) {
+          lastAnswers.addIfDurable(() -> outside.handle(result));
+        } else {
+          run(() -> node.outbox.whenDurable(() -> outside.handle(result)));
+        }
+      });
       node.turns.add(() -> {
         node.safeguards.handlesCall();
         action.accept(inside);
@@ -97,8 +129,7 @@ final class Entrance {
     Call<T> call = new Call<>(now, ending);
     boolean isHeldBack = now != Moment.WHILE_RUNNING && holdsBack(call);
     if (!isHeldBack && !ObservedPromises.ARE_AVAILABLE) {
-      boolean isSimulated = node.setting != null && node.setting.strict();
-      call.waitIn(isSimulated ? awaited : unobserved); // no run may depend on the garbage collector
+      call.waitForEnd();
     }
     return call;
   }
@@ -123,12 +154,23 @@ final class Entrance {
 
   private void runForOtherThread(Runnable effect) {
     try {
-      if (!node.life.isCutOff()) {
+      if (node.life.isCutOff()) {
+        droppedWork();
+      } else {
         effect.run();
       }
     } catch (RuntimeException thrown) {
       node.turns.breakOff(thrown); // its caller cannot be told, and relies on the effect
     }
+  }
+
+  private boolean hasEnded() {
+    return isClosed && lastAnswers.isOver();
+  }
+
+  /** No simulated run may depend on the garbage collector. */
+  private boolean mayForget() {
+    return node.setting == null || !node.setting.strict();
   }
 
   /** A {@link Client} has no callbacks of its own: what runs on its context is a caller's. */
@@ -146,11 +188,11 @@ final class Entrance {
   }
 
   private void endAll(Predicate<Call<?>> which) {
-    List<Call<?>> calls;
+    List<Call<?>> ending;
     synchronized (this) {
-      calls = Stream.concat(awaited.stream(), unobserved.stream()).filter(which).toList();
+      ending = calls.list().stream().filter(which).toList();
     }
-    calls.forEach(Call::end);
+    ending.forEach(Call::end);
   }
 
   /** Where the callbacks of the current caller run, and where their exceptions go. */
@@ -167,6 +209,7 @@ final class Entrance {
   private final class Call<T> implements Promise<T>, ObservedPromises.Observer {
     private final Moment moment;
     private final Ending<T> ending;
+    private final CallAnchor<T> anchor; // null if the call cannot be forgotten
     private final Promise<T> answer;
     private volatile boolean isWaiting; // somebody will call end(); otherwise its first use does
     private volatile boolean isSettled;
@@ -175,9 +218,9 @@ final class Entrance {
     Call(Moment moment, Ending<T> ending) {
       this.moment = moment;
       this.ending = ending;
-      answer = ObservedPromises.ARE_AVAILABLE
-          ? ObservedPromises.like(plainPromise(), this)
-          : plainPromise();
+      anchor = mayForget() ? new CallAnchor<>(this, plainPromise()) : null;
+      Promise<T> plain = anchor == null ? plainPromise() : anchor.promise();
+      answer = ObservedPromises.ARE_AVAILABLE ? ObservedPromises.like(plain, this) : plain;
     }
 
     @Override
@@ -187,12 +230,17 @@ final class Entrance {
 
     @Override
     public boolean tryComplete(T result) {
-      return settle(false) ? CallerCode.get(() -> answer.tryComplete(result)) : hasEndedWithNode;
+      return settle(false) ? callBack(() -> answer.tryComplete(result)) : hasEndedWithNode;
     }
 
     @Override
     public boolean tryFail(Throwable cause) {
-      return settle(false) ? CallerCode.get(() -> answer.tryFail(cause)) : hasEndedWithNode;
+      return settle(false) ? callBack(() -> answer.tryFail(cause)) : hasEndedWithNode;
+    }
+
+    private boolean callBack(Supplier<Boolean> completion) {
+      return CallerCode.get(
+          node.setting == null ? completion : () -> node.setting.world().callBack(completion));
     }
 
     @Override
@@ -204,7 +252,7 @@ final class Entrance {
 
     @Override
     public void onCallback(Runnable add) {
-      waitIn(awaited);
+      waitForEnd();
       if (hasEndedWithNode) {
         CallerCode.tellOfEnd(add);
       } else {
@@ -212,10 +260,11 @@ final class Entrance {
       }
     }
 
-    void waitIn(Set<Call<?>> calls) {
+    void waitForEnd() {
       synchronized (Entrance.this) {
         if (!isWaiting && !isSettled && !isNodeDown()) {
-          isWaiting = calls.add(this);
+          isWaiting = true;
+          calls.add(this);
         }
       }
       onRead();
@@ -223,7 +272,10 @@ final class Entrance {
 
     boolean waitForStart() {
       synchronized (Entrance.this) {
-        isWaiting = loop == null && !isClosed && awaited.add(this);
+        isWaiting = loop == null && !isClosed;
+        if (isWaiting) {
+          calls.add(this);
+        }
       }
       return isWaiting;
     }
@@ -243,7 +295,7 @@ final class Entrance {
     }
 
     private boolean isNodeDown() {
-      return isClosed || moment != Moment.WHILE_RUNNING;
+      return hasEnded() || moment != Moment.WHILE_RUNNING;
     }
 
     /** True for the first of the node's answer and its end. The node does not notice that it lost. */
@@ -254,8 +306,11 @@ final class Entrance {
         }
         isSettled = true;
         hasEndedWithNode = isEnd;
-        if (isWaiting && !awaited.remove(this)) {
-          unobserved.remove(this);
+        if (isWaiting) {
+          calls.remove(this);
+        }
+        if (anchor != null) {
+          anchor.release();
         }
         return true;
       }

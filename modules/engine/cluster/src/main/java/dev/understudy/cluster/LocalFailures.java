@@ -29,6 +29,8 @@ final class LocalFailures {
   /** For the futures of the cluster itself. */
   final Callbacks ofCallers = new Callbacks(this::ofNoNode);
 
+  final LocalCallbacks callbacks = new LocalCallbacks();
+
   private final Callbacks ofAwaited = new Callbacks(this::uncaught);
   private final boolean isInOneProcess;
 
@@ -150,6 +152,9 @@ final class LocalFailures {
       ofAwaited.adopt(future);
     }
     CompletableFuture<T> result = future.toCompletionStage().toCompletableFuture();
+    if (isInOneProcess && result.isDone()) {
+      callbacks.awaitRunning(); // otherwise ours runs after the earlier ones
+    }
     long endNanos = System.nanoTime() + limit.toNanos();
     do {
       waitFor(CompletableFuture.anyOf(result, hasUnthrown), endNanos, limit);

@@ -5,9 +5,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.impl.future.FutureImpl;
 import io.vertx.core.internal.FutureInternal;
-import java.util.Collections;
-import java.util.Set;
-import java.util.WeakHashMap;
+import java.lang.ref.Reference;
+import java.util.concurrent.CompletionStage;
 
 /**
  * Promises that report when somebody uses their future. A node need not remember a call whose future
@@ -35,11 +34,6 @@ final class ObservedPromises {
     return new Observed<>(model, observer);
   }
 
-  /** The substitute for observing: a set that forgets a promise once nobody can complete it. */
-  static <P extends Promise<?>> Set<P> weakSet() {
-    return Collections.newSetFromMap(new WeakHashMap<>());
-  }
-
   @SuppressWarnings("UnsynchronizedOverridesSynchronized") // no observer may run under the lock
   private static final class Observed<T> extends FutureImpl<T> implements Promise<T> {
     private final Observer observer;
@@ -57,6 +51,15 @@ final class ObservedPromises {
     @Override
     public void addListener(Completable<? super T> callback) {
       observer.onCallback(() -> super.addListener(callback));
+    }
+
+    /** A stage has no context that could hold the call, as a {@link CallAnchor} does. */
+    @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // the callback is there only to hold the observer
+    public CompletionStage<T> toCompletionStage() {
+      CompletionStage<T> stage = super.toCompletionStage();
+      stage.whenComplete((result, cause) -> Reference.reachabilityFence(observer));
+      return stage;
     }
 
     @Override

@@ -8,11 +8,17 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -41,6 +47,83 @@ class EntranceRealTimeTest extends EntranceContract {
       application.close().await();
     }
     return result.get();
+  }
+
+  /** Makes this many calls that the node drops, and collects what nobody holds. */
+  private AtomicInteger dropCalls(int count) {
+    AtomicInteger ended = new AtomicInteger();
+    IntStream.range(0, count).forEach(call -> neverDone().onFailure(down -> ended.addAndGet(1)));
+    for (int turn = 0; turn < 2; turn++) {
+      Future<Void> handled = athens.begin(Promise::complete); // no callback, so it takes no place
+      cluster.runUntil(handled::isComplete, LIMIT);
+    }
+    System.gc();
+    return ended;
+  }
+
+  @Test
+  @DisplayName("A node forgets a call that it has dropped, but not one of the newest thousand")
+  void droppedCalls() {
+    WeakReference<Future<?>> older = new WeakReference<>(neverDone().onFailure(down -> {}));
+    AtomicInteger newest = dropCalls(1000);
+    assertThat(older.refersTo(null)).isTrue();
+    cluster.crash("athens");
+    assertThat(newest).hasValue(1000);
+  }
+
+  @Test
+  @DisplayName(
+      "An old call ends at a crash if the node holds it, or its caller holds any future of it")
+  void heldCalls() {
+    List<Promise<String>> ofNode = new CopyOnWriteArrayList<>();
+    List<String> heard = new CopyOnWriteArrayList<>();
+    athens.<String>begin(ofNode::add).onFailure(down -> heard.add("held by the node"));
+    neverDone().timeout(1, TimeUnit.HOURS).onFailure(down -> heard.add("held by its timeout"));
+    List<Future<?>> ofCaller = List.of(
+        neverDone().onFailure(down -> {}),
+        neverDone().map(String::length).compose(Future::succeededFuture).mapEmpty(),
+        Future.all(neverDone(), neverDone()));
+    CompletableFuture<String> stage = neverDone().toCompletionStage().toCompletableFuture();
+    dropCalls(1500);
+    cluster.crash("athens");
+    assertThat(stage).isCompletedExceptionally();
+    assertThat(heard).containsExactly("held by the node", "held by its timeout");
+    assertThat(ofCaller).allMatch(Future::failed);
+    assertThat(ofNode).hasSize(1);
+  }
+
+  @Test
+  @DisplayName("A future that has timed out or has its result does not keep the call in the heap")
+  void finishedFutures() {
+    List<WeakReference<Future<?>>> calls = new ArrayList<>();
+    Function<Future<String>, Future<Integer>> watched = call -> {
+      calls.add(new WeakReference<>(call));
+      return call.map(String::length);
+    };
+    List<Future<Integer>> kept = List.of(
+        watched.apply(neverDone()).timeout(1, TimeUnit.MILLISECONDS).otherwise(0),
+        watched.apply(athens.begin(promise -> promise.complete("bear"))));
+    kept.forEach(cluster::await);
+    dropCalls(1500);
+    assertThat(calls).allMatch(call -> call.refersTo(null));
+    assertThat(kept).extracting(Future::result).containsExactly(0, 4);
+  }
+
+  @Test
+  @DisplayName(
+      "Calls that the node held at its crash hear of it in order, though it then drops them")
+  void droppedAtCrash() {
+    List<Promise<String>> ofNode = new CopyOnWriteArrayList<>();
+    List<Integer> heard = new CopyOnWriteArrayList<>();
+    List<Integer> calls = IntStream.range(0, 1500).boxed().toList();
+    calls.forEach(call -> athens.<String>begin(ofNode::add).onFailure(down -> heard.add(call)));
+    inTurn(() -> {});
+    athens.endOfLife().onComplete(end -> {
+      ofNode.clear();
+      System.gc();
+    });
+    cluster.crash("athens");
+    assertThat(heard).isEqualTo(calls);
   }
 
   @Test

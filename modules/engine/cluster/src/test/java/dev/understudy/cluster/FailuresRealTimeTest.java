@@ -2,14 +2,19 @@ package dev.understudy.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.vertx.core.Future;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("real-time")
 @Timeout(600)
@@ -42,5 +47,34 @@ class FailuresRealTimeTest extends FailuresContract {
     stopped.await();
     assertThat(log).singleElement().asString().startsWith("'till' stops after an exception");
     assertThatThrownBy(() -> cluster.runUntil(() -> true, LONG)).hasRootCauseMessage(BUG);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"call", "chain", "start"})
+  @DisplayName("A wait that finds its future complete still throws what a running callback throws")
+  void callbackIsRunning(String of) throws InterruptedException {
+    CompletableFuture<Till> next = new CompletableFuture<>();
+    CountDownLatch isRunning = new CountDownLatch(1);
+    AtomicBoolean hasReturned = new AtomicBoolean();
+    Thread test = Thread.currentThread();
+    cluster.pause("bank");
+    Future<?> future = switch (of) {
+      case "call" -> till.ping();
+      case "chain" -> till.ping().compose(pong -> till.ping());
+      default -> cluster.startAsync(next::join, "shop");
+    };
+    future.onSuccess(result -> {
+      isRunning.countDown();
+      while (test.getState() != Thread.State.TIMED_WAITING && !hasReturned.get()) {
+        Thread.onSpinWait(); // until the test awaits it
+      }
+      bug();
+    });
+    next.complete(new Till());
+    cluster.resume("bank");
+    isRunning.await();
+    Throwable thrown = catchThrowable(() -> cluster.await(future));
+    hasReturned.set(true);
+    assertThat(thrown).hasRootCauseMessage(BUG);
   }
 }

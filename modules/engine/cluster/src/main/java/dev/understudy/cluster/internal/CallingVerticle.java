@@ -35,6 +35,15 @@ public final class CallingVerticle {
     return ((ContextInternal) context).closeFuture().isClosed();
   }
 
+  /** Runs an action on the loop of a verticle, once its {@code stop()} has finished or its start failed. */
+  public static void afterStop(Context context, Runnable action) {
+    ((ContextInternal) context).closeFuture().future().onComplete(closed -> {
+      if (isOnThreadOf(context) || !runOn(context, action)) {
+        action.run();
+      }
+    });
+  }
+
   /**
    * Deploys a child of the calling verticle, if there is one. Vert.x would let the child of an ended
    * verticle run without a parent. Here it is undeployed again, and then the future fails.
