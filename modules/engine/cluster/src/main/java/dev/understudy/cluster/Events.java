@@ -1,10 +1,13 @@
 package dev.understudy.cluster;
 
+import dev.understudy.cluster.internal.ListenerOwner;
 import dev.understudy.cluster.trace.Recorder;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
 
 /** What a cluster keeps of its events, and who is told when they end. */
 final class Events {
@@ -30,6 +33,13 @@ final class Events {
   void keep(Recorder.Keep much) {
     recorder.keep(much);
     bounded.lift();
+  }
+
+  /** It runs in the turns of nodes, but the listeners that it adds are not theirs. */
+  void listen(Consumer<TraceEvent> listener) {
+    Objects.requireNonNull(listener);
+    ListenerOwner owner = ListenerOwner.current();
+    recorder.listen(event -> owner.runFor(() -> listener.accept(event)));
   }
 
   void onClose(Runnable action) {

@@ -1,5 +1,6 @@
 package dev.understudy.cluster;
 
+import dev.understudy.cluster.internal.ListenerOwner;
 import dev.understudy.cluster.trace.Recorder;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.sim.internal.WorldWords;
@@ -137,22 +138,28 @@ final class Members {
 
   /** Adds participants that know each other, and waits until each has started. */
   void launch(Member.Part part, Function<String, ? extends Node> factory, String... names) {
-    world.atomically(() -> launch(addAll(part, factory, names)));
+    Function<String, Node> owned = ofCaller(factory);
+    world.atomically(() -> launch(addAll(part, owned, names)));
   }
 
   /** Adds members that know each other, and starts them without waiting. */
   Future<?> launchLater(Function<String, ? extends Node> factory, String... names) {
     Promise<Object> started = world.promiseOnCallersContext();
+    Function<String, Node> owned = ofCaller(factory);
     try {
-      world
-          .deployLater(() -> world.change(() -> addAll(Member.Part.MEMBER, factory, names).stream()
-              .map(this::incarnate)
-              .toList()))
-          .onComplete(started::tryComplete, started::tryFail);
+      Future<?> deployed = world.deployLater(() -> world.change(() ->
+          addAll(Member.Part.MEMBER, owned, names).stream().map(this::incarnate).toList()));
+      ListenerOwner.current().relay(deployed, started);
     } catch (RuntimeException refused) { // a simulated world creates them at once
       started.fail(refused);
     }
     return started.future();
+  }
+
+  /** The listeners that a factory adds are its caller's, whoever starts or restarts the node. */
+  private static Function<String, Node> ofCaller(Function<String, ? extends Node> factory) {
+    ListenerOwner caller = ListenerOwner.current();
+    return name -> caller.actFor(() -> factory.apply(name));
   }
 
   private List<Member> addAll(

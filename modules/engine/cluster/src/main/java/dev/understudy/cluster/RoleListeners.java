@@ -1,31 +1,36 @@
 package dev.understudy.cluster;
 
-import dev.understudy.cluster.internal.CallerCode;
+import dev.understudy.cluster.Deliveries.Delivery;
 import dev.understudy.cluster.internal.Listener;
+import dev.understudy.cluster.internal.ListenerOwner;
 import dev.understudy.cluster.trace.Recorder;
 import dev.understudy.cluster.trace.TraceEvent;
-import dev.understudy.sim.internal.Callbacks;
 import io.vertx.core.Context;
-import io.vertx.core.Vertx;
+import io.vertx.core.Future;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The listeners of {@link Cluster#onRole}. Any thread may add one, or change a role. */
 final class RoleListeners {
   private final ClusterWorld world;
   private final Recorder recorder;
+  private final Deliveries deliveries;
   private final AtomicBoolean isListening = new AtomicBoolean();
   private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
 
   RoleListeners(ClusterWorld world, Recorder recorder) {
     this.world = world;
     this.recorder = recorder;
+    deliveries = new Deliveries(world);
   }
 
   void add(Member member, Consumer<? super MemberRole> callback) {
-    Listener<MemberRole> listener = new Listener<>(callback, contextOfCaller());
+    ListenerOwner owner = ListenerOwner.current().orElse(world.contextForListeners());
+    Listener<MemberRole> listener = new Listener<>(callback, owner);
     if (!isListening.getAndSet(true)) {
       recorder.listen(this::onEvent);
     }
@@ -33,17 +38,22 @@ final class RoleListeners {
     refresh(member.name);
   }
 
-  /** True if this node runs, and one of its listeners has not yet been told of its latest term. */
+  /** True if this node runs, and one of its listeners has not yet been told of its latest role. */
   boolean areBehind(String name) {
-    return subscriptions.stream()
-        .anyMatch(each -> each.member.name.equals(name) && each.isBehind());
+    return of(name).anyMatch(Subscription::isBehind);
   }
 
-  /** A caller's callback may run on the context of a node, but its listener outlives that node. */
-  private Context contextOfCaller() {
-    Context current = Vertx.currentContext();
-    boolean isBorrowed = CallerCode.isRunning() && Callbacks.isClaimed(current);
-    return current == null || isBorrowed ? world.contextForListeners() : current;
+  /** Waits until the listeners of this node have heard what they were told. */
+  void awaitHeard(String name) {
+    List<Delivery> open = of(name).flatMap(each -> each.unheard().stream()).toList();
+    List<Context> listening =
+        subscriptions.stream().flatMap(each -> each.listener.context().stream()).toList();
+    deliveries.await(open, listening);
+  }
+
+  private Stream<Subscription> of(String name) {
+    return subscriptions.stream()
+        .filter(each -> each.member.name.equals(name) && !each.listener.hasEnded());
   }
 
   private void onEvent(TraceEvent event) {
@@ -54,7 +64,7 @@ final class RoleListeners {
 
   private void refresh(String name) {
     subscriptions.removeIf(each -> each.listener.hasEnded());
-    subscriptions.stream().filter(each -> each.member.name.equals(name)).forEach(this::refresh);
+    of(name).forEach(this::refresh);
   }
 
   private void refresh(Subscription subscription) {
@@ -71,7 +81,8 @@ final class RoleListeners {
     final Member member;
     final Listener<MemberRole> listener;
     private Node followed; // the incarnation whose end is watched
-    private MemberRole told;
+    private volatile MemberRole told;
+    private Future<Void> heard = Future.succeededFuture(); // the last role that it was told
 
     Subscription(Member member, Listener<MemberRole> listener) {
       this.member = member;
@@ -90,7 +101,15 @@ final class RoleListeners {
       TraceEvent.RoleChanged traced = node == null ? null : node.tracedRole;
       return traced != null
           && member.status() == NodeView.Status.UP
-          && node.life.role().epoch() != traced.epoch();
+          && !node.life.end().isComplete()
+          && !new MemberRole(traced.role(), traced.epoch()).equals(told);
+    }
+
+    synchronized Optional<Delivery> unheard() {
+      return listener
+          .context()
+          .filter(to -> !heard.isComplete())
+          .map(to -> new Delivery(to, heard));
     }
 
     /** Reads the role under the lock, so that a late call cannot tell an old one. */
@@ -103,7 +122,7 @@ final class RoleListeners {
       if (world.hasTimeEnded()) {
         listener.tellAfterSimulation(role);
       } else {
-        listener.tell(role);
+        heard = listener.tell(role);
       }
     }
   }

@@ -4,6 +4,7 @@ import dev.understudy.cluster.Failure.Kind;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.internal.CallerCode;
 import dev.understudy.cluster.internal.CallingVerticle;
+import dev.understudy.cluster.internal.ListenerOwner;
 import dev.understudy.sim.Network;
 import dev.understudy.sim.RandomStream;
 import dev.understudy.sim.World;
@@ -146,9 +147,14 @@ final class SimulatedWorld implements ClusterWorld {
   @Override
   public Future<?> deployLater(Supplier<List<Node>> prepared) {
     enter();
-    return isClosed
-        ? Future.failedFuture(new IllegalStateException("this cluster is closed: create a new one"))
-        : deployAll(prepared.get());
+    if (isClosed) {
+      return Future.failedFuture(
+          new IllegalStateException("this cluster is closed: create a new one"));
+    }
+    Future<?> deployed = deployAll(prepared.get());
+    return Callbacks.isClaimed(Vertx.currentContext()) // Vert.x calls back on that node's context
+        ? ListenerOwner.current().relay(deployed, promiseOnCallersContext())
+        : deployed;
   }
 
   @Override
@@ -223,7 +229,8 @@ final class SimulatedWorld implements ClusterWorld {
 
   @Override
   public void afterEachTurn(Runnable check) {
-    checks.add(check);
+    ListenerOwner owner = ListenerOwner.current();
+    checks.add(() -> owner.runFor(check));
   }
 
   @Override
@@ -289,9 +296,14 @@ final class SimulatedWorld implements ClusterWorld {
   }
 
   @Override
-  public void awaitStarts(List<Future<?>> starts) {
+  public boolean mayWait() {
     Context caller = Vertx.currentContext();
-    if (caller == null || !caller.owner().equals(outside.owner())) {
+    return caller == null || !caller.owner().equals(outside.owner());
+  }
+
+  @Override
+  public void awaitStarts(List<Future<?>> starts) {
+    if (mayWait()) {
       await(Future.all(starts));
     } else {
       Future.all(starts)

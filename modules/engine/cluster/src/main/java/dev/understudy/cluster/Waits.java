@@ -14,7 +14,6 @@ final class Waits {
   private static final Duration GLANCE = Duration.ofMillis(1); // between two checks of runUntil
   private static final Duration ELECTION = Duration.ofSeconds(5);
   private static final Duration REAL_ELECTION = Duration.ofSeconds(30); // the machine may be busy
-  private static final Duration SYNC = Duration.ofSeconds(1); // enough unless the disk is stalled
   private static final Duration FAILOVER = Duration.ofMinutes(1); // with detection and fences
 
   private final ClusterWorld world;
@@ -49,8 +48,11 @@ final class Waits {
   }
 
   String awaitLeader(Supplier<List<String>> leaders) {
-    Duration limit = world instanceof SimulatedWorld ? ELECTION : REAL_ELECTION;
-    return awaitFirst("a node leads", leaders, limit);
+    return awaitFirst("a node leads", leaders, election());
+  }
+
+  private Duration election() {
+    return world instanceof SimulatedWorld ? ELECTION : REAL_ELECTION;
   }
 
   String awaitSuccessor(String old, Supplier<List<String>> successors) {
@@ -62,7 +64,13 @@ final class Waits {
     List<String> found = new ArrayList<>();
     runUntil(what, () -> found.addAll(names.get()), limit);
     String leader = found.get(0);
-    waitFor(() -> !listeners.areBehind(leader), SYNC);
+    if (world.mayWait() && !world.hasTimeEnded()) {
+      waitFor(() -> !listeners.areBehind(leader), election());
+      traced(() -> {
+        listeners.awaitHeard(leader);
+        return null;
+      });
+    }
     return leader;
   }
 

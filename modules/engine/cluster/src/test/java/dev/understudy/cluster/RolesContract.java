@@ -3,16 +3,22 @@ package dev.understudy.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.understudy.cluster.trace.TraceEvent;
+import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** In every world a caller can start members without waiting, and follow their roles. */
 abstract class RolesContract {
@@ -187,5 +193,107 @@ abstract class RolesContract {
     cluster.crash("cyrene");
     become("byzantium", "leader", 4);
     assertThat(cluster.awaitLeaderOtherThan("cyrene")).isEqualTo("byzantium");
+  }
+
+  @Test
+  @DisplayName("A listener has heard of a leader and its new term when the wait for it returns")
+  void listenerFirst() {
+    cluster.onRole("athens", this::note);
+    cluster.onRole("cyrene", this::note);
+    leadInNewTerm("athens", 1);
+    assertThat(cluster.awaitLeader()).isEqualTo("athens");
+    assertThat(told).endsWith("leader 1 leads");
+    leadInNewTerm("cyrene", 2);
+    assertThat(cluster.awaitLeaderOtherThan("athens")).isEqualTo("cyrene");
+    assertThat(told).endsWith("leader 2 leads");
+  }
+
+  final void leadInNewTerm(String name, int term) {
+    Node node = cluster.nodeOf(name);
+    node.begin(never -> {
+      node.save(new Probe.Number(term));
+      node.traceRole("leader", term);
+    });
+  }
+
+  @Test
+  @DisplayName("A listener may wait for the leader of which it hears")
+  void listenerAwaitsLeader() {
+    cluster.onRole("athens", role -> {
+      if (role.isLeading()) {
+        told.add(cluster.awaitLeader());
+      }
+    });
+    leadInNewTerm("athens", 1);
+    assertThat(cluster.awaitLeader()).isEqualTo("athens");
+    assertThat(told).containsExactly("athens");
+  }
+
+  /** Code of a caller that runs on the context of cyrene. */
+  enum Borrower {
+    CALLBACK,
+    READER,
+    TRACE_LISTENER,
+    FACTORY,
+    CALLBACK_OF_START,
+    CALLBACK_OF_DEPLOY
+  }
+
+  private void borrowCyrene(Borrower borrower, Runnable code) {
+    Node cyrene = cluster.nodeOf("cyrene");
+    cluster.pause("cyrene"); // so that a callback is added before the call completes
+    Future<Void> call = cyrene.begin(Promise::complete);
+    switch (borrower) {
+      case CALLBACK -> call.onSuccess(done -> code.run());
+      case READER -> cluster.read("cyrene", Actor.class, node -> Future.future(now -> code.run()));
+      case TRACE_LISTENER -> {
+        cluster.listen(event -> {
+          if (event instanceof TraceEvent.Noted noted && noted.node().equals("cyrene")) {
+            code.run();
+          }
+        });
+        cyrene.begin(turn -> cyrene.trace("now"));
+      }
+      case FACTORY -> {
+        Iterator<Runnable> atStarts = List.<Runnable>of(() -> {}, code).iterator();
+        cluster.attach(
+            () -> {
+              atStarts.next().run();
+              return new Actor();
+            },
+            "delphi");
+        cluster.crash("delphi");
+        cyrene.begin(turn -> cluster.restart("delphi"));
+      }
+      case CALLBACK_OF_START ->
+        call.compose(done -> cluster.startAsync(Actor::new, "delphi")).onSuccess(up -> code.run());
+      case CALLBACK_OF_DEPLOY ->
+        call.compose(done -> cluster.deploy(new Actor())).onSuccess(up -> code.run());
+    }
+    cluster.resume("cyrene");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @DisplayName("A listener does not end with a node on whose context it happened to be added")
+  void borrowedContext(Borrower borrower) {
+    borrowCyrene(borrower, () -> cluster.onRole("athens", this::note));
+    assertTold("up 0");
+    cluster.crash("cyrene");
+    become("athens", "leader", 1);
+    assertTold("up 0", "leader 1 leads");
+  }
+
+  @Test
+  @DisplayName("A listener does not end with the node after whose undeployment it was added")
+  void afterUndeploy() {
+    Node client = cluster.join("alice", new Actor());
+    CompletableFuture<Void> isAdded = new CompletableFuture<>();
+    if (!cluster.isSimulated()) {
+      client.onLoop(isAdded::join);
+    }
+    cluster.undeploy(client).onSuccess(gone -> cluster.onRole("athens", this::note));
+    isAdded.complete(null);
+    assertTold("up 0");
   }
 }

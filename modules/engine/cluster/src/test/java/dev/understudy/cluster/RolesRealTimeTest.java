@@ -4,16 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.Context;
+import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
+@Isolated("it reads the log, which all clusters share")
 @Timeout(300)
 class RolesRealTimeTest extends RolesContract {
   private final Vertx application = Vertx.vertx();
@@ -102,5 +112,112 @@ class RolesRealTimeTest extends RolesContract {
     Future<String> deployed = application.deployVerticle(
         context -> Future.succeededFuture(cluster.start(Actor::new, "delphi")));
     assertThatThrownBy(deployed::await).hasMessageContaining("startAsync(factory, names)");
+  }
+
+  private void inVerticle(ThreadingModel model, Runnable start) {
+    DeploymentOptions options = new DeploymentOptions().setThreadingModel(model);
+    application
+        .deployVerticle(
+            context -> Future.future(started -> {
+              start.run();
+              started.complete();
+            }),
+            options)
+        .await();
+  }
+
+  @Test
+  @DisplayName("A listener that a factory adds is that of the verticle which has started the node")
+  void addedInFactory() {
+    String id = application
+        .deployVerticle(context -> {
+          contexts.add(context);
+          return cluster.startAsync(
+              () -> {
+                cluster.onRole("athens", role -> {
+                  contexts.add(Vertx.currentContext());
+                  note(role);
+                });
+                return new Actor();
+              },
+              "delphi");
+        })
+        .await();
+    cluster.crash("delphi");
+    cluster.restart("delphi");
+    assertTold("up 0", "up 0");
+    assertThat(contexts).hasSize(3).containsOnly(contexts.get(0));
+
+    application.undeploy(id).await();
+    become("athens", "leader", 1);
+    cluster.awaitLeader();
+    assertTold("up 0", "up 0");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"EVENT_LOOP", "WORKER"})
+  @DisplayName("The wait for a leader lasts until the listener of a verticle has returned")
+  void slowListener(ThreadingModel model) throws InterruptedException {
+    Thread test = Thread.currentThread();
+    AtomicBoolean hasReturned = new AtomicBoolean();
+    become("athens", "leader", 1);
+    CountDownLatch isListening = new CountDownLatch(1);
+    application.deployVerticle(
+        context -> {
+          cluster.onRole("athens", role -> {
+            isListening.countDown();
+            while (test.getState() != Thread.State.TIMED_WAITING && !hasReturned.get()) {
+              Thread.onSpinWait(); // until the test waits for it
+            }
+            note(role);
+          });
+          return Future.succeededFuture();
+        },
+        new DeploymentOptions().setThreadingModel(model));
+    isListening.await();
+    cluster.awaitLeader();
+    List<String> heard = List.copyOf(told);
+    hasReturned.set(true);
+    assertThat(heard).containsExactly("leader 1 leads");
+  }
+
+  @Test
+  @DisplayName("A worker that waits for a leader does not wait for its own listener, which is next")
+  void workerAwaitsLeader() {
+    become("athens", "leader", 1);
+    List<String> warnings = warningsOf(() -> inVerticle(ThreadingModel.WORKER, () -> {
+      cluster.onRole("athens", role -> told.add("listener finds " + cluster.awaitLeader()));
+      told.add("start finds " + cluster.awaitLeader());
+    }));
+    assertTold("start finds athens", "listener finds athens");
+    assertThat(warnings).isEmpty();
+  }
+
+  @Test
+  @DisplayName(
+      "A listener that waits for the caller delays one wait for a leader, and draws a warning")
+  void blockedListener() {
+    CompletableFuture<Void> hasLeader = new CompletableFuture<>();
+    become("athens", "leader", 1);
+    cluster.onRole("athens", role -> hasLeader.join());
+    List<String> warnings = warningsOf(() -> {
+      assertThat(cluster.awaitLeader()).isEqualTo("athens");
+      become("athens", "leader", 2);
+      assertThat(cluster.awaitLeader()).isEqualTo("athens");
+    });
+    hasLeader.complete(null);
+    assertThat(warnings).singleElement().asString().contains("Do not block in a listener");
+  }
+
+  private static List<String> warningsOf(Runnable code) {
+    List<String> warnings = new CopyOnWriteArrayList<>();
+    Logger logger = Logger.getLogger(Cluster.class.getName());
+    logger.setFilter(entry -> !warnings.add(entry.getMessage()));
+    try {
+      code.run();
+    } finally {
+      logger.setFilter(null);
+    }
+    return warnings;
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.cluster.fault.Fault;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -12,27 +13,6 @@ class RolesScenarioTest extends RolesContract {
   @Override
   Cluster newCluster() {
     return Cluster.simulated(1);
-  }
-
-  @Test
-  @DisplayName("A listener has heard of a leader and its new term when the wait for it returns")
-  void listenerFirst() {
-    cluster.onRole("athens", this::note);
-    cluster.onRole("cyrene", this::note);
-    leadInNewTerm("athens", 1);
-    assertThat(cluster.awaitLeader()).isEqualTo("athens");
-    assertThat(told).endsWith("leader 1 leads");
-    leadInNewTerm("cyrene", 2);
-    assertThat(cluster.awaitLeaderOtherThan("athens")).isEqualTo("cyrene");
-    assertThat(told).endsWith("leader 2 leads");
-  }
-
-  private void leadInNewTerm(String name, int term) {
-    Node node = cluster.nodeOf(name);
-    node.begin(never -> {
-      node.save(new Probe.Number(term));
-      node.traceRole("leader", term);
-    });
   }
 
   @Test
@@ -145,5 +125,57 @@ class RolesScenarioTest extends RolesContract {
     become("athens", "leader", 1);
     cluster.runFor(LIMIT);
     assertTold("up 0");
+  }
+
+  @Test
+  @DisplayName("A node's listener has heard of the leader too, and no time passes for that")
+  void listenerOfANodeFirst() {
+    Node cyrene = cluster.nodeOf("cyrene");
+    cluster.await(cyrene.<Void>begin(done -> {
+      cluster.onRole("athens", this::note);
+      done.complete();
+    }));
+    assertTold("up 0");
+    cluster.nodeOf("athens").traceRole("leader", 0);
+    Duration before = cluster.now();
+    cluster.awaitLeader();
+    assertThat(told).endsWith("leader 0 leads");
+    assertThat(cluster.now()).isEqualTo(before);
+  }
+
+  @Test
+  @DisplayName("A listener has heard of a leader whose disk takes seconds to sync")
+  void slowDisk() {
+    cluster.onRole("athens", this::note);
+    cluster.begin(new Fault.SlowDisk("athens", Duration.ofSeconds(2)));
+    leadInNewTerm("athens", 1);
+    cluster.awaitLeader();
+    assertThat(told).endsWith("leader 1 leads");
+  }
+
+  @Test
+  @DisplayName(
+      "A closed simulation names its last leader, whose listener has heard that it is down")
+  void leaderAfterClose() {
+    cluster.onRole("athens", this::note);
+    become("athens", "leader", 1);
+    cluster.close();
+    assertThat(told).endsWith("down 0");
+    assertThat(cluster.awaitLeader()).isEqualTo("athens");
+  }
+
+  @Test
+  @DisplayName("A listener that a check adds after a node's turn does not end with that node")
+  void addedByCheck() {
+    AtomicBoolean isAdded = new AtomicBoolean();
+    cluster.afterEachTurn(() -> {
+      if (!isAdded.getAndSet(true)) {
+        cluster.onRole("athens", this::note);
+      }
+    });
+    become("cyrene", "follower", 1);
+    cluster.crash("cyrene");
+    become("athens", "leader", 1);
+    assertTold("up 0", "leader 1 leads");
   }
 }

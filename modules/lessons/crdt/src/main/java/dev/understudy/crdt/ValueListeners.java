@@ -1,6 +1,7 @@
 package dev.understudy.crdt;
 
 import dev.understudy.cluster.internal.Listener;
+import dev.understudy.cluster.internal.ListenerOwner;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
@@ -43,7 +44,7 @@ final class ValueListeners<S> {
 
   /** Adds a listener, on any thread. Before the node has started, {@code begin} does nothing. */
   void add(Consumer<? super S> listener) {
-    subscriptions.add(new Subscription<>(new Listener<>(listener)));
+    subscriptions.add(new Subscription<>(new Listener<>(listener, ListenerOwner.current())));
     next.begin(unused -> tellWhenDurable());
   }
 

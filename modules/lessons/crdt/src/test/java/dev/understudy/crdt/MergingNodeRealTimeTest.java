@@ -51,6 +51,31 @@ class MergingNodeRealTimeTest {
   }
 
   @Test
+  @DisplayName("A listener that the factory adds is the starting verticle's, also after a restart")
+  void listenerOfAFactory() throws Exception {
+    Vertx application = Vertx.vertx();
+    try (Cluster cluster = Cluster.local()) {
+      BlockingQueue<Boolean> isOnOwnContext = new LinkedBlockingQueue<>();
+      application
+          .deployVerticle(context -> cluster.startAsync(
+              () -> {
+                CrdtNode<GCounter> node = new CrdtNode<>(GCounter.ZERO);
+                node.onChange(
+                    counter -> isOnOwnContext.add(context.equals(Vertx.currentContext())));
+                return node;
+              },
+              "athens"))
+          .await(60, SECONDS);
+      assertThat(isOnOwnContext.poll(60, SECONDS)).isTrue();
+      cluster.crash("athens");
+      cluster.restart("athens");
+      assertThat(isOnOwnContext.poll(60, SECONDS)).isTrue();
+    } finally {
+      application.close().await(60, SECONDS);
+    }
+  }
+
+  @Test
   @DisplayName("The listeners of an ended verticle are dropped")
   void dropped() throws Exception {
     Vertx application = Vertx.vertx();

@@ -1,5 +1,7 @@
 package dev.understudy.raft;
 
+import dev.understudy.cluster.internal.CallerCode;
+import dev.understudy.cluster.internal.ListenerOwner;
 import dev.understudy.cluster.internal.StopCause;
 import dev.understudy.raft.RaftNode.Role;
 import dev.understudy.raft.RaftServer.Health;
@@ -16,10 +18,10 @@ import java.util.logging.Logger;
 
 /** What an application sees of its member from any thread: status, health, changes and the log. */
 final class Monitor {
-  private record Listener(Caller caller, Consumer<Status> code) {
+  private record Listener(ListenerOwner owner, Consumer<Status> code) {
     void tell(Status now) {
-      caller.run(() -> {
-        if (!caller.hasEnded()) {
+      callBack(owner, () -> {
+        if (!owner.hasEnded()) {
           code.accept(now);
         }
       });
@@ -50,12 +52,26 @@ final class Monitor {
 
   void listen(Consumer<Status> listener) {
     forgetEnded();
-    listeners.add(new Listener(Caller.current(), listener));
+    listeners.add(new Listener(ListenerOwner.current(), listener));
   }
 
   Future<Void> watch(Future<Void> end) {
-    Caller caller = Caller.current();
-    return Future.future(seen -> end.onComplete(how -> caller.run(() -> seen.handle(how))));
+    ListenerOwner owner = ListenerOwner.current();
+    return Future.future(seen -> end.onComplete(how -> callBack(owner, () -> seen.handle(how))));
+  }
+
+  /**
+   * Runs an application's code on its context, or else here: a thread may wait for it even after that
+   * Vertx has closed. Nothing that the code throws stops the member.
+   */
+  static void callBack(ListenerOwner owner, Runnable code) {
+    if (!owner.post(code)) {
+      try {
+        CallerCode.run(code);
+      } catch (Throwable thrown) {
+        LOG.log(Level.WARNING, "a listener of a member has failed", thrown);
+      }
+    }
   }
 
   /** Reports a trouble with which the member goes on. It is logged once, until it is cleared. */
@@ -148,6 +164,6 @@ final class Monitor {
   }
 
   private void forgetEnded() {
-    listeners.removeIf(listener -> listener.caller().hasEnded());
+    listeners.removeIf(listener -> listener.owner().hasEnded());
   }
 }

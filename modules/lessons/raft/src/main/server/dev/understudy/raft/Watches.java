@@ -1,6 +1,7 @@
 package dev.understudy.raft;
 
 import dev.understudy.cluster.ClientMessage.Request;
+import dev.understudy.cluster.internal.ListenerOwner;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
@@ -74,7 +75,7 @@ final class Watches {
     private final Object query;
     private final AtomicReference<Answer> unheard = new AtomicReference<>();
     private final Consumer<String> listener;
-    private final Caller caller = Caller.current();
+    private final ListenerOwner owner = ListenerOwner.current();
     volatile boolean isCancelled;
     String topic = ""; // of its warning
     long index = -1; // of the state on which it ran last
@@ -88,7 +89,7 @@ final class Watches {
     }
 
     boolean isOver() {
-      return isCancelled || caller.hasEnded();
+      return isCancelled || owner.hasEnded();
     }
 
     /** Asks the machine in a turn, because its methods run only on the member's event loop. */
@@ -122,7 +123,7 @@ final class Watches {
       if (result != null && !result.equals(told)) {
         told = result;
         if (unheard.getAndSet(result) == null) {
-          caller.run(this::hearNewest);
+          Monitor.callBack(owner, this::hearNewest);
         }
       }
     }

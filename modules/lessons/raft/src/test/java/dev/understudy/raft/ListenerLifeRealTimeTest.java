@@ -2,6 +2,7 @@ package dev.understudy.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.raft.WatchScenarioTest.Dial;
 import io.vertx.core.Context;
@@ -105,6 +106,20 @@ class ListenerLifeRealTimeTest {
     turn(1);
     turn(2);
     assertThat(heard).contains(0).doesNotContain(1, 2);
+  }
+
+  @Test
+  @DisplayName("Listeners do not end with a client on whose event loop they were added")
+  void addedOnLoopOfClient() {
+    start();
+    cluster.client("bob");
+    Future<Void> first = cluster.read("bob", Client.class, bob -> listen(Vertx.currentContext()));
+    cluster.await(first);
+    cluster.crash("bob");
+    turn(1);
+    assertThat(heard).contains(0, 1);
+    cluster.crash("athens");
+    assertThat(heard).endsWith(server.status());
   }
 
   @Test

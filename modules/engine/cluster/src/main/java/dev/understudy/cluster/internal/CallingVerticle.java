@@ -66,11 +66,12 @@ public final class CallingVerticle {
 
   /** A context for futures, which still calls back when the Vertx of this one has closed. */
   private static ContextInternal outliving(ContextInternal caller) {
+    ListenerOwner owner = ListenerOwner.current(); // the caller may only have borrowed the context
     InvocationHandler calls = (self, method, values) -> {
       if (method.getName().equals("promise")) {
         return InvocationHandler.invokeDefault(self, method, values);
       } else if (method.getName().equals("execute") && values[0] instanceof Runnable callback) {
-        execute(caller, callback);
+        execute(caller, () -> caller.dispatch(() -> owner.runFor(callback)));
         return null;
       }
       try {

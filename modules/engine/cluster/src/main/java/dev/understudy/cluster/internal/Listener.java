@@ -3,49 +3,63 @@ package dev.understudy.cluster.internal;
 import dev.understudy.cluster.Require;
 import dev.understudy.sim.World;
 import io.vertx.core.Context;
-import io.vertx.core.Vertx;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A listener that is called on the context on which it was added, until that verticle ends. */
+/** A listener that is called on the context of its {@link ListenerOwner}, until that has ended. */
 public final class Listener<T> {
-  private final Context context; // null to be called at once
+  private final ListenerOwner owner;
   private final Consumer<? super T> callback;
   private volatile boolean isRejected; // by a Vertx that has closed
 
-  /** Binds a callback to the current context, if there is one. */
-  public Listener(Consumer<? super T> callback) {
-    this(callback, Vertx.currentContext());
-  }
-
-  /** Binds a callback to this context, or to none if that is null. */
-  public Listener(Consumer<? super T> callback, Context context) {
+  /** Creates a listener of this owner. */
+  public Listener(Consumer<? super T> callback, ListenerOwner owner) {
     this.callback = Require.given("listener", callback);
-    this.context = context;
+    this.owner = owner;
   }
 
-  /** True once its verticle has ended, or its Vertx. Its owner then drops it. */
+  /** Where it runs; empty if it is called at once. */
+  public Optional<Context> context() {
+    return Optional.ofNullable(owner.context());
+  }
+
+  /** True once its verticle has ended, or its Vertx. It can then be dropped. */
   public boolean hasEnded() {
-    return isRejected || CallingVerticle.hasEnded(context);
+    return isRejected || owner.hasEnded();
   }
 
   /**
    * Passes a value, in the order of the calls. Without a context, the callback runs at once, on this
-   * thread.
+   * thread. The future completes when the callback has returned, or is skipped.
    */
-  public void tell(T value) {
-    if (context == null) {
+  public Future<Void> tell(T value) {
+    if (owner.context() == null) {
       CallerCode.run(() -> callback.accept(value));
     } else if (!hasEnded()) {
-      isRejected = !CallingVerticle.runOn(context, () -> {
-        if (!CallingVerticle.hasEnded(context)) {
-          callback.accept(value);
-        }
-      });
+      Promise<Void> heard = Promise.promise();
+      if (owner.post(() -> hear(value, heard))) {
+        return heard.future();
+      }
+      isRejected = true;
+    }
+    return Future.succeededFuture();
+  }
+
+  private void hear(T value, Promise<Void> heard) {
+    try {
+      if (!owner.hasEnded()) {
+        callback.accept(value);
+      }
+    } finally {
+      heard.complete();
     }
   }
 
   /** Like {@link #tell}, when a simulation has closed, and none of its contexts runs any more. */
   public void tellAfterSimulation(T value) {
+    Context context = owner.context();
     if (context == null || !World.simulates(context.owner())) {
       tell(value);
     } else if (context.deploymentID() == null) { // a verticle has ended with its world
