@@ -72,6 +72,11 @@ final class Entrance {
     AfterChange.run(lastAnswers::end);
   }
 
+  /** True if the node may still answer in its {@code stop()}. */
+  boolean expectsLastAnswers() {
+    return !lastAnswers.isOver();
+  }
+
   /** Notes that a save, or work that may save, came too late for a node that is cut off. */
   void droppedWork() {
     lastAnswers.onDroppedWork();

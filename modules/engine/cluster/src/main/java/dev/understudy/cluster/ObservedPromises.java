@@ -55,7 +55,7 @@ final class ObservedPromises {
 
     /** A stage has no context that could hold the call, as a {@link CallAnchor} does. */
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // the callback is there only to hold the observer
+    @SuppressWarnings("ReachabilityFenceUsage") // the callback is there only to hold the observer
     public CompletionStage<T> toCompletionStage() {
       CompletionStage<T> stage = super.toCompletionStage();
       stage.whenComplete((result, cause) -> Reference.reachabilityFence(observer));

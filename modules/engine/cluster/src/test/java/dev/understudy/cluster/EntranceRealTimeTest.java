@@ -104,6 +104,8 @@ class EntranceRealTimeTest extends EntranceContract {
         watched.apply(neverDone()).timeout(1, TimeUnit.MILLISECONDS).otherwise(0),
         watched.apply(athens.begin(promise -> promise.complete("bear"))));
     kept.forEach(cluster::await);
+    // All timeouts share a thread, which is done with the first when it fires this one.
+    cluster.await(neverDone().timeout(1, TimeUnit.MILLISECONDS).otherwiseEmpty());
     dropCalls(1500);
     assertThat(calls).allMatch(call -> call.refersTo(null));
     assertThat(kept).extracting(Future::result).containsExactly(0, 4);

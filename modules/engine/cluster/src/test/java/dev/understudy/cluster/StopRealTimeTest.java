@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What a node answers in {@code stop()} reaches its callers, and only the other calls fail. */
@@ -36,10 +37,18 @@ class StopRealTimeTest {
   static final class News extends Node {
     final List<Promise<String>> waiting = new CopyOnWriteArrayList<>();
     volatile Callable<Future<?>> atStop = () -> Future.succeededFuture(answerAll());
+    boolean savesAtEndOfTurn;
 
     @Override
     protected Handlers handlers() {
       return Handlers.of();
+    }
+
+    @Override
+    protected void endOfTurn() {
+      if (savesAtEndOfTurn) {
+        save(new Probe.Number(1));
+      }
     }
 
     Future<String> next() {
@@ -165,17 +174,20 @@ class StopRealTimeTest {
     assertThat(cluster.await(call)).contains("may or may not have taken effect");
   }
 
-  @Test
-  @DisplayName("An answer to begin is withheld if the crash has skipped the end of its turn")
-  void crashInTurn() {
+  @ParameterizedTest
+  @CsvSource({"false, no news", "true, may or may not have taken effect"})
+  @DisplayName(
+      "After a crash within a turn, an answer to begin arrives unless that turn would save")
+  void crashInTurn(boolean savesAtEndOfTurn, String answer) {
     cluster.pause("news"); // so that both calls share a turn
     Future<String> call = heard(news.begin(promise -> {
       news.waiting.add(promise);
+      news.savesAtEndOfTurn = savesAtEndOfTurn;
       cluster.crash("news");
     }));
     news.begin(never -> {});
     cluster.resume("news");
-    assertThat(cluster.await(call)).contains("may or may not have taken effect");
+    assertThat(cluster.await(call)).contains(answer);
   }
 
   @Test
