@@ -13,22 +13,23 @@ import java.lang.reflect.Proxy;
  * forget it. A future from {@code map} or {@code compose} does not refer to its source, but it
  * inherits the source's context. So each call has a context of its own, which refers to the call.
  */
-final class CallAnchor<T> implements InvocationHandler {
+final class CallAnchor implements InvocationHandler {
   private final ContextInternal model;
   private volatile Object call; // null once it is complete
-  private final Promise<T> promise; // null while the constructor asks for it
+  private volatile boolean hasPromise; // a later one is that of a timeout
 
   /** The model is a promise whose context is a proxy, as those of all calls are. */
-  CallAnchor(Object call, Promise<T> model) {
+  CallAnchor(Object call, Promise<?> model) {
     this.call = call;
-    this.model = ((FutureInternal<T>) model.future()).context();
-    Class<?>[] types = {ContextInternal.class};
-    Object context = Proxy.newProxyInstance(ContextInternal.class.getClassLoader(), types, this);
-    promise = ((ContextInternal) context).promise();
+    this.model = ((FutureInternal<?>) model.future()).context();
   }
 
-  /** A promise that calls back where the model would, and whose futures hold the call. */
-  Promise<T> promise() {
+  /** The call's promise, which calls back where the model would. Its futures hold the call. */
+  <T> Promise<T> promise() {
+    Class<?>[] types = {ContextInternal.class};
+    Object context = Proxy.newProxyInstance(ContextInternal.class.getClassLoader(), types, this);
+    Promise<T> promise = ((ContextInternal) context).promise();
+    hasPromise = true;
     return promise;
   }
 
@@ -39,7 +40,7 @@ final class CallAnchor<T> implements InvocationHandler {
 
   @Override
   public Object invoke(Object context, Method method, Object[] values) throws Throwable {
-    if (promise != null && values == null && method.getName().equals("promise")) {
+    if (hasPromise && values == null && method.getName().equals("promise")) {
       return promiseOfTimeout();
     }
     return Proxy.getInvocationHandler(model).invoke(context, method, values);

@@ -214,7 +214,7 @@ final class Entrance {
   private final class Call<T> implements Promise<T>, ObservedPromises.Observer {
     private final Moment moment;
     private final Ending<T> ending;
-    private final CallAnchor<T> anchor; // null if the call cannot be forgotten
+    private final CallAnchor anchor; // null if the call cannot be forgotten
     private final Promise<T> answer;
     private volatile boolean isWaiting; // somebody will call end(); otherwise its first use does
     private volatile boolean isSettled;
@@ -223,7 +223,7 @@ final class Entrance {
     Call(Moment moment, Ending<T> ending) {
       this.moment = moment;
       this.ending = ending;
-      anchor = mayForget() ? new CallAnchor<>(this, plainPromise()) : null;
+      anchor = mayForget() ? new CallAnchor(this, plainPromise()) : null;
       Promise<T> plain = anchor == null ? plainPromise() : anchor.promise();
       answer = ObservedPromises.ARE_AVAILABLE ? ObservedPromises.like(plain, this) : plain;
     }
