@@ -90,7 +90,9 @@ final class Entrance {
       }
       isClosed = true;
     }
-    AfterChange.run(() -> lastAnswers.whenOver(() -> endAll(call -> true)));
+    Runnable endAll = () -> endAll(call -> true);
+    lastAnswers.whenLate(endAll); // the change may be what waits for stop()
+    AfterChange.run(() -> lastAnswers.whenOver(endAll));
   }
 
   /** Does the work of {@link Node#begin}. */

@@ -15,7 +15,7 @@ final class LastAnswers {
   /** For a {@code stop()} that never finishes, perhaps because it waits for one of those calls. */
   private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
-  private final Promise<Void> over = Promise.promise();
+  private final Promise<Boolean> over = Promise.promise(); // with true if the time was up
   private final List<Runnable> ifDurable = new ArrayList<>(); // guarded by this
   private volatile boolean hasDroppedWork;
 
@@ -35,7 +35,7 @@ final class LastAnswers {
       return none();
     }
     LastAnswers answers = new LastAnswers();
-    Runnable giveUp = answers.over::tryComplete;
+    Runnable giveUp = () -> answers.over.tryComplete(true);
     host.life.end().onSuccess(cutOff -> host.setting.world().afterEvenIfClosed(MAX_WAIT, giveUp));
     CallingVerticle.afterStop(context, () -> answers.onStopped(host.turns));
     return answers;
@@ -62,9 +62,18 @@ final class LastAnswers {
     }
   }
 
+  /** Runs an action if {@code stop()} takes too long. */
+  void whenLate(Runnable action) {
+    over.future().onSuccess(isLate -> {
+      if (isLate) {
+        action.run();
+      }
+    });
+  }
+
   /** Expects no further answer. */
   void end() {
-    over.tryComplete();
+    over.tryComplete(false);
   }
 
   /** Takes an answer to {@link Node#begin}, which promises that the node's records are durable. */

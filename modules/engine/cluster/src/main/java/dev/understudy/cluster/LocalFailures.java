@@ -167,6 +167,17 @@ final class LocalFailures {
     return future.result();
   }
 
+  /** Waits this long without an event loop, and then throws a failure if there is one. */
+  void sleep(Duration duration) {
+    try {
+      TimeUnit.NANOSECONDS.sleep(duration.toNanos());
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted while waiting", interrupted);
+    }
+    throwNext();
+  }
+
   /** Waits until a future has ended, whatever else fails: a failed cluster can be read and repaired. */
   static void awaitEnd(Future<?> future, Duration limit) {
     waitFor(

@@ -1,6 +1,7 @@
 package dev.understudy.cluster;
 
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +29,21 @@ final class LocalVertx {
     boolean isOwnLoop =
         caller != null && caller.owner().equals(vertx) && Context.isOnEventLoopThread();
     return caller == null || isOwnLoop ? call.get() : onNewThread(call);
+  }
+
+  /**
+   * Undeploys a verticle, if it is still deployed. If the {@code stop()} of a child fails, Vert.x
+   * removes only the children, so that takes a second call.
+   */
+  static Future<Void> undeploy(Vertx vertx, String id) {
+    return apartFromCaller(vertx, () -> vertx.undeploy(id))
+        .recover(first -> vertx.undeploy(id).onSuccess(gone -> logFailedStop(first)))
+        .otherwiseEmpty();
+  }
+
+  private static void logFailedStop(Throwable cause) {
+    System.getLogger(Cluster.class.getName())
+        .log(System.Logger.Level.WARNING, "the stop() of a node has failed", cause);
   }
 
   private static <T> T onNewThread(Supplier<T> call) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Lets the time of a {@link Cluster} pass, and adds to a failure what the cluster was doing. */
@@ -62,10 +63,12 @@ final class Waits {
   /** A listener hears of a new term one sync later, and the caller may expect that it has heard. */
   private String awaitFirst(String what, Supplier<List<String>> names, Duration limit) {
     List<String> found = new ArrayList<>();
-    runUntil(what, () -> found.addAll(names.get()), limit);
+    if (!waitFor(() -> found.addAll(names.get()), limit, world::runPastListeners)) {
+      throw inVain(what, limit);
+    }
     String leader = found.get(0);
     if (world.mayWait() && !world.hasTimeEnded()) {
-      waitFor(() -> !listeners.areBehind(leader), election());
+      waitFor(() -> !listeners.areBehind(leader), election(), world::runPastListeners);
       traced(() -> {
         listeners.awaitHeard(leader);
         return null;
@@ -83,20 +86,28 @@ final class Waits {
 
   void runUntil(String what, BooleanSupplier condition, Duration limit) {
     if (!waitFor(condition, limit)) {
-      throw withLastEvents(new IllegalStateException(
-          "Waited " + limit.toMillis() + " ms until " + what + ", but that did not happen [seed "
-              + world.seed() + ", time " + now().toMillis() + " ms].\n" + view.get()));
+      throw inVain(what, limit);
     }
   }
 
+  private RuntimeException inVain(String what, Duration limit) {
+    return withLastEvents(new IllegalStateException(
+        "Waited " + limit.toMillis() + " ms until " + what + ", but that did not happen [seed "
+            + world.seed() + ", time " + now().toMillis() + " ms].\n" + view.get()));
+  }
+
   boolean waitFor(BooleanSupplier condition, Duration limit) {
+    return waitFor(condition, limit, world::runFor);
+  }
+
+  private boolean waitFor(BooleanSupplier condition, Duration limit, Consumer<Duration> run) {
     Duration end = now().plus(limit);
     return traced(() -> {
       while (!condition.getAsBoolean()) {
         if (now().compareTo(end) >= 0) {
           return false;
         }
-        world.runFor(GLANCE);
+        run.accept(GLANCE);
       }
       world.throwFailure(); // a node's end may be what has made the condition hold
       return true;

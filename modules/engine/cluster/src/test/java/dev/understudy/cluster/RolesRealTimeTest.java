@@ -9,6 +9,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -198,8 +199,9 @@ class RolesRealTimeTest extends RolesContract {
       "A listener that waits for the caller delays one wait for a leader, and draws a warning")
   void blockedListener() {
     CompletableFuture<Void> hasLeader = new CompletableFuture<>();
-    become("athens", "leader", 1);
     cluster.onRole("athens", role -> hasLeader.join());
+    Node athens = cluster.nodeOf("athens");
+    athens.setTimer("win", Duration.ofMillis(20), () -> athens.traceRole("leader", 1));
     List<String> warnings = warningsOf(() -> {
       assertThat(cluster.awaitLeader()).isEqualTo("athens");
       become("athens", "leader", 2);

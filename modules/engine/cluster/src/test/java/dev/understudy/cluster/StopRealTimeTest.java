@@ -219,7 +219,7 @@ class StopRealTimeTest {
   void waitsForItsCall() {
     Future<String> call = heard(news.next());
     news.atStop = () -> call;
-    end(Ending.UNDEPLOY);
+    end(Ending.CRASH);
     assertThat(call.result()).contains("has crashed or stopped during this call");
   }
 }

@@ -109,6 +109,23 @@ class EmbeddedRealTimeTest {
   }
 
   @Test
+  @DisplayName("A cluster closes and frees its folder even if the stop() of a node fails")
+  void failedStop() {
+    JoinOptions options = alone("athens");
+    Cluster here = DistributedCluster.join(vertx, options).await();
+    Node rude = new RaftNode(TIMEOUT) {
+      @Override
+      public Future<?> stop() {
+        return Future.failedFuture("no goodbye");
+      }
+    };
+    here.deploy("athens", rude).await();
+    here.shutdown().await();
+    assertThat(vertx.deploymentIDs()).isEmpty();
+    assertThat(start(options).await().isRunning("athens")).isTrue();
+  }
+
+  @Test
   @DisplayName("A node that fails to start fails its deployment with the cause")
   void failedStart() {
     Cluster here = DistributedCluster.join(vertx.exceptionHandler(told -> {}), alone("athens"))
