@@ -11,6 +11,20 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("browser")
 class FreePlayBrowserTest {
+  /** The notice comes and goes whenever the server is slow, also in the middle of a click. */
+  private static final String SHIFT_BY_NOTICE = """
+      (() => {
+        const notice = document.getElementById('busy');
+        const shown = notice.textContent;
+        const topWith = text => {
+          notice.textContent = text;
+          return document.querySelector('[data-name="your cart"]').getBoundingClientRect().top;
+        };
+        const shift = topWith('Compiling and running your code …') - topWith('');
+        notice.textContent = shown;
+        return Math.ceil(shift);
+      })()""";
+
   @Test
   @DisplayName(
       "A save keeps the moves in the shop, and a challenge is met with the mouse on a phone")
@@ -36,6 +50,9 @@ class FreePlayBrowserTest {
       student.saves();
       see(browser, "challenges", "done before: Weaken");
 
+      assertThat(browser.evaluate(SHIFT_BY_NOTICE))
+          .as("pixels by which the notice moves a button")
+          .isEqualTo(0);
       click(browser, "your cart");
       see(browser, "challenges", "Challenge: Lose no toy");
       click(browser, "athens", "cut from its peers", "add a toy at athens");

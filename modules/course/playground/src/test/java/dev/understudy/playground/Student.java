@@ -8,6 +8,7 @@ import dev.understudy.coach.Exercise;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -49,6 +50,8 @@ record Student(Exercise exercise) {
       assertThat(text).contains(edits[i]);
       text = text.replace(edits[i], edits[i + 1]);
     }
-    Files.writeString(exercise.learnersFile(), text);
+    // In one step, because the playground would take a half-written file for a save of its own.
+    Path whole = Files.writeString(exercise.folder().resolve("next-save"), text);
+    Files.move(whole, exercise.learnersFile(), StandardCopyOption.ATOMIC_MOVE);
   }
 }
