@@ -47,6 +47,7 @@ final class CallAnchor implements InvocationHandler {
   }
 
   /** {@code Future.timeout} asks for this. It holds the call only until the time is up. */
+  @SuppressWarnings("ReachabilityFenceUsage") // the callback is there only to hold the call
   private Promise<?> promiseOfTimeout() {
     Object held = call;
     Promise<?> limited = model.promise();
