@@ -1,6 +1,7 @@
 package dev.understudy.cluster;
 
 import dev.understudy.cluster.internal.Traces;
+import dev.understudy.cluster.internal.codec.SharedValues;
 import dev.understudy.cluster.trace.Aside;
 import dev.understudy.cluster.trace.TraceEvent;
 import java.util.ArrayDeque;

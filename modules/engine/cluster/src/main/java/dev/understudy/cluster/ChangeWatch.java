@@ -1,6 +1,7 @@
 package dev.understudy.cluster;
 
-import dev.understudy.cluster.RecordWalk.Part;
+import dev.understudy.cluster.internal.codec.RecordWalk;
+import dev.understudy.cluster.internal.codec.RecordWalk.Part;
 import java.lang.reflect.Field;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -29,8 +30,8 @@ final class ChangeWatch {
   /** Watches the parts of a message that a walk has found. */
   void add(Envelope envelope, RecordWalk walk) {
     if (!walk.parts.isEmpty()) {
-      newestFirst.addFirst(new Watched(envelope, List.copyOf(walk.parts), walk.partBytes));
-      budget += 2 * walk.partBytes;
+      newestFirst.addFirst(new Watched(envelope, List.copyOf(walk.parts), walk.partBytes()));
+      budget += 2 * walk.partBytes();
       if (newestFirst.size() > MAX_MESSAGES) {
         newestFirst.removeLast();
       }

@@ -2,6 +2,7 @@ package dev.understudy.cluster;
 
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.fault.Fault.Point;
+import dev.understudy.cluster.internal.journal.Journal;
 import dev.understudy.sim.Disturbance;
 import java.time.Duration;
 import java.util.List;

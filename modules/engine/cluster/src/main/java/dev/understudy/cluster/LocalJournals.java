@@ -1,6 +1,12 @@
 package dev.understudy.cluster;
 
 import dev.understudy.cluster.internal.ListedProcess;
+import dev.understudy.cluster.internal.codec.RecordSerializer;
+import dev.understudy.cluster.internal.journal.AttachedJournal;
+import dev.understudy.cluster.internal.journal.Journal;
+import dev.understudy.cluster.internal.journal.MemoryJournal;
+import dev.understudy.cluster.internal.journal.RecentEntries;
+import dev.understudy.cluster.internal.journal.WalJournal;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.Map;
@@ -14,7 +20,7 @@ final class LocalJournals {
   private final Optional<Path> folder; // of the nodes' folders, if all are in this process
   private final Function<String, Vertx> vertxOf;
   private final Map<String, LocalDisk> disks = new ConcurrentHashMap<>();
-  private final RecordCodec codec = new RecordCodec().binary();
+  private final RecordSerializer codec = new RecordSerializer().binary();
   private final RecentEntries recentEntries = new RecentEntries();
 
   LocalJournals(ClusterWorld world, Optional<Path> folder, Function<String, Vertx> vertxOf) {

@@ -1,5 +1,6 @@
 package dev.understudy.cluster;
 
+import dev.understudy.cluster.internal.journal.Journal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

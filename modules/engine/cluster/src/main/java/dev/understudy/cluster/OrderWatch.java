@@ -1,7 +1,11 @@
 package dev.understudy.cluster;
 
-import dev.understudy.cluster.Shape.Slot;
 import dev.understudy.cluster.internal.Persistent;
+import dev.understudy.cluster.internal.codec.CodecOrder;
+import dev.understudy.cluster.internal.codec.RecordSerializer;
+import dev.understudy.cluster.internal.codec.RecordWalk;
+import dev.understudy.cluster.internal.codec.Shape;
+import dev.understudy.cluster.internal.codec.Shape.Slot;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -34,7 +38,7 @@ final class OrderWatch {
 
   static final int SAMPLE = 17;
 
-  private static final RecordCodec CODEC = DurableNode.CODEC.binary();
+  private static final RecordSerializer CODEC = RecordSerializer.JSON.binary();
 
   /** A field of a record that may lead to a map or a set. */
   private record Watched(Slot slot, AtomicBoolean isSettled) {}

@@ -1,5 +1,6 @@
 package dev.understudy.cluster;
 
+import dev.understudy.cluster.internal.codec.RecordWalk;
 import java.util.List;
 
 /**
@@ -18,7 +19,7 @@ final class Safeguards {
   private final OrderWatch order; // null in real time
   private final Growth timers = new Growth();
   private final Growth realTurns = new Growth(); // in real time nobody knows what is in flight
-  private final RecordWalk sending = new RecordWalk();
+  private final RecordWalk sending;
   private boolean hasHandledEvent;
   private long sinceLarge; // messages
   private long sent; // in this turn, like the next two; a large message counts as several
@@ -31,9 +32,7 @@ final class Safeguards {
     isOn = setting.placement().isEmpty();
     timers.expect(MessageLimit.NORMAL);
     order = setting.strict() ? new OrderWatch(setting.warnings()) : null;
-    if (order != null) {
-      sending.hasOrder = order::promisesOrder;
-    }
+    sending = order == null ? new RecordWalk() : new RecordWalk(order::promisesOrder);
   }
 
   /** Counts a message, and returns it in a form that later changes by the node do not reach. */
@@ -47,9 +46,9 @@ final class Safeguards {
               + MessageLimit.count(node.outbox.envelopes().size()) + " messages so far",
           "Does a loop never end, or does a handler pass on a message that it has seen before?");
     }
-    sending.isWeighing = sinceLarge < SAMPLE || sinceLarge % SAMPLE == 0;
+    sending.setWeighing(sinceLarge < SAMPLE || sinceLarge % SAMPLE == 0);
     Object copy = sending.through(envelope.message());
-    long size = (sending.partBytes + sending.textBytes) / MessageLimit.MESSAGE_BYTES;
+    long size = sending.bytes() / MessageLimit.MESSAGE_BYTES;
     sinceLarge = size > 0 ? 0 : sinceLarge + 1;
     sent += 1 + size;
     watch.add(envelope, sending);

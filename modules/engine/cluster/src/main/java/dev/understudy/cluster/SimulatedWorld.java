@@ -5,6 +5,9 @@ import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.internal.CallerCode;
 import dev.understudy.cluster.internal.CallingVerticle;
 import dev.understudy.cluster.internal.ListenerOwner;
+import dev.understudy.cluster.internal.codec.RecordSerializer;
+import dev.understudy.cluster.internal.journal.Journal;
+import dev.understudy.cluster.internal.journal.WalJournal;
 import dev.understudy.sim.Network;
 import dev.understudy.sim.RandomStream;
 import dev.understudy.sim.World;
@@ -35,10 +38,6 @@ import java.util.random.RandomGenerator;
  * Virtual time: the seed decides everything, and a simulated minute takes very little real time.
  */
 final class SimulatedWorld implements ClusterWorld {
-  /**
-   * Shared by all worlds, because learning how to write a type often takes longer than a whole run.
-   */
-  private static final RecordCodec CODEC = new RecordCodec();
 
   final World world;
   private final Context outside; // of no node
@@ -180,7 +179,7 @@ final class SimulatedWorld implements ClusterWorld {
     RandomStream random = world.random("disk of " + node);
     NodeDisk disk = new NodeDisk(random, world.random("rot of " + node), sync(node));
     disks.put(node, disk);
-    return new WalJournal(disk.disk(), CODEC, disk::crash);
+    return new WalJournal(disk.disk(), RecordSerializer.JSON, disk::crash);
   }
 
   private LongFunction<Future<Void>> sync(String node) {

@@ -1,5 +1,10 @@
 package dev.understudy.cluster;
 
+import dev.understudy.cluster.internal.codec.RecordSerializer;
+import dev.understudy.cluster.internal.journal.Journal;
+import dev.understudy.cluster.internal.journal.WalContent;
+import dev.understudy.cluster.internal.journal.WalJournal;
+import dev.understudy.cluster.internal.journal.WalRules;
 import dev.understudy.storage.Disk;
 import dev.understudy.storage.RecoveryReport;
 import dev.understudy.storage.SnapshotJournal;
@@ -84,7 +89,7 @@ public final class StoredJournal {
   }
 
   private static WalContent newContent() {
-    return new WalContent(new RecordCodec().binary(), WalRules.KEPT);
+    return new WalContent(new RecordSerializer().binary(), WalRules.KEPT);
   }
 
   /** Writes it to an empty disk, and succeeds when it is durable. */

@@ -2,6 +2,7 @@ package dev.understudy.cluster;
 
 import dev.understudy.cluster.internal.MergeWarning;
 import dev.understudy.cluster.internal.PassedOver;
+import dev.understudy.cluster.internal.codec.RecordWalk;
 import java.lang.reflect.Field;
 import java.util.Collections;
 import java.util.LinkedHashSet;

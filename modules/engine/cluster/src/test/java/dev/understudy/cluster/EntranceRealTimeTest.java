@@ -2,6 +2,7 @@ package dev.understudy.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.understudy.cluster.internal.journal.AsideFormat;
 import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -175,7 +176,7 @@ class EntranceRealTimeTest extends EntranceContract {
     buffer.clear();
     reused.complete(null);
     inTurn(() -> {});
-    assertThat(cluster.setAside("athens").get(0).text()).contains("bear");
+    assertThat(AsideFormat.text(cluster.setAside("athens").get(0))).contains("bear");
   }
 
   @Test

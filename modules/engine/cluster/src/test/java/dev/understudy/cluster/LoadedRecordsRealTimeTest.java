@@ -2,6 +2,8 @@ package dev.understudy.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.understudy.cluster.internal.journal.Journal;
+import dev.understudy.cluster.internal.journal.MemoryJournal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

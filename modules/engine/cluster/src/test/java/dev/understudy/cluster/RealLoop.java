@@ -8,16 +8,16 @@ import java.nio.file.Path;
 import java.util.function.Supplier;
 
 /** One real event loop, on which a test uses a real disk as a node would. */
-final class RealLoop implements AutoCloseable {
+public final class RealLoop implements AutoCloseable {
   private final Vertx vertx = Vertx.vertx();
   private final Context context = vertx.getOrCreateContext();
 
-  RealDisk disk(Path folder) {
+  public RealDisk disk(Path folder) {
     return new RealDisk(vertx, folder);
   }
 
   /** Begins an action on the loop, and waits for its result. */
-  <T> T await(Supplier<Future<T>> action) {
+  public <T> T await(Supplier<Future<T>> action) {
     return Future.<T>future(done -> context.runOnContext(now -> action.get().onComplete(done)))
         .await();
   }

@@ -1,0 +1,6 @@
+/**
+ * Encodes, copies and measures records. {@link RecordSerializer} writes them as JSON or CBOR. {@link
+ * RecordWalk} copies them within one process, so that a sender and a receiver share no list. This is
+ * the first of the engine's packages, and it knows neither journals nor nodes.
+ */
+package dev.understudy.cluster.internal.codec;

@@ -1,8 +1,0 @@
-package dev.understudy.cluster;
-
-class MemoryJournalTest extends JournalContract {
-  @Override
-  Journal newJournal() {
-    return new MemoryJournal();
-  }
-}

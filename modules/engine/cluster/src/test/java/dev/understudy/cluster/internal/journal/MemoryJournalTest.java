@@ -1,0 +1,8 @@
+package dev.understudy.cluster.internal.journal;
+
+class MemoryJournalTest extends JournalContract {
+  @Override
+  Journal newJournal() {
+    return new MemoryJournal();
+  }
+}
