@@ -184,9 +184,9 @@ public final class Client extends Node {
 
   private Future<Outcome<String>> call(
       Command command, String wish, boolean failsInOutage, Duration limit) {
-    Duration calledAt = setting != null && isConcurrent() ? now() : Duration.ZERO;
+    Duration calledAt = instance.isPrepared() && isConcurrent() ? now() : Duration.ZERO;
     Call call = new Call(command, wish, calledAt, limit, failsInOutage);
-    return entrance.begin(promise -> enqueue(call, promise), call::onClientDown);
+    return instance.entrance().begin(promise -> enqueue(call, promise), call::onClientDown);
   }
 
   /**
@@ -238,7 +238,7 @@ public final class Client extends Node {
     call.promise = promise;
     // Before any attempt: a refusal by one member must not hide that another has taken the request.
     Optional<String> objection =
-        setting.world().objection(new Request(self(), sequence, call.command, call.wish));
+        instance.world().objection(new Request(self(), sequence, call.command, call.wish));
     if (objection.isPresent()) {
       call.promise.complete(Outcome.fail(objection.get()));
     } else if (inFlight.size() == lanes && queue.size() >= maxWaiting) {
@@ -375,7 +375,8 @@ public final class Client extends Node {
      * others repeat their runs. A client without back-off always skips it.
      */
     private void lookForLeader() {
-      boolean maySkip = (!setting.strict() || wasStamped) && now().compareTo(silentUntil) < 0;
+      boolean maySkip =
+          (!instance.world().isStrict() || wasStamped) && now().compareTo(silentUntil) < 0;
       if ((maySkip || !backsOff) && member(target + 1).equals(silent)) {
         target++;
       }
@@ -431,7 +432,7 @@ public final class Client extends Node {
     }
 
     private void giveUp() {
-      List<String> troubles = setting.world().troubles();
+      List<String> troubles = instance.world().troubles();
       String silence = ClusterWords.NO_ANSWER
           + limit(deadline)
           + (troubles.isEmpty() ? "" : ": " + String.join("; ", troubles));

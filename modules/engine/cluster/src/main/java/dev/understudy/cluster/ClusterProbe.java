@@ -1,6 +1,7 @@
 package dev.understudy.cluster;
 
 import dev.understudy.cluster.fault.Fault;
+import dev.understudy.cluster.internal.world.SimulatedWorld;
 import dev.understudy.sim.World;
 import java.time.Duration;
 import java.util.List;
@@ -42,12 +43,12 @@ public final class ClusterProbe {
 
   /** The names of all nodes, clients included, in the order in which they joined. */
   public List<String> names() {
-    return cluster.members.all().stream().map(member -> member.name).toList();
+    return cluster.runtime.members.all().stream().map(member -> member.name).toList();
   }
 
   /** The faults in effect, by the number that {@link Cluster#end} takes. */
   public Map<Long, Fault> faults() {
-    return cluster.faults.byNumber();
+    return cluster.runtime.faults.byNumber();
   }
 
   /** The messages in the network, those of one sender in the order of sending. */
@@ -68,14 +69,14 @@ public final class ClusterProbe {
   /** Fires a timer in the node's next turn, as if its time were up. Does nothing if it is not set. */
   public void expire(String node, String timer) {
     if (cluster.isRunning(node)) {
-      cluster.nodeOf(node).timers.expire(timer);
+      cluster.runtime.members.get(node).node().runtime().timers().expire(timer);
     }
   }
 
   /** The monotonic clock of a node, which may drift. */
   public Duration clock(String node) {
     return Duration.ofNanos(
-        cluster.world.nanosOf(cluster.members.get(node).name).getAsLong());
+        cluster.world.nanosOf(cluster.runtime.members.get(node).name).getAsLong());
   }
 
   /** The time left on each timer of a node by its own clock; none if the node is down. */
@@ -83,8 +84,12 @@ public final class ClusterProbe {
     SortedMap<String, Duration> left = new TreeMap<>();
     if (cluster.isRunning(node)) {
       cluster
-          .nodeOf(node)
-          .timers
+          .runtime
+          .members
+          .get(node)
+          .node()
+          .runtime()
+          .timers()
           .due()
           .forEach((name, nanos) -> left.put(name, Duration.ofNanos(nanos).minus(clock(node))));
     }
@@ -93,6 +98,7 @@ public final class ClusterProbe {
 
   /** True if the node is running and has a handler for messages like this one. */
   public boolean handles(String node, Record message) {
-    return cluster.isRunning(node) && cluster.nodeOf(node).handlers.know(message);
+    return cluster.isRunning(node)
+        && cluster.runtime.members.get(node).node().dispatcher().handles(message);
   }
 }

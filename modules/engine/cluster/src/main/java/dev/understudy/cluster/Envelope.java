@@ -1,5 +1,7 @@
 package dev.understudy.cluster;
 
+import dev.understudy.cluster.internal.node.NodeWorld;
+
 /**
  * A message on its way.
  *
@@ -10,11 +12,9 @@ package dev.understudy.cluster;
  * @param message the content, an immutable record
  */
 public record Envelope(long id, String from, String to, long answers, Object message) {
-  /** Separates the name of a node from what distinguishes its sessions. */
-  static final char SESSION = '~';
 
   /** Separates the name of a concurrent client from the number of one of its lanes. */
-  static final String LANE = SESSION + "lane";
+  static final String LANE = NodeWorld.SESSION + "lane";
 
   /** The client's session in a name. A concurrent client sends under one name for each lane. */
   public static String withoutLane(String name) {
@@ -24,7 +24,7 @@ public record Envelope(long id, String from, String to, long answers, Object mes
 
   /** The node in the name of a sender or receiver, which may be that of one of its sessions. */
   public static String nodeOf(String name) {
-    int session = name.indexOf(SESSION);
+    int session = name.indexOf(NodeWorld.SESSION);
     return session < 0 ? name : name.substring(0, session);
   }
 }

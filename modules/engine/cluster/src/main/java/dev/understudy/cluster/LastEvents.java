@@ -1,6 +1,7 @@
 package dev.understudy.cluster;
 
 import dev.understudy.cluster.internal.codec.Footprint;
+import dev.understudy.cluster.internal.control.Events;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import java.util.List;
@@ -15,12 +16,12 @@ public final class LastEvents extends RuntimeException {
   private static final long serialVersionUID = 1;
   private static final int MOST = 20;
 
-  LastEvents(List<TraceEvent> events) {
-    super(text(new Trace(0, searched(events), 0).last(MOST)), null, false, false);
+  LastEvents(Events ofCluster) {
+    this(ofCluster.newest(MAX_SEARCHED));
   }
 
-  static List<TraceEvent> newest(List<TraceEvent> events, int most) {
-    return events.subList(Math.max(0, events.size() - most), events.size());
+  LastEvents(List<TraceEvent> events) {
+    super(text(new Trace(0, searched(events), 0).last(MOST)), null, false, false);
   }
 
   private static List<TraceEvent> searched(List<TraceEvent> events) {
@@ -31,7 +32,7 @@ public final class LastEvents extends RuntimeException {
       count++;
       bytes += Footprint.of(events.get(events.size() - count));
     }
-    return newest(events, count);
+    return events.subList(events.size() - count, events.size());
   }
 
   private static String text(List<TraceEvent> events) {

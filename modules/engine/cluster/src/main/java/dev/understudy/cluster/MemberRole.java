@@ -8,8 +8,6 @@ package dev.understudy.cluster;
  * @param epoch the term or epoch that it traced with the role; 0 if it has none
  */
 public record MemberRole(String name, long epoch) {
-  static final MemberRole UP = new MemberRole("up", 0);
-  static final MemberRole DOWN = new MemberRole("down", 0);
 
   /**
    * True if the node believes that it leads, whatever its protocol calls that. One that was replaced

@@ -1,7 +1,6 @@
 package dev.understudy.cluster;
 
 import java.util.Locale;
-import java.util.random.RandomGenerator;
 
 /**
  * How long the work of {@link Node#offload} takes in a simulation. A run in which no node offloads
@@ -26,9 +25,6 @@ public enum OffloadTime {
   /** The system property that sets the default. */
   public static final String PROPERTY = "understudy.offloadTime";
 
-  private static final int MAX_MILLIS = 400;
-  private static final int MAX_SHORT_MILLIS = 10;
-
   /**
    * The time of a new cluster: that of {@code -Dunderstudy.offloadTime}, or else {@link #SEEDED}.
    *
@@ -50,13 +46,6 @@ public enum OffloadTime {
   /** Its name in properties, files and links: {@code seeded} or {@code fixed}. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
-  }
-
-  /** The duration of the next job. */
-  long drawMillis(RandomGenerator random) {
-    return this == FIXED
-        ? MAX_MILLIS
-        : 1L + random.nextInt(random.nextBoolean() ? MAX_SHORT_MILLIS : MAX_MILLIS);
   }
 
   private static OffloadTime parse(String source, String word) {

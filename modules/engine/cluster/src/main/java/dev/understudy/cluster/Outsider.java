@@ -4,6 +4,8 @@ package dev.understudy.cluster;
 final class Outsider extends Node {
   @Override
   protected Handlers handlers() {
-    return Handlers.ignoringAll();
+    Handlers handlers = Handlers.of();
+    handlers.table.ignoreAll();
+    return handlers;
   }
 }

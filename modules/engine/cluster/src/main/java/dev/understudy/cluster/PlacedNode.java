@@ -1,5 +1,6 @@
 package dev.understudy.cluster;
 
+import dev.understudy.cluster.internal.node.Guest;
 import java.util.List;
 
 /** A node as its {@link Placement} sees it. Any thread may call these methods. */
@@ -12,12 +13,13 @@ public final class PlacedNode {
 
   /** The number of the last durable record in its journal. On a sound disk it never falls. */
   public long durableLsn() {
-    return node.journal().durableLsn();
+    return node.instance.storage().journal().durableLsn();
   }
 
   /** As {@link Node#mayRejoinEmpty}. */
   public boolean mayRejoinEmpty() {
-    return node.mayRejoinEmpty() && (node.guest == null || node.guest.node().mayRejoinEmpty());
+    Guest guest = node.instance.guest();
+    return node.mayRejoinEmpty() && (guest == null || guest.node().verticle().mayRejoinEmpty());
   }
 
   /** As {@link Node#decidingMembers}. */
@@ -27,6 +29,6 @@ public final class PlacedNode {
 
   /** Stops the node. {@link Cluster#failure} then returns the cause. */
   public void stop(Throwable cause) {
-    node.life.fail(cause);
+    node.instance.life().fail(cause);
   }
 }

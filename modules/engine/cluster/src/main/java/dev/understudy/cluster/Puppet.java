@@ -39,7 +39,8 @@ public final class Puppet extends Node {
   /** Sends these messages in one turn. */
   public Future<Void> tell(String to, List<? extends Record> messages) {
     return begin(promise -> {
-      messages.forEach(message -> outbox.post(new String(self()), to, 0, message));
+      messages.forEach(
+          message -> instance.runtime().outbox().post(new String(self()), to, 0, message));
       promise.complete();
     });
   }

@@ -1,17 +1,8 @@
 package dev.understudy.cluster;
 
-import dev.understudy.cluster.ClientMessage.Busy;
-import dev.understudy.cluster.ClientMessage.Done;
-import dev.understudy.cluster.ClientMessage.NotLeader;
-import dev.understudy.cluster.ClientMessage.Rejected;
-import dev.understudy.cluster.ClientMessage.Request;
-import dev.understudy.cluster.internal.ClusterWords;
-import dev.understudy.cluster.internal.NodeDownException;
-import dev.understudy.cluster.trace.TraceEvent;
+import dev.understudy.cluster.internal.node.NodeInstance;
 import dev.understudy.storage.Command;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
-import java.util.ArrayDeque;
 
 /**
  * A client inside the node that it asks, so requests and answers do not travel. Like any other
@@ -23,18 +14,10 @@ import java.util.ArrayDeque;
  * latest after twice that: a read has then failed, and the outcome of a write is unknown.
  */
 public final class Resident {
-  private record Asked(long number, Command command, Promise<Outcome<String>> promise) {}
+  private final NodeInstance node;
 
-  private final Node node;
-  private final String name;
-  private final ArrayDeque<Asked> asked = new ArrayDeque<>(); // volatile, oldest first
-  private long sequence; // volatile: the next incarnation's resident has another name
-  private long overdue; // volatile: asked up to here before the deadline was set; 0 if none is set
-
-  /** Creates a client with this name, by which members identify its operations. */
-  Resident(Node node, String name) {
+  Resident(NodeInstance node) {
     this.node = node;
-    this.name = name;
   }
 
   /**
@@ -43,84 +26,11 @@ public final class Resident {
    * an outside caller's outcome is unknown, and its later calls get a failed future.
    */
   public Future<Outcome<String>> execute(Command command) {
-    return node.entrance.call(
-        down -> NodeDownException.ifOpen(down, Outcome.unknown(ClusterWords.CLIENT_STOPPED)),
-        promise -> ask(command, promise));
+    return node.runtime().resident().execute(command);
   }
 
   /** True if this is the name under which its requests arrive. */
   public boolean isCalled(String someone) {
-    return name.equals(someone);
-  }
-
-  /** Gets an answer from the node, once it is durable. */
-  void hear(Object message) {
-    if (message instanceof Done done) {
-      finish(done.sequence(), Outcome.ok(done.result()));
-    } else if (message instanceof NotLeader other) {
-      finish(
-          other.sequence(),
-          Outcome.fail(node.self() + " does not lead"
-              + (other.leader().isEmpty() ? "" : ": ask " + other.leader())));
-    } else if (message instanceof Rejected rejected) {
-      finish(rejected.sequence(), Outcome.fail(rejected.reason()));
-    } else if (message instanceof Busy busy) {
-      finish(
-          busy.sequence(),
-          Outcome.fail(node.self() + " is busy, " + busy.waiting() + " wait: ask again later"));
-    }
-  }
-
-  private void ask(Command command, Promise<Outcome<String>> promise) {
-    asked.add(new Asked(++sequence, command, promise));
-    node.record(new TraceEvent.ClientCalled(node.at(), node.self(), sequence, command));
-    if (overdue == 0) {
-      setDeadline();
-    }
-    node.inbox.hear(name, new Request(name, sequence, command));
-  }
-
-  /**
-   * Sets one timer for all operations, because one per operation would cost more than the
-   * operation.
-   */
-  private void setDeadline() {
-    overdue = sequence;
-    node.setTimer("resident", Client.DEADLINE, this::giveUp);
-  }
-
-  private void giveUp() {
-    while (!asked.isEmpty() && asked.peek().number() <= overdue) {
-      Asked call = asked.poll();
-      String silence = ClusterWords.NO_ANSWER + Client.DEADLINE.toSeconds() + " s";
-      complete(
-          call, call.command().isReadOnly() ? Outcome.fail(silence) : Outcome.unknown(silence));
-    }
-    overdue = 0;
-    if (!asked.isEmpty()) {
-      setDeadline();
-    }
-  }
-
-  /** Answers come in the order of the requests, except for refusals, which may overtake them. */
-  private void finish(long number, Outcome<String> outcome) {
-    Asked oldest = asked.peek();
-    if (oldest != null && oldest.number() == number) {
-      complete(asked.poll(), outcome);
-      return;
-    }
-    for (Asked call : asked) {
-      if (call.number() == number) {
-        asked.remove(call);
-        complete(call, outcome);
-        return;
-      }
-    }
-  }
-
-  private void complete(Asked call, Outcome<String> outcome) {
-    node.record(new TraceEvent.ClientReturned(
-        node.at(), node.self(), call.number(), outcome.isOk(), outcome));
-    call.promise().complete(outcome);
+    return node.runtime().resident().isCalled(someone);
   }
 }

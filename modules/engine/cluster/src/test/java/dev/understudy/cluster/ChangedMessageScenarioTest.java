@@ -3,6 +3,7 @@ package dev.understudy.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.understudy.cluster.internal.diagnostics.ChangeWatch;
 import dev.understudy.cluster.internal.journal.Journal;
 import dev.understudy.cluster.internal.journal.MemoryJournal;
 import dev.understudy.cluster.trace.Recorder.Keep;

@@ -170,7 +170,7 @@ class EntranceRealTimeTest extends EntranceContract {
   @DisplayName("Another thread may reuse a list as soon as it has handed it to the node")
   void reusedList() {
     CompletableFuture<Void> reused = new CompletableFuture<>();
-    athens.onLoop(reused::join);
+    athens.instance.onLoop(reused::join);
     List<Toys> buffer = new ArrayList<>(List.of(new Toys(List.of("bear"))));
     athens.setAside("toys", buffer);
     buffer.clear();

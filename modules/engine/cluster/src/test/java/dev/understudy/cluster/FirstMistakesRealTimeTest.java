@@ -29,11 +29,11 @@ class FirstMistakesRealTimeTest extends FirstMistakesContract {
   @Test
   void aMessageToANodeInTheMiddleOfItsStartIsTraced() {
     cluster.outsider("alice");
-    Node alice = cluster.members.get("alice").node;
+    Node alice = cluster.nodeOf("alice");
     cluster.join("athens", new Node() {
       @Override
       protected Handlers handlers() {
-        alice.transmit(new Envelope(1, "alice", "athens", 0, new Hello()));
+        alice.instance.world().transmit(vertx, new Envelope(1, "alice", "athens", 0, new Hello()));
         return Handlers.of();
       }
     });

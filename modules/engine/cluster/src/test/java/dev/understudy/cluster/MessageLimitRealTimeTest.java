@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.cluster.MessageLimitScenarioTest.Go;
 import dev.understudy.cluster.MessageLimitScenarioTest.Player;
+import dev.understudy.cluster.internal.diagnostics.MessageLimit;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;

@@ -3,6 +3,7 @@ package dev.understudy.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.understudy.cluster.internal.diagnostics.MessageLimit;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import java.time.Duration;
 import java.util.function.BiConsumer;

@@ -2,6 +2,7 @@ package dev.understudy.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.understudy.cluster.internal.control.EngineAccess;
 import dev.understudy.cluster.internal.live.Peek;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -29,7 +30,8 @@ class NodePeekTest {
           "athens");
       copies[0] = 0;
       for (int look = 0; look < 10; look++) {
-        assertThat(cluster.lookout.look(Peek::glance).get(0).result().name()).isEqualTo("athens");
+        assertThat(EngineAccess.of(cluster).look(Peek::glance).get(0).result().name())
+            .isEqualTo("athens");
       }
     }
     assertThat(copies[0]).isOne();

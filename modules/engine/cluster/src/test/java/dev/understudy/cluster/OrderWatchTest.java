@@ -2,6 +2,8 @@ package dev.understudy.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.understudy.cluster.internal.diagnostics.OrderWatch;
+import dev.understudy.cluster.internal.diagnostics.Warnings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -55,7 +57,7 @@ class OrderWatchTest extends WithCluster {
     return new Node() {
       @Override
       protected Handlers handlers() {
-        return Handlers.ignoringAll();
+        return new Outsider().handlers();
       }
 
       @Override
@@ -161,7 +163,7 @@ class OrderWatchTest extends WithCluster {
       Sorting names = new Sorting(new LinkedHashSet<>(NAMES));
       int before = Sorting.calls;
       for (int i = 0; i < 10; i++) {
-        node.safeguards.stores(names);
+        node.instance.runtime().safeguards.stores(names);
       }
       assertThat(Sorting.calls).isEqualTo(before + 1);
     });

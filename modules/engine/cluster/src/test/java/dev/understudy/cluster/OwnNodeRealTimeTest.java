@@ -135,6 +135,7 @@ class OwnNodeRealTimeTest {
     new Diary()
         .handlers()
         .replace(Note.class, (from, note) -> heard.add(note))
+        .table
         .handle("a", "b", new Note(1, ""));
     assertThat(heard).hasSize(1);
     assertThatThrownBy(() -> Handlers.of().replace(Note.class, (from, note) -> {}))

@@ -3,6 +3,7 @@ package dev.understudy.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.fault.Fault;
+import dev.understudy.cluster.internal.node.Life;
 import dev.understudy.cluster.trace.TraceEvent;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -95,7 +96,7 @@ class PowerRealTimeTest extends PowerContract {
   @Test
   @DisplayName("A crash does not return while one of the victim's messages is being handed over")
   void cutOffWaitsForADelivery() throws InterruptedException {
-    Life life = new Probe().life;
+    Life life = new Probe().instance.life();
     Thread crash = new Thread(life::cutOff);
     boolean wasAlive = life.unlessCutOff(() -> {
       crash.start();
@@ -171,7 +172,7 @@ class PowerRealTimeTest extends PowerContract {
     released.complete(null);
     restart.join();
     shot.join();
-    assertThat(cluster.nodeOf("delphi").life.isCutOff()).isTrue();
+    assertThat(cluster.nodeOf("delphi").instance.life().isCutOff()).isTrue();
   }
 
   @Test
@@ -183,7 +184,7 @@ class PowerRealTimeTest extends PowerContract {
     assertThat(closed.isComplete()).isFalse();
     released.complete(null);
     cluster.await(closed);
-    assertThat(cluster.nodeOf("athens").handlers).isNull();
+    assertThat(cluster.nodeOf("athens").instance.dispatcher().handlers()).isNull();
   }
 
   @Test
@@ -202,6 +203,6 @@ class PowerRealTimeTest extends PowerContract {
     cluster.await(closed);
     assertThat(continued.getCount()).isZero();
     assertThat(starts("athens")).isEqualTo(1);
-    assertThat(cluster.nodeOf("storage").handlers).isNull();
+    assertThat(cluster.nodeOf("storage").instance.dispatcher().handlers()).isNull();
   }
 }

@@ -3,6 +3,7 @@ package dev.understudy.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.understudy.cluster.internal.node.Life;
 import dev.understudy.cluster.trace.TraceEvent;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -133,7 +134,7 @@ abstract class RolesContract {
   @DisplayName("A listener that restarts a node which is down learns that the cluster has closed")
   void restartAtClose() {
     cluster.onRole("athens", role -> {
-      if (role.equals(MemberRole.DOWN)) {
+      if (role.equals(Life.DOWN)) {
         try {
           cluster.restart("athens");
         } catch (IllegalStateException refused) {
@@ -290,7 +291,7 @@ abstract class RolesContract {
     Node client = cluster.join("alice", new Actor());
     CompletableFuture<Void> isAdded = new CompletableFuture<>();
     if (!cluster.isSimulated()) {
-      client.onLoop(isAdded::join);
+      client.instance.onLoop(isAdded::join);
     }
     cluster.undeploy(client).onSuccess(gone -> cluster.onRole("athens", this::note));
     isAdded.complete(null);

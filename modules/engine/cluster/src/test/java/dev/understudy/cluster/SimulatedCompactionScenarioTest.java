@@ -93,10 +93,10 @@ class SimulatedCompactionScenarioTest extends CompactionContract {
         other.runFor(Duration.ofNanos(micros * 1_000));
         long failing = other.begin(new Fault.SyncFails("athens"));
         other.runFor(ofMillis(100));
-        stopped += newest[0].life.isCutOff() ? 1 : 0;
+        stopped += newest[0].instance.life().isCutOff() ? 1 : 0;
         other.end(failing);
         other.runFor(ofMillis(100));
-        assertThat(newest[0].life.hasStarted()).isTrue();
+        assertThat(newest[0].instance.life().hasStarted()).isTrue();
         assertThat(newest[0].state().sum()).as("after " + micros + " µs").isEqualTo(60);
       }
     }
@@ -119,7 +119,7 @@ class SimulatedCompactionScenarioTest extends CompactionContract {
         rotten.crash("athens");
         rotten.begin(new Fault.BitRot("athens"));
         rotten.restart("athens");
-        if (newest[0].life.hasStarted()) {
+        if (newest[0].instance.life().hasStarted()) {
           started++;
           Ledger.State found = newest[0].state();
           assertThat(found.sum()).as("seed " + seed).isEqualTo(90);

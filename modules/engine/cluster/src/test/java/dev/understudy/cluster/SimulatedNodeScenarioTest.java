@@ -28,7 +28,9 @@ class SimulatedNodeScenarioTest extends NodeContract {
 
     @Override
     protected void endOfTurn() {
-      assertThat(life.isCutOff()).as("a turn goes on after the crash").isFalse();
+      assertThat(instance.life().isCutOff())
+          .as("a turn goes on after the crash")
+          .isFalse();
     }
   }
 

@@ -3,8 +3,9 @@ package dev.understudy.display;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.NodeView;
+import dev.understudy.cluster.internal.control.ClusterLookout;
+import dev.understudy.cluster.internal.control.EngineAccess;
 import dev.understudy.cluster.internal.live.Glance;
-import dev.understudy.cluster.internal.live.Lookout;
 import dev.understudy.cluster.internal.live.Notice;
 import dev.understudy.cluster.trace.TraceEvent;
 import io.vertx.core.Context;
@@ -35,7 +36,7 @@ final class Observer {
 
   private final Cluster cluster;
   private final Executor soon;
-  private final Lookout lookout;
+  private final ClusterLookout lookout;
   private final Reporters reporters = new Reporters();
   private final Story story = new Story(); // guarded by this
   private final Queue<Object> unread = new ConcurrentLinkedQueue<>(); // events, notices and rounds
@@ -49,7 +50,7 @@ final class Observer {
   Observer(Cluster cluster, Executor soon) {
     this.soon = soon;
     this.cluster = cluster;
-    lookout = Lookout.of(cluster);
+    lookout = EngineAccess.of(cluster);
     refuseOtherProcesses();
     lookout.listen(this::take);
     if (!cluster

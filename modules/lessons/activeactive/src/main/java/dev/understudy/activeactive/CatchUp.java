@@ -3,7 +3,8 @@ package dev.understudy.activeactive;
 import dev.understudy.activeactive.ActiveActiveMessage.Sync;
 import dev.understudy.activeactive.ActiveActiveMessage.Update;
 import dev.understudy.cluster.Log;
-import dev.understudy.cluster.internal.NodeHandle;
+import dev.understudy.cluster.internal.control.EngineAccess;
+import dev.understudy.cluster.internal.node.NodeInstance;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,7 @@ final class CatchUp {
   private record Progress(long index, VersionVector known, Duration sentAt) {}
 
   private final ActiveActiveNode replica;
-  private final NodeHandle node;
+  private final NodeInstance node;
   private final Function<Update, List<Version>> validVersions;
 
   // Volatile: without it, a part is looked for from the beginning of the log.
@@ -42,7 +43,7 @@ final class CatchUp {
 
   CatchUp(ActiveActiveNode replica, Function<Update, List<Version>> validVersions) {
     this.replica = replica;
-    this.node = NodeHandle.of(replica);
+    this.node = EngineAccess.of(replica);
     this.validVersions = validVersions;
   }
 

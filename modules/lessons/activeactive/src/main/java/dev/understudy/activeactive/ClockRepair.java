@@ -3,7 +3,8 @@ package dev.understudy.activeactive;
 import dev.understudy.activeactive.ActiveActiveMessage.Update;
 import dev.understudy.activeactive.ActiveActiveNode.TooFarAhead;
 import dev.understudy.activeactive.ActiveActiveNode.Withdrawn;
-import dev.understudy.cluster.internal.NodeHandle;
+import dev.understudy.cluster.internal.control.EngineAccess;
+import dev.understudy.cluster.internal.node.NodeInstance;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
  */
 final class ClockRepair {
   private final ActiveActiveNode replica;
-  private final NodeHandle node;
+  private final NodeInstance node;
   private final HybridClock clock;
 
   // Durable.
@@ -36,12 +37,12 @@ final class ClockRepair {
 
   ClockRepair(ActiveActiveNode replica, HybridClock clock) {
     this.replica = replica;
-    this.node = NodeHandle.of(replica);
+    this.node = EngineAccess.of(replica);
     this.clock = clock;
   }
 
   void onStart() {
-    node.load(Withdrawn.class).ifPresent(saved -> withdrawn.addAll(saved.writes()));
+    node.storage().load(Withdrawn.class).ifPresent(saved -> withdrawn.addAll(saved.writes()));
   }
 
   // Refusing
@@ -104,7 +105,8 @@ final class ClockRepair {
     tooFarAhead(logged()).forEach(version -> withdrawn.add(version.dot()));
     replica.replayLog();
     current.forEach(version -> replica.write(version.key(), version.value(), version.seen()));
-    node.save(new Withdrawn(List.copyOf(withdrawn))); // last, or a crash could lose the values
+    node.storage()
+        .save(new Withdrawn(List.copyOf(withdrawn))); // last, or a crash could lose the values
     refusals.clear();
   }
 

@@ -1,6 +1,7 @@
 package dev.understudy.blueprint;
 
-import dev.understudy.cluster.internal.NodeHandle;
+import dev.understudy.cluster.internal.control.EngineAccess;
+import dev.understudy.cluster.internal.node.NodeInstance;
 import java.time.Duration;
 
 /**
@@ -13,7 +14,7 @@ final class EpochSkipper {
   private static final long MAX_SKIPPED = 1L << 30;
 
   private final StandInReplica replica;
-  private final NodeHandle node;
+  private final NodeInstance node;
 
   // Volatile.
   private Duration askedAt = Duration.ZERO;
@@ -21,7 +22,7 @@ final class EpochSkipper {
 
   EpochSkipper(StandInReplica replica) {
     this.replica = replica;
-    this.node = NodeHandle.of(replica);
+    this.node = EngineAccess.of(replica);
   }
 
   void onFencesAsked() {

@@ -1,7 +1,8 @@
 package dev.understudy.crdt;
 
 import dev.understudy.cluster.Node;
-import dev.understudy.cluster.internal.NodeHandle;
+import dev.understudy.cluster.internal.control.EngineAccess;
+import dev.understudy.cluster.internal.node.NodeInstance;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,7 +26,7 @@ final class GossipTimer {
     long lastHeard = -1; // the round of its last message; -1 if this node has sent since
   }
 
-  private final NodeHandle node;
+  private final NodeInstance node;
   private long round;
 
   // Since the value last changed.
@@ -33,7 +34,7 @@ final class GossipTimer {
   private long weight; // 0 until it is needed
 
   GossipTimer(Node node) {
-    this.node = NodeHandle.of(node);
+    this.node = EngineAccess.of(node);
   }
 
   /** No peer is known to have the new value. */

@@ -1,7 +1,8 @@
 package dev.understudy.replication.lesson;
 
 import dev.understudy.cluster.Handlers;
-import dev.understudy.cluster.internal.NodeHandle;
+import dev.understudy.cluster.internal.control.EngineAccess;
+import dev.understudy.cluster.internal.node.NodeInstance;
 import dev.understudy.replication.Membership.Disks;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.ReplicationMessage.Append;
@@ -37,7 +38,7 @@ final class Rejoin {
   record PeerPosition(int disk, Standing standing) {}
 
   private final LogReplica replica;
-  private final NodeHandle node;
+  private final NodeInstance node;
   private final Mode mode;
 
   // Durable.
@@ -51,7 +52,7 @@ final class Rejoin {
 
   Rejoin(LogReplica replica, Mode mode) {
     this.replica = replica;
-    this.node = NodeHandle.of(replica);
+    this.node = EngineAccess.of(replica);
     this.mode = mode;
   }
 
@@ -68,15 +69,15 @@ final class Rejoin {
 
   /** A member without peers has nobody to wait for, and begins again without its data. */
   void onStart() {
-    node.load(PeerDisks.class).ifPresent(saved -> peerDisks.putAll(saved.numbers()));
-    boolean isEmpty =
-        replica.replicatedLog().lastIndex() == 0 && node.load(Epoch.class).isEmpty();
+    node.storage().load(PeerDisks.class).ifPresent(saved -> peerDisks.putAll(saved.numbers()));
+    boolean isEmpty = replica.replicatedLog().lastIndex() == 0
+        && node.storage().load(Epoch.class).isEmpty();
     boolean isLost = node.disk() > 1 && isEmpty;
     boolean wasRejoining =
-        node.load(Rejoining.class).map(Rejoining::isInProgress).orElse(false);
+        node.storage().load(Rejoining.class).map(Rejoining::isInProgress).orElse(false);
     if ((isLost || wasRejoining) && replica.noticesLostDisk() && !node.peers().isEmpty()) {
       node.trace("has lost its disk: rejoins as a follower");
-      node.save(new Rejoining(true));
+      node.storage().save(new Rejoining(true));
       isInProgress = true;
       askPeers();
     }
@@ -85,7 +86,7 @@ final class Rejoin {
   void end() {
     if (isInProgress) {
       node.trace("has rejoined");
-      node.save(new Rejoining(false));
+      node.storage().save(new Rejoining(false));
       isInProgress = false;
       node.cancelTimer("rejoin");
     }
@@ -120,9 +121,9 @@ final class Rejoin {
   private void onPositionRequest(String peer, PositionRequest request) {
     if (mode == Mode.QUORUM && request.disk() > peerDisks.getOrDefault(peer, 1L)) {
       peerDisks.put(peer, (long) request.disk());
-      node.save(new PeerDisks(new TreeMap<>(peerDisks)));
+      node.storage().save(new PeerDisks(new TreeMap<>(peerDisks)));
     }
-    node.reply(new PeerPosition(request.disk(), replica.standing(false)));
+    node.dispatcher().reply(new PeerPosition(request.disk(), replica.standing(false)));
   }
 
   private void onPeerPosition(String peer, PeerPosition answer) {
@@ -150,7 +151,7 @@ final class Rejoin {
     boolean promises = message.epoch() > replica.lastAcceptedEpoch().number();
     if (isInProgress && promises && !node.peers().contains(sender)) {
       if (node.peers().stream().noneMatch(peer -> isNewTo(peer, message.epoch()))) {
-        node.reply(replica.standing(false)); // it could follow no leader of this epoch
+        node.dispatcher().reply(replica.standing(false)); // it could follow no leader of this epoch
         return;
       }
       operatorsEpoch = message.epoch();

@@ -3,7 +3,7 @@ package dev.understudy.cluster.internal.live;
 import dev.understudy.cluster.Node;
 import java.time.Duration;
 
-/** A node between two of its turns. It is valid only while {@link Lookout#look} runs its reader. */
+/** A node between two of its turns. It is valid only while {@code ClusterLookout.look} runs its reader. */
 public interface Peek {
   Node node();
 

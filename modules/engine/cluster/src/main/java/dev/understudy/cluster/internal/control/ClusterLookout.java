@@ -1,0 +1,81 @@
+package dev.understudy.cluster.internal.control;
+
+import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.internal.live.Glance;
+import dev.understudy.cluster.internal.live.Notice;
+import dev.understudy.cluster.internal.live.Peek;
+import dev.understudy.cluster.internal.node.NodeInstance;
+import dev.understudy.cluster.internal.node.NodePeek;
+import dev.understudy.cluster.internal.world.ClusterWorld;
+import dev.understudy.cluster.trace.Recorder;
+import dev.understudy.cluster.trace.TraceEvent;
+import io.vertx.core.Future;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Serves the live pictures of one cluster. Any thread may call it, and no method waits. */
+public final class ClusterLookout {
+  private static final int MAX_ANNOUNCEMENTS = 300;
+
+  private final ClusterWorld world;
+  private final Members members;
+  private final Map<Class<?>, Class<?>> seenStates =
+      Collections.synchronizedMap(new LinkedHashMap<>());
+  private final Recorder recorder;
+  private final Deque<Notice> announcements = new ArrayDeque<>(); // guarded by this
+  private final List<Consumer<Notice>> listeners = new ArrayList<>(); // guarded by this
+
+  ClusterLookout(ClusterWorld world, Members members, Recorder recorder) {
+    this.world = world;
+    this.members = members;
+    this.recorder = recorder;
+  }
+
+  /** Runs the reader on the event loop of each node that has started and is no client. */
+  public List<Future<Glance>> look(Function<Peek, Glance> reader) {
+    List<Future<Glance>> glances = new ArrayList<>();
+    for (Member member : members.all()) {
+      NodeInstance node = member.lastStarted();
+      if (!member.client && node != null && node.life().hasStarted()) {
+        glances.add(read(node, () -> reader.apply(new NodePeek(node, seenStates))));
+      }
+    }
+    return glances;
+  }
+
+  /** Like {@link Cluster#listen}, but also for messages and saved records. */
+  public void listen(Consumer<TraceEvent> listener) {
+    recorder.listenToAll(listener);
+  }
+
+  /** Tells all pictures of this cluster, also later ones. */
+  public synchronized void announce(Notice notice) {
+    announcements.add(notice);
+    if (announcements.size() > MAX_ANNOUNCEMENTS) {
+      announcements.remove();
+    }
+    listeners.forEach(listener -> listener.accept(notice));
+  }
+
+  /** Passes the latest announcements to the listener, and then each new one. */
+  public synchronized void onAnnouncement(Consumer<Notice> listener) {
+    announcements.forEach(listener);
+    listeners.add(listener);
+  }
+
+  private Future<Glance> read(NodeInstance node, Supplier<Glance> reader) {
+    try {
+      return world.inspectLater(node, reader);
+    } catch (RuntimeException | AssertionError thrown) { // a picture must not fail a run
+      return Future.failedFuture(thrown);
+    }
+  }
+}

@@ -1,0 +1,135 @@
+package dev.understudy.cluster.internal.control;
+
+import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.MemberRole;
+import dev.understudy.cluster.NodeView;
+import dev.understudy.cluster.internal.Listener;
+import dev.understudy.cluster.internal.ListenerOwner;
+import dev.understudy.cluster.internal.control.Deliveries.Delivery;
+import dev.understudy.cluster.internal.node.Life;
+import dev.understudy.cluster.internal.node.NodeInstance;
+import dev.understudy.cluster.internal.world.ClusterWorld;
+import dev.understudy.cluster.trace.Recorder;
+import dev.understudy.cluster.trace.TraceEvent;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** The listeners of {@link Cluster#onRole}. Any thread may add one, or change a role. */
+public final class RoleListeners {
+  private final ClusterWorld world;
+  private final Recorder recorder;
+  private final Deliveries deliveries;
+  private final AtomicBoolean isListening = new AtomicBoolean();
+  private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
+
+  RoleListeners(ClusterWorld world, Recorder recorder) {
+    this.world = world;
+    this.recorder = recorder;
+    deliveries = new Deliveries(world);
+  }
+
+  public void add(Member member, Consumer<? super MemberRole> callback) {
+    ListenerOwner owner = ListenerOwner.current().orElse(world.contextForListeners());
+    Listener<MemberRole> listener = new Listener<>(callback, owner);
+    if (!isListening.getAndSet(true)) {
+      recorder.listen(this::onEvent);
+    }
+    subscriptions.add(new Subscription(member, listener));
+    refresh(member.name);
+  }
+
+  /** True if this node runs, and one of its listeners has not yet been told of its latest role. */
+  boolean areBehind(String name) {
+    return of(name).anyMatch(Subscription::isBehind);
+  }
+
+  /** Waits until the listeners of this node have heard what they were told. */
+  void awaitHeard(String name) {
+    List<Delivery> open = of(name).flatMap(each -> each.unheard().stream()).toList();
+    List<Context> listening =
+        subscriptions.stream().flatMap(each -> each.listener.context().stream()).toList();
+    deliveries.await(open, listening);
+  }
+
+  private Stream<Subscription> of(String name) {
+    return subscriptions.stream()
+        .filter(each -> each.member.name.equals(name) && !each.listener.hasEnded());
+  }
+
+  private void onEvent(TraceEvent event) {
+    if (event instanceof TraceEvent.Started started) {
+      refresh(started.node());
+    }
+  }
+
+  private void refresh(String name) {
+    subscriptions.removeIf(each -> each.listener.hasEnded());
+    of(name).forEach(this::refresh);
+  }
+
+  private void refresh(Subscription subscription) {
+    NodeInstance node = subscription.member.node;
+    if (node != null && subscription.follows(node)) {
+      node.life().onRole(() -> refresh(node.self()));
+      node.life().end().onComplete(ended -> refresh(subscription));
+    }
+    subscription.tellChange();
+  }
+
+  /** One listener, and what it was last told. */
+  private final class Subscription {
+    final Member member;
+    final Listener<MemberRole> listener;
+    private NodeInstance followed; // the incarnation whose end is watched
+    private volatile MemberRole told;
+    private Future<Void> heard = Future.succeededFuture(); // the last role that it was told
+
+    Subscription(Member member, Listener<MemberRole> listener) {
+      this.member = member;
+      this.listener = listener;
+    }
+
+    /** True the first time that it sees this incarnation. */
+    synchronized boolean follows(NodeInstance node) {
+      boolean isNew = followed != node;
+      followed = node;
+      return isNew;
+    }
+
+    boolean isBehind() {
+      NodeInstance node = member.node;
+      TraceEvent.RoleChanged traced = node == null ? null : node.tracedRole();
+      return traced != null
+          && member.status() == NodeView.Status.UP
+          && !node.life().end().isComplete()
+          && !new MemberRole(traced.role(), traced.epoch()).equals(told);
+    }
+
+    synchronized Optional<Delivery> unheard() {
+      return listener
+          .context()
+          .filter(to -> !heard.isComplete())
+          .map(to -> new Delivery(to, heard));
+    }
+
+    /** Reads the role under the lock, so that a late call cannot tell an old one. */
+    synchronized void tellChange() {
+      MemberRole role = member.node == null ? Life.DOWN : member.node.life().role();
+      if (role.equals(told)) {
+        return;
+      }
+      told = role;
+      if (world.hasTimeEnded()) {
+        listener.tellAfterSimulation(role);
+      } else {
+        heard = listener.tell(role);
+      }
+    }
+  }
+}

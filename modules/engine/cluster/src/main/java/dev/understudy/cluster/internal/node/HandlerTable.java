@@ -1,0 +1,110 @@
+package dev.understudy.cluster.internal.node;
+
+import dev.understudy.cluster.Handlers;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+
+/** What a node has declared with {@link Handlers}. */
+public final class HandlerTable {
+  private final List<Class<?>> families;
+  private final List<Class<?>> ofMembers = new ArrayList<>();
+  private final Map<Class<?>, BiConsumer<String, Object>> byType = new LinkedHashMap<>();
+
+  private boolean ignoresAll;
+  private Guest guest; // null if there is none
+
+  public HandlerTable(List<Class<?>> families) {
+    this.families = families;
+  }
+
+  /** Accepts every message from now on, and does nothing. */
+  public void ignoreAll() {
+    ignoresAll = true;
+  }
+
+  public <M> void add(Class<M> type, BiConsumer<String, ? super M> handler) {
+    if (byType.put(type, (from, message) -> handler.accept(from, type.cast(message))) != null) {
+      throw new IllegalArgumentException("two handlers for " + type.getSimpleName()
+          + ": use replace(...) to change the first one");
+    }
+  }
+
+  public void remove(Class<?> type) {
+    if (byType.remove(type) == null) {
+      throw new IllegalArgumentException(
+          "no handler for " + type.getSimpleName() + " to replace: add one with on(...)");
+    }
+  }
+
+  public void addMembersOnly(List<Class<?>> types) {
+    ofMembers.addAll(types);
+  }
+
+  public void addGuest(Guest next) {
+
+    if (guest != null) {
+      throw new IllegalStateException("a node has one guest at most, and " + next + " comes after "
+          + guest + ": run it as a node of its own, with cluster.attach");
+    }
+    guest = next;
+  }
+
+  Guest guest() {
+    return guest;
+  }
+
+  /** The types for which both have a handler. */
+  List<Class<?>> sharedWith(HandlerTable other) {
+    return byType.keySet().stream().filter(other.byType::containsKey).toList();
+  }
+
+  /** Tells the world which messages it has to carry to this node. */
+  void declare(String node, NodeWorld world) {
+    ofMembers.forEach(type -> world.expect(node, type, true));
+    byType.keySet().forEach(type -> world.expect(node, type, false));
+  }
+
+  /** Throws if a type of message has no handler. */
+  void check(String node) {
+    List<String> missing = new ArrayList<>();
+    families.forEach(family -> collectMissing(family, missing));
+    if (!missing.isEmpty()) {
+      throw new IllegalStateException(
+          "node '" + node + "' has no handler for " + String.join(", ", missing));
+    }
+  }
+
+  boolean has(Object message) {
+    return ignoresAll || byType.containsKey(message.getClass());
+  }
+
+  public void handle(String node, String from, Object message) {
+    if (ignoresAll) {
+      return;
+    }
+    BiConsumer<String, Object> handler = byType.get(message.getClass());
+    if (handler == null) {
+      throw new IllegalStateException("node '"
+          + node
+          + "' got a "
+          + message.getClass().getSimpleName()
+          + " from '"
+          + from
+          + "', which is none of its messages");
+    }
+    handler.accept(from, message);
+  }
+
+  private void collectMissing(Class<?> type, List<String> missing) {
+    if (type.isSealed()) {
+      for (Class<?> permitted : type.getPermittedSubclasses()) {
+        collectMissing(permitted, missing);
+      }
+    } else if (!byType.containsKey(type)) {
+      missing.add(type.getSimpleName());
+    }
+  }
+}

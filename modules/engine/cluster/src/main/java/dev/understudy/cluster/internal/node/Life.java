@@ -1,0 +1,149 @@
+package dev.understudy.cluster.internal.node;
+
+import dev.understudy.cluster.MemberRole;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Whether an incarnation of a node has crashed, is paused or is slow. Any thread that controls the
+ * world writes it; {@link Turns} reads it on the node's event loop.
+ */
+public final class Life {
+  /** Fails the start of a node that was crashed or stopped meanwhile. */
+  public static final class Ended extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    public Ended() {
+      super("it was stopped first", null, false, false);
+    }
+
+    /** Succeeds if this is the reason for a failure. */
+    public static <T> Future<T> ignore(Throwable failure) {
+      boolean isEnded = failure instanceof Ended || failure.getCause() instanceof Ended;
+      return isEnded ? Future.succeededFuture() : Future.failedFuture(failure);
+    }
+  }
+
+  static final MemberRole UP = new MemberRole("up", 0);
+  public static final MemberRole DOWN = new MemberRole("down", 0);
+
+  private volatile boolean crashed;
+  private final Promise<Throwable> failure = Promise.promise();
+  private final Promise<Void> end;
+  private volatile boolean started;
+  private volatile boolean paused;
+  private volatile long nanosPerEvent;
+  private final Entrance entrance;
+  private volatile MemberRole role = UP; // the last one whose term is durable
+  private int waitingRoles; // on the node's event loop only
+  private volatile Runnable onRole = () -> {};
+
+  /** Creates a life that completes this promise and closes this entrance at its {@link #end}. */
+  Life(Promise<Void> end, Entrance entrance) {
+    this.end = end;
+    this.entrance = entrance;
+  }
+
+  /** Ends this incarnation: nothing of it happens any more. */
+  public void cutOff() {
+    entrance.expectEnd();
+    synchronized (this) {
+      crashed = true;
+    }
+    announceEnd();
+  }
+
+  /** Tells listeners and callers. It suffices after a failed start, and in a closed simulation. */
+  public void announceEnd() {
+    end.tryComplete();
+    entrance.close();
+  }
+
+  /** Takes a short action before {@link #cutOff} returns, or never. False if it fails or is late. */
+  public synchronized boolean unlessCutOff(BooleanSupplier action) {
+    return !crashed && action.getAsBoolean();
+  }
+
+  /** Ends this incarnation because it cannot go on. */
+  public void fail(Throwable cause) {
+    entrance.expectEnd();
+    end.tryFail(cause);
+    failure.tryComplete(cause);
+    entrance.expectNoAnswers();
+    cutOff();
+  }
+
+  /** Completes with the cause if the node stops by itself. */
+  public Future<Throwable> failure() {
+    return failure.future();
+  }
+
+  /** Completes when this incarnation ends, and fails with the cause if it stops by itself. */
+  public Future<Void> end() {
+    return end.future();
+  }
+
+  /** What a listener may be told: no crash can take back the term of this role. */
+  public MemberRole role() {
+    return end().isComplete() ? DOWN : role;
+  }
+
+  /** A role with another term waits until its turn is durable, and so do all roles after it. */
+  void become(MemberRole next, Outbox outbox) {
+    if (waitingRoles == 0 && next.epoch() == role.epoch()) {
+      tell(next);
+    } else {
+      waitingRoles++;
+      outbox.whenDurable(() -> {
+        waitingRoles--;
+        tell(next);
+      });
+    }
+  }
+
+  private void tell(MemberRole durable) {
+    role = durable;
+    onRole.run();
+  }
+
+  /** Sets the one action that runs after each {@link #become}. */
+  public void onRole(Runnable action) {
+    onRole = action;
+  }
+
+  public boolean isCutOff() {
+    return crashed;
+  }
+
+  void begin() {
+    started = true;
+  }
+
+  /** True once the node has loaded its data; it has no state before that. */
+  public boolean hasStarted() {
+    return started;
+  }
+
+  /** Stops the node until it is released. */
+  void hold() {
+    paused = true;
+  }
+
+  void release() {
+    paused = false;
+  }
+
+  boolean isHeld() {
+    return paused;
+  }
+
+  /** Makes the node handle one event at a time, each of which takes this long; 0 ends it. */
+  void slowDown(long nanos) {
+    nanosPerEvent = nanos;
+  }
+
+  long nanosPerEvent() {
+    return nanosPerEvent;
+  }
+}

@@ -1,0 +1,330 @@
+package dev.understudy.cluster.internal.node;
+
+import dev.understudy.cluster.MemberRole;
+import dev.understudy.cluster.Node;
+import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.PlacedNode;
+import dev.understudy.cluster.fault.Fault.Point;
+import dev.understudy.cluster.internal.CallerCode;
+import dev.understudy.cluster.internal.CallingVerticle;
+import dev.understudy.cluster.internal.journal.Journal;
+import dev.understudy.cluster.trace.TraceEvent;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * The engine's side of one {@link Node} object. It does the work of that node's methods, which
+ * describe it. It exists as long as the object does, because a caller may come before the start or
+ * after a crash. To run, it needs a {@link NodeRuntime}: its own or, as a guest, that of its host.
+ */
+public final class NodeInstance {
+  final NodeHooks hooks;
+  final NodeFailures failures = new NodeFailures(this);
+
+  private final Node verticle;
+  private final Entrance entrance = new Entrance(this);
+  private final Dispatcher dispatcher = new Dispatcher(this);
+  private final NodeStorage storage = new NodeStorage(this);
+  private volatile Life life = new Life(failures.ofCallers.promise(), entrance);
+
+  private volatile NodeRuntime runtime; // null until a cluster or a host takes the node
+  private volatile Context context; // null until it is deployed
+  private volatile Guest guest;
+  private Guest asGuest;
+  private volatile TraceEvent.RoleChanged tracedRole;
+
+  public NodeInstance(Node verticle, NodeHooks hooks) {
+    this.verticle = verticle;
+    this.hooks = hooks;
+  }
+
+  // Starting
+
+  /** Gives the node a runtime of its own. A world deploys it next. */
+  public void prepare(NodeSetting setting) {
+    if (life.end().isComplete() && !life.isCutOff()) { // it comes from a simulation that has closed
+      life = new Life(failures.ofCallers.promise(), entrance);
+    }
+    storage.use(setting.machine().journal());
+    runtime = new NodeRuntime(this, setting);
+  }
+
+  /** Gives the node the runtime of a host that is starting. Returns false if it has one already. */
+  synchronized boolean prepareAsGuest(Guest role, NodeInstance host, Journal journal) {
+    if (isPrepared()) {
+      return false;
+    }
+    asGuest = role;
+    storage.use(journal);
+    runtime = host.runtime;
+    context = host.context;
+    return true;
+  }
+
+  /** Called when Vert.x deploys the node. The future completes when its first turn is durable. */
+  public Future<Void> start(Context deployedOn, PlacedNode placed) {
+    if (!isPrepared()) {
+      return Future.failedFuture(new IllegalStateException(verticle.getClass().getName()
+          + " needs a name, peers and a disk, which deployVerticle cannot give it: call"
+          + " DistributedCluster.join(vertx, options), then cluster.deploy(name, node); in a test,"
+          + " Cluster.simulated(seed).start(factory, names)"));
+    }
+    context = deployedOn;
+    HandlerTable handlers = hooks.handlers();
+    dispatcher.register(handlers);
+    failures.watch(context);
+    guest = handlers.guest() == null ? null : handlers.guest().moveInto(this);
+    entrance.open(context);
+    return runtime.start(placed);
+  }
+
+  /** The first event of the first turn: the node and then its guest load what they have saved. */
+  void recover(Journal.Recovered found) {
+    storage.offer(found, hooks::onStart);
+    if (guest != null) {
+      guest.recover(found);
+    }
+    life.begin();
+  }
+
+  // What a protocol knows
+
+  public String self() {
+    return runtime.name();
+  }
+
+  public int disk() {
+    return identity().disk();
+  }
+
+  public String replicaId() {
+    return self() + "/" + world().placement().flatMap(it -> it.diskId(self())).orElse("" + disk());
+  }
+
+  public List<String> peers() {
+    List<String> current = identity().isClient() ? world().members() : List.of();
+    return current.isEmpty() || current.contains(self()) ? identity().peers().read() : current;
+  }
+
+  public String sessionName() {
+    return isPrepared() ? runtime.session() : null;
+  }
+
+  public long earlierStarts() {
+    return runtime.session().equals(self()) ? identity().incarnation() - 1 : 0;
+  }
+
+  public Duration now() {
+    return Duration.ofNanos(machine().nanos().getAsLong());
+  }
+
+  /** False before the node is prepared. Throws for a guest, which never gets one. */
+  public boolean hasResident() {
+    if (isGuest()) {
+      throw asGuest.cannot("use resident()");
+    }
+    return isPrepared();
+  }
+
+  // What a protocol does
+
+  public void send(String to, Record message) {
+    entrance.runWith(message, sent -> runtime.outbox().send(self(), to, sent));
+  }
+
+  public void sendInSession(String to, Record message) {
+    entrance.runWith(message, sent -> runtime.outbox().send(runtime.session(), to, sent));
+  }
+
+  public <A> void ask(
+      String to, Record message, Duration timeout, Class<A> answer, Consumer<Outcome<A>> then) {
+    entrance.runWith(message, sent -> {
+      world().expect(self(), answer, false);
+      runtime.questions().ask(to, sent, timeout, outcome -> then.accept(outcome.as(answer)));
+    });
+  }
+
+  public <A> Future<A> ask(String to, Record message, Duration timeout, Class<A> answer) {
+    Consumer<Promise<A>> request = result -> ask(to, message, timeout, answer, outcome -> {
+      if (outcome instanceof Outcome.Ok<A> ok) {
+        result.complete(ok.value());
+      } else {
+        result.fail(
+            new TimeoutException("no answer from " + to + " within " + timeout.toMillis() + " ms"));
+      }
+      if (life.isCutOff()) {
+        throw new Failpoints.Reached(Point.AFTER_SAVE); // again, since map and compose catch it
+      }
+    });
+    return isInTurn() ? inThisTurn(request) : entrance.begin(request, Future::failedFuture);
+  }
+
+  private <A> Future<A> inThisTurn(Consumer<Promise<A>> request) {
+    Promise<A> result = entrance.promise();
+    try {
+      request.accept(result);
+    } catch (RuntimeException refused) {
+      failures.inOwnCallback(refused); // nobody may read the failure of the future
+      result.fail(refused);
+    }
+    return result.future();
+  }
+
+  public void setTimer(String name, Duration delay, Runnable action) {
+    entrance.run(() -> runtime.timers().set(labelled(name), delay, () -> {
+      runtime.record(new TraceEvent.TimerFired(runtime.at(), self(), labelled(name)));
+      action.run();
+    }));
+  }
+
+  public void cancelTimer(String name) {
+    entrance.run(() -> runtime.timers().cancel(labelled(name)));
+  }
+
+  public void runBeforeFlush(Runnable action) {
+    entrance.run(() -> runtime.turns.runBeforeFlush(action));
+  }
+
+  public <T> void offload(Supplier<T> work, Consumer<AsyncResult<T>> then) {
+    entrance.run(() -> {
+      Future<T> result = world().offload(self(), context.owner(), work);
+      result.onComplete(done -> runtime.turns.add(() -> failures.pass(done, then)));
+    });
+  }
+
+  public void trace(String remark) {
+    runtime.record(new TraceEvent.Noted(runtime.at(), self(), labelled(remark)));
+  }
+
+  public void traceRole(String role, long epoch) {
+    var changed = new TraceEvent.RoleChanged(runtime.at(), self(), role, epoch);
+    if (isGuest()) {
+      tracedRole = changed;
+      asGuest.report(role, epoch);
+      return;
+    }
+    runtime.setting().monitors().leaderships().onRole(changed); // before another thread sees it
+    tracedRole = changed;
+    runtime.record(changed);
+    entrance.run(() -> life.become(new MemberRole(role, epoch), runtime.outbox()));
+  }
+
+  public void traceCall(long call, Object operation) {
+    runtime.record(new TraceEvent.ClientCalled(runtime.at(), self(), call, operation));
+  }
+
+  public void traceReturn(long call, Outcome<?> outcome) {
+    runtime.record(
+        new TraceEvent.ClientReturned(runtime.at(), self(), call, outcome.isOk(), outcome));
+  }
+
+  private String labelled(String text) {
+    return isGuest() ? asGuest.name() + ": " + text : text;
+  }
+
+  // Its event loop
+
+  /** Runs an action on the node's loop, at once if the caller is there. Does nothing before it is deployed. */
+  public void onLoop(Runnable action) {
+    if (isOnLoop()) {
+      action.run();
+    } else if (isDeployed()) {
+      world().enter();
+      CallingVerticle.runOn(context, action);
+    }
+  }
+
+  boolean isOnLoop() {
+    return isDeployed() && context.equals(Vertx.currentContext()) && !entrance.isOnOtherThread();
+  }
+
+  /** True if the caller is a handler or a timer of this node, or was called by one. */
+  boolean isInTurn() {
+    return isOnLoop() && runtime.turns.isHandling();
+  }
+
+  /** Runs a reader on the node's loop, between two turns. */
+  public <T> Future<T> inspect(Supplier<T> reader) {
+    Promise<Void> onLoop = Promise.promise();
+    Future<T> value = onLoop.future().map(v -> CallerCode.get(reader));
+    context.runOnContext(onLoop::complete);
+    return value;
+  }
+
+  // Its parts
+
+  public boolean isPrepared() {
+    return runtime != null;
+  }
+
+  public boolean isDeployed() {
+    return context != null;
+  }
+
+  public boolean isGuest() {
+    return asGuest != null;
+  }
+
+  /** The node that runs inside this one; null if there is none. */
+  public Guest guest() {
+    return guest;
+  }
+
+  /** Null unless this node runs inside another. */
+  public Guest asGuest() {
+    return asGuest;
+  }
+
+  /** The last one; null if there was none. */
+  public TraceEvent.RoleChanged tracedRole() {
+    return tracedRole;
+  }
+
+  public Node verticle() {
+    return verticle;
+  }
+
+  public NodeRuntime runtime() {
+    return runtime;
+  }
+
+  Context context() {
+    return context;
+  }
+
+  public Life life() {
+    return life;
+  }
+
+  public Entrance entrance() {
+    return entrance;
+  }
+
+  public Dispatcher dispatcher() {
+    return dispatcher;
+  }
+
+  public NodeStorage storage() {
+    return storage;
+  }
+
+  public NodeSetting.Identity identity() {
+    return runtime.setting().identity();
+  }
+
+  public NodeSetting.Machine machine() {
+    return runtime.setting().machine();
+  }
+
+  public NodeWorld world() {
+    return runtime.world();
+  }
+}

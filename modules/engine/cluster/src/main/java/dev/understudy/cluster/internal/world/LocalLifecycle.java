@@ -1,0 +1,127 @@
+package dev.understudy.cluster.internal.world;
+
+import dev.understudy.cluster.internal.node.Life;
+import dev.understudy.cluster.internal.node.NodeInstance;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Starts and stops nodes in real time. No method waits, so a node may call them.
+ *
+ * <p>A stop cuts the node off at once, although one of its handlers may still be running. All else
+ * is a step in a queue, of which each name has one: the last turn ends, the disk crashes, the next
+ * incarnation starts. So two incarnations never run or use the disk at the same time.
+ */
+final class LocalLifecycle {
+  /** The nodes that send and receive messages, by name. */
+  final Map<String, NodeInstance> running = new ConcurrentHashMap<>();
+
+  private final Function<String, Vertx> homes;
+  private final Context parent;
+
+  // By name; guarded by this.
+  private final Map<String, NodeInstance> newest = new LinkedHashMap<>(); // running, or about to
+  private final Map<String, Future<Void>> lastSteps = new LinkedHashMap<>();
+  private boolean isClosed;
+
+  /** Creates a lifecycle that deploys from this context, which belongs to no node. */
+  LocalLifecycle(Function<String, Vertx> homes, Context parent) {
+    this.homes = homes;
+    this.parent = parent;
+  }
+
+  /** Starts a node after the earlier steps. Fails with {@link Life.Ended} if it is stopped first. */
+  Future<Void> start(String name, NodeInstance node) {
+    if (!admit(name, node)) {
+      node.life().cutOff();
+    }
+    return then(name, () -> {
+      node.life().unlessCutOff(() -> running.put(name, node) == null);
+      return Future.<String>future(deployed -> deploy(name, node, deployed)).andThen(started -> {
+        if (started.failed()) {
+          running.remove(name, node);
+          node.life().announceEnd();
+        }
+      });
+    });
+  }
+
+  private synchronized boolean admit(String name, NodeInstance node) {
+    newest.put(name, node);
+    return !isClosed;
+  }
+
+  /** Vert.x makes a verticle the child of the one that deploys it, and stops both together. */
+  private void deploy(String name, NodeInstance node, Promise<String> deployed) {
+    Runnable deploy = () -> homes.apply(name).deployVerticle(node.verticle()).onComplete(deployed);
+    if (node.life().isCutOff()) {
+      deployed.fail(new Life.Ended());
+    } else if (Vertx.currentContext() == null && parent.deploymentID() == null) {
+      deploy.run();
+    } else {
+      parent.runOnContext(asChild -> deploy.run());
+    }
+  }
+
+  /** Cuts a node off. The future completes when its last turn has ended and it is undeployed. */
+  Future<Void> stop(String name, NodeInstance node) {
+    node.life().cutOff();
+    boolean wasRunning = running.remove(name, node);
+    synchronized (this) {
+      newest.remove(name, node);
+    }
+    return wasRunning ? then(name, () -> undeploy(name, node)) : Future.succeededFuture();
+  }
+
+  private Future<Void> undeploy(String name, NodeInstance node) {
+    Vertx home = homes.apply(name);
+    boolean isDeployed =
+        node.isDeployed() && home.deploymentIDs().contains(node.verticle().deploymentID());
+    return isDeployed
+        ? node.inspect(() -> home.undeploy(node.verticle().deploymentID()))
+            .compose(afterTurn -> afterTurn)
+        : Future.succeededFuture();
+  }
+
+  /** Takes a step when the earlier ones for this name have ended, unless this is closed. */
+  Future<Void> then(String name, Supplier<Future<?>> step) {
+    Promise<Void> done = Promise.promise();
+    Future<Void> earlier;
+    synchronized (this) {
+      if (isClosed) {
+        return Future.failedFuture(new Life.Ended());
+      }
+      earlier = lastSteps.getOrDefault(name, Future.succeededFuture());
+      lastSteps.put(name, done.future());
+    }
+    earlier.transform(ended -> step.get().<Void>mapEmpty()).onComplete(done);
+    return done.future().onComplete(ended -> forget(name, done.future()));
+  }
+
+  private synchronized void forget(String name, Future<Void> step) {
+    lastSteps.remove(name, step);
+  }
+
+  /** Cuts all nodes off and refuses further steps. The future completes when none is left. */
+  Future<?> close() {
+    List<NodeInstance> nodes;
+    List<Future<Void>> steps;
+    synchronized (this) {
+      isClosed = true;
+      nodes = List.copyOf(newest.values());
+      steps = List.copyOf(lastSteps.values());
+      newest.clear();
+    }
+    nodes.forEach(node -> node.life().cutOff());
+    running.clear();
+    return Future.join(steps).otherwiseEmpty();
+  }
+}
