@@ -1,5 +1,7 @@
 package dev.understudy.notebook;
 
+import dev.understudy.notebook.internal.shell.CellThread;
+
 /**
  * Methods that the engine inserts calls to into every class of a cell. Public only because these
  * classes are in another package and class loader.

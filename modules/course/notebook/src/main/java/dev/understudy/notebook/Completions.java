@@ -1,5 +1,8 @@
 package dev.understudy.notebook;
 
+import dev.understudy.notebook.internal.completion.Draft;
+import dev.understudy.notebook.internal.completion.VisibleNames;
+import dev.understudy.notebook.internal.source.JavaText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.launch.TemporaryFiles;
 import dev.understudy.launch.internal.EditedText;
+import dev.understudy.notebook.internal.files.NotebookJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

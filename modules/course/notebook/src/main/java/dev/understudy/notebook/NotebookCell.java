@@ -3,6 +3,7 @@ package dev.understudy.notebook;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.understudy.notebook.internal.files.NotebookJson;
 import java.util.ArrayList;
 import java.util.List;
 

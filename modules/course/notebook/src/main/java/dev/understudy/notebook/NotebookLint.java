@@ -1,6 +1,8 @@
 package dev.understudy.notebook;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.understudy.notebook.internal.trials.Answers;
+import dev.understudy.notebook.internal.trials.Trial;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

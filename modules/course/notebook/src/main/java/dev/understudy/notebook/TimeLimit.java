@@ -1,5 +1,8 @@
 package dev.understudy.notebook;
 
+import dev.understudy.notebook.internal.shell.CellControl;
+import dev.understudy.notebook.internal.shell.CellLoader;
+import dev.understudy.notebook.internal.shell.CellWeaver;
 import java.lang.reflect.InvocationTargetException;
 import java.time.Duration;
 import java.util.concurrent.Callable;

@@ -1,5 +1,6 @@
 package dev.understudy.notebook;
 
+import dev.understudy.notebook.internal.trials.Trial;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,7 @@
 package dev.understudy.notebook;
 
+import dev.understudy.notebook.internal.trials.PrintedText;
+import dev.understudy.notebook.internal.trials.Trial;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

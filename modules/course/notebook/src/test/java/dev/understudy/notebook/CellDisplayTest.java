@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.notebook.internal.OutputBudget;
+import dev.understudy.notebook.internal.trials.PrintedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package dev.understudy.notebook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.understudy.notebook.internal.trials.PrintedText;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;

@@ -3,6 +3,8 @@ package dev.understudy.notebook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.notebook.CellProblem.Kind;
+import dev.understudy.notebook.internal.shell.StandardStreams;
+import dev.understudy.notebook.internal.trials.PrintedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.notebook.CellProblem.Kind;
+import dev.understudy.notebook.internal.trials.OutputComparison;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,6 +2,7 @@ package dev.understudy.notebook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.understudy.notebook.internal.trials.PrintedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,14 @@
 package dev.understudy.storage;
 
+import dev.understudy.storage.internal.format.RecordHeader;
+import dev.understudy.storage.internal.format.SegmentNames;
+import dev.understudy.storage.internal.format.SnapshotNames;
+import dev.understudy.storage.internal.snapshot.Snapshots;
+import dev.understudy.storage.internal.store.StoreHold;
+import dev.understudy.storage.internal.wal.JournalRules;
+import dev.understudy.storage.internal.wal.JournalScan;
+import dev.understudy.storage.internal.wal.SegmentBytes;
+import dev.understudy.storage.internal.wal.SegmentEnd;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.nio.ByteBuffer;

@@ -1,5 +1,7 @@
 package dev.understudy.storage;
 
+import dev.understudy.storage.internal.format.FieldReader;
+import dev.understudy.storage.internal.format.FieldWriter;
 import java.nio.ByteBuffer;
 
 /**

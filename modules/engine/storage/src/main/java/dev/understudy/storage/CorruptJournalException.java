@@ -1,5 +1,7 @@
 package dev.understudy.storage;
 
+import dev.understudy.storage.internal.wal.JournalScan;
+
 /**
  * A journal is damaged in records that are known to have been durable. It is not opened, because
  * cutting it here would silently lose acknowledged data. Nothing on the disk was changed.

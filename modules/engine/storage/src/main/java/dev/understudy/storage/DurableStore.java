@@ -1,6 +1,13 @@
 package dev.understudy.storage;
 
 import dev.understudy.storage.ExactlyOnceStore.Answer;
+import dev.understudy.storage.internal.format.FieldWriter;
+import dev.understudy.storage.internal.format.SnapshotNames;
+import dev.understudy.storage.internal.snapshot.Snapshots;
+import dev.understudy.storage.internal.snapshot.StoreRules;
+import dev.understudy.storage.internal.store.Commits;
+import dev.understudy.storage.internal.store.StateWalk;
+import dev.understudy.storage.internal.store.StoreHold;
 import io.vertx.core.Future;
 import java.time.Clock;
 import java.time.Instant;

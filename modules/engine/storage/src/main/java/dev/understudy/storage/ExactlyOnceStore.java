@@ -1,5 +1,9 @@
 package dev.understudy.storage;
 
+import dev.understudy.storage.internal.format.StateHash;
+import dev.understudy.storage.internal.snapshot.StoreRules;
+import dev.understudy.storage.internal.store.StateWalk;
+import dev.understudy.storage.internal.store.WalkableMap;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;

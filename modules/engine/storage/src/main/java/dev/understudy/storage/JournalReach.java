@@ -1,5 +1,8 @@
 package dev.understudy.storage;
 
+import dev.understudy.storage.internal.format.RecordHeader;
+import dev.understudy.storage.internal.format.SegmentNames;
+import dev.understudy.storage.internal.wal.SegmentBytes;
 import java.util.List;
 
 /**

@@ -1,5 +1,6 @@
 package dev.understudy.storage;
 
+import dev.understudy.storage.internal.wal.JournalRules;
 import io.vertx.core.Future;
 
 /**

@@ -1,5 +1,7 @@
 package dev.understudy.storage;
 
+import dev.understudy.storage.internal.format.StateHash;
+import dev.understudy.storage.internal.store.WalkableMap;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;

@@ -1,5 +1,6 @@
 package dev.understudy.storage;
 
+import dev.understudy.storage.internal.format.RecordHeader;
 import java.nio.ByteBuffer;
 
 /**

@@ -1,5 +1,12 @@
 package dev.understudy.storage;
 
+import dev.understudy.storage.internal.format.RecordHeader;
+import dev.understudy.storage.internal.format.SegmentNames;
+import dev.understudy.storage.internal.wal.DurableExtents;
+import dev.understudy.storage.internal.wal.JournalRules;
+import dev.understudy.storage.internal.wal.JournalScan;
+import dev.understudy.storage.internal.wal.SegmentBytes;
+import dev.understudy.storage.internal.wal.SegmentEnd;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
 import java.util.List;

@@ -1,5 +1,7 @@
 package dev.understudy.storage;
 
+import dev.understudy.storage.internal.disk.FileNames;
+import dev.understudy.storage.internal.disk.SimulatedHandle;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Collections;

@@ -1,5 +1,7 @@
 package dev.understudy.storage;
 
+import dev.understudy.storage.internal.disk.FileRange;
+import dev.understudy.storage.internal.disk.SimulatedHandle;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 

@@ -1,5 +1,13 @@
 package dev.understudy.storage;
 
+import dev.understudy.storage.internal.format.SnapshotNames;
+import dev.understudy.storage.internal.snapshot.RecordsTarget;
+import dev.understudy.storage.internal.snapshot.RecordsWalk;
+import dev.understudy.storage.internal.snapshot.SnapshotReader;
+import dev.understudy.storage.internal.snapshot.SnapshotRecords;
+import dev.understudy.storage.internal.snapshot.Snapshots;
+import dev.understudy.storage.internal.snapshot.StoreRules;
+import dev.understudy.storage.internal.wal.JournalRules;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.nio.ByteBuffer;

@@ -1,6 +1,10 @@
 package dev.understudy.storage;
 
 import dev.understudy.storage.ExactlyOnceStore.Session;
+import dev.understudy.storage.internal.format.FieldReader;
+import dev.understudy.storage.internal.format.StateHash;
+import dev.understudy.storage.internal.snapshot.SnapshotFormat;
+import dev.understudy.storage.internal.snapshot.SnapshotTarget;
 
 /** Builds the state of a store from a snapshot. */
 final class StateTarget implements SnapshotTarget<ExactlyOnceStore> {

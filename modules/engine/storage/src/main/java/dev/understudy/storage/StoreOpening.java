@@ -1,6 +1,14 @@
 package dev.understudy.storage;
 
 import dev.understudy.storage.DurableStore.Options;
+import dev.understudy.storage.internal.format.SegmentNames;
+import dev.understudy.storage.internal.format.SnapshotNames;
+import dev.understudy.storage.internal.snapshot.SnapshotReader;
+import dev.understudy.storage.internal.snapshot.Snapshots;
+import dev.understudy.storage.internal.snapshot.StoreRules;
+import dev.understudy.storage.internal.store.Commits;
+import dev.understudy.storage.internal.store.StateWalk;
+import dev.understudy.storage.internal.wal.JournalRules;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.nio.ByteBuffer;

@@ -1,5 +1,6 @@
 package dev.understudy.storage;
 
+import dev.understudy.storage.internal.snapshot.StoreRules;
 import io.vertx.core.Future;
 import java.time.Clock;
 

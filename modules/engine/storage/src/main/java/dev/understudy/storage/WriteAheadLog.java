@@ -1,5 +1,12 @@
 package dev.understudy.storage;
 
+import dev.understudy.storage.internal.disk.GroupCommit;
+import dev.understudy.storage.internal.format.Checksum;
+import dev.understudy.storage.internal.format.RecordFrame;
+import dev.understudy.storage.internal.format.RecordHeader;
+import dev.understudy.storage.internal.format.SegmentNames;
+import dev.understudy.storage.internal.wal.DurableExtents;
+import dev.understudy.storage.internal.wal.JournalRules;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.nio.ByteBuffer;

@@ -2,6 +2,8 @@ package dev.understudy.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.understudy.storage.internal.format.SegmentNames;
+import dev.understudy.storage.internal.wal.SegmentBytes;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;

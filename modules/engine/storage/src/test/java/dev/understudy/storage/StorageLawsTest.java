@@ -3,6 +3,10 @@ package dev.understudy.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.understudy.storage.internal.format.Checksum;
+import dev.understudy.storage.internal.format.FieldWriter;
+import dev.understudy.storage.internal.format.RecordFrame;
+import dev.understudy.storage.internal.format.RecordHeader;
 import dev.understudy.storage.zoo.JournalChaos;
 import io.vertx.core.buffer.Buffer;
 import java.nio.ByteBuffer;

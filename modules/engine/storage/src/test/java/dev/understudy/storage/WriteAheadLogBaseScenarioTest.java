@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.storage.WriteAheadLog.Base;
 import dev.understudy.storage.WriteAheadLog.Opened;
+import dev.understudy.storage.internal.format.SegmentNames;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.nio.ByteBuffer;

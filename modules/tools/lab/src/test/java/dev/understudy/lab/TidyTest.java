@@ -176,7 +176,8 @@ class TidyTest {
     assertThat(collisions(List.of("a.Report", "b.Report", "b.Toy"), "a.Report; size() int\n"))
         .containsExactly("b.Report");
     List<String> types = MAIN_SOURCES.entrySet().stream()
-        .filter(file -> !file.getKey().contains("/lab/") && file.getValue().contains("\npublic "))
+        .filter(file -> !file.getKey().matches(".*/(lab|internal)/.*")) // no user imports these
+        .filter(file -> file.getValue().contains("\npublic "))
         .map(file -> file.getKey().replaceAll(".*/understudy/|\\.java", "").replace('/', '.'))
         .toList();
     assertThat(collisions(types, released)).as("give these another name").isEmpty();

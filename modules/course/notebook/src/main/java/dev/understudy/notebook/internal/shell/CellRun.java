@@ -1,0 +1,141 @@
+package dev.understudy.notebook.internal.shell;
+
+import dev.understudy.notebook.CellResult.Failure;
+import dev.understudy.notebook.internal.source.SnippetPlace;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import jdk.jshell.JShell;
+import jdk.jshell.Snippet;
+import jdk.jshell.Snippet.SubKind;
+import jdk.jshell.SnippetEvent;
+import jdk.jshell.SourceCodeAnalysis;
+import jdk.jshell.SourceCodeAnalysis.Completeness;
+import jdk.jshell.SourceCodeAnalysis.CompletionInfo;
+import jdk.jshell.VarSnippet;
+
+/** Runs the snippets of one cell in order, until one fails. */
+public final class CellRun {
+  private final CellControl control;
+  private final JShell shell;
+  private final CompileErrors compileErrors;
+  private final Tracebacks tracebacks;
+  private final LateOverrides overrides;
+  private final List<Snippet> snippets = new ArrayList<>();
+  private Object value;
+
+  public CellRun(
+      CellControl control, JShell shell, CompileErrors compileErrors, Tracebacks tracebacks) {
+    this.control = control;
+    this.shell = shell;
+    this.compileErrors = compileErrors;
+    this.tracebacks = tracebacks;
+    overrides = new LateOverrides(shell);
+  }
+
+  /** Runs the cell. Returns its error, if there is one. */
+  public Optional<Failure> run(int number, String source) {
+    SourceCodeAnalysis analysis = shell.sourceCodeAnalysis();
+    SnippetPlace place = SnippetPlace.after(number, source, 0);
+    try {
+      CompletionInfo next = analysis.analyzeCompletion(splittable(source));
+      while (next.completeness().isComplete() && !control.isCut()) {
+        int end = source.length() - next.remaining().length();
+        boolean lacksSemicolon = next.completeness() == Completeness.COMPLETE_WITH_SEMI;
+        String snippet = source.substring(place.offset(), end) + (lacksSemicolon ? "\n;" : "");
+        Optional<Failure> failure = run(snippet, place, analysis);
+        if (failure.isPresent()) {
+          return failure;
+        }
+        place = SnippetPlace.after(number, source, end);
+        next = analysis.analyzeCompletion(next.remaining());
+      }
+      if (!control.isCut() && next.completeness() != Completeness.EMPTY) {
+        return Optional.of(compileErrors.unreadable(place, next.completeness()));
+      }
+      Optional<Failure> failure = declare(overrides.atTheEnd());
+      return failure.isPresent() ? failure : tracebacks.stillUndefined(snippets);
+    } catch (RuntimeException | Error crash) {
+      return Optional.of(compileErrors.crashed(place, crash));
+    }
+  }
+
+  /**
+   * JShell in JDK 17 cannot find the end of a declaration that is {@code non-sealed}. It is shown
+   * another modifier of the same length for that purpose.
+   */
+  public static String splittable(String source) {
+    return source.replaceAll("\\bnon-sealed(?=\\s+[a-z])", "abstract  ");
+  }
+
+  /** The value of the last snippet, or null. */
+  public Object value() {
+    return value;
+  }
+
+  private Optional<Failure> run(String snippet, SnippetPlace place, SourceCodeAnalysis analysis) {
+    Optional<Failure> failure = declare(overrides.before(snippet, analysis));
+    if (failure.isPresent()) {
+      return failure;
+    }
+    tracebacks.enter(place);
+    value = null;
+    return take(overrides.eval(snippet, place));
+  }
+
+  /** Declares types again with the annotations that were left out at first. */
+  private Optional<Failure> declare(List<LateOverrides.Late> types) {
+    for (LateOverrides.Late type : types) {
+      tracebacks.enter(type.place());
+      Optional<Failure> failure = take(shell.eval(type.source()));
+      if (failure.isPresent()) {
+        return failure;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Processes the results of a snippet. Returns its error, if there is one. */
+  private Optional<Failure> take(List<SnippetEvent> events) {
+    TreeSet<String> lost = new TreeSet<>(control.takeLostValues());
+    tracebacks.onEvents(events);
+    for (SnippetEvent event : events) {
+      Optional<Failure> failure = tracebacks.failureOf(event);
+      if (failure.isPresent()) {
+        return failure;
+      }
+      if (event.causeSnippet() == null) {
+        snippets.add(event.snippet());
+      }
+      if (hasValueToShow(event)) {
+        value = control.lastValue();
+      }
+      if (event.snippet() instanceof VarSnippet variable) {
+        if (event.causeSnippet() == null) {
+          lost.remove(variable.name()); // this snippet has just set it
+        } else if (isGone(event)) {
+          lost.add(variable.name());
+        }
+      }
+    }
+    lost.forEach(variable -> System.err.println(variable
+        + " has lost its value: its class was declared again, or something else that its declaration"
+        + " uses. Run the cell that sets " + variable + " once more."));
+    return Optional.empty();
+  }
+
+  /** True if JShell has dropped a {@code var} because its class was declared again. */
+  private static boolean isGone(SnippetEvent event) {
+    return event.previousStatus() == Snippet.Status.VALID
+        && event.status() == Snippet.Status.RECOVERABLE_NOT_DEFINED;
+  }
+
+  private static boolean hasValueToShow(SnippetEvent event) {
+    SubKind kind = event.snippet().subKind();
+    return event.causeSnippet() == null
+        && (kind == SubKind.VAR_VALUE_SUBKIND
+            || kind == SubKind.OTHER_EXPRESSION_SUBKIND
+            || kind == SubKind.TEMP_VAR_EXPRESSION_SUBKIND);
+  }
+}
