@@ -82,7 +82,10 @@ public interface NodeWorld extends WatchedWorld {
   /** Called on the event loop of a node that starts. A simulated world watches its own thread. */
   default void watchThisLoop() {}
 
-  /** Runs an action after a delay, whatever happens to the caller or to this world. A simulation runs it as it closes. */
+  /**
+   * Runs an action after a delay, also if the caller crashes or this world closes. A simulation runs
+   * it as it closes.
+   */
   void afterEvenIfClosed(Duration delay, Runnable action);
 
   /** True for a simulation that has closed. */
