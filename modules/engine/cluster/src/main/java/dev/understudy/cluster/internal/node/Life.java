@@ -45,7 +45,10 @@ public final class Life {
     this.entrance = entrance;
   }
 
-  /** Ends this incarnation: nothing of it happens any more. */
+  /**
+   * Ends this incarnation, as a crash does: it takes no further turn, and sends and saves nothing. Only
+   * its {@code stop()} may still run. This is not {@code Cluster.cutOff}, which cuts links.
+   */
   public void cutOff() {
     entrance.expectEnd();
     synchronized (this) {

@@ -174,7 +174,7 @@ public final class NodeStorage {
   private void keepsItsLog(Throwable cause) {
     if (cause instanceof SyncFailedException failure) {
       node.runtime().turns.add(() -> {
-        throw failure; // W5: this process cannot know what else is missing on its disk
+        throw failure; // this process cannot know what else is missing on its disk
       });
     } else {
       node.trace("keeps its whole log: " + cause.getMessage());

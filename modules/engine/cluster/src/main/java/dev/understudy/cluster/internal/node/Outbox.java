@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The messages of a turn, which leave when the turn is durable. They are volatile: if a crash
- * interrupts the turn, nobody was promised anything.
+ * The messages of a turn, which leave when the turn is durable. A crash before that loses
+ * them, so nobody was promised anything.
  */
 public final class Outbox {
   private final NodeRuntime runtime;
@@ -98,12 +98,12 @@ public final class Outbox {
   }
 
   /** Sends the messages that do not wait for the flush. */
-  void speakEarly() {
-    say(early);
+  void releaseEarly() {
+    transmit(early);
   }
 
   /** Sends the messages that the node allows to leave while its entries are synced. */
-  void speakDuringSync() {
+  void releaseDuringSync() {
     int waiting = 0;
     for (Envelope envelope : envelopes) {
       if (runtime.host.hooks.mayLeaveDuringSync((Record) envelope.message())) {
@@ -113,11 +113,11 @@ public final class Outbox {
       }
     }
     envelopes.subList(waiting, envelopes.size()).clear();
-    say(early);
+    transmit(early);
   }
 
-  private void say(List<Envelope> said) {
-    for (Envelope envelope : said) {
+  private void transmit(List<Envelope> leaving) {
+    for (Envelope envelope : leaving) {
       if (life.isCutOff()) { // in real time, by another thread
         break;
       }
@@ -130,12 +130,12 @@ public final class Outbox {
       runtime.transmit(envelope);
       runtime.pass(Point.AFTER_SEND);
     }
-    said.clear();
+    leaving.clear();
   }
 
   /** Sends the messages of the turn, whether it is durable or not. */
-  void sendAll() {
-    say(envelopes);
+  void releaseMessages() {
+    transmit(envelopes);
     if (!forResident.isEmpty()) {
       List<Record> heard = new ArrayList<>(forResident);
       forResident.clear();
@@ -144,8 +144,8 @@ public final class Outbox {
   }
 
   /** Sends the messages of the turn, which is now durable. */
-  void speak() {
-    sendAll();
+  void release() {
+    releaseMessages();
     if (!whenDurable.isEmpty()) {
       List<Runnable> due = new ArrayList<>(whenDurable);
       whenDurable.clear();

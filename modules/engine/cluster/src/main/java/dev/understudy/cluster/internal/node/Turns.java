@@ -9,8 +9,8 @@ import java.util.ArrayDeque;
  * The processing cycle of a node. All events that have arrived are handled in one turn, its records
  * are flushed together, and then its messages leave. Further events wait while the disk is busy.
  *
- * <p>Crashes, pauses and slowness of a node take effect here, in every world. All fields are
- * volatile: if a crash interrupts a turn, nobody was promised anything.
+ * <p>Crashes, pauses and slowness of a node take effect here, in every world. Nothing in this
+ * class survives a crash: if one interrupts a turn, nobody was promised anything.
  */
 final class Turns {
   /** What the node and its guest have put off until the end of this turn. */
@@ -123,12 +123,12 @@ final class Turns {
     return runtime.setting().faults().pausepoints().reach(point);
   }
 
-  private boolean stands() {
+  private boolean isDownOrPaused() {
     return life.isCutOff() || life.isHeld();
   }
 
   private void schedule() {
-    if (!isOpen || isDue || flushing > 0 || stands() || waiting.isEmpty()) {
+    if (!isOpen || isDue || flushing > 0 || isDownOrPaused() || waiting.isEmpty()) {
       return;
     }
     isDue = true;
@@ -154,7 +154,7 @@ final class Turns {
 
   /** Handles everything that has arrived in one turn; a slow node handles one event per turn. */
   private void turn() {
-    if (!stands() && pausesAt(Point.BEFORE_HANDLING)) {
+    if (!isDownOrPaused() && pausesAt(Point.BEFORE_HANDLING)) {
       timer = -1; // this turn is still due, but no longer waits for a timer
       afterThePause(this::takeTurn);
     } else {
@@ -169,7 +169,8 @@ final class Turns {
 
   private void takeTurn() {
     isDue = false;
-    if (stands() || flushing > 0) { // the last turn may have asked for this one before its flush
+    if (isDownOrPaused()
+        || flushing > 0) { // the last turn may have asked for this one before its flush
       return;
     }
     isHandling = true;
@@ -197,34 +198,35 @@ final class Turns {
     finish();
   }
 
+  /** Flushes if the turn has written something. Otherwise its messages can leave at once. */
   private void finish() {
     if (life.isCutOff()) {
       return; // it has crashed during this turn, so its records must not become durable
     }
-    outbox.speakEarly();
+    outbox.releaseEarly();
     if (unflushed == 0) {
-      speak();
+      releaseUnlessPaused();
     } else {
       if (node.hooks.speaksBeforeFlush()) {
-        outbox.sendAll();
+        outbox.releaseMessages();
       } else if (unflushedEntries == unflushed) {
-        outbox.speakDuringSync();
+        outbox.releaseDuringSync();
       }
       flush();
     }
   }
 
-  private void speak() {
+  private void releaseUnlessPaused() {
     boolean canPause = outbox.hasMessages() && !isDue; // the next turn must not overtake
     if (canPause && pausesAt(Point.BEFORE_SEND)) {
-      afterThePause(this::endTurn);
+      afterThePause(this::release);
     } else {
-      endTurn();
+      release();
     }
   }
 
-  private void endTurn() {
-    outbox.speak();
+  private void release() {
+    outbox.release();
     schedule();
   }
 
@@ -272,7 +274,7 @@ final class Turns {
 
   private void flushed(Future<Void> flush) {
     flushWhilePaused = life.isHeld() ? flush : null;
-    if (stands()) {
+    if (isDownOrPaused()) {
       return;
     }
     if (flush.failed()) {
@@ -284,6 +286,6 @@ final class Turns {
     }
     flushing = 0;
     runtime.pass(Point.AFTER_FLUSH);
-    speak();
+    releaseUnlessPaused();
   }
 }
