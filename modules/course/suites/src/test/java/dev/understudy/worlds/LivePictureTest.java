@@ -297,6 +297,27 @@ class LivePictureTest {
   }
 
   @Test
+  @DisplayName("A value is present even if it reads like a missing one")
+  void valueCalledNone() {
+    conflict(LastWriterWins.BY_WALL_CLOCK, "apples", "bread");
+    run(1);
+    cluster.await(cluster.join("carol", new Client("a")).put("gift", "(none)"));
+    cluster.await(cluster.join("dave", new Client("b")).put("gift", "fox"));
+    assertThat(live.text()).contains("gift differs: (none) vs fox");
+  }
+
+  @Test
+  @DisplayName("A node that calls its role \"down\" is running, so its crash is news")
+  void roleCalledDown() {
+    Diary sentinel = new Diary();
+    sentinel.role = "down";
+    cluster.start(() -> sentinel, "a");
+    assertShows("down");
+    cluster.crash("a");
+    assertShows("crash: a");
+  }
+
+  @Test
   @DisplayName("A record of CRDTs shows their values")
   void ownValue() {
     cluster.start(() -> new MergingNode<>(new Stock(PnCounter.ZERO), (mine, theirs) -> mine), "a");

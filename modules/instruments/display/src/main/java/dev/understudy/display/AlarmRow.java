@@ -2,35 +2,47 @@ package dev.understudy.display;
 
 import dev.understudy.display.Spans.Span;
 
-/** When an alarm fired. Its state is one of the constants, or the number that made it fire. */
+/** When an alarm fired. */
 final class AlarmRow {
-  static final String SILENT = "";
-  static final String FIRES = "fires";
-  static final String UNCHECKED = "cannot be checked: "; // and the reason
+  enum Kind {
+    SILENT,
+    FIRES,
+    UNCHECKED
+  }
 
-  final Spans states = new Spans();
+  /** One answer of an alarm, with the label of its bar and the words that follow its name. */
+  record State(Kind kind, String label, String words) {
+    static State firesWith(long number) {
+      return new State(Kind.FIRES, String.valueOf(number), "fires: " + number);
+    }
+
+    static State unchecked(String reason) {
+      String words = "cannot be checked: " + reason;
+      return new State(Kind.UNCHECKED, words, words);
+    }
+  }
+
+  static final State SILENT = new State(Kind.SILENT, "", "has stayed silent");
+  static final State FIRES = new State(Kind.FIRES, "fires", "fires");
+
+  final Spans<State> states = new Spans<>();
   private boolean hasFired;
   private boolean wasUnchecked;
 
   AlarmRow(long at) {
-    states.change(at, SILENT, 0);
-  }
-
-  static boolean fires(String state) {
-    return !state.equals(SILENT) && !state.startsWith(UNCHECKED);
+    states.change(at, SILENT);
   }
 
   /** Returns false if at most a number or a reason has changed. */
-  boolean set(String state, long at) {
-    Span before = states.last();
-    hasFired |= fires(state);
-    wasUnchecked |= state.startsWith(UNCHECKED);
-    if (fires(state) != fires(before.state())
-        || state.isEmpty() != before.state().isEmpty()) {
-      states.change(at, state, 0);
+  boolean set(State state, long at) {
+    Span<State> before = states.last();
+    hasFired |= state.kind() == Kind.FIRES;
+    wasUnchecked |= state.kind() == Kind.UNCHECKED;
+    if (state.kind() != before.state().kind()) {
+      states.change(at, state);
       return true;
     }
-    states.replaceLast(new Span(before.from(), Spans.OPEN, state, 0));
+    states.replaceLast(new Span<>(before.from(), Spans.OPEN, state));
     return false;
   }
 
@@ -44,14 +56,11 @@ final class AlarmRow {
 
   /** What follows the alarm's name. */
   String inWords() {
-    String state = states.last().state();
+    State state = states.last().state();
     if (state.equals(SILENT)) {
-      String quiet = wasUnchecked ? "could not always be checked" : "has stayed silent";
+      String quiet = wasUnchecked ? "could not always be checked" : state.words();
       return hasFired ? "has fired, and ended" : quiet;
     }
-    if (!fires(state)) {
-      return (hasFired ? "has fired, and " : "") + state;
-    }
-    return state.equals(FIRES) ? FIRES : FIRES + ": " + state;
+    return (hasFired && state.kind() == Kind.UNCHECKED ? "has fired, and " : "") + state.words();
   }
 }

@@ -2,6 +2,7 @@ package dev.understudy.display;
 
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Require;
+import dev.understudy.display.AlarmRow.State;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,26 +22,26 @@ final class Alarms {
   static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
-  private static final String NO_ANSWER = AlarmRow.UNCHECKED + "it does not answer";
+  private static final State NO_ANSWER = State.unchecked("it does not answer");
 
   private final class Alarm {
     final String name;
-    final Supplier<String> condition;
+    final Supplier<State> condition;
     CompletableFuture<Void> answer = CompletableFuture.completedFuture(null); // the latest one
     Duration askedAt = Duration.ZERO;
 
-    Alarm(String name, Supplier<String> condition) {
+    Alarm(String name, Supplier<State> condition) {
       this.name = name;
       this.condition = condition;
     }
 
     void ask() {
-      String state;
+      State state;
       try {
         state = condition.get();
       } catch (RuntimeException | Error thrown) { // or it would look silent
         String reason = thrown.getMessage() == null ? thrown.toString() : thrown.getMessage();
-        state = AlarmRow.UNCHECKED + reason.lines().findFirst().orElse("");
+        state = State.unchecked(reason.lines().findFirst().orElse(""));
       }
       if (!isClosed) {
         observer.onAlarm(name, state);
@@ -74,8 +75,7 @@ final class Alarms {
     threads = Executors.newCachedThreadPool(factory);
   }
 
-  /** The condition returns a state of an {@link AlarmRow}. */
-  synchronized void add(String name, Supplier<String> condition) {
+  synchronized void add(String name, Supplier<State> condition) {
     if (isClosed) {
       throw new IllegalStateException(
           "the alarm '" + name + "' has nothing to watch: add it before the cluster is closed");

@@ -42,7 +42,7 @@ final class BoxPainter {
     svg.group(
         "fill", isStill ? Palette.FAINT : node.leads() ? Palette.ORANGE : WHITE,
         "stroke",
-            isStill || node.leads() ? Palette.INK : Palette.role(node.role().state()),
+            isStill || node.leads() ? Palette.INK : Palette.role(node.state().name()),
         "stroke-width", 3,
         "stroke-dasharray", isStill ? "7 5" : "none");
     svg.rect(x - WIDTH / 2, top, WIDTH, height(), "rx", 10).endGroup();
@@ -51,7 +51,7 @@ final class BoxPainter {
         x, top + 24, Text.cutName(name, 23, WIDTH - 6), "font-size", 21, "font-weight", "bold");
     String state = moment.state(name);
     if (Text.width(state, TEXT) > WIDTH) {
-      state = node.isPaused() ? NodeRow.PAUSED : node.role().state();
+      state = node.isPaused() ? NodeRow.PAUSED : node.state().name();
     }
     svg.text(x, top + 43, Text.cut(state, TEXT, WIDTH));
     String alert = isStill || node.leads() ? Palette.INK : Palette.RUST; // legible on the fill

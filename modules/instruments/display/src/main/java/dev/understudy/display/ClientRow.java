@@ -25,8 +25,8 @@ final class ClientRow {
 
   private record Call(String client, long number) {}
 
-  final Spans outcomes = new Spans();
-  final Spans waits = new Spans(); // the long ones that have ended
+  final Spans<String> outcomes = new Spans<>();
+  final Spans<Long> waits = new Spans<>(); // the long ones that have ended, with their lengths
   private final Map<Call, Long> open = new LinkedHashMap<>(); // with their beginnings, in order
   private final long[] counts = new long[OUTCOMES.size()];
   private long unservedSince = SERVED; // the first call after the last acknowledgement
@@ -54,7 +54,7 @@ final class ClientRow {
         && at - outcomes.last().to() <= SAME_STRETCH) {
       outcomes.replaceLast(outcomes.last().until(at));
     } else {
-      outcomes.add(new Span(at, at, outcome, 0));
+      outcomes.add(new Span<>(at, at, outcome));
     }
     if (outcome.equals(OK)) {
       unservedSince = open.isEmpty() ? SERVED : at;
@@ -98,8 +98,8 @@ final class ClientRow {
   }
 
   /** The long waits, with the one that goes on. They do not overlap. */
-  List<Span> longWaits(long now) {
-    List<Span> all = new ArrayList<>(waits.all());
+  List<Span<Long>> longWaits(long now) {
+    List<Span<Long>> all = new ArrayList<>(waits.all());
     if (!open.isEmpty() && now - oldestCall() > LONG_WAIT) {
       all.add(waitBetween(oldestCall(), now));
     }
@@ -110,8 +110,8 @@ final class ClientRow {
     return open.values().iterator().next();
   }
 
-  private Span waitBetween(long called, long end) {
+  private Span<Long> waitBetween(long called, long end) {
     long from = waits.isEmpty() ? called : Math.max(called, waits.last().to());
-    return new Span(from, end, "waits " + Story.seconds(end - called), 0);
+    return new Span<>(from, end, end - called);
   }
 }

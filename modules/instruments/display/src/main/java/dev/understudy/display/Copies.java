@@ -96,7 +96,7 @@ final class Copies {
 
   /** Values may be large, so those that have not changed are not compared again. */
   private void compare(List<Glance> glances) {
-    Map<String, Map<String, Object>> found = new LinkedHashMap<>(); // by key and node
+    Map<String, Map<String, Glance.Value>> found = new LinkedHashMap<>(); // by key and node
     for (Glance glance : glances) {
       glance
           .values()

@@ -13,11 +13,11 @@ final class KeyCopies {
   private static final int MAX_WIDTH = 40; // in ems
 
   final String key;
-  final Map<String, Object> values; // by node
+  final Map<String, Glance.Value> values; // by node
   final boolean differ;
   private final Map<String, String> texts = new LinkedHashMap<>(); // by node
 
-  KeyCopies(String key, Map<String, Object> values) {
+  KeyCopies(String key, Map<String, Glance.Value> values) {
     this.key = key;
     this.values = values;
     Object any = values.values().iterator().next();
@@ -49,8 +49,9 @@ final class KeyCopies {
   }
 
   private List<String> presentTexts() {
-    return texts.values().stream()
-        .filter(text -> !text.equals(Glance.NO_VALUE))
+    return values.keySet().stream()
+        .filter(node -> values.get(node).isPresent())
+        .map(texts::get)
         .distinct()
         .toList();
   }

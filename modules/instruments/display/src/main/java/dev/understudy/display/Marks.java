@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 final class Marks {
   private static final long MAX_GAP = FoldedAxis.SECOND / 2;
 
-  final Spans spans = new Spans();
+  final Spans<String> spans = new Spans<>();
   private final Map<Notice.Kind, Long> counts = new LinkedHashMap<>();
   private final Map<Notice.Kind, Notice> latest = new LinkedHashMap<>();
 
@@ -30,7 +30,7 @@ final class Marks {
         && at - spans.last().to() < MAX_GAP) {
       spans.replaceLast(spans.last().until(at));
     } else {
-      spans.add(new Span(at, at, label, 0));
+      spans.add(new Span<>(at, at, label));
     }
   }
 

@@ -125,17 +125,17 @@ record Moment(
 
   String state(String name) {
     NodeRow node = story.nodes.get(name);
-    String role = node.role().state();
+    String role = node.state().name();
     if (node.isPaused()) {
-      return NodeRow.PAUSED + (role.equals(NodeRow.UP) ? "" : " " + role);
+      return NodeRow.PAUSED + (node.is(NodeRow.UP) ? "" : " " + role);
     } else if (node.isDown()) {
-      return node.is(NodeRow.DOWN) ? role : NodeRow.DOWN + ", " + role;
+      return node.is(NodeRow.DOWN) ? role : NodeRow.DOWN.name() + ", " + role;
     } else if (node.waking != null) {
       return "waking up";
     } else if (isService(name)) {
       return node.duty();
     }
-    return role + story.term(node.role().term());
+    return role + story.term(node.state().term());
   }
 
   List<News> latestNews(int most) {
@@ -227,7 +227,10 @@ record Moment(
         + ClientRow.OUTCOMES.stream()
             .map(outcome -> client.count(outcome) + " " + outcome)
             .collect(Collectors.joining(", "))));
-    story.faults.values().forEach(fault -> lines.add("In effect: " + fault.state()));
+    story
+        .faults
+        .values()
+        .forEach(fault -> lines.add("In effect: " + fault.state().whole()));
     summary().forEach(total -> lines.add(total.text()));
     List<News> news = latestNews(isLast ? 60 : 12);
     if (news.size() < story.news().size()) {

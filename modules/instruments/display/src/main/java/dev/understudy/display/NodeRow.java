@@ -6,14 +6,25 @@ import dev.understudy.display.Spans.Span;
 
 /** The roles, crashes and pauses of one node, and the latest glance at it. */
 final class NodeRow {
-  static final String UP = "up"; // and has traced no role
-  static final String DOWN = "down";
-  static final String OFF = "switched off";
-  static final String NO_DISK = "disk lost";
+  /** The role of a running node, whatever it calls that role, or the reason why it is down. */
+  record State(String name, long term, boolean isDown) {
+    static State ofRole(String role, long term) {
+      return new State(role, term, false);
+    }
+
+    boolean isLeading() {
+      return NodeView.isLeading(name);
+    }
+  }
+
+  static final State UP = State.ofRole("up", 0); // and has traced no role
+  static final State DOWN = new State("down", 0, true);
+  static final State OFF = new State("switched off", 0, true);
+  static final State NO_DISK = new State("disk lost", 0, true);
   static final String PAUSED = "paused";
 
-  final Spans roles = new Spans();
-  final Spans pauses = new Spans(); // those that have ended
+  final Spans<State> roles = new Spans<>();
+  final Spans<String> pauses = new Spans<>(); // those that have ended
   final Marks marks = new Marks();
   Glance glance; // null until it has answered, and while it has no disk
   Waking waking; // null unless it is a replaced leader whose pause has just ended
@@ -24,12 +35,12 @@ final class NodeRow {
   private boolean hasChanged;
 
   NodeRow(long joinedAt) {
-    roles.change(joinedAt, UP, 0);
+    roles.change(joinedAt, UP);
   }
 
-  void become(long at, String role, long term) {
-    if (!role().state().equals(role) || role().term() != term) {
-      roles.change(at, role, term);
+  void become(long at, State state) {
+    if (!is(state)) {
+      roles.change(at, state);
       hasChanged = true;
       waking = null;
     }
@@ -45,7 +56,7 @@ final class NodeRow {
 
   void resume(long at) {
     if (pausedBy > 0 && --pausedBy == 0) {
-      pauses.add(new Span(pausedSince, at, PAUSED, 0));
+      pauses.add(new Span<>(pausedSince, at, PAUSED));
     }
   }
 
@@ -53,25 +64,21 @@ final class NodeRow {
     return !pauses.isEmpty() && pauses.last().to() >= at;
   }
 
-  Span role() {
-    return roles.last();
+  State state() {
+    return roles.last().state();
   }
 
   /** Has a meaning only while the node {@link #isPaused}. */
-  Span pause() {
-    return new Span(pausedSince, Spans.OPEN, PAUSED, 0);
+  Span<String> pause() {
+    return new Span<>(pausedSince, Spans.OPEN, PAUSED);
   }
 
   boolean isDown() {
-    return isDown(role().state());
+    return state().isDown();
   }
 
-  static boolean isDown(String state) {
-    return state.equals(DOWN) || state.equals(OFF) || state.equals(NO_DISK);
-  }
-
-  boolean is(String state) {
-    return role().state().equals(state);
+  boolean is(State state) {
+    return state().equals(state);
   }
 
   /** What it does for the members; "" unless it is a fence or a storage. */
@@ -84,7 +91,7 @@ final class NodeRow {
   }
 
   boolean hasLeadingRole() {
-    return NodeView.isLeading(role().state());
+    return state().isLeading();
   }
 
   /** A paused leader does nothing, so it does not count. */

@@ -83,7 +83,7 @@ final class Observer {
     return cluster.now().minusNanos(story.lastNewsAt());
   }
 
-  synchronized void onAlarm(String name, String state) {
+  synchronized void onAlarm(String name, AlarmRow.State state) {
     catchUp();
     story.onAlarm(name, state, cluster.now().toNanos());
   }

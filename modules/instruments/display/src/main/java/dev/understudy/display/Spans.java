@@ -5,21 +5,21 @@ import java.util.Deque;
 import java.util.List;
 
 /** The latest states of one row of a {@link Story}, in the order of their beginnings. */
-final class Spans {
+final class Spans<S> {
   static final long OPEN = Long.MAX_VALUE;
   static final int MAX = 300;
 
   /** A state from one time to another, or to {@link #OPEN}. Times are nanoseconds. */
-  record Span(long from, long to, String state, long term) {
-    Span until(long end) {
-      return new Span(from, end, state, term);
+  record Span<S>(long from, long to, S state) {
+    Span<S> until(long end) {
+      return new Span<>(from, end, state);
     }
   }
 
-  private final Deque<Span> spans = new ArrayDeque<>();
+  private final Deque<Span<S>> spans = new ArrayDeque<>();
   private long forgottenUntil;
 
-  void add(Span span) {
+  void add(Span<S> span) {
     spans.add(span);
     if (spans.size() > MAX) {
       forgottenUntil = Math.max(forgottenUntil, spans.remove().to());
@@ -27,14 +27,14 @@ final class Spans {
   }
 
   /** Ends the current state, and begins this one. */
-  void change(long at, String state, long term) {
+  void change(long at, S state) {
     if (!spans.isEmpty()) {
       replaceLast(last().until(at));
     }
-    add(new Span(at, OPEN, state, term));
+    add(new Span<>(at, OPEN, state));
   }
 
-  void replaceLast(Span span) {
+  void replaceLast(Span<S> span) {
     spans.removeLast();
     spans.add(span);
   }
@@ -43,11 +43,11 @@ final class Spans {
     return spans.isEmpty();
   }
 
-  Span last() {
+  Span<S> last() {
     return spans.getLast();
   }
 
-  List<Span> all() {
+  List<Span<S>> all() {
     return List.copyOf(spans);
   }
 

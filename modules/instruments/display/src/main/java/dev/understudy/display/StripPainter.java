@@ -3,10 +3,10 @@ package dev.understudy.display;
 import static dev.understudy.display.FoldedAxis.SECOND;
 import static dev.understudy.display.StoryPicture.TEXT;
 
-import dev.understudy.cluster.NodeView;
 import dev.understudy.cluster.internal.LostWrites;
 import dev.understudy.display.FoldedAxis.Part;
 import dev.understudy.display.Spans.Span;
+import dev.understudy.display.Story.Label;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -24,13 +24,12 @@ final class StripPainter {
   private static final double LEGEND = 24;
   private static final double MIN_DETAILS = 240; // pixels, for a part of a fault's details
   private static final int MAX_FAULT_ROWS = 3;
-  private static final String DISPENSABLE = "^waits |, (term|epoch) \\d+$"; // in a short bar
   private static final long MILLI = 1_000_000;
 
   private final Moment moment;
   private final Story story;
   private final FoldedAxis axis;
-  private final List<List<Span>> faultRows = new ArrayList<>(List.of(new ArrayList<>()));
+  private final List<List<Span<Label>>> faultRows = new ArrayList<>(List.of(new ArrayList<>()));
   private final int rows;
   private final double pitch; // the height of a row
   private int hiddenFaults;
@@ -82,8 +81,8 @@ final class StripPainter {
     }
   }
 
-  private void place(Span fault) {
-    for (List<Span> row : faultRows) {
+  private void place(Span<Label> fault) {
+    for (List<Span<Label>> row : faultRows) {
       if (row.stream().allMatch(it -> it.to() <= fault.from() || fault.to() <= it.from())) {
         row.add(fault);
         return;
@@ -97,20 +96,21 @@ final class StripPainter {
   }
 
   /** A short bar names only the kind, which says more than the first letters of a node. */
-  private void paintFault(Span fault) {
+  private void paintFault(Span<Label> fault) {
     double room = axis.x(fault.to()) - axis.x(fault.from()) - 4;
-    boolean isShort = room < Math.min(MIN_DETAILS, Text.width(fault.state(), TEXT));
-    bar(fault, isShort ? fault.state().split(":", 2)[0] : fault.state(), BLUSH, Palette.RUST);
+    boolean isShort = room < Math.min(MIN_DETAILS, Text.width(fault.state().whole(), TEXT));
+    bar(fault, isShort ? fault.state().brief() : fault.state().whole(), BLUSH, Palette.RUST);
   }
 
   private void paintNode(String name) {
     NodeRow node = story.nodes.get(name);
-    List<Span> pauses = new ArrayList<>(node.pauses.all());
+    List<Span<String>> pauses = new ArrayList<>(node.pauses.all());
     if (node.isPaused()) {
       pauses.add(node.pause());
     }
-    for (Span role : node.roles.all()) {
-      if (NodeView.isLeading(role.state())) {
+    for (Span<NodeRow.State> role : node.roles.all()) {
+      NodeRow.State state = role.state();
+      if (state.isLeading()) {
         long covered = pauses.stream() // the label must end before that
             .mapToLong(Span::from)
             .filter(from -> from >= role.from())
@@ -120,11 +120,11 @@ final class StripPainter {
         }
         bar(
             role.until(covered),
-            role.state() + story.term(role.term()),
+            new Label(state.name() + story.term(state.term()), state.name()),
             Palette.ORANGE,
             Palette.INK);
-      } else if (NodeRow.isDown(role.state())) {
-        bar(role, role.state(), Palette.FAINT, Palette.INK);
+      } else if (state.isDown()) {
+        bar(role, state.name(), Palette.FAINT, Palette.INK);
       } else if (axis.x(role.to()) > axis.x(role.from())) {
         paintMinor(role);
       }
@@ -136,11 +136,11 @@ final class StripPainter {
 
   /** A mark has its label inside, or on the right, or else on the left, if there is room. */
   private void paintMarks(Marks marks, String colour) {
-    List<Span> visible =
+    List<Span<String>> visible =
         marks.spans.all().stream().filter(it -> it.to() >= axis.start()).toList();
     double free = LEFT;
     for (int i = 0; i < visible.size(); i++) {
-      Span mark = visible.get(i);
+      Span<String> mark = visible.get(i);
       double width = Text.width(mark.state(), TEXT);
       double before = axis.x(mark.from()) - 2 - width;
       double after = axis.x(mark.to()) + 6;
@@ -157,27 +157,31 @@ final class StripPainter {
   }
 
   /** A follower is a plain line. A role that is less usual has its name on the line. */
-  private void paintMinor(Span role) {
-    String colour = role.state().equals(NodeRow.UP) ? Palette.PALE : Palette.role(role.state());
+  private void paintMinor(Span<NodeRow.State> role) {
+    String name = role.state().name();
+    String colour = role.state().equals(NodeRow.UP) ? Palette.PALE : Palette.role(name);
     double from = axis.x(role.from());
     double to = axis.x(role.to());
     double middle = y + pitch / 2;
     svg.line(from, middle, to, middle, "stroke", colour, "stroke-width", 5);
-    double width = Text.width(role.state(), TEXT);
+    double width = Text.width(name, TEXT);
     if (!List.of(Palette.PALE, Palette.SKY).contains(colour) && from + width + 16 < to) {
       svg.rect(from + 8, middle - 10, width, 20, "fill", WHITE);
-      svg.text(from + 8 + width / 2, middle + 5.5, role.state(), "text-anchor", "middle");
+      svg.text(from + 8 + width / 2, middle + 5.5, name, "text-anchor", "middle");
     }
   }
 
   private void paintClient(String name, ClientRow client) {
-    client.longWaits(story.now()).forEach(wait -> bar(wait, wait.state(), WHITE, Palette.RUST));
-    List<Span> visible =
+    for (Span<Long> wait : client.longWaits(story.now())) {
+      String length = Story.seconds(wait.state());
+      bar(wait, new Label("waits " + length, length), WHITE, Palette.RUST);
+    }
+    List<Span<String>> visible =
         client.outcomes.all().stream().filter(it -> it.to() >= axis.start()).toList();
     StringBuilder served = new StringBuilder();
     StringBuilder unserved = new StringBuilder();
     double free = 0; // marks do not overlap
-    for (Span stretch : visible) {
+    for (Span<String> stretch : visible) {
       double from = axis.x(stretch.from());
       double to = axis.x(stretch.to());
       if (stretch.state().equals(ClientRow.OK)) {
@@ -196,16 +200,16 @@ final class StripPainter {
   }
 
   private void paintLoss(LostWrites lost) {
-    Span span = new Span(lost.firstMillis() * MILLI, lost.lastMillis() * MILLI, "", 0);
+    var span = new Span<>(lost.firstMillis() * MILLI, lost.lastMillis() * MILLI, lost);
     bar(span, lost.count() + " lost", Palette.RUST, WHITE);
   }
 
   private void paintAlarm(String name, AlarmRow alarm) {
-    for (Span span : alarm.states.all()) {
-      if (AlarmRow.fires(span.state())) {
-        bar(span, span.state(), Palette.RUST, WHITE);
-      } else if (!span.state().equals(AlarmRow.SILENT)) {
-        bar(span, span.state(), Palette.FAINT, Palette.INK);
+    for (Span<AlarmRow.State> span : alarm.states.all()) {
+      if (span.state().kind() == AlarmRow.Kind.FIRES) {
+        bar(span, span.state().label(), Palette.RUST, WHITE);
+      } else if (span.state().kind() == AlarmRow.Kind.UNCHECKED) {
+        bar(span, span.state().label(), Palette.FAINT, Palette.INK);
       }
     }
     endRow(name);
@@ -293,7 +297,11 @@ final class StripPainter {
     svg.line(LEFT, y, RIGHT, y, "stroke", Palette.FAINT);
   }
 
-  private void bar(Span span, String label, String fill, String ink) {
+  private void bar(Span<?> span, String text, String fill, String ink) {
+    bar(span, new Label(text, text), fill, ink);
+  }
+
+  private void bar(Span<?> span, Label label, String fill, String ink) {
     if (span.to() < axis.start()) {
       return;
     }
@@ -310,8 +318,7 @@ final class StripPainter {
         fill,
         "stroke",
         ink.equals(WHITE) ? fill : ink);
-    String text =
-        Text.width(label, TEXT) <= width - 4 ? label : label.replaceFirst(DISPENSABLE, "");
+    String text = Text.width(label.whole(), TEXT) <= width - 4 ? label.whole() : label.brief();
     if (Text.width(text, TEXT) <= width - 4 || width > 64) {
       svg.text(x + 4, y + pitch / 2 + 5.5, Text.cut(text, TEXT, width - 4), "fill", ink);
     }

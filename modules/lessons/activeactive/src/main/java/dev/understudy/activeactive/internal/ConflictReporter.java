@@ -33,7 +33,12 @@ public final class ConflictReporter implements Reporter {
   private record Accepted(String node, Version version, long atNanos) {}
 
   /** What a node has for a key. */
-  private record Shown(List<Version> kept, List<String> values) {
+  private record Shown(List<Version> kept, List<String> values) implements Glance.Value {
+    @Override
+    public boolean isPresent() {
+      return !values.isEmpty();
+    }
+
     @Override
     public String toString() {
       return values.isEmpty() ? Glance.NO_VALUE : String.join(" | ", values);
@@ -55,7 +60,7 @@ public final class ConflictReporter implements Reporter {
     }
     var strategy = (ConflictStrategy) peek.field(ActiveActiveNode.class, "strategy");
     var versions = (Map<String, List<Version>>) peek.field(ActiveActiveNode.class, "versions");
-    Map<String, Object> values = new LinkedHashMap<>();
+    Map<String, Glance.Value> values = new LinkedHashMap<>();
     for (String key : keys) {
       List<Version> kept = List.copyOf(versions.getOrDefault(key, List.of()));
       values.put(key, new Shown(kept, strategy.read(kept)));

@@ -26,7 +26,12 @@ import java.util.stream.Collectors;
 public final class CrdtReporter implements Reporter {
   private static final int MAX_ELEMENTS = 200;
 
-  private record Shown(Record value) {
+  private record Shown(Record value) implements Glance.Value {
+    @Override
+    public boolean isPresent() {
+      return !LwwRegister.EMPTY.equals(value);
+    }
+
     @Override
     public String toString() {
       return text(value);

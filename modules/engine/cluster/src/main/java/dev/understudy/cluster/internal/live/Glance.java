@@ -7,14 +7,19 @@ import java.util.Map;
  * The little that a live picture shows of a node. Unlike a {@code NodeView}, it copies no data.
  *
  * @param log null if the node has none
- * @param values by key, or under "" if the node is one value. They are immutable, and the picture
- *     calls their {@code equals} and {@code toString} on its own thread
+ * @param values by key, or under "" if the node is one value
  * @param duty what a node that serves the members is doing, such as "athens holds the lease"; else ""
  */
 public record Glance(
-    Identity node, Role role, LogShape log, Map<String, Object> values, String duty) {
+    Identity node, Role role, LogShape log, Map<String, Value> values, String duty) {
   /** The text of a key without a value. */
   public static final String NO_VALUE = "(none)";
+
+  /** An immutable value. The picture calls it, also for {@code equals} and its text, on its own thread. */
+  public interface Value {
+    /** False if nothing was written, or the key was deleted. */
+    boolean isPresent();
+  }
 
   /** One start of a node. Both numbers count from 1. */
   public record Identity(
@@ -40,7 +45,7 @@ public record Glance(
     return new Glance(node, role, other, values, duty);
   }
 
-  public Glance withValues(Map<String, Object> others) {
+  public Glance withValues(Map<String, Value> others) {
     return new Glance(node, role, log, others, duty);
   }
 
