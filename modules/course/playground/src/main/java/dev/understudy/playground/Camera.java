@@ -4,6 +4,7 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.ClusterProbe;
 import dev.understudy.cluster.NodeView;
 import dev.understudy.cluster.fault.Fault;
+import dev.understudy.cluster.internal.control.EngineAccess;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.zoo.games.Match;
@@ -28,12 +29,13 @@ final class Camera {
   private final Cluster cluster;
   private final ClusterProbe probe;
   private final Optional<Match> match;
-  private final Timeline past = new Timeline();
+  private final Timeline past;
 
   Camera(Cluster cluster, Optional<Match> match) {
     this.cluster = cluster;
     this.probe = new ClusterProbe(cluster);
     this.match = match;
+    this.past = new Timeline(EngineAccess.of(cluster).endings());
   }
 
   Scene scene(

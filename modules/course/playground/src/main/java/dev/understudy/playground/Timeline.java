@@ -1,9 +1,9 @@
 package dev.understudy.playground;
 
 import dev.understudy.cluster.NodeView;
-import dev.understudy.cluster.internal.live.Notice;
+import dev.understudy.cluster.internal.live.Endings;
 import dev.understudy.cluster.trace.TraceEvent;
-import dev.understudy.fencing.internal.FenceReporter;
+import dev.understudy.fencing.internal.FenceNews;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,8 +27,13 @@ final class Timeline {
       new LinkedHashMap<>(); // by node, or by node and fault
   private final Map<String, String> roles = new TreeMap<>(); // a node may trace the same role again
   private final List<TraceEvent> news = new ArrayList<>();
-  private final FenceReporter fences = new FenceReporter();
+  private final Endings endings;
+  private final FenceNews fences = new FenceNews();
   private final Map<List<String>, TraceEvent> lastSent = new HashMap<>(); // by sender and receiver
+
+  Timeline(Endings endings) {
+    this.endings = endings;
+  }
 
   /** Reads the events that are new since the last call, given all events and all nodes so far. */
   void readUpTo(Duration moment, List<TraceEvent> all, List<String> nodes) {
@@ -77,7 +82,8 @@ final class Timeline {
   }
 
   private void read(TraceEvent event) {
-    fences.onEvent(event, this::onNotice);
+    fences.onEvent(event, notice -> tell(notice.atNanos(), notice.node(), notice.text()));
+    endings.stonithIn(event).ifPresent(it -> tell(event.atNanos(), it.node(), it.inWords()));
     if (event instanceof TraceEvent.Sent sent) {
       onSent(sent);
     } else if (event instanceof TraceEvent.RoleChanged change) {
@@ -92,12 +98,12 @@ final class Timeline {
   }
 
   /** An old leader may write many times a second, which must not push the other news out. */
-  private void onNotice(Notice notice) {
+  private void tell(long atNanos, String node, String text) {
     boolean isRepeated = !news.isEmpty()
         && news.get(news.size() - 1) instanceof TraceEvent.Noted last
-        && last.remark().equals(notice.text());
+        && last.remark().equals(text);
     if (!isRepeated) {
-      news.add(new TraceEvent.Noted(notice.atNanos(), notice.node(), notice.text()));
+      news.add(new TraceEvent.Noted(atNanos, node, text));
     }
   }
 

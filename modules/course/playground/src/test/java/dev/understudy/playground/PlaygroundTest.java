@@ -33,6 +33,15 @@ class PlaygroundTest {
   private final Table table = new Table();
 
   @Test
+  @DisplayName("The news tell STONITH from a player's crash")
+  void stonith() {
+    String game = "game=failover-stonith&at=4000&moves=600:";
+    assertThat(table.scene(game + "pause:athens").lines().toString())
+        .containsOnlyOnce("STONITH: athens is switched off");
+    assertThat(table.scene(game + "crash:athens").lines().toString()).doesNotContain("STONITH");
+  }
+
+  @Test
   @DisplayName("A link gives the same scene, whether it is played frame by frame or at once")
   void reproduces() {
     String link = "game=replication&moves=" + EVERY_MOVE + "&at=";

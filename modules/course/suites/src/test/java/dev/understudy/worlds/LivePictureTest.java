@@ -158,6 +158,37 @@ class LivePictureTest {
     assertThat(live.text()).contains("First leader at 0.0 s");
   }
 
+  static Stream<Supplier<Node>> subclassesWithOwnLog() {
+    return Stream.of(
+        () -> new RaftNode(TIMEOUT) {
+          @SuppressWarnings("UnusedVariable") // only reflection can find it
+          final List<String> log = List.of();
+        },
+        () -> new LogReplica(Mode.ASYNC) {
+          @SuppressWarnings("UnusedVariable") // only reflection can find it
+          final List<String> log = List.of();
+        });
+  }
+
+  @ParameterizedTest
+  @MethodSource("subclassesWithOwnLog")
+  @DisplayName("Our nodes report their logs, whatever else has that name")
+  void reportedLog(Supplier<Node> nodes) {
+    lag(nodes);
+  }
+
+  @Test
+  @DisplayName("A subclass of one of our nodes shows the role that it adds")
+  void addedRole() {
+    cluster.start(
+        () -> new MergingNode<>(new Stock(PnCounter.ZERO), (mine, theirs) -> mine) {
+          @SuppressWarnings("UnusedVariable") // only reflection can find it
+          final String role = "depot";
+        },
+        "a");
+    assertShows("depot", "bears: 0");
+  }
+
   @Test
   @DisplayName("A backup, a lost disk and a restore appear, also in a picture that is made later")
   void backup() {

@@ -34,13 +34,6 @@ final class Newsreel {
     }
   }
 
-  /** Takes back the last news, if it has this text and is not older than this. */
-  void withdraw(String text, long since) {
-    if (!items.isEmpty() && items.getLast().text().equals(text) && lastAt() >= since) {
-      items.removeLast();
-    }
-  }
-
   /** Terms get their words only now, because nodes may say late what they call them. */
   List<News> all(Function<Long, String> termInWords) {
     List<News> news = new ArrayList<>();

@@ -60,10 +60,6 @@ final class NodeRow {
     }
   }
 
-  boolean hasResumedSince(long at) {
-    return !pauses.isEmpty() && pauses.last().to() >= at;
-  }
-
   State state() {
     return roles.last().state();
   }

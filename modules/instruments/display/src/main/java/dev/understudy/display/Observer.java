@@ -38,7 +38,7 @@ final class Observer {
   private final Executor soon;
   private final ClusterLookout lookout;
   private final Reporters reporters = new Reporters();
-  private final Story story = new Story(); // guarded by this
+  private final Story story; // guarded by this
   private final Queue<Object> unread = new ConcurrentLinkedQueue<>(); // events, notices and rounds
   private final boolean wasClosed; // before this observer came, so the clock says nothing
   private volatile boolean isClosed;
@@ -52,6 +52,7 @@ final class Observer {
     this.cluster = cluster;
     lookout = EngineAccess.of(cluster);
     refuseOtherProcesses();
+    story = new Story(lookout.endings());
     lookout.listen(this::take);
     if (!cluster
         .members()

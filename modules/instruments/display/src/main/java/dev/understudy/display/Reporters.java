@@ -41,6 +41,9 @@ final class Reporters {
     return peek -> all.stream()
         .flatMap(reporter -> reporter.describe(peek, wanted).stream())
         .findFirst()
+        .or(() -> all.stream()
+            .flatMap(reporter -> reporter.describeUnknown(peek).stream())
+            .findFirst())
         .orElseGet(() -> peek.glance().withLog(peek.log()));
   }
 }

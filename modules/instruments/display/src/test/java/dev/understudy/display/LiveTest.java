@@ -8,6 +8,7 @@ import dev.understudy.cluster.NodeView;
 import dev.understudy.cluster.SteadyWriter;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.internal.Traces;
+import dev.understudy.cluster.internal.live.Endings;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.display.Ruler.Become;
@@ -202,7 +203,7 @@ class LiveTest {
   @Test
   @DisplayName("Totals do not cover the time that the trace has forgotten, and say so")
   void shortenedTrace() {
-    Story story = new Story();
+    Story story = new Story(new Endings());
     story.read(Traces.historyMark(60_000_000_000L));
     story.read(new TraceEvent.RoleChanged(1, "a", "leader", 1));
     story.read(new TraceEvent.RoleChanged(2_000_000_000L, "b", "leader", 2));

@@ -65,6 +65,11 @@ public abstract class HostNode extends Node {
   public final class Host implements ReadHost {
     private Host() {}
 
+    /** Null until the node serves reads. */
+    ReplicaData data() {
+      return data;
+    }
+
     /** The name of the node. */
     public String self() {
       return HostNode.this.self();

@@ -29,7 +29,7 @@ public class TextNode extends Node {
   private final Consumer<SharedText> observer;
 
   // Durable, as a log of deltas.
-  private Log<Delta> log;
+  Log<Delta> log;
   private SharedText text;
 
   /** Creates a node. */

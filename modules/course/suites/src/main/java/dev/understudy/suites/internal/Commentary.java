@@ -3,8 +3,9 @@ package dev.understudy.suites.internal;
 import dev.understudy.cluster.NodeView;
 import dev.understudy.cluster.SteadyWriter;
 import dev.understudy.cluster.SteadyWriter.Receipt;
+import dev.understudy.cluster.internal.control.EngineAccess;
+import dev.understudy.cluster.internal.live.Endings;
 import dev.understudy.cluster.trace.TraceEvent;
-import dev.understudy.fencing.internal.FenceReporter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -18,6 +19,7 @@ final class Commentary {
 
   private final LiveStage stage;
   private final SteadyWriter alice;
+  private final Endings endings;
   private final List<TraceEvent> news = Collections.synchronizedList(new ArrayList<>());
   private String leader;
   private boolean hasLeaderFailed;
@@ -29,6 +31,7 @@ final class Commentary {
     this.stage = stage;
     this.alice = alice;
     this.leader = leader;
+    endings = EngineAccess.of(stage.cluster).endings();
     stage.cluster.listen(news::add);
   }
 
@@ -44,15 +47,16 @@ final class Commentary {
       TraceEvent event = news.remove(0); // the event loops only add
       if (event instanceof TraceEvent.RoleChanged change && NodeView.isLeading(change.role())) {
         onTakeover(change);
-      } else if (event instanceof TraceEvent.TimerFired fired
-          && fired.timer().startsWith(FenceReporter.SWITCH_OFF)) {
-        String silent = fired.timer().substring(FenceReporter.SWITCH_OFF.length());
-        stage.tell("STONITH switches " + silent
-            + " off, because it does not answer the winner of the election.");
       }
+      endings.stonithIn(event).ifPresent(this::onStonith);
     }
     receipts.stream().skip(receiptsSeen).forEach(this::onReceipt);
     receiptsSeen = receipts.size();
+  }
+
+  private void onStonith(Endings.Stonith stonith) {
+    stage.tell("STONITH switches " + stonith.node()
+        + " off, because it does not answer the winner of the election.");
   }
 
   private void onTakeover(TraceEvent.RoleChanged change) {

@@ -41,8 +41,9 @@ public final class CrdtReporter implements Reporter {
   @Override
   public Optional<Glance> describe(Peek peek, List<String> keys) {
     return peek.node() instanceof MergingNode<?> node
-        ? Optional.of(
-            peek.glance().withValues(Collections.singletonMap("", new Shown(node.state()))))
+        ? Optional.of(peek.below(MergingNode.class)
+            .glance()
+            .withValues(Collections.singletonMap("", new Shown(node.state()))))
         : Optional.empty();
   }
 

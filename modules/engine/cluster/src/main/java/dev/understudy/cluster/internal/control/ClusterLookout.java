@@ -1,11 +1,12 @@
 package dev.understudy.cluster.internal.control;
 
 import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.internal.live.Endings;
 import dev.understudy.cluster.internal.live.Glance;
 import dev.understudy.cluster.internal.live.Notice;
 import dev.understudy.cluster.internal.live.Peek;
 import dev.understudy.cluster.internal.node.NodeInstance;
-import dev.understudy.cluster.internal.node.NodePeek;
+import dev.understudy.cluster.internal.node.NodeReader;
 import dev.understudy.cluster.internal.world.ClusterWorld;
 import dev.understudy.cluster.trace.Recorder;
 import dev.understudy.cluster.trace.TraceEvent;
@@ -45,7 +46,7 @@ public final class ClusterLookout {
     for (Member member : members.all()) {
       NodeInstance node = member.lastStarted();
       if (!member.client && node != null && node.life().hasStarted()) {
-        glances.add(read(node, () -> reader.apply(new NodePeek(node, seenStates))));
+        glances.add(read(node, () -> reader.apply(new NodeReader(node, seenStates))));
       }
     }
     return glances;
@@ -54,6 +55,11 @@ public final class ClusterLookout {
   /** Like {@link Cluster#listen}, but also for messages and saved records. */
   public void listen(Consumer<TraceEvent> listener) {
     recorder.listenToAll(listener);
+  }
+
+  /** The causes behind the events that end a node. */
+  public Endings endings() {
+    return members.endings;
   }
 
   /** Tells all pictures of this cluster, also later ones. */

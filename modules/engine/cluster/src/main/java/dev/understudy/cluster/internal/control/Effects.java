@@ -25,13 +25,13 @@ final class Effects {
   }
 
   /** Puts a fault into effect. Returns what ends it, or null if it cannot end. */
-  Runnable of(Fault fault, long number) {
+  Runnable of(Fault fault, long number, String powerSwitch) {
     if (fault.endsByHealing() && !(fault instanceof Fault.Flapping)) {
       return disturb(fault);
     } else if (fault instanceof Fault.Flapping f) {
       return cycle(new Cycle(world, faults, f.fault(), f.there(), f.away()));
     } else if (fault instanceof Fault.RegionLoss f) {
-      return losePower(f);
+      return losePower(f, powerSwitch);
     }
     Member member = members.get(fault.nodes().get(0));
     Runnable undo = ofLife(fault, member, number);
@@ -127,10 +127,10 @@ final class Effects {
     return () -> faults.end(crash);
   }
 
-  private Runnable losePower(Fault.RegionLoss loss) {
+  private Runnable losePower(Fault.RegionLoss loss, String powerSwitch) {
     Runnable cutOff = disturb(loss);
     List<Long> crashes = loss.region().stream()
-        .map(name -> faults.start(new Fault.Crash(name, null)))
+        .map(name -> faults.start(new Fault.Crash(name, null), powerSwitch))
         .toList();
     return () -> {
       cutOff.run();

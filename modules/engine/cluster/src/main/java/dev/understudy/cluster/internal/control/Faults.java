@@ -4,6 +4,8 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Require;
 import dev.understudy.cluster.fault.Fault;
+import dev.understudy.cluster.internal.live.Endings;
+import dev.understudy.cluster.internal.live.PowerOutlet;
 import dev.understudy.cluster.internal.node.HeldMessages;
 import dev.understudy.cluster.internal.node.NodeInstance;
 import dev.understudy.cluster.internal.world.ClusterWorld;
@@ -34,6 +36,7 @@ public final class Faults {
   private final Effects effects;
   private final Map<Long, Running> running = new LinkedHashMap<>(); // guarded by itself
   private final Map<String, Long> named = new LinkedHashMap<>(); // of methods of Cluster, by name
+  private long lastNumber; // the recorder counts the faults from 1
 
   Faults(ClusterWorld world, Recorder recorder, Members members) {
     this.world = world;
@@ -44,11 +47,15 @@ public final class Faults {
 
   /** Begins a fault and returns its number, or 0 if it has no effect. */
   public long begin(Fault fault) {
+    return PowerOutlet.serve(powerSwitch -> begin(fault, powerSwitch));
+  }
+
+  private long begin(Fault fault, String powerSwitch) {
     boolean isOfNetwork = fault.endsByHealing() && !(fault instanceof Fault.RegionLoss);
     fault.nodes().forEach(isOfNetwork ? members::checkKnown : members::get);
     world.check(fault);
     world.enter();
-    return start(fault);
+    return start(fault, powerSwitch);
   }
 
   /** Ends the fault with this number, if it is in effect. */
@@ -141,7 +148,7 @@ public final class Faults {
     String text = "every " + type + " from " + sender + " is held";
     world.atomically(() -> {
       if (held.begin(type)) {
-        long number = recorder.begin(world.nowNanos(), delay.kind(), delay.nodes(), text);
+        long number = trace(delay, text, null);
         synchronized (running) {
           running.put(number, new Running(delay, text, () -> held.release(world)));
         }
@@ -167,12 +174,13 @@ public final class Faults {
 
   /** Takes a node's power away until {@link #restart}. A second call changes nothing. */
   public void powerOff(String name) {
-    world.atomically(() -> {
+    PowerOutlet.serve(powerSwitch -> world.change(() -> {
       Member member = members.get(name);
       if (member.client ? !member.hasCrashed() : !isSwitchedOff(member)) {
-        member.switchedOff = begin(new Fault.PowerOff(name));
+        member.switchedOff = begin(new Fault.PowerOff(name), powerSwitch);
       }
-    });
+      return null;
+    }));
   }
 
   private boolean isSwitchedOff(Member member) {
@@ -247,19 +255,23 @@ public final class Faults {
    * effect.
    */
   long start(Fault fault) {
-    return world.change(() -> putIntoEffect(fault));
+    return start(fault, null);
   }
 
-  private long putIntoEffect(Fault fault) {
+  /** The power switch is the one that has asked for this fault, or null. */
+  long start(Fault fault, String powerSwitch) {
+    return world.change(() -> putIntoEffect(fault, powerSwitch));
+  }
+
+  private long putIntoEffect(Fault fault, String powerSwitch) {
     if (isInVain(fault)) {
       return 0;
     }
     if (fault instanceof Fault.Crash crash) {
       forgetPace(members.get(crash.node()));
     }
-    List<String> lanes = fault.nodes().isEmpty() ? members.names() : fault.nodes();
-    long number = recorder.begin(world.nowNanos(), fault.kind(), lanes, fault.text());
-    Runnable undo = effects.of(fault, number);
+    long number = trace(fault, fault.text(), powerSwitch);
+    Runnable undo = effects.of(fault, number, powerSwitch);
     if (undo == null) {
       recorder.end(world.nowNanos(), number);
     } else if (!isForGood(fault)) {
@@ -268,6 +280,21 @@ public final class Faults {
       }
     }
     return number;
+  }
+
+  /** The cause comes first, because a listener may ask for it before the recorder returns. */
+  private long trace(Fault fault, String text, String powerSwitch) {
+    lastNumber++;
+    if (powerSwitch != null && endsNode(fault)) {
+      members.endings.addStonith(
+          lastNumber, new Endings.Stonith(powerSwitch, fault.nodes().get(0)));
+    }
+    List<String> lanes = fault.nodes().isEmpty() ? members.names() : fault.nodes();
+    return recorder.begin(world.nowNanos(), fault.kind(), lanes, text);
+  }
+
+  private static boolean endsNode(Fault fault) {
+    return fault instanceof Fault.Crash || fault instanceof Fault.PowerOff;
   }
 
   /** True for a crash, pause or slowness of a crashed node, and for bit rot on an empty disk. */
@@ -287,8 +314,7 @@ public final class Faults {
 
   /** True for a client, which does not restart after a crash. */
   private boolean isForGood(Fault fault) {
-    return (fault instanceof Fault.Crash || fault instanceof Fault.PowerOff)
-        && members.get(fault.nodes().get(0)).client;
+    return endsNode(fault) && members.get(fault.nodes().get(0)).client;
   }
 
   /** The node restarts, so it is no longer crashed, and a loss of its disk has ended, too. */
@@ -319,6 +345,7 @@ public final class Faults {
    * handle the events that were waiting for it.
    */
   private void forgetPace(Member member) {
+    numbers(member, Faults::isOfPace).forEach(members.endings::addCutShort);
     forget(member, Faults::isOfPace);
     synchronized (member) {
       member.pauses = 0;
@@ -327,7 +354,7 @@ public final class Faults {
   }
 
   private void forget(Member member, Predicate<Fault> which) {
-    numbers(fault -> which.test(fault) && fault.nodes().contains(member.name)).forEach(this::take);
+    numbers(member, which).forEach(this::take);
   }
 
   /** Removes a fault, and ends it in the trace. Returns null if it is not in effect. */
@@ -340,6 +367,10 @@ public final class Faults {
       recorder.end(world.nowNanos(), number);
     }
     return taken;
+  }
+
+  private List<Long> numbers(Member member, Predicate<Fault> which) {
+    return numbers(fault -> which.test(fault) && fault.nodes().contains(member.name));
   }
 
   private List<Long> numbers(Predicate<Fault> which) {

@@ -6,6 +6,7 @@ import dev.understudy.cluster.Node;
 import dev.understudy.cluster.internal.ListenerOwner;
 import dev.understudy.cluster.internal.diagnostics.MessageLimit;
 import dev.understudy.cluster.internal.diagnostics.Warnings;
+import dev.understudy.cluster.internal.live.Endings;
 import dev.understudy.cluster.internal.node.Leaderships;
 import dev.understudy.cluster.internal.node.Life;
 import dev.understudy.cluster.internal.node.MessageIds;
@@ -36,6 +37,7 @@ public final class Members {
   private final Recorder recorder;
   private final MessageIds ids;
   final Leaderships leaderships = new Leaderships();
+  final Endings endings = new Endings();
   public final MessageLimit limit;
   private final Map<String, Member> byName = new LinkedHashMap<>();
   private final Warnings warnings = new Warnings();
@@ -316,7 +318,7 @@ public final class Members {
             world.randomOf("node " + name + " " + member.incarnation),
             member.journal),
         new NodeSetting.InjectedFaults(member.failpoints, member.pausepoints, member.held),
-        new NodeSetting.Monitors(recorder, leaderships, limit, warnings),
+        new NodeSetting.Monitors(recorder, endings, leaderships, limit, warnings),
         member.ids,
         world);
   }

@@ -37,8 +37,14 @@ public record Glance(
     return node.name();
   }
 
-  public Glance withRole(Role other) {
-    return new Glance(node, other, log, values, duty);
+  /** With this role, unless the node has traced one. */
+  public Glance orRole(String name, long term) {
+    return role.isTraced() ? this : withRole(new Role(name, term, false, role.saysTerm()));
+  }
+
+  /** For a node that calls its epochs terms. */
+  public Glance inTerms() {
+    return withRole(new Role(role.name(), role.term(), role.isTraced(), true));
   }
 
   public Glance withLog(LogShape other) {
@@ -51,5 +57,9 @@ public record Glance(
 
   public Glance withDuty(String other) {
     return new Glance(node, role, log, values, other);
+  }
+
+  private Glance withRole(Role other) {
+    return new Glance(node, other, log, values, duty);
   }
 }

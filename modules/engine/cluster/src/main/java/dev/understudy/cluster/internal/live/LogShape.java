@@ -1,8 +1,10 @@
 package dev.understudy.cluster.internal.live;
 
+import dev.understudy.cluster.Log;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
+import java.util.function.ToLongFunction;
 
 /**
  * The length of a log, and where its latest terms begin. That is enough to compare two logs, because
@@ -26,6 +28,11 @@ public record LogShape(long length, List<Run> runs) {
       last = run.after();
     }
     return new LogShape(length, List.copyOf(runs));
+  }
+
+  /** Reads the terms of a few entries. */
+  public static <E extends Record> LogShape of(Log<E> log, ToLongFunction<? super E> termOf) {
+    return of(log.start(), log.lastIndex(), index -> termOf.applyAsLong(log.get(index)));
   }
 
   public long lastTerm() {

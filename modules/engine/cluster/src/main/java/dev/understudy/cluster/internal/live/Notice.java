@@ -18,8 +18,6 @@ public record Notice(long atNanos, Kind kind, String node, String text) {
     /** A log's entries or an accepted write were given up. */
     DROPPED,
     /** A lease has a new holder. */
-    GRANTED,
-    /** The node's crash, which is the event being read, is the work of a power switch. */
-    SWITCHED_OFF
+    GRANTED
   }
 }

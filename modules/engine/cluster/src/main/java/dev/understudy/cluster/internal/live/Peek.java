@@ -7,14 +7,20 @@ import java.time.Duration;
 public interface Peek {
   Node node();
 
+  /**
+   * A peek that looks up names only in the fields that a subclass has added to this class of ours, and
+   * never in the state. The {@link Reporter} of that class knows the rest.
+   */
+  Peek below(Class<? extends Node> known);
+
   /** The node with its traced role, or else that in its field {@code role}. */
   Glance glance();
 
   /** The field {@code log} of the node or else of its state, which may be slow; null if there is none. */
   LogShape log();
 
-  /** A field that this class declares or inherits; null if it has none of this name. */
-  Object field(Class<? extends Node> owner, String name);
+  /** A field of a student's node; null if it has none of this name. */
+  Object field(String name);
 
   /** True if the node has a handler for messages like this one. */
   boolean handles(Record message);

@@ -8,6 +8,9 @@ import java.util.function.Consumer;
 /**
  * Tells a live picture what the nodes and messages of one lesson mean, so that neither the picture
  * nor the protocol knows the other. It is a service, and each picture has an instance of its own.
+ *
+ * <p>A reporter that reads package-private fields is a hidden class in its node's package, so the
+ * compiler checks each read. Its nested {@code Provider} is the public class that a service needs.
  */
 public interface Reporter {
   /**
@@ -17,6 +20,11 @@ public interface Reporter {
    * @param keys those whose values the picture wants to know
    */
   Optional<Glance> describe(Peek peek, List<String> keys);
+
+  /** Like {@link #describe}, for a node whose class no lesson knows. */
+  default Optional<Glance> describeUnknown(Peek peek) {
+    return Optional.empty();
+  }
 
   /** Reads the next event. This and the methods below are called by one thread at a time. */
   default void onEvent(TraceEvent event, Consumer<Notice> picture) {}

@@ -116,7 +116,7 @@ final class NodeFailures {
   private void halt(Throwable reason) {
     node.life().fail(reason);
     try {
-      node.trace(ClusterWords.STOPS + reason.getMessage());
+      node.traceStop(ClusterWords.STOPS + reason.getMessage());
     } catch (RuntimeException | Error ofListener) {
       report(ofListener);
     }

@@ -204,6 +204,15 @@ public final class NodeInstance {
     runtime.record(new TraceEvent.Noted(runtime.at(), self(), labelled(remark)));
   }
 
+  /** Notes that this node has stopped by itself. A picture shows only hosts. */
+  void traceStop(String remark) {
+    var note = new TraceEvent.Noted(runtime.at(), self(), labelled(remark));
+    if (!isGuest()) {
+      runtime.setting().monitors().endings().addOwnStop(note);
+    }
+    runtime.record(note);
+  }
+
   public void traceRole(String role, long epoch) {
     var changed = new TraceEvent.RoleChanged(runtime.at(), self(), role, epoch);
     if (isGuest()) {

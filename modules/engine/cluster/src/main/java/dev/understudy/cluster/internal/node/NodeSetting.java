@@ -3,6 +3,7 @@ package dev.understudy.cluster.internal.node;
 import dev.understudy.cluster.internal.diagnostics.MessageLimit;
 import dev.understudy.cluster.internal.diagnostics.Warnings;
 import dev.understudy.cluster.internal.journal.Journal;
+import dev.understudy.cluster.internal.live.Endings;
 import dev.understudy.cluster.trace.Recorder;
 import java.time.Clock;
 import java.util.function.LongSupplier;
@@ -49,7 +50,11 @@ public record NodeSetting(
    */
   public record InjectedFaults(Failpoints failpoints, Failpoints pausepoints, HeldMessages held) {}
 
-  /** What the cluster needs to watch its nodes. All of them report to the same four objects. */
+  /** What the cluster needs to watch its nodes. All of them report to the same objects. */
   public record Monitors(
-      Recorder recorder, Leaderships leaderships, MessageLimit limit, Warnings warnings) {}
+      Recorder recorder,
+      Endings endings,
+      Leaderships leaderships,
+      MessageLimit limit,
+      Warnings warnings) {}
 }

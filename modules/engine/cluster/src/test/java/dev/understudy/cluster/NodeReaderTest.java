@@ -7,7 +7,7 @@ import dev.understudy.cluster.internal.live.Peek;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-class NodePeekTest {
+class NodeReaderTest {
   record Stock(int toys) {}
 
   @Test

@@ -1,10 +1,6 @@
-package dev.understudy.activeactive.internal;
+package dev.understudy.activeactive;
 
 import dev.understudy.activeactive.ActiveActiveMessage.Update;
-import dev.understudy.activeactive.ActiveActiveNode;
-import dev.understudy.activeactive.ConflictStrategy;
-import dev.understudy.activeactive.Version;
-import dev.understudy.activeactive.VersionVector;
 import dev.understudy.cluster.internal.live.Glance;
 import dev.understudy.cluster.internal.live.Notice;
 import dev.understudy.cluster.internal.live.Peek;
@@ -25,9 +21,12 @@ import java.util.stream.Stream;
  * Shows a live picture the values of the keys that were written last, above all those with concurrent
  * writes, and which of these writes a node has dropped.
  */
-public final class ConflictReporter implements Reporter {
+sealed class ConflictReporter implements Reporter {
   private static final int MAX_REMEMBERED = 10_000; // keys
   private static final int MAX_SHOWN = 2; // of recent keys, and of those with a conflict
+
+  /** Public only because a service must be. */
+  public static final class Provider extends ConflictReporter {}
 
   /** A write, and the node that took it from a client. */
   private record Accepted(String node, Version version, long atNanos) {}
@@ -53,19 +52,16 @@ public final class ConflictReporter implements Reporter {
   private VersionVector known = VersionVector.EMPTY;
 
   @Override
-  @SuppressWarnings("unchecked") // the type of the field
   public Optional<Glance> describe(Peek peek, List<String> keys) {
-    if (!(peek.node() instanceof ActiveActiveNode)) {
+    if (!(peek.node() instanceof ActiveActiveNode node)) {
       return Optional.empty();
     }
-    var strategy = (ConflictStrategy) peek.field(ActiveActiveNode.class, "strategy");
-    var versions = (Map<String, List<Version>>) peek.field(ActiveActiveNode.class, "versions");
     Map<String, Glance.Value> values = new LinkedHashMap<>();
     for (String key : keys) {
-      List<Version> kept = List.copyOf(versions.getOrDefault(key, List.of()));
-      values.put(key, new Shown(kept, strategy.read(kept)));
+      List<Version> kept = List.copyOf(node.keptVersions(key));
+      values.put(key, new Shown(kept, node.strategy.read(kept)));
     }
-    return Optional.of(peek.glance().withValues(values));
+    return Optional.of(peek.below(ActiveActiveNode.class).glance().withValues(values));
   }
 
   @Override

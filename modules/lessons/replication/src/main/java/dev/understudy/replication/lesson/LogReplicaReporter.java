@@ -1,0 +1,26 @@
+package dev.understudy.replication.lesson;
+
+import dev.understudy.cluster.internal.live.Glance;
+import dev.understudy.cluster.internal.live.LogShape;
+import dev.understudy.cluster.internal.live.Peek;
+import dev.understudy.cluster.internal.live.Reporter;
+import dev.understudy.replication.Entry;
+import java.util.List;
+import java.util.Optional;
+
+/** Shows a live picture the log of a {@link LogReplica}, and the role of one that has traced none. */
+sealed class LogReplicaReporter implements Reporter {
+  /** Public only because a service must be. */
+  public static final class Provider extends LogReplicaReporter {}
+
+  @Override
+  public Optional<Glance> describe(Peek peek, List<String> keys) {
+    if (peek.node() instanceof LogReplica node) {
+      return Optional.of(peek.below(LogReplica.class)
+          .glance()
+          .orRole("follower", node.epoch.number())
+          .withLog(LogShape.of(node.log, Entry::epoch)));
+    }
+    return Optional.empty();
+  }
+}

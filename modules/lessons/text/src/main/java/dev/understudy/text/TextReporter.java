@@ -1,0 +1,23 @@
+package dev.understudy.text;
+
+import dev.understudy.cluster.internal.live.Glance;
+import dev.understudy.cluster.internal.live.LogShape;
+import dev.understudy.cluster.internal.live.Peek;
+import dev.understudy.cluster.internal.live.Reporter;
+import java.util.List;
+import java.util.Optional;
+
+/** Shows a live picture the log of a {@link TextNode}, whose entries have no terms. */
+sealed class TextReporter implements Reporter {
+  /** Public only because a service must be. */
+  public static final class Provider extends TextReporter {}
+
+  @Override
+  public Optional<Glance> describe(Peek peek, List<String> keys) {
+    if (peek.node() instanceof TextNode node) {
+      return Optional.of(
+          peek.below(TextNode.class).glance().withLog(LogShape.of(node.log, delta -> 0)));
+    }
+    return Optional.empty();
+  }
+}
