@@ -1,6 +1,7 @@
 package dev.understudy.coach;
 
 import dev.understudy.coach.LearnersTests.Outcome;
+import dev.understudy.coach.SkippedTests.Skipped;
 import dev.understudy.coach.TestsRun.Failed;
 import dev.understudy.coach.TestsRun.Role;
 import java.lang.reflect.Method;
@@ -43,11 +44,8 @@ final class CatchSearch {
     }
   }
 
-  /** A test that does not count. */
-  private record Ignored(String name, String why) {}
-
   /** What earlier subjects have shown. It changes no mark of tests whose runs repeat. */
-  private record Known(Map<UniqueId, Ignored> unsound, Set<UniqueId> stuck) {}
+  private record Known(Map<UniqueId, Skipped> unsound, Set<UniqueId> stuck) {}
 
   private static final ClassValue<Known> KNOWN = new ClassValue<>() {
     @Override
@@ -75,7 +73,7 @@ final class CatchSearch {
 
   Outcome run() {
     Known known = KNOWN.get(type);
-    Map<UniqueId, Ignored> ignored = new LinkedHashMap<>(known.unsound());
+    Map<UniqueId, Skipped> ignored = new LinkedHashMap<>(known.unsound());
     List<UniqueId> postponed = new ArrayList<>(known.stuck()); // waiting for them takes long
     while (true) {
       List<UniqueId> leftOut =
@@ -89,7 +87,7 @@ final class CatchSearch {
         if (doubt.isEmpty()) {
           return new Outcome(Optional.of(failed.text()), run.ran(), List.of());
         }
-        ignored.put(test, new Ignored(name(failed.test()), doubt.orElseThrow().words));
+        ignored.put(test, new Skipped(name(failed.test()), doubt.orElseThrow().words));
         if (doubt.orElseThrow() == Doubt.FAILS_CONTROL) {
           known.unsound().put(test, ignored.get(test));
         }
@@ -100,7 +98,7 @@ final class CatchSearch {
             ignored.keySet().stream().filter(one -> one.hasPrefix(test)).count();
         ignored.put(
             cases + 1 < MAX_STUCK_CASES ? stuck.getUniqueIdObject() : test,
-            new Ignored(name(stuck), whyStopped.orElseThrow()));
+            new Skipped(name(stuck), whyStopped.orElseThrow()));
         known.stuck().add(test);
       } else if (!postponed.isEmpty()) {
         postponed.clear();
@@ -153,12 +151,12 @@ final class CatchSearch {
     return run;
   }
 
-  private static Outcome missed(TestsRun last, List<Ignored> ignored) {
-    List<String> names = ignored.stream().map(Ignored::name).distinct().toList();
+  private static Outcome missed(TestsRun last, List<Skipped> ignored) {
+    List<String> names = ignored.stream().map(Skipped::name).distinct().toList();
     List<String> skipped = Stream.concat(
-            ignored.stream().map(test -> test.name() + ": " + test.why()).distinct(),
-            last.skipped().stream()
-                .filter(line -> names.stream().noneMatch(name -> line.startsWith(name + ":"))))
+            ignored.stream().distinct(),
+            last.skipped().stream().filter(test -> !names.contains(test.name())))
+        .map(Skipped::text)
         .toList();
     return new Outcome(Optional.empty(), last.ran(), skipped);
   }

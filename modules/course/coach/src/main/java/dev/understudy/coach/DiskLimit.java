@@ -1,5 +1,6 @@
 package dev.understudy.coach;
 
+import dev.understudy.chaos.Violation;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.InvariantBroken;
 
@@ -12,13 +13,17 @@ final class DiskLimit implements Runnable {
   private static final int MAX_MEBIBYTES = 256;
   private static final int TURNS_PER_COUNT = 16;
 
-  static final String PROMISE = "all disks together hold at most " + MAX_MEBIBYTES + " MiB";
+  private static final String PROMISE = "all disks together hold at most " + MAX_MEBIBYTES + " MiB";
 
   private final Cluster cluster;
   private long turns;
 
   DiskLimit(Cluster cluster) {
     this.cluster = cluster;
+  }
+
+  static boolean isExceededIn(Violation violation) {
+    return violation.invariant().equals(PROMISE);
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.understudy.coach;
 
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.trace.Trace;
+import dev.understudy.coach.SkippedTests.Skipped;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -61,7 +62,10 @@ public final class LearnersTests {
     return run.failure()
         .map(failed ->
             new Outcome(Optional.of(failed.text() + failed.mixUps()), run.ran(), List.of()))
-        .orElseGet(() -> new Outcome(Optional.empty(), run.ran(), run.skipped()));
+        .orElseGet(() -> new Outcome(
+            Optional.empty(),
+            run.ran(),
+            run.skipped().stream().map(Skipped::text).toList()));
   }
 
   /**

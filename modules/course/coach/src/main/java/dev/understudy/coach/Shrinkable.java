@@ -6,6 +6,7 @@ import dev.understudy.chaos.Shrinking;
 import dev.understudy.chaos.StorylineRun;
 import dev.understudy.chaos.Subject;
 import dev.understudy.chaos.Violation;
+import dev.understudy.chaos.internal.Unexpected;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.internal.ClusterWords;
 import dev.understudy.cluster.trace.Recorder.Keep;
@@ -32,8 +33,8 @@ sealed interface Shrinkable {
 
     /** Shrinking takes a hundred runs, and each would have to fill the disks or the memory. */
     boolean isCostly() {
-      return violation.invariant().equals(DiskLimit.PROMISE)
-          || violation.invariant().endsWith(OutOfMemoryError.class.getSimpleName());
+      return DiskLimit.isExceededIn(violation)
+          || Unexpected.in(thrown).filter(OutOfMemoryError.class::isInstance).isPresent();
     }
   }
 

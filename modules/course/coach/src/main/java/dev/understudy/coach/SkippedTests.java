@@ -4,6 +4,7 @@ import static org.junit.platform.commons.support.AnnotationSupport.isAnnotated;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -17,17 +18,24 @@ import org.junit.platform.commons.annotation.Testable;
 
 /** Finds the tests of a learner that JUnit or jqwik left out, often without a word. */
 final class SkippedTests {
+  /** A test that did not run or does not count, and the reason or the remedy. */
+  record Skipped(String name, String why) {
+    String text() {
+      return name + ": " + why;
+    }
+  }
+
   private SkippedTests() {}
 
   /** The name and the remedy of each test in this class and its nested ones that did not run. */
-  static List<String> in(Class<?> tests, Set<Method> ran) {
+  static List<Skipped> in(Class<?> tests, Set<Method> ran) {
     return Stream.of(tests.getNestMembers())
         .flatMap(type -> Stream.of(type.getDeclaredMethods()))
         .filter(method -> !method.isSynthetic())
         .filter(method -> isAnnotated(method, Testable.class) || looksLikeProperty(method))
         .filter(test -> !ran.contains(test))
-        .map(test -> test.getName() + ": " + remedy(test))
-        .sorted()
+        .map(test -> new Skipped(test.getName(), remedy(test)))
+        .sorted(Comparator.comparing(Skipped::text))
         .toList();
   }
 

@@ -1,5 +1,6 @@
 package dev.understudy.coach;
 
+import dev.understudy.coach.SkippedTests.Skipped;
 import dev.understudy.coach.internal.JudgedProperties;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -64,7 +65,7 @@ final class TestsRun implements TestExecutionListener, JudgedProperties.Observer
   private final Deque<TestIdentifier> running = new ArrayDeque<>(); // the innermost first
   private final Set<Method> ran = new HashSet<>();
   private List<Object> sample = List.of();
-  private List<String> skipped = List.of();
+  private List<Skipped> skipped = List.of();
 
   // A test may call its subject from other threads.
   private final AtomicLong calls = new AtomicLong();
@@ -111,7 +112,7 @@ final class TestsRun implements TestExecutionListener, JudgedProperties.Observer
     return ran.size();
   }
 
-  List<String> skipped() {
+  List<Skipped> skipped() {
     return skipped;
   }
 

@@ -1,9 +1,11 @@
 package dev.understudy.playground;
 
 import dev.understudy.blueprint.Blueprint;
+import dev.understudy.blueprint.internal.BlueprintAccess;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.InvariantBroken;
+import dev.understudy.cluster.Outcome;
 import dev.understudy.replication.Mode;
 import dev.understudy.zoo.games.Match;
 import java.time.Duration;
@@ -29,7 +31,7 @@ record Challenge(
     List<String> nodes = shop.attachedNodes();
     boolean hasLeader = nodes.contains(Blueprint.STORAGE);
     boolean hasOtherFence = nodes.size() > 1; // the storage cannot be one if it is overwritten
-    boolean asksMajority = shop.toString().contains(Mode.QUORUM.name());
+    boolean asksMajority = BlueprintAccess.modeOf(shop) == Mode.QUORUM;
     return List.of(
         new Challenge(
             "overwritten-checkpoint",
@@ -72,8 +74,10 @@ record Challenge(
       cluster.await(bob.append("cart", "kite,"));
       cluster.heal();
       cluster.runFor(Duration.ofSeconds(2));
-      String merged = cluster.await(alice.get("cart")).toString();
-      return merged.contains("bear") && merged.contains("kite");
+      return cluster.await(alice.get("cart")) instanceof Outcome.Ok<String> merged
+          && merged.value() != null
+          && merged.value().contains("bear")
+          && merged.value().contains("kite");
     } catch (RuntimeException | AssertionError thrown) {
       return false; // free play shows the exception when the player causes a merge
     }

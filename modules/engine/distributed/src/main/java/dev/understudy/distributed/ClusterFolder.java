@@ -93,7 +93,7 @@ public final class ClusterFolder {
     /** The same causes without the repairs, a sentence each. */
     public String causes() {
       return unfit.values().stream()
-          .map(UnfitFolderException::problem)
+          .map(refusal -> refusal.problem() + ". ")
           .collect(Collectors.joining());
     }
 

@@ -90,7 +90,7 @@ final class Restoration {
     } catch (Admission.Unfit unfit) {
       return journal.lacking("the folder " + unfit.getMessage());
     } catch (UnfitFolderException unfit) {
-      return journal.lacking(unfit.problem().replaceFirst("\\. $", ""));
+      return journal.lacking(unfit.problem());
     } catch (IllegalArgumentException outside) {
       return journal.lacking("the folder is not yet or no longer that of a member");
     }

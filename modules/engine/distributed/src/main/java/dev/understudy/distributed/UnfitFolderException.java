@@ -1,6 +1,7 @@
 package dev.understudy.distributed;
 
 import dev.understudy.cluster.internal.StopCause;
+import dev.understudy.distributed.Admission.Unfit.Membership;
 import dev.understudy.launch.Program;
 import java.nio.file.Path;
 
@@ -17,7 +18,7 @@ final class UnfitFolderException extends IllegalArgumentException implements Sto
   private final boolean isRemoved;
 
   UnfitFolderException(Path folder, String member, Admission.Unfit cause) {
-    super(problem(folder, member, cause)
+    super(problem(folder, member, cause) + ". "
         + (isRemoval(cause) ? "To bring it back, call add" : REBUILD + "call replace")
         + " at a running member, and start this one on an empty folder (an EmbeddedMember with"
         + " joining())");
@@ -25,22 +26,22 @@ final class UnfitFolderException extends IllegalArgumentException implements Sto
     problem = problem(folder, member, cause);
     String arguments =
         member + " --data " + Program.quoted(folder.toAbsolutePath().getParent());
-    isReplaced = cause.getMessage().equals(Admission.REPLACED);
-    command = switch (cause.getMessage()) {
-      case Admission.REMOVED -> "To bring it back, run: ./lab cluster add " + arguments;
-      case Admission.REPLACED ->
+    isReplaced = cause.membership == Membership.REPLACED;
+    command = switch (cause.membership) {
+      case REMOVED -> "To bring it back, run: ./lab cluster add " + arguments;
+      case REPLACED ->
         "Use its new folder. If it has none yet, move this one away and run: ./lab node "
             + arguments + "; or repeat ./lab cluster replace";
-      default -> REBUILD + "run: ./lab cluster replace " + arguments;
+      case UNCHANGED -> REBUILD + "run: ./lab cluster replace " + arguments;
     };
   }
 
   private static String problem(Path folder, String member, Admission.Unfit cause) {
-    return "the folder of " + member + " (" + folder + ") " + cause.getMessage() + ". ";
+    return "the folder of " + member + " (" + folder + ") " + cause.getMessage();
   }
 
   private static boolean isRemoval(Admission.Unfit cause) {
-    return cause.getMessage().equals(Admission.REMOVED);
+    return cause.membership == Membership.REMOVED;
   }
 
   @Override
@@ -60,6 +61,6 @@ final class UnfitFolderException extends IllegalArgumentException implements Sto
 
   /** The message for users of the command line. */
   String withCommand() {
-    return problem + command;
+    return problem + ". " + command;
   }
 }

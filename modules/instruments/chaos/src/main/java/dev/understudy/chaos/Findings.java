@@ -127,7 +127,7 @@ public final class Findings implements Rendered {
   }
 
   private String sentence(String promise, int failed) {
-    return promise.equals(Undecided.PROMISE)
+    return Undecided.isPromise(promise)
         ? "The verdict on " + failed + " of " + runs + " runs is unknown: the checker gave up."
         : failed + " of " + runs + " runs broke the promise: " + promise + ".";
   }

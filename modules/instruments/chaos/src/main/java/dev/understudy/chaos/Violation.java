@@ -1,5 +1,6 @@
 package dev.understudy.chaos;
 
+import dev.understudy.chaos.internal.Unexpected;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.internal.ClusterWords;
 import java.time.Duration;
@@ -35,10 +36,7 @@ public record Violation(String invariant, String words, Duration at) {
         return new Violation(nameOf(broken.invariant()), broken.getMessage(), at);
       }
     }
-    Throwable root = thrown;
-    while (root.getCause() != null) {
-      root = root.getCause();
-    }
+    Throwable root = Unexpected.in(thrown).orElseThrow();
     if (root.getClass().getName().equals(UNCOMPILED)) {
       throw (RuntimeException) root;
     }

@@ -135,7 +135,8 @@ final class Wording {
 
   private String reworded(TraceEvent event, String line) {
     if (event instanceof RoleChanged e) {
-      return line.replace(ClusterWords.OF_EPOCH, " of " + epoch(e.node()) + " ");
+      return line.replace(
+          e.text(), "becomes " + e.role() + " of " + epoch(e.node()) + " " + e.epoch());
     } else if (event instanceof ClientReturned e) {
       String operation = operations.getOrDefault(e.client() + " " + e.call(), "");
       String outcome = String.valueOf(e.outcome());

@@ -5,6 +5,7 @@ import static dev.understudy.cluster.InvariantBroken.unless;
 import dev.understudy.chaos.Sometimes;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
+import dev.understudy.replication.Durability;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +54,8 @@ final class Diary {
 
   /** Adds an operation that begins now, and a rule that says which of its outcomes are promises. */
   void add(String token, Future<Outcome<String>> outcome, String wish, Promise promise) {
-    boolean isFlushed = !wish.contains("written");
+    boolean isFlushed = Durability.all().stream()
+        .noneMatch(one -> one.point() == Durability.Point.WRITTEN && one.wish().equals(wish));
     Operation operation = new Operation(token, outcome, isFlushed, promised.size());
     operations.add(operation);
     unanswered++;

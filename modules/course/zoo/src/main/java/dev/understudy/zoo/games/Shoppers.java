@@ -91,19 +91,23 @@ final class Shoppers {
     long toys =
         ledger.acknowledged().keySet().stream().filter(it -> has(carts, it)).count();
     return (carts.isEmpty() ? "no cart" : toys + (toys == 1 ? " toy; " : " toys; ") + carts)
-        + (carts.contains(AND) ? ", which a read resolves" : "")
+        + (carts(member).size() > 1 ? ", which a read resolves" : "")
         + (lastReads.containsKey(member) ? "; " + lastReads.get(member) : "");
   }
 
   /** A member keeps concurrent carts side by side, and resolves them at each read. */
-  private String held(String member) {
+  private List<String> carts(String member) {
     return cluster
         .state(member, ActiveActiveNode.State.class)
         .versions()
         .getOrDefault(KEY, List.of())
         .stream()
         .map(version -> '"' + version.value() + '"')
-        .collect(Collectors.joining(AND));
+        .toList();
+  }
+
+  private String held(String member) {
+    return String.join(AND, carts(member));
   }
 
   private static boolean has(String carts, int write) {

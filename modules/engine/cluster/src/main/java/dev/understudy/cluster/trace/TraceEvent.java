@@ -1,6 +1,5 @@
 package dev.understudy.cluster.trace;
 
-import dev.understudy.cluster.internal.ClusterWords;
 import java.util.List;
 import java.util.Locale;
 
@@ -87,7 +86,7 @@ public sealed interface TraceEvent {
 
     @Override
     public String text() {
-      return "x  " + from + "  #" + id + " " + message + ClusterWords.DROPPED + reason;
+      return "x  " + from + "  #" + id + " " + message + " dropped: " + reason;
     }
   }
 
@@ -139,7 +138,7 @@ public sealed interface TraceEvent {
 
     @Override
     public String text() {
-      return "becomes " + role + ClusterWords.OF_EPOCH + epoch;
+      return "becomes " + role + " of epoch " + epoch;
     }
   }
 

@@ -30,6 +30,11 @@ public final class Undecided {
 
   /** True if a run ended with this only because the checker gave up. */
   public static boolean is(Violation violation) {
-    return violation.invariant().equals(PROMISE);
+    return isPromise(violation.invariant());
+  }
+
+  /** True for the promise that such a run ends with. */
+  public static boolean isPromise(String promise) {
+    return promise.equals(PROMISE);
   }
 }

@@ -123,7 +123,9 @@ public final class FailoverRun implements AutoCloseable {
         faults.addAll(badDay());
       }
     }
-    if (trouble.name().endsWith("FENCE_DOWN") && !fencing.fences().isEmpty()) {
+    boolean isFenceDown =
+        trouble == Trouble.FENCE_DOWN || trouble == Trouble.PARTITION_AND_FENCE_DOWN;
+    if (isFenceDown && !fencing.fences().isEmpty()) {
       List<String> fences = fencing.fences();
       faults.add(new Fault.Crash(fences.get(fences.size() - 1), null));
     }

@@ -4,6 +4,7 @@ import dev.understudy.chaos.Findings;
 import dev.understudy.chaos.Shrinker;
 import dev.understudy.chaos.StorylineRun.Broken;
 import dev.understudy.chaos.Violation;
+import dev.understudy.chaos.internal.Unexpected;
 import dev.understudy.cluster.ClusterView;
 import dev.understudy.sim.RandomStream;
 import dev.understudy.sim.internal.StepLog;
@@ -13,7 +14,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
@@ -146,12 +146,10 @@ public final class WorldSearch<S> {
     List<String> story = new ArrayList<>(warnings);
     story.add("Seed " + seed + (run.faults.isEmpty() ? " needs no fault." : ", shrunk:"));
     story.addAll(run.faults);
-    if (run.violation.invariant().startsWith(Violation.CRASHED + " ")) {
-      Throwable root = Stream.iterate(run.thrown, Objects::nonNull, Throwable::getCause)
-          .reduce((outer, inner) -> inner)
-          .orElseThrow();
-      Stream.of(root.getStackTrace()).limit(3).forEach(frame -> story.add("  thrown at " + frame));
-    }
+    Unexpected.in(run.thrown).stream()
+        .flatMap(root -> Stream.of(root.getStackTrace()))
+        .limit(3)
+        .forEach(frame -> story.add("  thrown at " + frame));
     ClusterView noNodes = new ClusterView(run.violation.at(), List.of(), List.of());
     return new Broken(run.violation, story, run.inside.log().trace(), noNodes, run.thrown);
   }
