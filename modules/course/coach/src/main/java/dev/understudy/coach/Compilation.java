@@ -1,5 +1,6 @@
 package dev.understudy.coach;
 
+import dev.understudy.coach.internal.FailureText;
 import dev.understudy.launch.internal.EditedText;
 import java.net.URI;
 import java.nio.file.Path;
@@ -173,13 +174,14 @@ record Compilation(List<String> problems, List<String> warnings) {
   private static String shown(Diagnostic<?> error, String shownAs, String text) {
     String message = error.getMessage(Locale.ROOT);
     if (error.getLineNumber() == Diagnostic.NOPOS) {
-      return shownAs + ": error: " + message;
+      return FailureText.compileError(shownAs, message);
     }
     List<String> lines = text.lines().toList();
     int index = (int) error.getLineNumber() - 1;
     String line = index < lines.size() ? lines.get(index) : "";
     String[] parts = message.split("\\R", 2);
-    return shownAs + ":" + error.getLineNumber() + ": error: " + parts[0] + advice(message) + "\n"
+    return FailureText.compileError(shownAs + ":" + error.getLineNumber(), parts[0])
+        + advice(message) + "\n"
         + line + "\n"
         + " ".repeat((int) Math.max(0, error.getColumnNumber() - 1)) + "^"
         + (parts.length > 1 ? "\n" + parts[1] : "");

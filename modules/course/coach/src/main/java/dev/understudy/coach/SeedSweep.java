@@ -1,13 +1,11 @@
 package dev.understudy.coach;
 
-import dev.understudy.chaos.internal.PromiseWords;
+import dev.understudy.cluster.internal.PromiseText;
 import dev.understudy.coach.TwoWayCheck.Case;
 import dev.understudy.coach.TwoWayCheck.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -21,8 +19,6 @@ import java.util.stream.Collectors;
 public record SeedSweep(Case source, int seeds, List<String> failures, String promise) {
   private static final int SEEDS_OF_SOLUTION = 20;
   private static final int SEEDS_OF_MUTANT = 10;
-  private static final Pattern PROMISE = Pattern.compile(
-      Pattern.quote(PromiseWords.WE_PROMISED) + "(\".*?\")" + Pattern.quote(PromiseWords.BUT));
   private static final int MIN_FAILURES = 9;
 
   /** Copies the list. */
@@ -55,8 +51,9 @@ public record SeedSweep(Case source, int seeds, List<String> failures, String pr
   }
 
   private static String promiseIn(String failure) {
-    Matcher promise = PROMISE.matcher(failure);
-    return promise.find() ? promise.group(1) : failure.lines().findFirst().orElse("");
+    return PromiseText.quotedPromiseIn(failure)
+        .or(() -> failure.lines().findFirst())
+        .orElse("");
   }
 
   /** True if it failed as often as it should. */

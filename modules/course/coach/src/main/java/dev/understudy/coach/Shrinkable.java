@@ -8,7 +8,7 @@ import dev.understudy.chaos.Subject;
 import dev.understudy.chaos.Violation;
 import dev.understudy.chaos.internal.Unexpected;
 import dev.understudy.cluster.Cluster;
-import dev.understudy.cluster.internal.ClusterWords;
+import dev.understudy.cluster.internal.PromiseText;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.cluster.trace.Trace;
 import java.util.ArrayList;
@@ -22,8 +22,8 @@ sealed interface Shrinkable {
   /** The system property that turns off the shrinking and drawing of a failure. */
   String GLANCE_PROPERTY = "understudy.glance";
 
-  String NOT_AGAIN = "M1 the same seed gives the same run" + ClusterWords.BUT
-      + "this failure occurred only once: ";
+  String NOT_AGAIN = PromiseText.message(
+      "M1 the same seed gives the same run", "this failure occurred only once: ");
 
   /** A broken promise, and the text that reports it. */
   record Broken(Violation violation, String text, Trace trace, Throwable thrown) {

@@ -12,7 +12,6 @@ import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.coach.internal.FailureText;
 import dev.understudy.sim.SimulationFailure;
-import dev.understudy.sim.internal.WorldWords;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -174,11 +173,8 @@ public final class Trial {
    * is included.
    */
   private static String message(Duration now, long seed, Throwable wrong) {
-    if (wrong instanceof SimulationFailure) { // already has seed and time
-      return wrong
-          .getMessage()
-          .replace(WorldWords.VERTICLE_FAILED + InvariantBroken.class.getName() + ": ", "")
-          .replace(WorldWords.VERTICLE_FAILED, FailureText.NODE_THREW + " an exception: ");
+    if (wrong instanceof SimulationFailure failure) { // already has seed and time
+      return FailureText.of(failure);
     }
     boolean isInWords = wrong instanceof InvariantBroken || wrong instanceof AssertionError;
     return String.format(

@@ -1,6 +1,7 @@
 package dev.understudy.notebook;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.understudy.launch.internal.QuizReply;
 import dev.understudy.notebook.internal.trials.Answers;
 import dev.understudy.notebook.internal.trials.Trial;
 import java.nio.file.Files;
@@ -121,7 +122,7 @@ public final class NotebookLint {
             cell.number(),
             "a question that is not shipped unanswered",
             "put a placeholder before " + Answers.MARK + ", for which it says \""
-                + Answers.UNANSWERED + "\"");
+                + QuizReply.unanswered() + "\"");
       }
       if (cell.executionCount() == 0) {
         report(cell.number(), "was never executed", "let the runner write the outputs");
@@ -191,7 +192,7 @@ public final class NotebookLint {
   private static boolean isUnanswered(NotebookCell cell) {
     return cell.outputs().stream()
         .anyMatch(output -> output instanceof CellOutput.Shown shown
-            && Answers.UNANSWERED.equals(shown.content().get("text/plain")));
+            && QuizReply.isUnanswered(shown.content().get("text/plain")));
   }
 
   private void find(Pattern pattern, String text, NotebookCell cell, String what, String cure) {

@@ -1,6 +1,7 @@
 package dev.understudy.playground;
 
 import dev.understudy.cluster.NodeView;
+import dev.understudy.cluster.internal.FaultText;
 import dev.understudy.cluster.internal.live.Endings;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.fencing.internal.FenceNews;
@@ -136,8 +137,9 @@ final class Timeline {
     if (fault.kind() != TraceEvent.FaultKind.PARTITION) {
       return fault.nodes();
     }
-    return Stream.of(fault.detail().split(" \\| "))
-        .map(side -> List.of(side.split(" ")))
+    return FaultText.sidesIn(fault.detail()).stream()
+        .filter(side -> !side.isRest())
+        .map(FaultText.Side::nodes)
         .min(Comparator.comparingInt(List::size))
         .orElseThrow();
   }

@@ -17,8 +17,10 @@ public final class Canary implements Subject {
   /** It fails the multiples of this number. */
   public static final int EVERY = 100;
 
+  private static final String LABEL = "M4";
+
   /** The promise that it breaks. */
-  public static final String PROMISE = "M4 a canary sings";
+  public static final String PROMISE = LABEL + " a canary sings";
 
   private static final int SEEDS = 1000;
 
@@ -34,7 +36,7 @@ public final class Canary implements Subject {
   public static List<Long> reported() {
     Exhibit.Draw still = (subject, seed) -> new Script(subject, seed).pass(1, 1).of(1);
     return Hunt.all(new Canary(), still, 1, SEEDS).stream()
-        .filter(finding -> finding.failure().violation().words().startsWith(PROMISE))
+        .filter(finding -> finding.failure().violation().invariant().equals(LABEL))
         .map(Finding::seed)
         .toList();
   }

@@ -2,6 +2,7 @@ package dev.understudy.distributed;
 
 import dev.understudy.cluster.RecordCodec;
 import dev.understudy.distributed.ClusterIdentity.Seat;
+import dev.understudy.distributed.internal.ProtocolName;
 import dev.understudy.launch.TemporaryFiles;
 import dev.understudy.storage.internal.JsonSeal;
 import io.vertx.core.json.JsonObject;
@@ -22,8 +23,6 @@ import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -54,7 +53,7 @@ public record ClusterFile(
   private static final Duration SHORTEST = Duration.ofMillis(50);
   private static final Duration LONGEST = Duration.ofMinutes(10);
   private static final Duration BEFORE_KILLING = Duration.ofSeconds(3);
-  private static final String ATTACHED = " +"; // in the protocol, before each such name
+
   private static final String WORD = "[a-z][a-z0-9-]{0,62}";
 
   /** Refuses invalid addresses, and names that cannot be the name of a folder. */
@@ -132,18 +131,15 @@ public record ClusterFile(
           "cannot attach " + names + " in a list of " + members.keySet()
               + ": give each of them an address in the list, next to at least one member");
     }
-    String marks = names.stream()
-        .distinct()
-        .filter(name -> !attached().contains(name))
-        .map(name -> ATTACHED + name)
-        .collect(Collectors.joining());
-    return new ClusterFile(protocol + marks, timeout, members, clients, identity);
+    List<String> added =
+        names.stream().distinct().filter(name -> !attached().contains(name)).toList();
+    return new ClusterFile(
+        new ProtocolName(protocol, added).text(), timeout, members, clients, identity);
   }
 
   /** Those of the listed processes that are {@linkplain #withAttached attached}. */
   public List<String> attached() {
-    return Stream.of(protocol.split(Pattern.quote(ATTACHED)))
-        .skip(1)
+    return ProtocolName.parse(protocol).attached().stream()
         .filter(members::containsKey)
         .toList();
   }

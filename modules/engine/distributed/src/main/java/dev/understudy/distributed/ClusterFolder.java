@@ -2,7 +2,7 @@ package dev.understudy.distributed;
 
 import dev.understudy.launch.Program;
 import dev.understudy.launch.TemporaryFiles;
-import dev.understudy.launch.internal.OutputWords;
+import dev.understudy.launch.internal.LogLine;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -282,7 +281,7 @@ public final class ClusterFolder {
       return log.lines()
           .filter(line -> !line.isBlank() && !line.startsWith("\t")) // without stack traces
           .reduce((earlier, later) -> later)
-          .map(line -> line.replaceFirst("^" + Pattern.quote(OutputWords.LAB), ""));
+          .map(LogLine::textIn);
     } catch (IOException | UncheckedIOException none) {
       return Optional.empty();
     }

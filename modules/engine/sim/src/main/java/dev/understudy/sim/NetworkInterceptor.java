@@ -1,7 +1,8 @@
 package dev.understudy.sim;
 
 import dev.understudy.sim.Network.Fate;
-import dev.understudy.sim.internal.WorldWords;
+import dev.understudy.sim.internal.DropReason;
+import dev.understudy.sim.internal.NodeAddress;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryContext;
@@ -121,7 +122,7 @@ final class NetworkInterceptor {
     String name = sender == null ? "" : sender.name;
     if (!delivery.send()) {
       for (TurnedLoop crashed : addresses.silenced(delivery.message().address())) {
-        dropped(name, crashed.name, delivery.body(), WorldWords.CRASHED);
+        dropped(name, crashed.name, delivery.body(), DropReason.CRASHED.text());
       }
     }
     pass(delivery, (listener, loop, handling) -> {
@@ -216,7 +217,8 @@ final class NetworkInterceptor {
     }
     for (List<Flight> link : byLink.values()) {
       int onTheWire = random.nextInt(link.size() + 1);
-      link.subList(onTheWire, link.size()).forEach(flight -> flight.lose(WorldWords.CRASHED));
+      link.subList(onTheWire, link.size())
+          .forEach(flight -> flight.lose(DropReason.CRASHED.text()));
     }
     flights.removeIf(Flight::hasArrived);
   }
@@ -227,9 +229,9 @@ final class NetworkInterceptor {
     TurnedLoop crashed = addresses.silent(address);
     TurnedLoop receiver = flight.receiver();
     if (crashed != null) {
-      dropped(flight.sender, crashed.name, flight.delivery.body(), WorldWords.CRASHED);
+      dropped(flight.sender, crashed.name, flight.delivery.body(), DropReason.CRASHED.text());
     } else if (receiver != null && receiver.isDead() && addresses.at(address).isEmpty()) {
-      flight.lose(WorldWords.CRASHED);
+      flight.lose(DropReason.CRASHED.text());
     } else {
       reportIfNotStarted(flight.sender, flight.delivery);
       pass(flight.delivery, flight);
@@ -239,9 +241,9 @@ final class NetworkInterceptor {
   /** Only the address of a cluster's node names a receiver before that listens. */
   private void reportIfNotStarted(String sender, DeliveryContext<Object> delivery) {
     String address = delivery.message().address();
-    if (addresses.at(address).isEmpty() && address.startsWith(WorldWords.NODE_ADDRESS)) {
-      String receiver = address.substring(WorldWords.NODE_ADDRESS.length());
-      dropped(sender, receiver, delivery.body(), WorldWords.NOT_STARTED);
+    if (addresses.at(address).isEmpty()) {
+      NodeAddress.nodeIn(address)
+          .ifPresent(node -> dropped(sender, node, delivery.body(), DropReason.NOT_STARTED.text()));
     }
   }
 

@@ -1,9 +1,9 @@
 package dev.understudy.chaos;
 
-import dev.understudy.chaos.internal.PromiseWords;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.ClusterView;
 import dev.understudy.cluster.InvariantBroken;
+import dev.understudy.cluster.internal.PromiseText;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.display.DiagramOptions;
 import dev.understudy.display.Display;
@@ -50,8 +50,7 @@ record BrokenRun(
   String text() {
     return violation.found().isEmpty()
         ? steps
-        : steps + "\n" + PromiseWords.WE_PROMISED + "\"" + violation.promise() + "\""
-            + PromiseWords.BUT + violation.found();
+        : steps + "\n" + PromiseText.report(violation.promise(), violation.found());
   }
 
   /** If a message broke the promise, its arrow is highlighted. */

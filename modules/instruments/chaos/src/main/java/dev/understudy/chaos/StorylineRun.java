@@ -1,8 +1,8 @@
 package dev.understudy.chaos;
 
-import dev.understudy.chaos.internal.PromiseWords;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.ClusterView;
+import dev.understudy.cluster.internal.PromiseText;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.sim.RandomStream;
@@ -35,8 +35,9 @@ public final class StorylineRun<M> {
     /** The story, the promise, and what was found instead. */
     public String text() {
       String faults = story.isEmpty() ? "This fails without any fault.\n" : "What happened:\n";
-      return faults + String.join("\n", story).indent(2) + PromiseWords.WE_PROMISED + "\""
-          + violation.promise() + "\"" + PromiseWords.BUT + violation.found();
+      return faults
+          + String.join("\n", story).indent(2)
+          + PromiseText.report(violation.promise(), violation.found());
     }
   }
 

@@ -2,9 +2,8 @@ package dev.understudy.chaos;
 
 import dev.understudy.chaos.internal.Unexpected;
 import dev.understudy.cluster.InvariantBroken;
-import dev.understudy.cluster.internal.ClusterWords;
+import dev.understudy.cluster.internal.PromiseText;
 import java.time.Duration;
-import java.util.regex.Pattern;
 
 /**
  * A broken promise.
@@ -20,9 +19,6 @@ public record Violation(String invariant, String words, Duration at) {
 
   static final String NO_EXCEPTION = "nothing throws an exception";
 
-  /** Capital letters and digits, or a single letter that is not a word. */
-  private static final Pattern NUMBER = Pattern.compile("([A-Z]+[0-9]+|[B-HJ-Z])(-[A-Z])?");
-
   /** JShell throws this in place of running code that does not compile at present. */
   private static final String UNCOMPILED = "jdk.jshell.spi.SPIResolutionException";
 
@@ -33,7 +29,7 @@ public record Violation(String invariant, String words, Duration at) {
   public static Violation of(Throwable thrown, Duration at) {
     for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
       if (cause instanceof InvariantBroken broken) {
-        return new Violation(nameOf(broken.invariant()), broken.getMessage(), at);
+        return new Violation(PromiseText.nameOf(broken.invariant()), broken.getMessage(), at);
       }
     }
     Throwable root = Unexpected.in(thrown).orElseThrow();
@@ -42,26 +38,18 @@ public record Violation(String invariant, String words, Duration at) {
     }
     return new Violation(
         CRASHED + " " + root.getClass().getSimpleName(),
-        "X no node throws an exception" + ClusterWords.BUT + root,
+        PromiseText.message("X no node throws an exception", root.toString()),
         at);
-  }
-
-  /** The number at the beginning of the text, or the whole text if there is none. */
-  private static String nameOf(String invariant) {
-    String first = invariant.split(" ", 2)[0];
-    return NUMBER.matcher(first).matches() ? first : invariant;
   }
 
   /** The promise alone. */
   String promise() {
-    return invariant.startsWith(CRASHED + " ")
-        ? NO_EXCEPTION
-        : words.substring(0, words.indexOf(ClusterWords.BUT));
+    return invariant.startsWith(CRASHED + " ") ? NO_EXCEPTION : PromiseText.promiseIn(words);
   }
 
   /** What was found instead. */
   String found() {
-    return words.substring(words.indexOf(ClusterWords.BUT) + ClusterWords.BUT.length());
+    return PromiseText.foundIn(words);
   }
 
   /** True if both break the same promise. */

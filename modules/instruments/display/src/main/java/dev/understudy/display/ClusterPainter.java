@@ -4,6 +4,7 @@ import dev.understudy.cluster.ClusterView;
 import dev.understudy.cluster.NodeView;
 import dev.understudy.cluster.NodeView.Entry;
 import dev.understudy.cluster.NodeView.Status;
+import dev.understudy.cluster.internal.FaultText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -53,7 +54,7 @@ final class ClusterPainter {
         lines.add(entries.isEmpty() ? end(node) : "log of " + node.name() + ": " + entries);
       }
     }
-    view.faults().forEach(fault -> lines.add(Wording.fault(fault)));
+    view.faults().forEach(fault -> lines.add(FaultText.shortened(fault)));
     return String.join("\n", lines);
   }
 
@@ -87,7 +88,7 @@ final class ClusterPainter {
     }
     view.nodes().forEach(this::paintNode);
     y += 4;
-    view.faults().forEach(fault -> write(Wording.fault(fault), 11, Palette.RUST, "normal"));
+    view.faults().forEach(fault -> write(FaultText.shortened(fault), 11, Palette.RUST, "normal"));
     boolean commits =
         last > 0 && view.nodes().stream().anyMatch(node -> node.commitIndex() != NodeView.NONE);
     String legend = commits ? " · dashed: not known to be committed" : "";

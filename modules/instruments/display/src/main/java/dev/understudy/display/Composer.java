@@ -1,5 +1,6 @@
 package dev.understudy.display;
 
+import dev.understudy.cluster.internal.LeaseNote;
 import dev.understudy.cluster.internal.Traces;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
@@ -229,7 +230,7 @@ final class Composer {
             || !selection.wants(m.kind())
             || (m.kind() == Kind.START && !hasStarts)
             || !isCause(m.lane(), m.at())
-            || (m.kind() == Kind.NOTE && Leases.isNote(m.text())));
+            || (m.kind() == Kind.NOTE && LeaseNote.is(m.text())));
     scene
         .calls()
         .removeIf(c -> (isInGap.test(c.from()) && isInGap.test(c.to()))

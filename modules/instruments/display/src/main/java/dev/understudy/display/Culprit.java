@@ -1,6 +1,6 @@
 package dev.understudy.display;
 
-import dev.understudy.cluster.internal.ClusterWords;
+import dev.understudy.cluster.internal.StopNote;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.cluster.trace.TraceEvent.Delivered;
 import dev.understudy.cluster.trace.TraceEvent.FaultBegan;
@@ -25,8 +25,7 @@ record Culprit(Optional<Duration> moment, Highlight arrow, Optional<Long> faultA
   static Culprit of(List<TraceEvent> events, String failure, Duration noticed) {
     Optional<TraceEvent> caught = events.stream()
         .filter(e -> e instanceof Noted note
-            && note.remark().startsWith(ClusterWords.STOPS)
-            && failure.contains(note.remark().substring(ClusterWords.STOPS.length())))
+            && StopNote.reasonIn(note.remark()).filter(failure::contains).isPresent())
         .findFirst()
         .or(() ->
             last(events, e -> noticed != null && e.atNanos() == noticed.toNanos() && !isTick(e)));

@@ -1,5 +1,6 @@
 package dev.understudy.display;
 
+import dev.understudy.cluster.internal.FaultText;
 import dev.understudy.cluster.trace.TraceEvent.FaultKind;
 import dev.understudy.display.Scene.Band;
 import dev.understudy.display.Scene.Call;
@@ -91,7 +92,7 @@ final class DiagramWords {
             : " (" + String.join(", ", fault.nodes()) + ")";
     add(
         fault.began() ? fault.from() : EARLIER,
-        label.replace(" | ", " apart from ")
+        FaultText.spoken(label)
             + where
             + (fault.began() ? "" : ", since " + Text.duration(fault.since()))
             + until(fault.ended(), fault.to()));

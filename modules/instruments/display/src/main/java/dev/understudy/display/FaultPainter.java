@@ -1,5 +1,7 @@
 package dev.understudy.display;
 
+import dev.understudy.cluster.internal.FaultText;
+import dev.understudy.cluster.internal.FaultText.Side;
 import dev.understudy.cluster.trace.TraceEvent.FaultKind;
 import dev.understudy.display.Labels.Spot;
 import dev.understudy.display.Scene.Fault;
@@ -10,7 +12,7 @@ import java.util.TreeSet;
 
 /** Draws faults behind the lanes, for as long as they lasted. */
 final class FaultPainter {
-  private static final String EVERYBODY_ELSE = "everybody else";
+
   private final Stage stage;
 
   FaultPainter(Stage stage) {
@@ -156,8 +158,8 @@ final class FaultPainter {
    * cyrene".
    */
   private void paintWalls(Fault fault, double y, double height) {
-    String[] sides = fault.detail().split("\\|");
-    if (fault.kind() != FaultKind.PARTITION || sides.length < 2) {
+    List<Side> sides = FaultText.sidesIn(fault.detail());
+    if (fault.kind() != FaultKind.PARTITION || sides.size() < 2) {
       return;
     }
     int before = -1;
@@ -186,13 +188,13 @@ final class FaultPainter {
   }
 
   /** The group of a lane; -1 if it is in none. */
-  private static int side(String[] sides, Lane lane) {
+  private static int side(List<Side> sides, Lane lane) {
     int others = -1;
-    for (int i = 0; i < sides.length; i++) {
-      if (List.of(sides[i].strip().split("[\\s,]+")).containsAll(lane.nodes())) {
+    for (int i = 0; i < sides.size(); i++) {
+      if (sides.get(i).nodes().containsAll(lane.nodes())) {
         return i;
       }
-      others = sides[i].strip().equals(EVERYBODY_ELSE) && !lane.client() ? i : others;
+      others = sides.get(i).isRest() && !lane.client() ? i : others;
     }
     return others;
   }

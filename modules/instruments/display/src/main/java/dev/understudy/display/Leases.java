@@ -1,7 +1,7 @@
 package dev.understudy.display;
 
-import dev.understudy.cluster.internal.ClusterWords;
-import dev.understudy.cluster.internal.FaultWords;
+import dev.understudy.cluster.internal.FaultText;
+import dev.understudy.cluster.internal.LeaseNote;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.cluster.trace.TraceEvent.FaultBegan;
@@ -14,25 +14,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
-/** Reads the notes "lease for 250 ms" and "lease ends" as bands. */
+/** Turns each {@link LeaseNote} of a trace into a band. */
 final class Leases {
-  private static final Pattern NOTE = Pattern.compile(
-      "lease ends|" + Pattern.quote(ClusterWords.LEASE_FOR) + "(\\d+(?:\\.\\d+)?) (m?s)");
-  private static final Pattern RATE =
-      Pattern.compile(".* (\\d+\\.\\d+)" + Pattern.quote(FaultWords.TIMES_AS_FAST));
 
   private final List<Band> bands = new ArrayList<>();
   private final Map<String, Band> latest = new TreeMap<>();
   private final Map<String, Double> rates = new HashMap<>(); // of the clocks that drift
 
   private Leases() {}
-
-  static boolean isNote(String remark) {
-    return NOTE.matcher(remark).matches();
-  }
 
   static List<Band> of(Trace trace) {
     Leases leases = new Leases();
@@ -44,19 +34,15 @@ final class Leases {
   private void on(TraceEvent event) {
     String node = event.where();
     long at = event.atNanos();
-    if (event instanceof Noted e) {
-      Matcher note = NOTE.matcher(e.remark());
-      if (note.matches() && note.group(1) == null) {
-        scaleRest(node, at, 0);
-      } else if (note.matches()) {
-        double nanos = Double.parseDouble(note.group(1)) * (note.group(2).equals("s") ? 1e9 : 1e6);
-        begin(node, at, (long) (at + nanos / rates.getOrDefault(node, 1.0)));
-      }
+    if (event instanceof Noted e && LeaseNote.isEnd(e.remark())) {
+      scaleRest(node, at, 0);
+    } else if (event instanceof Noted e) {
+      LeaseNote.nanosIn(e.remark())
+          .ifPresent(nanos -> begin(node, at, (long) (at + nanos / rates.getOrDefault(node, 1.0))));
     } else if (event instanceof FaultBegan e && e.kind() == FaultKind.CRASH) {
       scaleRest(node, at, 0);
     } else if (event instanceof FaultBegan e && e.kind() == FaultKind.DRIFT) {
-      Matcher rate = RATE.matcher(e.detail());
-      setRate(node, at, rate.matches() ? Double.parseDouble(rate.group(1)) : 1);
+      setRate(node, at, FaultText.rateIn(e.detail()));
     } else if (event instanceof FaultEnded e && e.kind() == FaultKind.DRIFT) {
       setRate(node, at, 1);
     }

@@ -2,9 +2,9 @@ package dev.understudy.display;
 
 import dev.understudy.display.Labels.Spot;
 import dev.understudy.display.Labels.Wish;
+import dev.understudy.display.Scene.Crashed;
 import dev.understudy.display.Scene.Fate;
 import dev.understudy.display.Scene.Message;
-import dev.understudy.sim.internal.WorldWords;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -101,7 +101,7 @@ final class MessagePainter {
     } else if (m.fate() == Fate.DROPPED) {
       paintCross(stage.svg(), x2, y2);
       stage.labels().block(Area.upright(x2 - 5, y2 - 5, 10, 10));
-      boolean isAtReceiver = m.reason().equals(Message.RECEIVER_DOWN);
+      boolean isAtReceiver = m.crashed() == Crashed.RECEIVER;
       if (explained.add((isAtReceiver ? m.to() : m.sent() + m.from()) + m.reason())
           || m.equals(highlighted)) {
         askForReason(m, x2, y2);
@@ -136,9 +136,7 @@ final class MessagePainter {
       case DELIVERED, AGAIN -> 0;
       case IN_FLIGHT -> 0.5;
       case DROPPED ->
-        m.reason().startsWith(WorldWords.CRASHED) || m.reason().equals(Message.RECEIVER_DOWN)
-            ? 0.1
-            : 0.38;
+        m.crashed() == Crashed.UNKNOWN || m.crashed() == Crashed.RECEIVER ? 0.1 : 0.38;
     };
     return 1 - missing / Math.abs(stage.layout().index(m.to()) - stage.layout().index(m.from()));
   }

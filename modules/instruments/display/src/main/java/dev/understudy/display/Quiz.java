@@ -3,7 +3,7 @@ package dev.understudy.display;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.launch.internal.EditedText;
-import dev.understudy.launch.internal.OutputWords;
+import dev.understudy.launch.internal.QuizReply;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -42,7 +42,7 @@ public final class Quiz {
   static String check(Path file, int number, Object answer) {
     String given = answer == null ? "" : plain(answer.toString());
     if (given.isEmpty()) {
-      return "write your answer first";
+      return QuizReply.unanswered();
     }
     JsonNode question = read(file).path(String.valueOf(number));
     JsonNode right = question.get("right");
@@ -56,7 +56,7 @@ public final class Quiz {
     Iterable<JsonNode> accepted = right.isArray() ? right : List.of(right);
     for (JsonNode one : accepted) {
       if (matches(given, plain(one.asText()), question.path("within").decimalValue())) {
-        return OutputWords.RIGHT + ": " + question.path("because").asText();
+        return QuizReply.right(question.path("because").asText());
       }
     }
     return "not yet: " + question.path("hint").asText();

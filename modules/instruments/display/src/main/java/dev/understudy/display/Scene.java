@@ -53,10 +53,25 @@ record Scene(
     IN_FLIGHT
   }
 
+  /** Whose crash has lost a message. */
+  enum Crashed {
+    NOBODY,
+    SENDER,
+    RECEIVER,
+    UNKNOWN
+  }
+
   /** A message from its send to its delivery or loss. A duplicate is a separate message. */
   record Message(
-      long id, long sent, long end, String from, String to, String body, Fate fate, String reason) {
-    static final String RECEIVER_DOWN = "receiver down";
+      long id,
+      long sent,
+      long end,
+      String from,
+      String to,
+      String body,
+      Fate fate,
+      String reason,
+      Crashed crashed) {
 
     String type() {
       return ShortText.type(body);

@@ -1,6 +1,6 @@
 package dev.understudy.display;
 
-import dev.understudy.cluster.internal.ClusterWords;
+import dev.understudy.cluster.internal.OutcomeText;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.cluster.trace.TraceEvent.ClientCalled;
@@ -18,6 +18,7 @@ import dev.understudy.cluster.trace.TraceEvent.Sent;
 import dev.understudy.cluster.trace.TraceEvent.Started;
 import dev.understudy.cluster.trace.TraceEvent.TimerFired;
 import dev.understudy.display.Scene.Call;
+import dev.understudy.display.Scene.Crashed;
 import dev.understudy.display.Scene.Fate;
 import dev.understudy.display.Scene.Fault;
 import dev.understudy.display.Scene.Kind;
@@ -25,11 +26,10 @@ import dev.understudy.display.Scene.Mark;
 import dev.understudy.display.Scene.Message;
 import dev.understudy.display.Scene.Result;
 import dev.understudy.display.Scene.Role;
-import dev.understudy.sim.internal.WorldWords;
+import dev.understudy.sim.internal.DropReason;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -64,8 +64,8 @@ final class SceneReader {
     trace.events().stream().filter(e -> e.atNanos() <= to).forEach(this::on);
     sent.values().stream()
         .filter(s -> !arrivals.containsKey(s.id()) && s.atNanos() >= from)
-        .forEach(s ->
-            messages.add(message(s.id(), s.message(), s.from(), s.to(), to, Fate.IN_FLIGHT, "")));
+        .forEach(
+            s -> messages.add(message(s.id(), s.message(), s.from(), s.to(), to, Fate.IN_FLIGHT)));
     List.copyOf(openRoles.keySet()).forEach(node -> endRole(node, to));
     openFaults.values().forEach(f -> addFault(f, to, false));
     openCalls.values().forEach(c -> addCall(c, to, Result.OPEN, ""));
@@ -88,10 +88,10 @@ final class SceneReader {
       sent.put(e.id(), e);
     } else if (event instanceof Delivered e) {
       Fate fate = arrivals.merge(e.id(), 1, Integer::sum) == 1 ? Fate.DELIVERED : Fate.AGAIN;
-      arrived(message(e.id(), e.message(), e.from(), e.to(), e.atNanos(), fate, ""));
+      arrived(message(e.id(), e.message(), e.from(), e.to(), e.atNanos(), fate));
     } else if (event instanceof Dropped e) {
       arrivals.merge(e.id(), 1, Integer::sum);
-      arrived(message(e.id(), e.message(), e.from(), e.to(), e.atNanos(), Fate.DROPPED, reason(e)));
+      arrived(lost(e));
     } else if (event instanceof RoleChanged e) {
       endRole(e.node(), e.atNanos());
       openRoles.put(e.node(), e);
@@ -115,13 +115,13 @@ final class SceneReader {
   }
 
   /** The trace says "crashed" whichever end it was. */
-  private String reason(Dropped lost) {
-    if (lost.reason().equals(WorldWords.CRASHED) && isDown(lost.to())) {
-      return Message.RECEIVER_DOWN;
+  private Crashed crashed(Dropped lost) {
+    if (!DropReason.CRASHED.is(lost.reason())) {
+      return Crashed.NOBODY;
+    } else if (isDown(lost.to())) {
+      return Crashed.RECEIVER;
     }
-    return lost.reason().equals(WorldWords.CRASHED) && isDown(lost.from())
-        ? "sender crashed"
-        : lost.reason();
+    return isDown(lost.from()) ? Crashed.SENDER : Crashed.UNKNOWN;
   }
 
   private boolean isDown(String node) {
@@ -154,16 +154,30 @@ final class SceneReader {
     if (returned.ok()) {
       return Result.OK;
     }
-    String outcome = String.valueOf(returned.outcome()).toLowerCase(Locale.ROOT);
-    boolean unknown = outcome.startsWith(ClusterWords.UNKNOWN);
+    boolean unknown = OutcomeText.isUnknown(String.valueOf(returned.outcome()));
     return unknown ? Result.UNKNOWN : Result.FAIL;
   }
 
-  private Message message(
-      long id, Object body, String from, String to, long end, Fate fate, String reason) {
+  private Message message(long id, Object body, String from, String to, long end, Fate fate) {
+    return new Message(
+        id, sentAt(id), end, from, to, String.valueOf(body), fate, "", Crashed.NOBODY);
+  }
+
+  private Message lost(Dropped e) {
+    Crashed crashed = crashed(e);
+    String reason = switch (crashed) {
+      case RECEIVER -> "receiver down";
+      case SENDER -> "sender crashed";
+      case NOBODY, UNKNOWN -> e.reason();
+    };
+    String body = String.valueOf(e.message());
+    return new Message(
+        e.id(), sentAt(e.id()), e.atNanos(), e.from(), e.to(), body, Fate.DROPPED, reason, crashed);
+  }
+
+  private long sentAt(long id) {
     Sent start = sent.get(id);
-    long at = start == null ? this.from : Math.max(this.from, start.atNanos());
-    return new Message(id, at, end, from, to, String.valueOf(body), fate, reason);
+    return start == null ? from : Math.max(from, start.atNanos());
   }
 
   private void arrived(Message message) {

@@ -1,5 +1,6 @@
 package dev.understudy.display;
 
+import dev.understudy.cluster.internal.LeaseNote;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.cluster.trace.TraceEvent.ClientReturned;
 import dev.understudy.cluster.trace.TraceEvent.FaultBegan;
@@ -136,7 +137,7 @@ final class Window {
     } else if (event instanceof FaultBegan) {
       return 4;
     }
-    boolean isRemark = event instanceof Noted note && !Leases.isNote(note.remark());
+    boolean isRemark = event instanceof Noted note && !LeaseNote.is(note.remark());
     return event instanceof FaultEnded || isRemark ? 2 : 0;
   }
 }

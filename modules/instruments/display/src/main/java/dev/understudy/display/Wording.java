@@ -1,7 +1,7 @@
 package dev.understudy.display;
 
-import dev.understudy.cluster.internal.ClusterWords;
-import dev.understudy.cluster.internal.FaultWords;
+import dev.understudy.cluster.internal.FaultText;
+import dev.understudy.cluster.internal.OutcomeText;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.cluster.trace.TraceEvent.ClientCalled;
@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -69,10 +70,7 @@ final class Wording {
     String detail = fault.detail().strip();
     boolean isPlain = detail.equals(String.join(" ", fault.nodes()))
         && scene.lanes().stream().anyMatch(lane -> lane.nodes().equals(fault.nodes()));
-    return fault(
-        isPlain || detail.isEmpty()
-            ? kind
-            : detail.startsWith(kind) ? detail : kind + ": " + detail);
+    return isPlain || detail.isEmpty() ? kind : FaultText.label(kind, detail);
   }
 
   /** True if the reader was told to look for this kind of arrow. */
@@ -92,35 +90,19 @@ final class Wording {
 
   /** The result of a write is the previous value, which would be taken for what was written. */
   static String outcome(String operation, String outcome) {
-    if (!outcome.startsWith(ClusterWords.OK) || !outcome.endsWith(")")) {
+    Optional<String> result = OutcomeText.valueIn(outcome);
+    if (result.isEmpty()) {
       return outcome;
     } else if (isWrite(operation)) {
       return "acknowledged";
     }
     boolean isRead = operation.startsWith("Get[");
-    String value = outcome.substring(ClusterWords.OK.length(), outcome.length() - 1);
+    String value = result.get();
     return value.equals("null") ? (isRead ? "nothing found" : "ok") : isRead ? value : outcome;
   }
 
   private static boolean isWrite(String operation) {
     return operation != null && WRITE.matcher(operation).lookingAt();
-  }
-
-  /** Shortens "loss: 100 % of all messages (of type Ack from a to b)" and the like. */
-  static String fault(String words) {
-    String all = "100 %" + FaultWords.OF_ALL_MESSAGES;
-    String type = FaultWords.OF_TYPE + "(\\w+)";
-    String link = FaultWords.FROM + "(\\S+) " + FaultWords.TO + "(\\S+)";
-    return words
-        .replaceFirst("\\b(\\d+ [mu]s) " + FaultWords.TO + "\\1" + FaultWords.LONGER, "$1")
-        .replaceFirst(all + " \\(" + type + " ?", "every $1 (")
-        .replace(all, "every message")
-        .replaceFirst("\\(" + link + "\\)", "($1 → $2)")
-        .replaceFirst("\\(" + type + " " + link + "\\)", "($1, $2 → $3)")
-        .replace("(" + FaultWords.OF_TYPE, "(")
-        .replace(" ()", "")
-        .replaceFirst(" \\(((?:" + FaultWords.FROM + "|" + FaultWords.TO + ")\\S+)\\)", " $1")
-        .replaceFirst(" \\(([^()]* → \\S+)\\)", ", $1");
   }
 
   /** An event as a line of text. */

@@ -38,9 +38,6 @@ public class CoordinationNode extends RaftNode {
   /** The same, and the key that it creates is deleted when the session ends. */
   static final String EPHEMERAL = "ephemeral";
 
-  /** Why such a request is refused. */
-  static final String EXPIRED = "the session has expired";
-
   private record Answer(long sequence, Record message) {}
 
   private static final Answer NONE = new Answer(0, null);
@@ -137,7 +134,7 @@ public class CoordinationNode extends RaftNode {
   private Record execute(Request request, Position position) {
     Command command = request.command();
     if (!mayAsk(request)) {
-      return new Rejected(request.sequence(), EXPIRED);
+      return new Rejected(request.sequence(), ExpiredSession.reason());
     }
     if (command.key().startsWith(SESSIONS) && !isTimeToLive(command)) {
       return new Rejected(

@@ -171,7 +171,7 @@ public class Session extends Requests implements Coordination {
 
   @Override
   final void onRejected(String reason) {
-    if (reason.equals(CoordinationNode.EXPIRED)) {
+    if (ExpiredSession.is(reason)) {
       expire();
     } else {
       finish().fail(new IllegalArgumentException(reason));

@@ -3,6 +3,7 @@ package dev.understudy.quorum;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.internal.PromiseText;
 import dev.understudy.cluster.trace.TraceEvent.ClientCalled;
 import dev.understudy.cluster.trace.TraceEvent.ClientReturned;
 import dev.understudy.explorer.Act;
@@ -63,7 +64,8 @@ public final class QuorumSubject {
       if (isAcknowledged
           && !moment.situation(node).isDown()
           && !state.copies().containsKey("toy")) {
-        return "K1 an acknowledged write is on the disks of w owners — but not on that of " + node;
+        return PromiseText.message(
+            "K1 an acknowledged write is on the disks of w owners", "not on that of " + node);
       }
     }
     return "";
@@ -77,7 +79,7 @@ public final class QuorumSubject {
           if (write.ok()
               && read.atNanos() > write.atNanos()
               && seen.outcome().equals(Outcome.ok(null))) {
-            return "K1 reads and writes are linearizable — but bob sees nothing";
+            return PromiseText.message("K1 reads and writes are linearizable", "bob sees nothing");
           }
         }
       }

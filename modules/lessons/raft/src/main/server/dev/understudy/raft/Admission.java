@@ -14,8 +14,6 @@ import java.util.List;
  * removal of its predecessor cannot take it for the old voter.
  */
 final class Admission {
-  /** Begins the note of a member that was admitted. */
-  static final String ADMITTED = "is admitted by ";
 
   /**
    * How this disk came into the cluster.
@@ -59,7 +57,7 @@ final class Admission {
       origin = new Origin(List.of(), welcome.position());
       raft.observeTerm(welcome.position().epoch()); // earlier leaders may count it as the old voter
       raft.host.save(origin);
-      raft.host.trace(ADMITTED + leader);
+      raft.host.trace(ServerNote.ADMITTED.with(leader));
     }
   }
 

@@ -18,8 +18,6 @@ import java.util.TreeSet;
  * A follower that needs entries which the leader no longer has gets a snapshot instead (§7).
  */
 final class CatchUp {
-  /** Begins the note of a member that installs a snapshot. */
-  static final String INSTALLS = "installs a snapshot up to entry ";
 
   /** A snapshot on its way to a follower, which has this many pieces of it. */
   private record Outgoing(Position last, List<Piece> pieces, int received) {}
@@ -159,7 +157,7 @@ final class CatchUp {
       raft.commit(index); // keeps the later entries, which it may have acknowledged
     } else if (collect(request) && request.done()) { // 2, 3
       raft.snapshots.install(incoming.pieces()); // 5, 7, 8
-      raft.host.trace(INSTALLS + index);
+      raft.host.trace(ServerNote.INSTALLS.with(index));
     } else { // 4
       raft.host.send(
           leader,

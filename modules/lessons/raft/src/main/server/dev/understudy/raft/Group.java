@@ -69,9 +69,9 @@ final class Group {
       String first = leaders.computeIfAbsent(change.epoch(), term -> change.node());
       unless(first.equals(change.node()), ONE_LEADER, first + " and " + change.node() + " lead");
     } else if (event instanceof TraceEvent.Noted noted) {
-      sometimes.saw("snapshots installed", noted.remark().startsWith(CatchUp.INSTALLS) ? 1 : 0);
-      sometimes.saw("admissions", noted.remark().startsWith(Admission.ADMITTED) ? 1 : 0);
-      sometimes.saw("transfers", noted.remark().startsWith(Transfer.TAKES_OVER) ? 1 : 0);
+      sometimes.saw("snapshots installed", ServerNote.INSTALLS.is(noted.remark()) ? 1 : 0);
+      sometimes.saw("admissions", ServerNote.ADMITTED.is(noted.remark()) ? 1 : 0);
+      sometimes.saw("transfers", ServerNote.TAKES_OVER.is(noted.remark()) ? 1 : 0);
     }
   }
 

@@ -2,7 +2,7 @@ package dev.understudy.raft;
 
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Outcome;
-import dev.understudy.cluster.internal.ClusterWords;
+import dev.understudy.cluster.internal.ClientReason;
 import dev.understudy.storage.Command;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
@@ -89,13 +89,10 @@ public final class RaftClient<C, R> {
   private static String valueOf(Outcome<String> outcome, ClassLoader classes) {
     if (outcome instanceof Outcome.Fail<String> fail) {
       String reason = fail.reason();
-      if (reason.startsWith(MachineRefusedException.PREFIX)) {
-        throw new MachineRefusedException(
-            reason.substring(MachineRefusedException.PREFIX.length()), classes);
-      }
-      throw reason.startsWith(Client.NOT_SENT) && !reason.endsWith(ClusterWords.CLIENT_STOPPED)
-          ? new OverloadedException(reason)
-          : new RefusedException(reason);
+      throw MachineRefusedException.in(reason, classes)
+          .orElseGet(() -> ClientReason.isShed(fail)
+              ? new OverloadedException(reason)
+              : new RefusedException(reason));
     }
     if (outcome instanceof Outcome.Unknown<String> unknown) {
       throw new OutcomeUnknownException(unknown.reason());

@@ -11,8 +11,6 @@ import java.util.Comparator;
  * the whole log, and tells it to start an election. Nobody has to wait for a timeout.
  */
 final class Transfer {
-  /** Begins the note of a member that is asked to lead. */
-  static final String TAKES_OVER = "takes over from ";
 
   private final RaftServer raft;
 
@@ -75,7 +73,7 @@ final class Transfer {
   /** Asks for no pre-votes: the others still hear their leader and would refuse. */
   void onTimeoutNow(String leader, TimeoutNow request) {
     if (request.term() == raft.currentTerm && raft.mayLead()) {
-      raft.host.trace(TAKES_OVER + leader);
+      raft.host.trace(ServerNote.TAKES_OVER.with(leader));
       raft.becomeFollower("");
       raft.startElection();
     }

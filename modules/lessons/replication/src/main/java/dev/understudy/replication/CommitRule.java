@@ -2,6 +2,7 @@ package dev.understudy.replication;
 
 import dev.understudy.replication.Durability.Point;
 import dev.understudy.replication.Followers.Progress;
+import dev.understudy.replication.internal.ReplicaNotes;
 import java.time.Duration;
 import java.util.List;
 
@@ -14,11 +15,6 @@ import java.util.List;
  * are reported in the trace.
  */
 final class CommitRule {
-  /** The beginning of the remark that SEMI_SYNC continues alone. */
-  static final String ALONE = "semi-sync goes on alone: ";
-
-  /** The remark that it waits again. */
-  static final String TOGETHER = "semi-sync waits for its followers again";
 
   private final long epoch;
   private final ReplicaData data;
@@ -139,15 +135,14 @@ final class CommitRule {
     if (isAlone || keepsUp || !isAwaited) {
       if (isAlone && rules.waitsAgain(keepsUp)) {
         isAlone = false;
-        host.trace(TOGETHER);
+        host.trace(ReplicaNotes.waitsAgain());
       }
       mark = data.lastIndex();
       since = host.now();
     } else if (host.now().minus(since).compareTo(semiSync.patience()) >= 0) {
       isAlone = true;
       fallbacks++;
-      host.trace(ALONE + "fewer than " + semiSync.followers() + " followers have answered for "
-          + semiSync.patience().toMillis() + " ms");
+      host.trace(ReplicaNotes.goesOnAlone(semiSync.followers(), semiSync.patience()));
     }
   }
 

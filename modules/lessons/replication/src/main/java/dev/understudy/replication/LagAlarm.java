@@ -1,6 +1,6 @@
 package dev.understudy.replication;
 
-import dev.understudy.replication.internal.ReplicaWords;
+import dev.understudy.replication.internal.ReplicaNotes;
 import java.time.Duration;
 import java.util.Locale;
 
@@ -27,12 +27,12 @@ public record LagAlarm(
   /** The same in words, without the leader. */
   public String text() {
     if (isLeaderGone) {
-      return ReplicaWords.LAG_ALARM + " over: another leader watches " + follower;
+      return ReplicaNotes.lagAlarmOver("another leader watches " + follower);
     }
+    String lag = follower + " is " + seconds(behind) + " behind";
     return isRinging
-        ? ReplicaWords.LAG_ALARM + ": " + follower + " is " + seconds(behind)
-            + " behind, more than " + seconds(limit)
-        : ReplicaWords.LAG_ALARM + " over: " + follower + " is " + seconds(behind) + " behind";
+        ? ReplicaNotes.lagAlarm(lag + ", more than " + seconds(limit))
+        : ReplicaNotes.lagAlarmOver(lag);
   }
 
   private static String seconds(Duration duration) {

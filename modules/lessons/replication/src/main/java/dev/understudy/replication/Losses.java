@@ -8,6 +8,8 @@ import dev.understudy.cluster.trace.Replaced;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.cluster.trace.Truncated;
+import dev.understudy.replication.internal.ReplicaNotes;
+import dev.understudy.replication.internal.ReplicaNotes.SemiSyncChange;
 import dev.understudy.storage.Command;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -101,9 +103,10 @@ final class Losses {
     Set<String> acknowledged = new TreeSet<>();
     for (TraceEvent event : trace.events()) {
       if (event instanceof TraceEvent.Noted noted) {
-        if (noted.remark().startsWith(CommitRule.ALONE)) {
+        List<SemiSyncChange> changes = ReplicaNotes.semiSyncChangesIn(noted.remark());
+        if (changes.contains(SemiSyncChange.ALONE)) {
           alone.add(noted.node());
-        } else if (noted.remark().equals(CommitRule.TOGETHER)) {
+        } else if (changes.contains(SemiSyncChange.WAITS)) {
           alone.remove(noted.node());
         }
       } else if (event instanceof TraceEvent.Started started) {

@@ -34,7 +34,7 @@ import dev.understudy.replication.ReplicationMessage.Switch;
 import dev.understudy.replication.ReplicationMessage.Switched;
 import dev.understudy.replication.ReplicationMessage.Written;
 import dev.understudy.replication.Snapshot.Chunk;
-import dev.understudy.replication.internal.ReplicaWords;
+import dev.understudy.replication.internal.ReplicaNotes;
 import dev.understudy.replication.reads.ReadHost;
 import dev.understudy.replication.standby.Root;
 import io.vertx.core.Future;
@@ -477,7 +477,7 @@ public class Replica extends HostNode {
     configuration = next;
     save(next);
     if (isNews) {
-      trace(next.isSync() ? ReplicaWords.IN_SYNC + next.members() : "the mode is " + next.mode());
+      trace(next.isSync() ? ReplicaNotes.inSync(next.members()) : "the mode is " + next.mode());
     }
   }
 

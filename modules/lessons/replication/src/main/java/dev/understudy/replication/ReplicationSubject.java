@@ -3,6 +3,7 @@ package dev.understudy.replication;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.internal.PromiseText;
 import dev.understudy.cluster.trace.TraceEvent.ClientCalled;
 import dev.understudy.cluster.trace.TraceEvent.ClientReturned;
 import dev.understudy.explorer.Act;
@@ -107,8 +108,9 @@ public final class ReplicationSubject {
           && !moment.situation(name).isDown();
       for (Request request : acknowledged) {
         if (leads && !holds(moment, name, request)) {
-          return "R1 an acknowledged write is on every later leader — but " + name
-              + ", leader of epoch " + latest + ", does not hold " + words(request);
+          return PromiseText.message(
+              "R1 an acknowledged write is on every later leader",
+              name + ", leader of epoch " + latest + ", does not hold " + words(request));
         }
       }
     }
@@ -123,8 +125,9 @@ public final class ReplicationSubject {
           .filter(name -> !moment.situation(name).isDown() && !holds(moment, name, request))
           .toList();
       if (replicas.size() - without.size() < replicas.size() / 2 + 1) {
-        return "R2 an acknowledged write is in the logs of a majority — but not in those of "
-            + String.join(" and ", without) + ": " + words(request);
+        return PromiseText.message(
+            "R2 an acknowledged write is in the logs of a majority",
+            "not in those of " + String.join(" and ", without) + ": " + words(request));
       }
     }
     return "";
@@ -144,9 +147,10 @@ public final class ReplicationSubject {
       String chosen = acknowledged.isEmpty() || answer.size() < 2 ? "" : choice(moment, answer);
       for (Request request : acknowledged) {
         if (!chosen.isEmpty() && !holds(moment, chosen, request)) {
-          return "R1 every replica that could be promoted holds what was acknowledged — but "
-              + chosen + ", the best of " + String.join(" and ", answer) + ", does not hold "
-              + words(request);
+          return PromiseText.message(
+              "R1 every replica that could be promoted holds what was acknowledged",
+              chosen + ", the best of " + String.join(" and ", answer) + ", does not hold "
+                  + words(request));
         }
       }
     }

@@ -184,7 +184,7 @@ class DurabilityScenarioTest extends WithReplicas {
     cluster.restart("cyrene");
     cluster.runFor(ofMillis(500));
     assertThat(status().isAlone()).isFalse();
-    assertThat(cluster.trace().text()).contains(CommitRule.TOGETHER);
+    assertThat(cluster.trace().text()).contains("semi-sync waits for its followers again");
     cluster.crash("cyrene");
     assertThat(timeOf(alice.put("toy", "e"))).isGreaterThan(ofMillis(1000));
     assertThat(status().fallbacks()).isEqualTo(2);

@@ -1,6 +1,7 @@
 package dev.understudy.testkit;
 
 import dev.understudy.cluster.ValueCodec;
+import dev.understudy.cluster.internal.PromiseText;
 import dev.understudy.raft.StateMachine;
 import dev.understudy.sim.RandomStream;
 import io.vertx.core.Future;
@@ -18,8 +19,10 @@ import java.util.random.RandomGenerator;
  */
 final class Determinism<C, R, S> {
   private static final Logger LOG = Logger.getLogger(MachineChaos.class.getName());
-  private static final String INPUT = "SM7 a machine uses only its state and its commands — but ";
-  private static final String ORDER = "SM8 nothing depends on hash codes or hash order — but ";
+  private static final String INPUT =
+      PromiseText.message("SM7 a machine uses only its state and its commands", "");
+  private static final String ORDER =
+      PromiseText.message("SM8 nothing depends on hash codes or hash order", "");
   private static final int COMMANDS = 100; // for each seed
   private static final int RESTORE_EVERY = 10;
   private static final Comparator<Object> ASCENDING = Comparator.comparing(String::valueOf);

@@ -2,6 +2,7 @@ package dev.understudy.testkit;
 
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.ValueCodec;
+import dev.understudy.cluster.internal.PromiseText;
 import dev.understudy.cluster.internal.forms.Doubts;
 import dev.understudy.cluster.internal.forms.Evolution;
 import dev.understudy.cluster.internal.forms.FormCatalog;
@@ -21,7 +22,8 @@ import java.util.random.RandomGenerator;
  * give the same as to upgrade and then apply it.
  */
 final class Upgrade<C, R, S> {
-  private static final String SAME = "SM9 the moment of an upgrade does not matter — but ";
+  private static final String SAME =
+      PromiseText.message("SM9 the moment of an upgrade does not matter", "");
   private static final int COMMANDS = 100; // for each seed
 
   final Supplier<? extends StateMachine<C, R, S>> machines;

@@ -6,7 +6,7 @@ import dev.understudy.choosing.Run.Step;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.trace.Recorder;
 import dev.understudy.cluster.trace.TraceEvent;
-import dev.understudy.replication.internal.ReplicaWords;
+import dev.understudy.replication.internal.ReplicaNotes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -218,8 +218,8 @@ final class Rehearsal {
       }
     } else if (event instanceof TraceEvent.Noted noted
         && cluster.members().contains(noted.node())
-        && !noted.remark().startsWith(ReplicaWords.LAG_ALARM)
-        && !noted.remark().startsWith(ReplicaWords.IN_SYNC)) {
+        && !ReplicaNotes.isLagAlarm(noted.remark())
+        && !ReplicaNotes.isInSync(noted.remark())) {
       note(installation.machine(noted.node()) + ": " + installation.translated(noted.remark()));
     }
   }

@@ -8,7 +8,7 @@ import dev.understudy.lab.cli.Project;
 import dev.understudy.lab.cli.WindowsArguments;
 import dev.understudy.lab.notebooks.OpenNotebooks;
 import dev.understudy.lab.notebooks.OpenOptions;
-import dev.understudy.launch.internal.OutputWords;
+import dev.understudy.launch.internal.LogLine;
 import dev.understudy.zoo.Lessons;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -75,7 +75,7 @@ public final class Lab implements Callable<Integer> {
     interruption.disarm();
     if (!isAnswered) {
       console.tell(
-          OutputWords.LAB + "the answer could not be written completely; is the disk full?");
+          LogLine.complaint("the answer could not be written completely; is the disk full?"));
     }
     System.exit(isAnswered ? status : Exit.WRONG_INPUT);
   }

@@ -1,27 +1,43 @@
 package dev.understudy.coach.internal;
 
-import dev.understudy.chaos.internal.PromiseWords;
-import dev.understudy.cluster.internal.ClusterWords;
-import java.util.regex.Pattern;
+import dev.understudy.cluster.InvariantBroken;
+import dev.understudy.cluster.internal.PromiseText;
+import dev.understudy.sim.SimulationFailure;
+import dev.understudy.sim.internal.VerticleFailure;
 
-/** The text of a failure, for people. */
+/** Writes and reads the failures and problems of a verdict, which carries them only as text. */
 public final class FailureText {
   /** Begins a failure that is an exception, and not a broken promise. */
-  public static final String NODE_THREW = "a node threw";
+  private static final String NODE_THREW = "a node threw";
+
+  private static final String COMPILE_ERROR = ": error: ";
 
   private FailureText() {}
 
+  /** The text for a failed run, with its seed and time. */
+  public static String of(SimulationFailure failure) {
+    return VerticleFailure.reworded(
+        failure.getMessage(), NODE_THREW + " an exception: ", InvariantBroken.class);
+  }
+
+  /** A problem in the form that javac prints. */
+  public static String compileError(String place, String message) {
+    return place + COMPILE_ERROR + message;
+  }
+
+  public static boolean isCompileError(String problem) {
+    return problem.contains(COMPILE_ERROR);
+  }
+
   /** The text without the label of its promise, which the page of an exercise does not use. */
   public static String plain(String failure) {
-    return failure.replaceFirst(
-        "^(?!java\\.|" + Pattern.quote(NODE_THREW)
-            + ")(?:(?:[A-Z]+\\d+|[B-HJ-Z])(?:-[A-Z])? )?(.*?)" + Pattern.quote(ClusterWords.BUT),
-        PromiseWords.WE_PROMISED + "\"$1\"" + PromiseWords.BUT);
+    boolean isException = failure.startsWith("java.") || failure.startsWith(NODE_THREW);
+    return isException ? failure : PromiseText.asReport(failure);
   }
 
   /** The text without the story that precedes the promise in a project. */
   public static String promise(String failure) {
-    return failure.substring(Math.max(0, failure.indexOf(PromiseWords.WE_PROMISED)));
+    return PromiseText.fromReport(failure);
   }
 
   /** The first line. If it ends in a colon, the lines that it announces are joined to it. */

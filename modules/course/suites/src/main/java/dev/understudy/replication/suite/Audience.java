@@ -14,6 +14,8 @@ import dev.understudy.replication.ReplicationMessage.Configured;
 import dev.understudy.replication.ReplicationMessage.Flushed;
 import dev.understudy.replication.ReplicationMessage.Written;
 import dev.understudy.replication.SemiSync;
+import dev.understudy.replication.internal.ReplicaNotes;
+import dev.understudy.replication.internal.ReplicaNotes.SemiSyncChange;
 import dev.understudy.replication.suite.AcknowledgementSuite.View;
 import dev.understudy.storage.Command;
 import java.time.Duration;
@@ -124,8 +126,8 @@ final class Audience {
     List<String> said = cluster.trace().events().stream()
         .filter(event -> event instanceof TraceEvent.Noted && event.where().equals(LEADER))
         .map(event -> ((TraceEvent.Noted) event).remark())
-        .filter(remark -> remark.startsWith("semi-sync "))
-        .flatMap(remark -> Stream.of("alone", "waits").filter(remark::contains))
+        .flatMap(remark -> ReplicaNotes.semiSyncChangesIn(remark).stream())
+        .map(SemiSyncChange::word)
         .toList();
     unless(
         said.equals(List.of(words)),

@@ -9,7 +9,7 @@ import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.Position;
 import dev.understudy.replication.reads.Reader;
 import dev.understudy.replication.reads.Reading;
-import dev.understudy.replication.reads.internal.ReadWords;
+import dev.understudy.replication.reads.internal.ReadRefusal;
 import dev.understudy.storage.Command;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -173,7 +173,7 @@ final class Person {
   /** After a reported loss the person starts again without expectations. */
   private void refuse(String reason) {
     refusals.add(reason);
-    if (reason.startsWith(ReadWords.LOST)) {
+    if (ReadRefusal.of(reason).isLoss()) {
       own.clear();
       last = "";
     }

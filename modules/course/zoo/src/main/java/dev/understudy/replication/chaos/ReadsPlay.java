@@ -14,7 +14,7 @@ import dev.understudy.replication.chaos.Person.Look;
 import dev.understudy.replication.chaos.ReadsAct.Append;
 import dev.understudy.replication.chaos.ReadsAct.Promote;
 import dev.understudy.replication.chaos.ReadsAct.ReadHere;
-import dev.understudy.replication.reads.internal.ReadWords;
+import dev.understudy.replication.reads.internal.ReadRefusal;
 import dev.understudy.storage.Command;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -98,7 +98,8 @@ final class ReadsPlay implements Subject.Play {
       }
       if (isPromise) {
         unless(
-            person.refusals().stream().noneMatch(reason -> reason.startsWith(ReadWords.LOST)),
+            person.refusals().stream()
+                .noneMatch(reason -> ReadRefusal.of(reason).isLoss()),
             COMMITTED,
             () -> person.name + " was told " + person.refusals());
       }
@@ -153,8 +154,9 @@ final class ReadsPlay implements Subject.Play {
         sometimes.saw(ReadsSubject.STALE, isStale ? 1 : 0);
       }
       for (String reason : person.refusals()) {
-        sometimes.saw(ReadsSubject.REFUSED, reason.startsWith(ReadWords.TOO_STALE) ? 1 : 0);
-        sometimes.saw(ReadsSubject.LOST, reason.startsWith(ReadWords.LOST) ? 1 : 0);
+        sometimes.saw(
+            ReadsSubject.REFUSED, ReadRefusal.of(reason) == ReadRefusal.TOO_STALE ? 1 : 0);
+        sometimes.saw(ReadsSubject.LOST, ReadRefusal.of(reason).isLoss() ? 1 : 0);
       }
     }
   }

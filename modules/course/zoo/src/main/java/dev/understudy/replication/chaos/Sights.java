@@ -6,7 +6,7 @@ import dev.understudy.chaos.Sometimes;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.replication.Replica;
 import dev.understudy.replication.chaos.Person.Look;
-import dev.understudy.replication.reads.internal.ReadWords;
+import dev.understudy.replication.reads.internal.ReadRefusal;
 import dev.understudy.replication.standby.Standby;
 import java.time.Duration;
 import java.util.List;
@@ -86,7 +86,7 @@ final class Sights {
    * count as a loss.
    */
   private static boolean isSurelyLost(String reason) {
-    return reason.startsWith(ReadWords.LOST) && !reason.contains(ReadWords.MAY_BE_GONE);
+    return ReadRefusal.of(reason) == ReadRefusal.LOST;
   }
 
   private void count(Look look) {

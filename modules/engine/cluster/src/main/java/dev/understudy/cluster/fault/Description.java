@@ -1,10 +1,9 @@
 package dev.understudy.cluster.fault;
 
 import dev.understudy.cluster.fault.Fault.Traffic;
-import dev.understudy.cluster.internal.FaultWords;
+import dev.understudy.cluster.internal.FaultText;
 import dev.understudy.cluster.trace.TraceEvent.FaultKind;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -61,7 +60,7 @@ record Description(FaultKind kind, List<String> nodes, String text, boolean ofNe
     if (fault instanceof Fault.Skew f) {
       return node(FaultKind.SKEW, f.node(), f.node() + " by " + words(f.by()));
     } else if (fault instanceof Fault.Drift f) {
-      return node(FaultKind.DRIFT, f.node(), f.node() + " " + f.rate() + FaultWords.TIMES_AS_FAST);
+      return node(FaultKind.DRIFT, f.node(), FaultText.drift(f.node(), f.rate()));
     } else if (fault instanceof Fault.Step f) {
       return node(FaultKind.STEP, f.node(), f.node() + " by " + words(f.by()));
     }
@@ -87,9 +86,9 @@ record Description(FaultKind kind, List<String> nodes, String text, boolean ofNe
 
   private static Description ofLinks(Fault fault) {
     if (fault instanceof Fault.Partition f) {
-      return groups(FaultKind.PARTITION, f.groups(), " | ");
+      return links(FaultKind.PARTITION, names(f.groups()), FaultText.partition(f.groups()));
     } else if (fault instanceof Fault.Isolate f) {
-      return links(FaultKind.PARTITION, List.of(f.node()), f.node() + " | everybody else");
+      return links(FaultKind.PARTITION, List.of(f.node()), FaultText.isolation(f.node()));
     } else if (fault instanceof Fault.OneWay f) {
       return groups(FaultKind.CUT, List.of(f.from(), f.to()), " -> ");
     } else if (fault instanceof Fault.Broken f) {
@@ -113,8 +112,7 @@ record Description(FaultKind kind, List<String> nodes, String text, boolean ofNe
 
   private static Description ofMessages(Fault fault) {
     if (fault instanceof Fault.Loss f) {
-      return messages(
-          FaultKind.LOSS, f.of(), percent(f.probability()) + FaultWords.OF_ALL_MESSAGES);
+      return messages(FaultKind.LOSS, f.of(), FaultText.loss(percent(f.probability())));
     } else if (fault instanceof Fault.Duplication f) {
       return messages(FaultKind.DUPLICATION, f.of(), percent(f.probability()) + " arrive twice");
     } else if (fault instanceof Fault.Reordering f) {
@@ -122,7 +120,7 @@ record Description(FaultKind kind, List<String> nodes, String text, boolean ofNe
     } else if (fault instanceof Fault.Delay f) {
       String tail =
           f.heavyTail() == 0 ? "" : ", a hundred times that for " + percent(f.heavyTail());
-      String range = words(f.least()) + " " + FaultWords.TO + words(f.most()) + FaultWords.LONGER;
+      String range = FaultText.delay(words(f.least()), words(f.most()));
       return messages(FaultKind.DELAY, f.of(), range + tail);
     }
     return null;
@@ -137,29 +135,18 @@ record Description(FaultKind kind, List<String> nodes, String text, boolean ofNe
   }
 
   private static Description groups(FaultKind kind, List<List<String>> groups, String between) {
-    List<String> names = groups.stream().flatMap(List::stream).distinct().toList();
     List<String> sides = groups.stream().map(group -> String.join(" ", group)).toList();
-    return links(kind, names, String.join(between, sides));
+    return links(kind, names(groups), String.join(between, sides));
   }
 
   private static Description messages(FaultKind kind, Traffic of, String text) {
     List<String> nodes =
         Stream.of(of.from(), of.to()).filter(name -> !name.isEmpty()).distinct().toList();
-    return links(kind, nodes, text + words(of));
+    return links(kind, nodes, text + FaultText.traffic(of.type(), of.from(), of.to()));
   }
 
-  private static String words(Traffic of) {
-    List<String> words = new ArrayList<>();
-    if (!of.type().isEmpty()) {
-      words.add(FaultWords.OF_TYPE + of.type());
-    }
-    if (!of.from().isEmpty()) {
-      words.add(FaultWords.FROM + of.from());
-    }
-    if (!of.to().isEmpty()) {
-      words.add(FaultWords.TO + of.to());
-    }
-    return words.isEmpty() ? "" : " (" + String.join(" ", words) + ")";
+  private static List<String> names(List<List<String>> groups) {
+    return groups.stream().flatMap(List::stream).distinct().toList();
   }
 
   private static String words(Duration duration) {

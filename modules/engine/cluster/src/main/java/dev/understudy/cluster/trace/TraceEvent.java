@@ -1,5 +1,6 @@
 package dev.understudy.cluster.trace;
 
+import dev.understudy.sim.internal.DropReason;
 import java.util.List;
 import java.util.Locale;
 
@@ -86,7 +87,7 @@ public sealed interface TraceEvent {
 
     @Override
     public String text() {
-      return "x  " + from + "  #" + id + " " + message + " dropped: " + reason;
+      return DropReason.appendTo("x  " + from + "  #" + id + " " + message, reason);
     }
   }
 

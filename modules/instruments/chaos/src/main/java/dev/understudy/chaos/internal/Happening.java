@@ -2,7 +2,6 @@ package dev.understudy.chaos.internal;
 
 import dev.understudy.chaos.StorylineRun;
 import dev.understudy.cluster.Topic;
-import dev.understudy.cluster.internal.ClusterWords;
 import dev.understudy.cluster.internal.Traces;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
@@ -11,6 +10,7 @@ import dev.understudy.cluster.trace.TraceEvent.ClientReturned;
 import dev.understudy.cluster.trace.TraceEvent.Delivered;
 import dev.understudy.cluster.trace.TraceEvent.Dropped;
 import dev.understudy.cluster.trace.TraceEvent.Sent;
+import dev.understudy.sim.internal.DropReason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -44,7 +44,8 @@ final class Happening {
   private Happening(TraceEvent event, String text) {
     this.event = event;
     beganNanos = event.atNanos();
-    kind = text.replaceAll("^\\S+ +\\S+  #\\d+ |" + ClusterWords.DROPPED + ".*|\\w{20,}", "")
+    kind = DropReason.removeFrom(text)
+        .replaceAll("^\\S+ +\\S+  #\\d+ |\\w{20,}", "")
         .replaceAll("(?s)(\\[[^\\[]*).*", "$1")
         .replaceAll("=(?!true|false)[^,]*|\\P{Alpha}", "");
   }

@@ -2,7 +2,7 @@ package dev.understudy.fencing.scenario;
 
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Node;
-import dev.understudy.cluster.internal.ClusterWords;
+import dev.understudy.cluster.internal.LeaseNote;
 import dev.understudy.fencing.Lease;
 import dev.understudy.fencing.LeaseMessage.Granted;
 import dev.understudy.fencing.LeaseMessage.Renew;
@@ -93,7 +93,7 @@ public final class Leader extends Node {
     Duration before = lease.remaining(now);
     lease.onGranted(server, granted);
     if (!lease.remaining(now).equals(before)) {
-      trace(ClusterWords.LEASE_FOR + lease.remaining(now).toMillis() + " ms");
+      trace(LeaseNote.of(lease.remaining(now)));
     }
   }
 

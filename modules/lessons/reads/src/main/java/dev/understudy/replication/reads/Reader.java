@@ -6,7 +6,7 @@ import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.Position;
 import dev.understudy.cluster.Require;
-import dev.understudy.cluster.internal.ClusterWords;
+import dev.understudy.cluster.internal.ClientReason;
 import dev.understudy.cluster.internal.NodeDownException;
 import dev.understudy.replication.reads.ReadMessage.Age;
 import dev.understudy.replication.reads.ReadMessage.AskAge;
@@ -18,7 +18,7 @@ import dev.understudy.replication.reads.ReadMessage.Full;
 import dev.understudy.replication.reads.ReadMessage.Lost;
 import dev.understudy.replication.reads.ReadMessage.Read;
 import dev.understudy.replication.reads.ReadMessage.TooStale;
-import dev.understudy.replication.reads.internal.ReadWords;
+import dev.understudy.replication.reads.internal.ReadRefusal;
 import dev.understudy.storage.Command;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -120,7 +120,7 @@ public final class Reader extends Node {
   private Future<Outcome<Reading>> call(String key, boolean isAny, Duration mostAge) {
     Future<Outcome<Reading>> read = begin(promise -> enqueue(key, isAny, mostAge, promise));
     return read.recover(
-        cause -> NodeDownException.ifOpen(cause, Outcome.fail(ClusterWords.CLIENT_STOPPED)));
+        cause -> NodeDownException.ifOpen(cause, Outcome.fail(ClientReason.stopped())));
   }
 
   private void enqueue(
@@ -175,7 +175,7 @@ public final class Reader extends Node {
     tooStale.put(
         from, answer.age() == null ? "of no known age" : answer.age().toMillis() + " ms old");
     if (tooStale.keySet().containsAll(targets())) {
-      finish(Outcome.fail(ReadWords.TOO_STALE + tooStale));
+      finish(Outcome.fail(ReadRefusal.tooStale(tooStale)));
     } else if (from.equals(targets().get(target))) {
       int leader = targets().indexOf(answer.leader());
       if (leader >= 0 && !tooStale.containsKey(answer.leader())) {
@@ -203,9 +203,7 @@ public final class Reader extends Node {
     if (isCurrent(lost.number())) {
       forget(lost.lost());
       boolean isSure = lost.instead().index() <= lost.lost().index();
-      finish(Outcome.fail(ReadWords.LOST + "what was seen at " + lost.lost()
-          + (isSure ? " is gone" : ReadWords.MAY_BE_GONE) + ", since " + from + " holds "
-          + lost.instead()));
+      finish(Outcome.fail(ReadRefusal.lost(lost.lost(), isSure, from, lost.instead())));
     }
   }
 

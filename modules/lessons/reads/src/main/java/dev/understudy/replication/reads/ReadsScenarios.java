@@ -6,7 +6,7 @@ import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
 import dev.understudy.cluster.internal.Harm;
-import dev.understudy.replication.reads.internal.ReadWords;
+import dev.understudy.replication.reads.internal.ReadRefusal;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
@@ -78,7 +78,7 @@ public final class ReadsScenarios {
     String first = value(cluster.await(reader.read("toy")));
     String then = value(cluster.await(reader.read("toy")));
     return new Verdict(
-        first.startsWith(ReadWords.LOST) && then.equals("left paw"),
+        ReadRefusal.of(first).isLoss() && then.equals("left paw"),
         "the reader heard \"" + first + "\", and then read " + then);
   }
 
@@ -95,7 +95,7 @@ public final class ReadsScenarios {
     String bounded = value(cluster.await(near.read("toy", FRESH)));
     String elsewhere = value(cluster.await(far.read("toy", FRESH)));
     return new Verdict(
-        bounded.startsWith(ReadWords.TOO_STALE) && elsewhere.equals("right paw"),
+        ReadRefusal.of(bounded) == ReadRefusal.TOO_STALE && elsewhere.equals("right paw"),
         "the old leader showed " + any + " when its age did not matter, and else \"" + bounded
             + "\"; the others showed " + elsewhere);
   }

@@ -1,6 +1,7 @@
 package dev.understudy.replication.standby;
 
 import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.internal.PromiseText;
 import dev.understudy.explorer.Act;
 import dev.understudy.explorer.Bounds;
 import dev.understudy.explorer.Moment;
@@ -60,8 +61,9 @@ public final class TreeSubject {
       String above = upstream(moment, name);
       for (int steps = 0; steps < moment.names().size() && !above.isEmpty(); steps++) {
         if (above.equals(name)) {
-          return "R7 no standby follows its own downstream — but " + name + " follows "
-              + upstream(moment, name) + ", which in the end follows " + name;
+          return PromiseText.message(
+              "R7 no standby follows its own downstream",
+              name + " follows " + upstream(moment, name) + ", which in the end follows " + name);
         }
         above = upstream(moment, above);
       }

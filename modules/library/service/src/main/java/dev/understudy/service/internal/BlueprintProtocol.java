@@ -1,5 +1,6 @@
 package dev.understudy.service.internal;
 
+import dev.understudy.distributed.internal.ProtocolName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -7,36 +8,33 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** How a cluster file names a blueprint, and where the processes of its fences listen. */
 public final class BlueprintProtocol {
   private static final String PREFIX = "blueprint ";
-  private static final String ATTACHED = " +"; // as ClusterFile.withAttached writes it
   private static final int TO_ATTACHED_PORTS = 100;
 
   private BlueprintProtocol() {}
 
   /** The name for the design with these options of the command line, and these attached nodes. */
   public static String of(String options, List<String> attached) {
-    return PREFIX + options + attached.stream().map(ATTACHED::concat).collect(Collectors.joining());
+    return new ProtocolName(PREFIX + options, attached).text();
   }
 
   /** The options in such a name; empty for any other protocol. */
   public static Optional<String> optionsIn(String protocol) {
-    return partsOf(protocol).findFirst();
+    return parse(protocol).map(name -> name.base().substring(PREFIX.length()));
   }
 
   /** The attached nodes in such a name. */
   public static List<String> attachedIn(String protocol) {
-    return partsOf(protocol).skip(1).toList();
+    return parse(protocol).map(ProtocolName::attached).orElse(List.of());
   }
 
-  private static Stream<String> partsOf(String protocol) {
+  private static Optional<ProtocolName> parse(String protocol) {
     return protocol.startsWith(PREFIX + "--")
-        ? Stream.of(protocol.substring(PREFIX.length()).split(Pattern.quote(ATTACHED)))
-        : Stream.empty();
+        ? Optional.of(ProtocolName.parse(protocol))
+        : Optional.empty();
   }
 
   /** A protocol as a message names it. */

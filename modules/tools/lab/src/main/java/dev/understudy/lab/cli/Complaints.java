@@ -1,7 +1,7 @@
 package dev.understudy.lab.cli;
 
 import dev.understudy.coach.ExerciseException;
-import dev.understudy.launch.internal.OutputWords;
+import dev.understudy.launch.internal.LogLine;
 import dev.understudy.notebook.NotebookException;
 import java.util.List;
 import java.util.Optional;
@@ -74,8 +74,8 @@ public final class Complaints implements IParameterExceptionHandler, IExecutionE
   }
 
   private int complain(String line) {
-    console.tell(OutputWords.LAB
-        + line.strip().replaceAll("\\s*\\R\\s*", " ").replaceAll("\\p{Cntrl}", "?"));
+    console.tell(LogLine.complaint(
+        line.strip().replaceAll("\\s*\\R\\s*", " ").replaceAll("\\p{Cntrl}", "?")));
     return Exit.WRONG_INPUT;
   }
 

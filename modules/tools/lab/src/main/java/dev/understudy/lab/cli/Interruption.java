@@ -1,6 +1,6 @@
 package dev.understudy.lab.cli;
 
-import dev.understudy.launch.internal.OutputWords;
+import dev.understudy.launch.internal.LogLine;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CountDownLatch;
@@ -64,7 +64,7 @@ public final class Interruption {
       try {
         end.run();
       } catch (RuntimeException failure) {
-        console.tell(OutputWords.LAB + failure.getMessage()); // the others must still be ended
+        console.tell(LogLine.complaint(failure.getMessage())); // the others must still be ended
       }
     }
   }

@@ -5,6 +5,7 @@ import dev.understudy.coach.Judge;
 import dev.understudy.coach.Judge.Question;
 import dev.understudy.coach.Verdict;
 import dev.understudy.coach.internal.EarlierParts;
+import dev.understudy.coach.internal.FailureText;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Jobs;
 import dev.understudy.lab.cli.WrongInput;
@@ -119,7 +120,7 @@ final class LiveCommand implements Callable<Integer> {
 
   private void explain(Verdict verdict) {
     if (!verdict.problems().isEmpty()) {
-      boolean hasErrors = verdict.problems().stream().anyMatch(one -> one.contains(": error: "));
+      boolean hasErrors = verdict.problems().stream().anyMatch(FailureText::isCompileError);
       say(hasErrors ? "Your class does not compile:" : "The story could not be played:");
       verdict.problems().forEach(this::say);
     }

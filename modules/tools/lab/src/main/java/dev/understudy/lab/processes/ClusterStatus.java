@@ -9,6 +9,7 @@ import dev.understudy.distributed.FaultMessage.Condition;
 import dev.understudy.distributed.RunningMember;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.launch.Program;
+import dev.understudy.launch.internal.LogLine;
 import dev.understudy.replication.Mode;
 import dev.understudy.service.OperatorClient;
 import dev.understudy.service.ProcessProtocol;
@@ -70,8 +71,7 @@ final class ClusterStatus {
         condition.map(Condition::role).orElse(pid.isPresent() ? "silent, or paused" : silent);
     new ClusterFolder(data)
         .lastWords(name)
-        .filter(words ->
-            pid.isEmpty() && (words.contains(NodeCommand.ENDS) || words.contains("OutOfMemory")))
+        .filter(words -> pid.isEmpty() && LogLine.explainsEnd(words))
         .ifPresent(words -> console.tell("the log of " + name + " says: " + words));
     if (condition.isPresent()) {
       OperatorClient.warnings(data, name).forEach(text -> console.tell(name + " warns: " + text));

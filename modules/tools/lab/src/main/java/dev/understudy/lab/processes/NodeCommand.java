@@ -15,7 +15,7 @@ import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Interruption;
 import dev.understudy.lab.cli.PathConverter;
 import dev.understudy.lab.cli.WrongInput;
-import dev.understudy.launch.internal.OutputWords;
+import dev.understudy.launch.internal.LogLine;
 import dev.understudy.service.LocalCluster;
 import dev.understudy.service.ProcessProtocol;
 import dev.understudy.service.StoreMember;
@@ -58,8 +58,6 @@ import picocli.CommandLine.Parameters;
       "Exit code: 0 it was told to end, 1 it cannot go on, 2 refused, 3 its heap is full, 130 interrupted."
     })
 public final class NodeCommand implements Callable<Integer> {
-  /** Separates a member's name from the reason for its end, in the last line of its log. */
-  static final String ENDS = " ends: ";
 
   @Parameters(index = "0", paramLabel = "NAME", description = "which member")
   private String name;
@@ -198,7 +196,7 @@ public final class NodeCommand implements Callable<Integer> {
     Runnable onReady = () -> announce(cluster, store.http().url());
     String end = part.isPresent() ? part.get().run(store, onReady) : store.run(onReady);
     duty.done();
-    console.tell(OutputWords.LAB + name + ENDS + end);
+    console.tell(LogLine.end(name, end));
     return Exit.of(!member.hasFailed());
   }
 
@@ -246,7 +244,7 @@ public final class NodeCommand implements Callable<Integer> {
     }
     if (!clients.isEmpty()) {
       console.tell(
-          OutputWords.LAB + "--clients has no effect without --members: the stored list is used");
+          LogLine.complaint("--clients has no effect without --members: the stored list is used"));
     }
     ClusterFile stored = ClusterFile.last(data)
         .filter(last -> !last.isLocal()) // cluster start cannot bring it back after a stop

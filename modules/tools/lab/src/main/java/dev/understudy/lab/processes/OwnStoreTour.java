@@ -1,6 +1,6 @@
 package dev.understudy.lab.processes;
 
-import dev.understudy.cluster.internal.ClusterWords;
+import dev.understudy.cluster.internal.ClientReason;
 import dev.understudy.distributed.ClusterFolder;
 import dev.understudy.distributed.RunningMember;
 import dev.understudy.lab.cli.BrokenPromise;
@@ -82,7 +82,7 @@ public final class OwnStoreTour {
             + " answers " + answer.statusCode() + " " + answer.body().strip());
         if (answer.statusCode() < 500) {
           return answer.body();
-        } else if (!answer.body().contains(ClusterWords.NO_ANSWER)) {
+        } else if (!ClientReason.quotesTimeout(answer.body())) {
           break;
         }
       }

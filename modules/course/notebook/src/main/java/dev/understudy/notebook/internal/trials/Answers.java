@@ -26,9 +26,6 @@ public record Answers(Map<String, String> byCell) {
   public static final String FILE = "answers.json";
   public static final String MARK = "// your answer";
 
-  /** The message of a question that is not answered yet. */
-  public static final String UNANSWERED = "write your answer first";
-
   private static final TypeReference<Map<String, Map<String, String>>> FORM =
       new TypeReference<>() {};
 

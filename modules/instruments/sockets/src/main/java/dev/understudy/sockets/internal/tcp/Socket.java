@@ -1,5 +1,6 @@
 package dev.understudy.sockets.internal.tcp;
 
+import dev.understudy.sim.internal.DropReason;
 import dev.understudy.sockets.internal.tcp.Segment.Control;
 import dev.understudy.sockets.internal.tcp.Segment.Credit;
 import dev.understudy.sockets.internal.tcp.Segment.Data;
@@ -168,7 +169,7 @@ final class Socket {
   /** Disappears with its machine. The other end learns of it only if it sends something. */
   void vanish() {
     forget();
-    incoming().abandon("crashed");
+    incoming().abandon(DropReason.CRASHED.text());
     if (peer.open && peer.creditBytes == 0) {
       peer.sender.send(new Data(new byte[0])); // TCP keeps probing a window that is full
     }

@@ -1,5 +1,6 @@
 package dev.understudy.sockets.internal.traffic;
 
+import dev.understudy.cluster.internal.FaultText;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.cluster.trace.TraceEvent.Delivered;
@@ -178,8 +179,7 @@ public final class HttpLog {
     List<String> nodes = groups.isEmpty()
         ? world.nodes().stream().map(SimulatedNode::name).toList()
         : groups.stream().flatMap(List::stream).toList();
-    String sides =
-        String.join(" | ", groups.stream().map(it -> String.join(" ", it)).toList());
+    String sides = FaultText.partition(groups);
     if (!isInForce) {
       end(fault);
     } else if (fault instanceof Disturbance.Loss loss && loss.probability() > 0) {

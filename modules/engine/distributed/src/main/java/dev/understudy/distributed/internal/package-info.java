@@ -1,0 +1,2 @@
+/** What other modules need of a cluster file. It is promised to nobody, and may change. */
+package dev.understudy.distributed.internal;
