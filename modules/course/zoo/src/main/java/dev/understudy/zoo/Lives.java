@@ -11,6 +11,7 @@ import dev.understudy.cluster.fault.Fault.DiskFull;
 import dev.understudy.cluster.fault.Fault.DiskLost;
 import dev.understudy.cluster.fault.Fault.SyncFails;
 import dev.understudy.sim.RandomStream;
+import dev.understudy.storage.internal.BrokenCheck;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
@@ -18,8 +19,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * A chaos subject for code that uses only a disk. It needs no cluster, and its faults are actions
@@ -30,9 +29,6 @@ import java.util.regex.Pattern;
 record Lives<S>(String name, Kind<S> kind, Supplier<Life<S>> begin) implements Subject {
   /** The time between two actions in a picture. The actions themselves take no time. */
   private static final Duration APART = Duration.ofMillis(1);
-
-  /** The form of an error: the number of the broken promise, perhaps others, and what was found. */
-  private static final Pattern BROKEN = Pattern.compile("([A-Z]\\d+)[^:]*: (.*)", Pattern.DOTALL);
 
   /**
    * One run. A broken promise is thrown as an {@link AssertionError} that begins with its number.
@@ -137,13 +133,10 @@ record Lives<S>(String name, Kind<S> kind, Supplier<Life<S>> begin) implements S
     try {
       moment.run();
     } catch (AssertionError broken) {
-      Matcher said = BROKEN.matcher(String.valueOf(broken.getMessage()));
-      if (!said.matches()) {
-        throw broken;
-      }
-      String number = said.group(1);
+      BrokenCheck check = BrokenCheck.in(broken).orElseThrow(() -> broken);
+      String number = check.label();
       throw new InvariantBroken(
-          number + " " + kind.promises().getOrDefault(number, "holds"), said.group(2));
+          number + " " + kind.promises().getOrDefault(number, "holds"), check.found());
     }
   }
 }

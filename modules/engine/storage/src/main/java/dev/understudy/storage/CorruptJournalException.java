@@ -23,11 +23,16 @@ public final class CorruptJournalException extends RuntimeException {
 
   /** A record is damaged, and a later record or a snapshot proves that it was durable. */
   static CorruptJournalException promised(
-      String file, long offset, String found, long lsn, String witness, long durableMark) {
+      String file,
+      long offset,
+      String found,
+      long lsn,
+      JournalScan.Witness witness,
+      long durableMark) {
     String why = "%s; but %s proves that all records up to %d were durable, "
             .formatted(found, witness, durableMark)
         + "so record %d cannot be given up".formatted(lsn);
-    return witness.equals(JournalScan.BACKUP)
+    return witness == JournalScan.Witness.BACKUP
         ? refused(file, offset, why, ", or open the store knowingly without it: " + ACCEPT_LOSS)
         : refused(file, offset, why, "");
   }

@@ -1,6 +1,7 @@
 package dev.understudy.coach.internal;
 
 import dev.understudy.cluster.InvariantBroken;
+import dev.understudy.cluster.TracedDisk;
 import dev.understudy.cluster.internal.PromiseText;
 import dev.understudy.sim.SimulationFailure;
 import dev.understudy.sim.internal.VerticleFailure;
@@ -10,6 +11,7 @@ public final class FailureText {
   /** Begins a failure that is an exception, and not a broken promise. */
   private static final String NODE_THREW = "a node threw";
 
+  private static final String DISK_LANE = TracedDisk.CACHE;
   private static final String COMPILE_ERROR = ": error: ";
 
   private FailureText() {}
@@ -27,6 +29,11 @@ public final class FailureText {
 
   public static boolean isCompileError(String problem) {
     return problem.contains(COMPILE_ERROR);
+  }
+
+  /** True if the picture of a failure shows a {@link TracedDisk}, and so no cluster. */
+  public static boolean showsDiskAlone(String picture) {
+    return picture.contains(DISK_LANE);
   }
 
   /** The text without the label of its promise, which the page of an exercise does not use. */

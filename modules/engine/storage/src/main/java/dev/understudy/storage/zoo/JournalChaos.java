@@ -1,5 +1,7 @@
 package dev.understudy.storage.zoo;
 
+import static dev.understudy.storage.internal.BrokenCheck.require;
+
 import dev.understudy.storage.CorruptJournalException;
 import dev.understudy.storage.DiskFile;
 import dev.understudy.storage.JournalTwin;
@@ -115,7 +117,7 @@ public final class JournalChaos {
     marks.add(log.durableLsn());
     appended.add(Buffer.buffer(payload));
     long lsn = log.append(appended.get(appended.size() - 1));
-    check(lsn == appended.size(), "W3: record %d got LSN %d", appended.size(), lsn);
+    require(lsn == appended.size(), "W3", "record %d got LSN %d", appended.size(), lsn);
   }
 
   private void flush() {
@@ -133,14 +135,14 @@ public final class JournalChaos {
   }
 
   private void checkNothingIsPromisedAnyMore() {
-    check(log.flush().failed(), "W5: a flush succeeded after one had failed");
+    require(log.flush().failed(), "W5", "a flush succeeded after one had failed");
     try {
       log.append(Buffer.buffer("too late"));
     } catch (SyncFailedException expected) {
       count(Seen.FAILED_FLUSH);
       return;
     }
-    check(false, "W5: an append succeeded after a flush had failed");
+    require(false, "W5", "an append succeeded after a flush had failed");
   }
 
   private void cutPower(Crash crash) {
@@ -164,15 +166,16 @@ public final class JournalChaos {
     flushFailed = false;
     Future<Recovered> opening = journal.open(disk, SMALL);
     for (int ended = 0; !opening.isComplete() && ended != powerCutAfter; ended++) {
-      check(syncs.count() > 0, "W1: the journal does not open, although no sync is left");
+      require(syncs.count() > 0, "W1", "the journal does not open, although no sync is left");
       endSync();
     }
     if (opening.succeeded()) {
       check(opening.result());
     } else {
-      check(
+      require(
           !opening.failed() || opening.cause() instanceof SyncFailedException,
-          "W1: the journal does not open: %s",
+          "W1",
+          "the journal does not open: %s",
           opening.cause());
       count(Seen.INTERRUPTED_RECOVERY);
       disk.crash();
@@ -183,11 +186,13 @@ public final class JournalChaos {
   private void check(Recovered found) {
     List<Buffer> records = found.records();
     String sentence = found.report().sentence();
-    check(isPrefix(records), "W1: recovery returned what was not appended: %s", sentence);
-    check(records.size() >= recovered, "W6: %d records were recovered; %s", recovered, sentence);
-    check(
+    require(isPrefix(records), "W1", "recovery returned what was not appended: %s", sentence);
+    require(
+        records.size() >= recovered, "W6", "%d records were recovered; %s", recovered, sentence);
+    require(
         records.size() >= acknowledged,
-        "W1: %d records were acknowledged; %s",
+        "W1",
+        "%d records were acknowledged; %s",
         acknowledged,
         sentence);
     seen.merge(Seen.LOST_RECORD, appended.size() - records.size(), Integer::sum);
@@ -232,7 +237,7 @@ public final class JournalChaos {
     }
     if (opening.failed()) {
       Throwable cause = opening.cause();
-      check(cause instanceof CorruptJournalException, "W2: rot is not refused, but: %s", cause);
+      require(cause instanceof CorruptJournalException, "W2", "rot is not refused, but: %s", cause);
       count(Seen.ROT_REFUSED);
       disk.corrupt(file, at, bitmask);
       reopen(-1);
@@ -241,23 +246,19 @@ public final class JournalChaos {
     Recovered found = opening.result();
     long vouchedFor = appended.isEmpty() ? 0 : Collections.max(marks);
     int left = found.records().size();
-    check(
+    require(
         isPrefix(found.records()) && left < appended.size(),
-        "W2: the damage to byte %d of %s went unnoticed",
+        "W2",
+        "the damage to byte %d of %s went unnoticed",
         at,
         file);
-    check(left >= vouchedFor, "W2: %d records were vouched for, and %d are left", vouchedFor, left);
+    require(
+        left >= vouchedFor, "W2", "%d records were vouched for, and %d are left", vouchedFor, left);
     count(Seen.ROT_CUT);
     goOn(found);
   }
 
   private void count(Seen what) {
     seen.merge(what, 1, Integer::sum);
-  }
-
-  private static void check(boolean holds, String broken, Object... details) {
-    if (!holds) {
-      throw new AssertionError(broken.formatted(details));
-    }
   }
 }

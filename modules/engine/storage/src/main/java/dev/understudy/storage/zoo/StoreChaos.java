@@ -1,5 +1,7 @@
 package dev.understudy.storage.zoo;
 
+import static dev.understudy.storage.internal.BrokenCheck.require;
+
 import dev.understudy.storage.Command;
 import dev.understudy.storage.CorruptJournalException;
 import dev.understudy.storage.CorruptStoreException;
@@ -170,7 +172,8 @@ public final class StoreChaos {
     Answer expected = sequence == session.lastSequence()
         ? new Answer.Repeated(session.lastResult())
         : new Answer.Stale(session.lastSequence());
-    check(expected.equals(answer), "S1: a retry is answered %s instead of %s", answer, expected);
+    require(
+        expected.equals(answer), "S1", "a retry is answered %s instead of %s", answer, expected);
     count(Seen.RETRY_ANSWERED);
   }
 
@@ -186,9 +189,10 @@ public final class StoreChaos {
         .snapshot()
         .onSuccess(snapshot -> {
           count(Seen.SNAPSHOT);
-          check(
+          require(
               snapshot.stateHash() == model((int) snapshot.lsn()).stateHash(),
-              "S1, S4: %s is not the state after this many commits",
+              "S1, S4",
+              "%s is not the state after this many commits",
               snapshot);
           if (store.lastLsn() > before) {
             count(Seen.COMMITS_DURING_A_SNAPSHOT);
@@ -209,9 +213,10 @@ public final class StoreChaos {
 
   private void checkNothingIsPromisedAnyMore() {
     Future<Answer> late = store.execute("late", 1, new Command.Put("late", ""));
-    check(
+    require(
         late.cause() instanceof SyncFailedException,
-        "W5: a command after a failed flush: %s",
+        "W5",
+        "a command after a failed flush: %s",
         late);
     count(Seen.FAILED_FLUSH);
   }
@@ -219,32 +224,33 @@ public final class StoreChaos {
   /** Checks everything that is visible after each step. */
   private void look() {
     long last = store.lastLsn();
-    check(last <= written.size(), "W7: %d commits of %d are visible", last, written.size());
+    require(last <= written.size(), "W7", "%d commits of %d are visible", last, written.size());
     catchUp(last);
-    check(store.stateHash() == model.stateHash(), "W7: the state is not that of %d commits", last);
-    check(
-        !store.lastTime().isBefore(time),
-        "the time goes back to %s from %s",
-        store.lastTime(),
-        time);
+    require(
+        store.stateHash() == model.stateHash(), "W7", "the state is not that of %d commits", last);
+    if (store.lastTime().isBefore(time)) {
+      throw new AssertionError("the time goes back to " + store.lastTime() + " from " + time);
+    }
     time = store.lastTime();
     for (SnapshotFile snapshot : store.snapshotFiles()) {
-      check(snapshot.lsn() <= last, "S4: a snapshot at %d, %d is durable", snapshot.lsn(), last);
+      require(
+          snapshot.lsn() <= last, "S4", "a snapshot at %d, %d is durable", snapshot.lsn(), last);
     }
     List<Extent> extents = store.extents();
     long first = extents.isEmpty() ? 1 : extents.get(0).firstLsn();
     List<SnapshotFile> whole = store.snapshotFiles();
-    check(
+    require(
         first == 1 || (!whole.isEmpty() && whole.get(0).lsn() >= first - 1),
-        "S2: the journal begins with record %d, but the oldest snapshots are %s",
+        "S2",
+        "the journal begins with record %d, but the oldest snapshots are %s",
         first,
         whole);
     if (first > 1) {
       count(Seen.FRONT_CUT);
     }
     if (hold != null) {
-      hold.snapshots().forEach(file -> check(disk.exists(file.file()), "held: %s", file));
-      hold.extents().forEach(file -> check(disk.exists(file.file()), "held: %s", file));
+      hold.snapshots().forEach(file -> require(disk.exists(file.file()), "held", "%s", file));
+      hold.extents().forEach(file -> require(disk.exists(file.file()), "held", "%s", file));
     }
   }
 
@@ -272,9 +278,10 @@ public final class StoreChaos {
     disk.crash();
     count(Seen.CRASH);
     reopen(crash.powerCutAfter(), crash.chance() % 1000);
-    check(
+    require(
         store.lastLsn() >= visible,
-        "W7: %d commits were visible before the crash, and %d are behind it",
+        "W7",
+        "%d commits were visible before the crash, and %d are behind it",
         visible,
         store.lastLsn());
   }
@@ -284,9 +291,10 @@ public final class StoreChaos {
     if (opening.succeeded()) {
       check(opening.result());
     } else {
-      check(
+      require(
           !opening.failed() || opening.cause() instanceof SyncFailedException,
-          "S2, S4: the store does not open: %s",
+          "S2, S4",
+          "the store does not open: %s",
           opening.cause());
       count(Seen.INTERRUPTED_OPENING);
       disk.crash();
@@ -301,7 +309,7 @@ public final class StoreChaos {
     Clock clock = Clock.fixed(Instant.ofEpochMilli(epochMillis), ZoneOffset.UTC);
     Future<DurableStore> opening = twin.open(disk, SMALL, clock, SYSTEM);
     for (int ended = 0; !opening.isComplete() && ended != powerCutAfter; ended++) {
-      check(syncs.count() > 0, "W1: the store does not open, although no sync is left");
+      require(syncs.count() > 0, "W1", "the store does not open, although no sync is left");
       syncs.end(0);
     }
     return opening;
@@ -322,10 +330,11 @@ public final class StoreChaos {
     } else {
       boolean isRefusal = opening.cause() instanceof CorruptStoreException
           || opening.cause() instanceof CorruptJournalException;
-      check(isRefusal, "S3: %s is rotten, and the store fails with: %s", file, opening.cause());
-      check(
+      require(isRefusal, "S3", "%s is rotten, and the store fails with: %s", file, opening.cause());
+      require(
           snapshots.size() == 1,
-          "S3: %s is damaged, and another snapshot is intact: %s",
+          "S3",
+          "%s is damaged, and another snapshot is intact: %s",
           file,
           opening.cause());
     }
@@ -338,10 +347,11 @@ public final class StoreChaos {
   }
 
   private void checkNotMisled(DurableStore opened, String file) {
-    check(
+    require(
         opened.lastLsn() == written.size()
             && opened.stateHash() == model(written.size()).stateHash(),
-        "S3: %s is rotten, and the state is not that of %d commits",
+        "S3",
+        "%s is rotten, and the state is not that of %d commits",
         file,
         written.size());
     if (!opened.report().damagedSnapshots().isEmpty()) {
@@ -352,15 +362,16 @@ public final class StoreChaos {
 
   private void check(DurableStore opened) {
     long last = opened.lastLsn();
-    check(last <= written.size(), "W1: %d commits, %d were written", last, written.size());
-    check(last >= acknowledged, "W1: %d commits, %d were acknowledged", last, acknowledged);
+    require(last <= written.size(), "W1", "%d commits, %d were written", last, written.size());
+    require(last >= acknowledged, "W1", "%d commits, %d were acknowledged", last, acknowledged);
     seen.merge(Seen.LOST_COMMIT, (int) (written.size() - last), Integer::sum);
     written = new ArrayList<>(written.subList(0, (int) last));
     model = model((int) last);
     modelled = last;
-    check(
+    require(
         opened.stateHash() == model.stateHash(),
-        "S1: %s does not give the state of %d commits",
+        "S1",
+        "%s does not give the state of %d commits",
         opened.report().sentences(),
         last);
     acknowledged = last;
@@ -378,11 +389,5 @@ public final class StoreChaos {
 
   private void count(Seen what) {
     seen.merge(what, 1, Integer::sum);
-  }
-
-  private static void check(boolean holds, String broken, Object... details) {
-    if (!holds) {
-      throw new AssertionError(broken.formatted(details));
-    }
   }
 }

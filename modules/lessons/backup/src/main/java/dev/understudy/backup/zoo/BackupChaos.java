@@ -2,6 +2,7 @@ package dev.understudy.backup.zoo;
 
 import static dev.understudy.backup.RememberedStore.opened;
 import static dev.understudy.backup.RememberedStore.result;
+import static dev.understudy.storage.internal.BrokenCheck.require;
 
 import dev.understudy.backup.BackupTarget;
 import dev.understudy.backup.BackupTwin;
@@ -136,15 +137,16 @@ public final class BackupChaos {
     Future<Link> backup = twin.backups(target, source.clock)
         .as(Job.plain().withPace(pace))
         .create(kind, source.store::hold);
-    check(backup.succeeded(), "B4: a backup under load failed: %s", backup.cause());
+    require(backup.succeeded(), "B4", "a backup under load failed: %s", backup.cause());
     count(Seen.LINK);
     Link link = backup.result();
     long lsn = link.manifest().to().lsn();
     SimulatedDisk place = place();
     Future<?> restored = Restore.from(target).toLink(link.id()).into(place);
-    check(
+    require(
         restored.succeeded() && isState(opened(place), lsn),
-        "B4: %s does not contain exactly the first %d commits",
+        "B4",
+        "%s does not contain exactly the first %d commits",
         link.id(),
         lsn);
   }
@@ -166,9 +168,10 @@ public final class BackupChaos {
   private void restore(Link link) {
     SimulatedDisk place = place();
     Future<?> restored = twin.restore(target).toLink(link.id()).into(place);
-    check(
+    require(
         restored.succeeded() && isState(opened(place), link.manifest().to().lsn()),
-        "B1: the restore of %s does not give the state that was backed up: %s",
+        "B1",
+        "the restore of %s does not give the state that was backed up: %s",
         link.id(),
         restored);
     count(Seen.RESTORED);
@@ -179,17 +182,19 @@ public final class BackupChaos {
     SimulatedDisk place = place();
     Future<?> restored = twin.restore(target).toTime(time).into(place);
     if (restored.failed()) {
-      check(
+      require(
           restored.cause() instanceof RefusedBackupException,
-          "B3: a restore to %s fails: %s",
+          "B3",
+          "a restore to %s fails: %s",
           time,
           restored.cause());
       return; // the backups do not cover this time
     }
     long commits = source.commitsUpTo(time);
-    check(
+    require(
         isState(opened(place), commits),
-        "B3: the restored store does not contain exactly the %d commits up to %s",
+        "B3",
+        "the restored store does not contain exactly the %d commits up to %s",
         commits,
         time);
     count(Seen.RESTORED_TO_A_TIME);
@@ -222,13 +227,13 @@ public final class BackupChaos {
   private static void isRefused(Restore restore, WatchedDisk place, String promise, String named) {
     int before = place.changes();
     Throwable cause = restore.into(place).cause();
-    check(
+    require(
         cause instanceof RefusedBackupException && cause.getMessage().contains(named),
-        "%s: there is no refusal that names %s: %s",
         promise,
+        "there is no refusal that names %s: %s",
         named,
         cause);
-    check(place.changes() == before, "%s: the place was changed before the refusal", promise);
+    require(place.changes() == before, promise, "the place was changed before the refusal");
   }
 
   /** Runs something, and then restores the files of this link. */
@@ -265,7 +270,7 @@ public final class BackupChaos {
       checkAllCanBeRestored();
     }
     Future<?> pruned = twin.backups(target, source.clock).prune(retention);
-    check(pruned.succeeded(), "B5: the remaining links cannot be pruned: %s", pruned.cause());
+    require(pruned.succeeded(), "B5", "the remaining links cannot be pruned: %s", pruned.cause());
     count(Seen.PRUNED);
     checkAllCanBeRestored();
   }
@@ -273,9 +278,10 @@ public final class BackupChaos {
   private void checkAllCanBeRestored() {
     for (Link link : links()) {
       Future<?> restored = Restore.from(target).toLink(link.id()).into(place());
-      check(
+      require(
           restored.succeeded(),
-          "B5: %s remains, and cannot be restored: %s",
+          "B5",
+          "%s remains, and cannot be restored: %s",
           link.id(),
           restored.cause());
     }
@@ -290,18 +296,20 @@ public final class BackupChaos {
     Future<Link> backup = twin.backups(target, source.clock).full(source.store);
     source.disk.corrupt(file, at, 1 << rotten.bit());
     if (backup.failed()) {
-      check(
+      require(
           backup.cause() instanceof RefusedBackupException,
-          "B6: a backup of the damaged store fails with %s",
+          "B6",
+          "a backup of the damaged store fails with %s",
           backup.cause());
       return;
     }
     Link link = backup.result();
     boolean isVerified =
         twin.verification(target, source.clock).ofLink(link.id()).on(place()).succeeded();
-    check(
+    require(
         !isVerified || opensAsIs(link),
-        "B6: %s was verified, although its store cannot be opened",
+        "B6",
+        "%s was verified, although its store cannot be opened",
         link.id());
     if (!isVerified) {
       count(Seen.REFUSED_ROT);
@@ -326,11 +334,5 @@ public final class BackupChaos {
 
   private void count(Seen what) {
     seen.merge(what, 1, Integer::sum);
-  }
-
-  private static void check(boolean holds, String broken, Object... details) {
-    if (!holds) {
-      throw new AssertionError(broken.formatted(details));
-    }
   }
 }

@@ -1,6 +1,5 @@
 package dev.understudy.lab.exercises;
 
-import dev.understudy.cluster.TracedDisk;
 import dev.understudy.coach.Catalogue;
 import dev.understudy.coach.Exercise;
 import dev.understudy.coach.ExerciseException;
@@ -10,6 +9,7 @@ import dev.understudy.coach.Judge.Question;
 import dev.understudy.coach.Report;
 import dev.understudy.coach.Verdict;
 import dev.understudy.coach.internal.EarlierParts;
+import dev.understudy.coach.internal.FailureText;
 import dev.understudy.lab.cli.AtomicFile;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Interruption;
@@ -176,7 +176,7 @@ public record ExerciseDesk(
         answer.append("\n  picture  ").append(shown(picture));
         if (exercise.isProject()) {
           answer.append(play(exercise, verdict.firstFailure().orElseThrow()));
-        } else if (!failure.picture().contains(TracedDisk.CACHE)) { // a disk alone is no cluster
+        } else if (!FailureText.showsDiskAlone(failure.picture())) {
           answer.append("\n  play     ./lab play --exercise ").append(exercise.number());
         }
       }

@@ -16,8 +16,23 @@ import java.util.List;
  * and the highest durable mark that is readable anywhere. It keeps one segment in memory at a time.
  */
 public final class JournalScan {
-  /** The {@link #witness()} that an operator may overrule. */
-  public static final String BACKUP = "a backup";
+  /** What proves that records were durable. An operator may overrule only a backup. */
+  public enum Witness {
+    LATER_RECORD("a later record"),
+    SNAPSHOT("a snapshot"),
+    BACKUP("a backup");
+
+    private final String words;
+
+    Witness(String words) {
+      this.words = words;
+    }
+
+    @Override
+    public String toString() {
+      return words;
+    }
+  }
 
   /** An open segment file. */
   public record Segment(long firstLsn, DiskFile file) {}
@@ -137,9 +152,11 @@ public final class JournalScan {
   }
 
   /** The source of {@link #highestMark()}. */
-  public String witness() {
+  public Witness witness() {
     boolean isOfSnapshot = SnapshotNames.newestLsn(disk) == promised || base.lsn() == promised;
-    return highestMark != promised ? "a later record" : isOfSnapshot ? "a snapshot" : BACKUP;
+    return highestMark != promised
+        ? Witness.LATER_RECORD
+        : isOfSnapshot ? Witness.SNAPSHOT : Witness.BACKUP;
   }
 
   /** The highest record of which it is known that it and all earlier ones were durable. */
