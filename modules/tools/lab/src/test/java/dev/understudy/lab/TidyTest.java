@@ -420,7 +420,7 @@ class TidyTest {
     return matcher.results();
   }
 
-  private static Map<String, String> only(String path) {
+  static Map<String, String> only(String path) {
     Map<String, String> files = new TreeMap<>();
     FILES.forEach((name, text) -> {
       String simpleName = name.substring(name.lastIndexOf('/') + 1);
