@@ -9,7 +9,7 @@ import dev.understudy.cluster.SessionMessage.Forgotten;
 import dev.understudy.cluster.SessionMessage.Roster;
 import dev.understudy.cluster.SessionMessage.Stamp;
 import dev.understudy.cluster.SessionMessage.Stamped;
-import dev.understudy.cluster.internal.ClusterWords;
+import dev.understudy.cluster.internal.ClientReason;
 import dev.understudy.cluster.internal.NodeDownException;
 import dev.understudy.storage.Command;
 import io.vertx.core.Future;
@@ -433,8 +433,7 @@ public final class Client extends Node {
 
     private void giveUp() {
       List<String> troubles = instance.world().troubles();
-      String silence = ClusterWords.NO_ANSWER
-          + limit(deadline)
+      String silence = ClientReason.timeout(limit(deadline))
           + (troubles.isEmpty() ? "" : ": " + String.join("; ", troubles));
       List<Call> hopeless = isConcurrent()
           ? List.of()
@@ -461,12 +460,12 @@ public final class Client extends Node {
 
     /** A later call gets no outcome, so a loop that goes on after each outcome ends here. */
     Future<Outcome<String>> onClientDown(NodeDownException down) {
-      String reason = ClusterWords.CLIENT_STOPPED;
+      String reason = ClientReason.stopped();
       return switch (down.called()) {
         case BEFORE_START -> Future.failedFuture(down);
         case WHILE_RUNNING ->
           Future.succeededFuture(
-              isSent ? Outcome.unknown(reason) : Outcome.fail(NOT_SENT + reason));
+              isSent ? Outcome.unknown(reason) : Outcome.fail(ClientReason.notSent(reason)));
         case AFTER_END ->
           servesApplication()
               ? Future.succeededFuture(Outcome.fail(reason + ": deploy a new one"))
@@ -475,7 +474,7 @@ public final class Client extends Node {
     }
 
     void drop(String reason) {
-      promise.complete(Outcome.fail(NOT_SENT + reason));
+      promise.complete(Outcome.fail(ClientReason.notSent(reason)));
     }
 
     boolean isOverdue() {

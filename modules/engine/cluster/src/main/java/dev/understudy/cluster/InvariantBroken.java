@@ -1,6 +1,6 @@
 package dev.understudy.cluster;
 
-import dev.understudy.cluster.internal.ClusterWords;
+import dev.understudy.cluster.internal.PromiseText;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -27,7 +27,7 @@ public final class InvariantBroken extends RuntimeException {
    * @param found what was found instead
    */
   public InvariantBroken(String invariant, String found) {
-    super(invariant + ClusterWords.BUT + found);
+    super(PromiseText.message(invariant, found));
     this.invariant = invariant;
   }
 

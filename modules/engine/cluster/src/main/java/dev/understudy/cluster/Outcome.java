@@ -1,6 +1,6 @@
 package dev.understudy.cluster;
 
-import dev.understudy.cluster.internal.ClusterWords;
+import dev.understudy.cluster.internal.OutcomeText;
 
 /**
  * What a client knows about an operation: it happened, it did not happen, or neither is certain.
@@ -15,7 +15,7 @@ public sealed interface Outcome<T> {
   record Ok<T>(T value) implements Outcome<T> {
     @Override
     public String toString() {
-      return ClusterWords.OK + value + ")";
+      return OutcomeText.ok(value);
     }
   }
 
@@ -23,7 +23,7 @@ public sealed interface Outcome<T> {
   record Fail<T>(String reason) implements Outcome<T> {
     @Override
     public String toString() {
-      return "fail(" + reason + ")";
+      return OutcomeText.fail(reason);
     }
   }
 
@@ -31,7 +31,7 @@ public sealed interface Outcome<T> {
   record Unknown<T>(String reason) implements Outcome<T> {
     @Override
     public String toString() {
-      return ClusterWords.UNKNOWN + "(" + reason + ")";
+      return OutcomeText.unknown(reason);
     }
   }
 

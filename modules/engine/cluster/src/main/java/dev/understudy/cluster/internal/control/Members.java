@@ -16,7 +16,7 @@ import dev.understudy.cluster.internal.node.Peers;
 import dev.understudy.cluster.internal.world.ClusterWorld;
 import dev.understudy.cluster.trace.Recorder;
 import dev.understudy.cluster.trace.TraceEvent;
-import dev.understudy.sim.internal.WorldWords;
+import dev.understudy.sim.internal.DropReason;
 import dev.understudy.storage.CorruptJournalException;
 import dev.understudy.storage.DiskFullException;
 import dev.understudy.storage.SyncFailedException;
@@ -145,14 +145,14 @@ public final class Members {
   /** Traces a lost message. A local world takes every absent receiver for a crashed one. */
   void onDropped(Envelope envelope, String reason) {
     boolean isLocal = !world.isStrict() && world.placement().isEmpty();
-    boolean isEarly = isLocal && reason.equals(WorldWords.CRASHED) && isYetToStart(envelope.to());
+    boolean isEarly = isLocal && DropReason.CRASHED.is(reason) && isYetToStart(envelope.to());
     recorder.add(new TraceEvent.Dropped(
         world.nowNanos(),
         envelope.id(),
         envelope.from(),
         envelope.to(),
         envelope.message(),
-        isEarly ? WorldWords.NOT_STARTED : reason));
+        isEarly ? DropReason.NOT_STARTED.text() : reason));
   }
 
   private boolean isYetToStart(String name) {

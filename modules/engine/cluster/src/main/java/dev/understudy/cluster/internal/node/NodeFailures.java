@@ -2,8 +2,8 @@ package dev.understudy.cluster.internal.node;
 
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.internal.CallerCode;
-import dev.understudy.cluster.internal.ClusterWords;
 import dev.understudy.cluster.internal.NodeDownException;
+import dev.understudy.cluster.internal.StopNote;
 import dev.understudy.cluster.internal.diagnostics.Failure;
 import dev.understudy.cluster.internal.diagnostics.Failure.Kind;
 import dev.understudy.sim.internal.Callbacks;
@@ -116,7 +116,7 @@ final class NodeFailures {
   private void halt(Throwable reason) {
     node.life().fail(reason);
     try {
-      node.traceStop(ClusterWords.STOPS + reason.getMessage());
+      node.traceStop(StopNote.of(reason));
     } catch (RuntimeException | Error ofListener) {
       report(ofListener);
     }

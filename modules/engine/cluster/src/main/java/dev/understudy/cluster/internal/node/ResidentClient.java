@@ -8,7 +8,7 @@ import dev.understudy.cluster.ClientMessage.Rejected;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.Resident;
-import dev.understudy.cluster.internal.ClusterWords;
+import dev.understudy.cluster.internal.ClientReason;
 import dev.understudy.cluster.internal.NodeDownException;
 import dev.understudy.storage.Command;
 import io.vertx.core.Future;
@@ -34,7 +34,7 @@ public final class ResidentClient {
   public Future<Outcome<String>> execute(Command command) {
     return node.entrance()
         .call(
-            down -> NodeDownException.ifOpen(down, Outcome.unknown(ClusterWords.CLIENT_STOPPED)),
+            down -> NodeDownException.ifOpen(down, Outcome.unknown(ClientReason.stopped())),
             promise -> ask(command, promise));
   }
 
@@ -82,7 +82,7 @@ public final class ResidentClient {
   private void giveUp() {
     while (!asked.isEmpty() && asked.peek().number() <= overdue) {
       Asked call = asked.poll();
-      String silence = ClusterWords.NO_ANSWER + Client.DEADLINE.toSeconds() + " s";
+      String silence = ClientReason.timeout(Client.DEADLINE.toSeconds() + " s");
       complete(
           call, call.command().isReadOnly() ? Outcome.fail(silence) : Outcome.unknown(silence));
     }

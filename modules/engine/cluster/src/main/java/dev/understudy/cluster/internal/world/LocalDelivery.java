@@ -6,7 +6,7 @@ import dev.understudy.cluster.Placement;
 import dev.understudy.cluster.internal.node.NodeInstance;
 import dev.understudy.cluster.internal.world.ClusterWorld.DropListener;
 import dev.understudy.cluster.internal.world.LocalLinks.Way;
-import dev.understudy.sim.internal.WorldWords;
+import dev.understudy.sim.internal.DropReason;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.EventBus;
@@ -82,7 +82,7 @@ final class LocalDelivery {
 
   private void dropUnless(boolean isDelivered, Envelope envelope) {
     if (!isDelivered) {
-      dropListener.dropped(envelope, WorldWords.CRASHED);
+      dropListener.dropped(envelope, DropReason.CRASHED.text());
     }
   }
 

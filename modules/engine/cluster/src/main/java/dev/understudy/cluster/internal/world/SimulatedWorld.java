@@ -16,7 +16,7 @@ import dev.understudy.sim.Network;
 import dev.understudy.sim.RandomStream;
 import dev.understudy.sim.World;
 import dev.understudy.sim.internal.Callbacks;
-import dev.understudy.sim.internal.WorldWords;
+import dev.understudy.sim.internal.NodeAddress;
 import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -141,7 +141,7 @@ public final class SimulatedWorld implements ClusterWorld {
 
   @Override
   public String address(String node) {
-    return addresses.computeIfAbsent(node, WorldWords.NODE_ADDRESS::concat);
+    return addresses.computeIfAbsent(node, NodeAddress::of);
   }
 
   @Override
