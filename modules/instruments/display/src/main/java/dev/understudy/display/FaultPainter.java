@@ -12,7 +12,6 @@ import java.util.TreeSet;
 
 /** Draws faults behind the lanes, for as long as they lasted. */
 final class FaultPainter {
-
   private final Stage stage;
 
   FaultPainter(Stage stage) {

@@ -17,7 +17,6 @@ import java.util.TreeMap;
 
 /** Turns each {@link LeaseNote} of a trace into a band. */
 final class Leases {
-
   private final List<Band> bands = new ArrayList<>();
   private final Map<String, Band> latest = new TreeMap<>();
   private final Map<String, Double> rates = new HashMap<>(); // of the clocks that drift

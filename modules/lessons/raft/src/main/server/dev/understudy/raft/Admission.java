@@ -14,7 +14,6 @@ import java.util.List;
  * removal of its predecessor cannot take it for the old voter.
  */
 final class Admission {
-
   /**
    * How this disk came into the cluster.
    *

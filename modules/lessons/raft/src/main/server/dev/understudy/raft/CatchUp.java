@@ -18,7 +18,6 @@ import java.util.TreeSet;
  * A follower that needs entries which the leader no longer has gets a snapshot instead (§7).
  */
 final class CatchUp {
-
   /** A snapshot on its way to a follower, which has this many pieces of it. */
   private record Outgoing(Position last, List<Piece> pieces, int received) {}
 

@@ -11,7 +11,6 @@ import java.util.Comparator;
  * the whole log, and tells it to start an election. Nobody has to wait for a timeout.
  */
 final class Transfer {
-
   private final RaftServer raft;
 
   // Volatile on leaders.

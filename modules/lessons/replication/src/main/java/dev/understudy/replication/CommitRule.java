@@ -15,7 +15,6 @@ import java.util.List;
  * are reported in the trace.
  */
 final class CommitRule {
-
   private final long epoch;
   private final ReplicaData data;
   private final Followers followers;

@@ -58,7 +58,6 @@ import picocli.CommandLine.Parameters;
       "Exit code: 0 it was told to end, 1 it cannot go on, 2 refused, 3 its heap is full, 130 interrupted."
     })
 public final class NodeCommand implements Callable<Integer> {
-
   @Parameters(index = "0", paramLabel = "NAME", description = "which member")
   private String name;
 

@@ -42,7 +42,6 @@ import java.util.random.RandomGenerator;
  * Virtual time: the seed decides everything, and a simulated minute takes very little real time.
  */
 public final class SimulatedWorld implements ClusterWorld {
-
   /** Takes over from the clock while a world is moved step by step. */
   public interface Stepper {
     /** Begins a flush, which finishes on the node's event loop when a step says so. */
