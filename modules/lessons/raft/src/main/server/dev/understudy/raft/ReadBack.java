@@ -55,7 +55,7 @@ final class ReadBack {
     JsonObject places = new JsonObject();
     differences.forEach(it -> places.put(it.place(), it.isAnnotated()));
     List<Piece> pieces = new ArrayList<>(snapshot);
-    pieces.set(1, new Piece(Releases.PIECE + tableOf(snapshot).put(MARK, places).encode()));
+    pieces.set(1, new Piece(Releases.pieceOf(tableOf(snapshot).put(MARK, places).encode())));
     return pieces;
   }
 
@@ -71,9 +71,7 @@ final class ReadBack {
 
   private static JsonObject tableOf(List<Piece> snapshot) {
     String piece = snapshot.isEmpty() ? "" : snapshot.get(1).text();
-    return piece.startsWith(Releases.PIECE)
-        ? new JsonObject(piece.substring(Releases.PIECE.length()))
-        : new JsonObject();
+    return Releases.tableIn(piece).map(JsonObject::new).orElseGet(JsonObject::new);
   }
 
   // Warnings

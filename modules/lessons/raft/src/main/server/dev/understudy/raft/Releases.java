@@ -22,7 +22,7 @@ import java.util.function.Function;
  */
 final class Releases {
   /** The beginning of the piece of a snapshot with a {@link ReleaseTable}. */
-  static final String PIECE = "releases ";
+  private static final String PIECE = "releases ";
 
   /** The beginning of the next piece, which has the form of the state. */
   private static final String FORM = "form ";
@@ -143,7 +143,19 @@ final class Releases {
   }
 
   static List<String> pieces(ReleaseTable table, Forms writer) {
-    return List.of(PIECE + table.encode(), FORM + writer.state());
+    return List.of(pieceOf(table.encode()), FORM + writer.state());
+  }
+
+  /** The piece of a snapshot that holds this encoded table. */
+  static String pieceOf(String table) {
+    return PIECE + table;
+  }
+
+  /** The encoded table in such a piece; empty for any other. */
+  static Optional<String> tableIn(String piece) {
+    return piece.startsWith(PIECE)
+        ? Optional.of(piece.substring(PIECE.length()))
+        : Optional.empty();
   }
 
   /** Adds today's table to that of an old snapshot: a new member must read the log as the others do. */
