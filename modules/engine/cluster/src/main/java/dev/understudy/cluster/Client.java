@@ -376,7 +376,7 @@ public final class Client extends Node {
      */
     private void lookForLeader() {
       boolean maySkip =
-          (!instance.world().isStrict() || wasStamped) && now().compareTo(silentUntil) < 0;
+          (!instance.world().isSimulated() || wasStamped) && now().compareTo(silentUntil) < 0;
       if ((maySkip || !backsOff) && member(target + 1).equals(silent)) {
         target++;
       }

@@ -169,7 +169,7 @@ abstract class FailuresContract {
     Promise<Void> later = Promise.promise();
     later.future().onSuccess(done -> bug());
     Thread test = Thread.currentThread();
-    boolean isRealTime = !cluster.world.isStrict();
+    boolean isRealTime = !cluster.world.isSimulated();
     go(node -> {
       while (isRealTime && test.getState() != Thread.State.TIMED_WAITING) {
         Thread.onSpinWait(); // until the test awaits it

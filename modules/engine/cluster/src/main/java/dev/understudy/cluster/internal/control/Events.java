@@ -22,16 +22,16 @@ public final class Events {
 
   Events(ClusterWorld world) {
     this.world = world;
-    recorder = new Recorder(world.seed(), world.isStrict() ? all::add : bounded::add);
+    recorder = new Recorder(world.seed(), world.isSimulated() ? all::add : bounded::add);
   }
 
   public Trace trace() {
-    return recorder.trace(world.isStrict() ? all : bounded.all());
+    return recorder.trace(world.isSimulated() ? all : bounded.all());
   }
 
   /** At least this many of the newest events, if there are so many. */
   public List<TraceEvent> newest(int count) {
-    return world.isStrict() ? all : bounded.newest(count);
+    return world.isSimulated() ? all : bounded.newest(count);
   }
 
   public void keep(Recorder.Keep much) {

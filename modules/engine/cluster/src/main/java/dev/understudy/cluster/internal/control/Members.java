@@ -144,7 +144,7 @@ public final class Members {
 
   /** Traces a lost message. A local world takes every absent receiver for a crashed one. */
   void onDropped(Envelope envelope, String reason) {
-    boolean isLocal = !world.isStrict() && world.placement().isEmpty();
+    boolean isLocal = !world.isSimulated() && world.placement().isEmpty();
     boolean isEarly = isLocal && DropReason.CRASHED.is(reason) && isYetToStart(envelope.to());
     recorder.add(new TraceEvent.Dropped(
         world.nowNanos(),
@@ -212,7 +212,7 @@ public final class Members {
       over.tryFail(cause);
       life.announceEnd();
     });
-    if (world.isStrict()) {
+    if (world.isSimulated()) {
       life.end().onComplete(down -> over.tryComplete());
     }
     return over.future();

@@ -44,7 +44,7 @@ public final class Safeguards {
     this.outbox = outbox;
     isOn = world.placement().isEmpty();
     timers.expect(MessageLimit.NORMAL);
-    order = world.isStrict() ? new OrderWatch(warnings) : null;
+    order = world.isSimulated() ? new OrderWatch(warnings) : null;
     sending = order == null ? new RecordWalk() : new RecordWalk(order::promisesOrder);
   }
 
@@ -98,7 +98,7 @@ public final class Safeguards {
   }
 
   public void handlesEvent() {
-    if (!hasHandledEvent && world.isStrict()) {
+    if (!hasHandledEvent && world.isSimulated()) {
       warnings.ofMerge.offer();
     }
     hasHandledEvent = true;
@@ -124,7 +124,7 @@ public final class Safeguards {
 
   public void turnEnded() {
     watch.check();
-    if (world.isStrict()) {
+    if (world.isSimulated()) {
       limit.turnEnded(outbox, sent, events, calls);
     } else if (isOn && sent > events) {
       realTurns.add(0, sent, events, () -> sent - events);

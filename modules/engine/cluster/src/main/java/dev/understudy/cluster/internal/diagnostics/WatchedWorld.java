@@ -10,8 +10,8 @@ public interface WatchedWorld {
   /** Nanoseconds since this world began. */
   long nowNanos();
 
-  /** True if mistakes of a protocol fail the run even if a production system would survive them. */
-  boolean isStrict();
+  /** True in virtual time. There, a mistake fails the run even if a real system would survive it. */
+  boolean isSimulated();
 
   /** Where the nodes run; empty if all are in this process. */
   default Optional<Placement> placement() {

@@ -170,7 +170,7 @@ public final class Entrance {
 
   /** True if the node may be running at this very moment. A simulation has only one thread. */
   boolean isOnOtherThread() {
-    return loop != null && !node.world().isStrict() && !CallingVerticle.isOnThreadOf(loop);
+    return loop != null && !node.world().isSimulated() && !CallingVerticle.isOnThreadOf(loop);
   }
 
   private void runForOtherThread(Runnable effect) {
@@ -191,7 +191,7 @@ public final class Entrance {
 
   /** No simulated run may depend on the garbage collector. */
   private boolean mayForget() {
-    return !node.isPrepared() || !node.world().isStrict();
+    return !node.isPrepared() || !node.world().isSimulated();
   }
 
   /** A {@link Client} has no callbacks of its own: what runs on its context is a caller's. */

@@ -35,7 +35,7 @@ final class Inbox {
     }
     boolean isAnswer = runtime.questions().isOpen(envelope.answers());
     boolean needsHandler =
-        runtime.world().isStrict() && !(envelope.message() instanceof SessionMessage);
+        runtime.world().isSimulated() && !(envelope.message() instanceof SessionMessage);
     if (!isAnswer && !needsHandler && !dispatcher.handles(envelope.message())) {
       runtime.warnings().noHandler(runtime.host.verticle(), envelope);
       runtime.record(new TraceEvent.Dropped(

@@ -33,7 +33,7 @@ final class LastAnswers {
   static LastAnswers of(NodeInstance host, Context context) {
     boolean hasStop =
         hasOwnStop(host) || (host.guest() != null && hasOwnStop(host.guest().node()));
-    if (host.world().isStrict() || !hasStop) {
+    if (host.world().isSimulated() || !hasStop) {
       return none();
     }
     LastAnswers answers = new LastAnswers();

@@ -87,7 +87,7 @@ public final class NodeRuntime {
 
   /** True while a start in real time waits for the first turn. A simulated one needs no answer. */
   boolean isStarting() {
-    return !world().isStrict() && !started.future().isComplete();
+    return !world().isSimulated() && !started.future().isComplete();
   }
 
   void failStart(Throwable cause) {

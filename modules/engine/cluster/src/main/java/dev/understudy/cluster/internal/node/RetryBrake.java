@@ -27,7 +27,7 @@ final class RetryBrake {
     if (world.hasTimeEnded() && stack.isLoop()) {
       return true; // its pause never ends
     } else if (!world.hasTimeEnded() && isRetry(stack, world.nowNanos())) {
-      world.afterEvenIfClosed(world.isStrict() ? VIRTUAL_PAUSE : REAL_PAUSE, () -> {
+      world.afterEvenIfClosed(world.isSimulated() ? VIRTUAL_PAUSE : REAL_PAUSE, () -> {
         expectRetry(world.nowNanos());
         refusal.run();
       });

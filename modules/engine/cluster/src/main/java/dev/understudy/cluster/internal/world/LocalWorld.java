@@ -148,7 +148,7 @@ public final class LocalWorld implements ClusterWorld {
   }
 
   @Override
-  public boolean isStrict() {
+  public boolean isSimulated() {
     return false;
   }
 

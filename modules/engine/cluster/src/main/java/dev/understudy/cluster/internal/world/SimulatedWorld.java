@@ -100,7 +100,7 @@ public final class SimulatedWorld implements ClusterWorld {
   }
 
   @Override
-  public boolean isStrict() {
+  public boolean isSimulated() {
     return true;
   }
 
