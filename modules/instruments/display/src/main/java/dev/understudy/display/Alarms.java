@@ -2,7 +2,8 @@ package dev.understudy.display;
 
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Require;
-import dev.understudy.display.AlarmRow.State;
+import dev.understudy.display.internal.live.AlarmRow;
+import dev.understudy.display.internal.live.AlarmRow.State;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,11 @@
 package dev.understudy.display;
 
+import dev.understudy.display.internal.chart.Patch;
+import dev.understudy.display.internal.chart.Plot;
+import dev.understudy.display.internal.chart.Scale;
+import dev.understudy.display.internal.markup.Palette;
+import dev.understudy.display.internal.markup.Svg;
+import dev.understudy.display.internal.markup.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

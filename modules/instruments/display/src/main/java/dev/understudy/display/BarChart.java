@@ -1,5 +1,12 @@
 package dev.understudy.display;
 
+import dev.understudy.display.internal.chart.Patch;
+import dev.understudy.display.internal.chart.Plot;
+import dev.understudy.display.internal.chart.Scale;
+import dev.understudy.display.internal.markup.Figure;
+import dev.understudy.display.internal.markup.Palette;
+import dev.understudy.display.internal.markup.Svg;
+import dev.understudy.display.internal.markup.Text;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.understudy.display;
 
 import dev.understudy.cluster.ClusterView;
+import dev.understudy.display.internal.diagram.ClusterPainter;
 import java.util.Map;
 
 /**

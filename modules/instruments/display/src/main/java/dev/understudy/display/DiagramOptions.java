@@ -1,5 +1,6 @@
 package dev.understudy.display;
 
+import dev.understudy.display.internal.diagram.DiagramPainter;
 import java.time.Duration;
 import java.util.Objects;
 
@@ -28,7 +29,6 @@ public record DiagramOptions(
     Duration moment,
     long fault,
     String word) {
-  static final int USUAL_EVENTS = 400;
   private static final Duration END = Duration.ofNanos(Long.MAX_VALUE);
 
   public DiagramOptions {
@@ -48,7 +48,8 @@ public record DiagramOptions(
 
   /** As much of the trace as fits on a screen, at most 900 pixels wide, without timers. */
   public static DiagramOptions titled(String title) {
-    return new DiagramOptions(title, 900, Duration.ZERO, END, false, USUAL_EVENTS, null, 0, "");
+    return new DiagramOptions(
+        title, 900, Duration.ZERO, END, false, DiagramPainter.USUAL_EVENTS, null, 0, "");
   }
 
   /** A copy with another title. */

@@ -1,5 +1,8 @@
 package dev.understudy.display;
 
+import dev.understudy.display.internal.chart.Plot;
+import dev.understudy.display.internal.markup.Palette;
+import dev.understudy.display.internal.markup.Svg;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

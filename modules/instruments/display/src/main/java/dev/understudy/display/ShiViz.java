@@ -7,6 +7,8 @@ import dev.understudy.cluster.trace.TraceEvent.Dropped;
 import dev.understudy.cluster.trace.TraceEvent.FaultBegan;
 import dev.understudy.cluster.trace.TraceEvent.FaultEnded;
 import dev.understudy.cluster.trace.TraceEvent.Sent;
+import dev.understudy.display.internal.scene.Lanes;
+import dev.understudy.display.internal.scene.Scene;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.understudy.display;
 
+import dev.understudy.display.internal.markup.Text;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

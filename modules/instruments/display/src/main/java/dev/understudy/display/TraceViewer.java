@@ -1,6 +1,8 @@
 package dev.understudy.display;
 
 import dev.understudy.cluster.trace.Trace;
+import dev.understudy.display.internal.diagram.ViewerData;
+import dev.understudy.display.internal.markup.Text;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -8,6 +8,8 @@ import dev.understudy.cluster.ClusterView;
 import dev.understudy.cluster.NodeView;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
+import dev.understudy.display.internal.markup.Palette;
+import dev.understudy.display.internal.scene.ShortText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,7 @@ package dev.understudy.display;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.understudy.display.internal.chart.Scale;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,6 +2,10 @@ package dev.understudy.display;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.understudy.display.internal.diagram.CallPainter;
+import dev.understudy.display.internal.markup.Palette;
+import dev.understudy.display.internal.markup.Svg;
+import dev.understudy.display.internal.scene.Scene;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.understudy.checker.History;
 import dev.understudy.checker.Operation;
 import dev.understudy.cluster.Outcome;
+import dev.understudy.display.internal.markup.Palette;
 import dev.understudy.storage.Command;
 import java.time.Duration;
 import java.util.List;

@@ -7,6 +7,7 @@ import dev.understudy.cluster.ClusterView;
 import dev.understudy.cluster.NodeView;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent.FaultKind;
+import dev.understudy.display.internal.markup.Text;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent.FaultKind;
+import dev.understudy.display.internal.markup.Palette;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

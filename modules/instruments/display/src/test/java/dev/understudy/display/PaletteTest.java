@@ -2,6 +2,9 @@ package dev.understudy.display;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.understudy.display.internal.diagram.CallPainter;
+import dev.understudy.display.internal.markup.Palette;
+import dev.understudy.display.internal.scene.Scene;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package dev.understudy.display;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.understudy.display.internal.scene.ShortText;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

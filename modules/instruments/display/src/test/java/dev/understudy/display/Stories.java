@@ -2,6 +2,10 @@ package dev.understudy.display;
 
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent.FaultKind;
+import dev.understudy.display.internal.diagram.Composer;
+import dev.understudy.display.internal.diagram.FaultPainter;
+import dev.understudy.display.internal.scene.Composition;
+import dev.understudy.display.internal.scene.Selection;
 import java.util.List;
 import java.util.SplittableRandom;
 

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.cluster.trace.TraceEvent.FaultKind;
+import dev.understudy.display.internal.markup.Text;
+import dev.understudy.display.internal.scene.Scene;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;

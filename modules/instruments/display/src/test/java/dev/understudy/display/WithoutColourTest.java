@@ -3,6 +3,15 @@ package dev.understudy.display;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.trace.TraceEvent.FaultKind;
+import dev.understudy.display.internal.chart.Patch;
+import dev.understudy.display.internal.chart.Plot;
+import dev.understudy.display.internal.diagram.CallPainter;
+import dev.understudy.display.internal.diagram.FaultPainter;
+import dev.understudy.display.internal.diagram.LanePainter;
+import dev.understudy.display.internal.diagram.MessagePainter;
+import dev.understudy.display.internal.markup.Palette;
+import dev.understudy.display.internal.markup.Svg;
+import dev.understudy.display.internal.scene.Scene;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.function.Consumer;

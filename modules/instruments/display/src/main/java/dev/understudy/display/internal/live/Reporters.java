@@ -1,0 +1,49 @@
+package dev.understudy.display.internal.live;
+
+import dev.understudy.cluster.internal.live.Glance;
+import dev.understudy.cluster.internal.live.Notice;
+import dev.understudy.cluster.internal.live.Peek;
+import dev.understudy.cluster.internal.live.Reporter;
+import dev.understudy.cluster.trace.TraceEvent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.ServiceLoader;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The {@link Reporter}s of one live picture: one of each lesson that is on the class path. */
+public final class Reporters {
+  private final List<Reporter> all = new ArrayList<>();
+  private volatile List<String> keys = List.of();
+
+  public Reporters() {
+    ServiceLoader.load(Reporter.class, Reporter.class.getClassLoader()).forEach(all::add);
+  }
+
+  public void onEvent(TraceEvent event, Consumer<Notice> picture) {
+    all.forEach(reporter -> reporter.onEvent(event, picture));
+  }
+
+  public void onGlance(Glance glance, long at, Consumer<Notice> picture) {
+    all.forEach(reporter -> reporter.onGlance(glance, at, picture));
+  }
+
+  /** Later readers ask for the keys that the reporters suggest now, and for these. */
+  public void chooseKeys(List<String> followed) {
+    Stream<String> suggested = all.stream().flatMap(reporter -> reporter.keys().stream());
+    keys = Stream.concat(suggested, followed.stream()).distinct().toList();
+  }
+
+  /** Asks every node for the same keys. A node that no lesson knows shows its role and its log. */
+  public Function<Peek, Glance> reader() {
+    List<String> wanted = keys;
+    return peek -> all.stream()
+        .flatMap(reporter -> reporter.describe(peek, wanted).stream())
+        .findFirst()
+        .or(() -> all.stream()
+            .flatMap(reporter -> reporter.describeUnknown(peek).stream())
+            .findFirst())
+        .orElseGet(() -> peek.glance().withLog(peek.log()));
+  }
+}

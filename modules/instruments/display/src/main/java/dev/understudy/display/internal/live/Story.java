@@ -1,0 +1,406 @@
+package dev.understudy.display.internal.live;
+
+import dev.understudy.cluster.NodeView;
+import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.SteadyWriter;
+import dev.understudy.cluster.internal.BackupClient;
+import dev.understudy.cluster.internal.FaultText;
+import dev.understudy.cluster.internal.LostWrites;
+import dev.understudy.cluster.internal.Traces;
+import dev.understudy.cluster.internal.live.Endings;
+import dev.understudy.cluster.internal.live.Endings.Stonith;
+import dev.understudy.cluster.internal.live.Glance;
+import dev.understudy.cluster.internal.live.LogShape;
+import dev.understudy.cluster.internal.live.Notice;
+import dev.understudy.cluster.trace.TraceEvent;
+import dev.understudy.cluster.trace.TraceEvent.FaultKind;
+import dev.understudy.display.internal.live.NodeRow.State;
+import dev.understudy.display.internal.live.Spans.Span;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/**
+ * What is known about the nodes, faults and clients of a cluster. Its size is bounded: the
+ * rows forget their oldest spans, and only the totals cover a long run.
+ */
+public final class Story {
+  public static final String OTHERS = "other clients";
+  private static final int MAX_CLIENTS = 4;
+
+  record News(long at, String text, boolean isBad) {}
+
+  /** The text of a bar, and what remains of it if there is little room. */
+  record Label(String whole, String brief) {}
+
+  final Map<String, NodeRow> nodes = new LinkedHashMap<>();
+  final Map<String, ClientRow> clients = new LinkedHashMap<>();
+  final Map<String, AlarmRow> alarms = new LinkedHashMap<>();
+  final Map<Long, Span<Label>> faults = new LinkedHashMap<>(); // in effect, by number
+  final Spans<Label> endedFaults = new Spans<>();
+  final Marks backups = new Marks();
+  public final Copies copies = new Copies();
+
+  private final Endings endings;
+  private final Newsreel news = new Newsreel();
+  private String termName = "epoch";
+  private final long[] timeWithLeaders = new long[3]; // none, one, several; from the first on
+  private boolean hasLed;
+  private boolean hasRoles;
+  private OptionalLong firstLeaderAt = OptionalLong.empty(); // also if the trace has not kept it
+  private long now;
+  private long unknownUntil; // the trace had forgotten this time before the story began
+  private boolean lacksMessages; // the same for early messages only
+  private long changes; // of roles and faults, any of which may lose a write
+
+  public Story(Endings endings) {
+    this.endings = endings;
+  }
+
+  static String seconds(long nanos) {
+    if (nanos > 0 && nanos < 95_000_000) { // a time that is not zero never looks as if it were
+      return Math.max(1, nanos / 1_000_000) + " ms";
+    }
+    return String.format(Locale.ROOT, "%.1f s", nanos / 1e9);
+  }
+
+  /** Events of different threads may arrive slightly out of order, but time never goes back. */
+  public void advanceTo(long at) {
+    if (at > now && hasLed) {
+      timeWithLeaders[Math.min(2, leaders().size())] += at - now;
+    }
+    now = Math.max(now, at);
+    nodes.values().forEach(this::countIfAwake);
+  }
+
+  public void read(TraceEvent event) {
+    if (Traces.isHistoryMark(event)) {
+      unknownUntil = Traces.forgottenUntilNanos(event);
+    }
+    lacksMessages |= Traces.isMark(event);
+    NodeRow actor = nodes.get(event.where());
+    if (actor != null && actor.waking != null) {
+      actor.waking.read(event);
+    }
+    advanceTo(Math.max(event.atNanos(), unknownUntil));
+    if (event instanceof TraceEvent.RoleChanged
+        || event instanceof TraceEvent.FaultBegan
+        || event instanceof TraceEvent.FaultEnded) {
+      changes++;
+    }
+    if (event instanceof TraceEvent.Joined e && !e.client()) {
+      node(e.node());
+    } else if (event instanceof TraceEvent.Started e) {
+      onStart(e.node(), e.incarnation());
+    } else if (event instanceof TraceEvent.RoleChanged e) {
+      node(e.node()).tracesRoles = true;
+      onRole(e.node(), e.role(), e.epoch());
+    } else if (event instanceof TraceEvent.Noted e) {
+      onNote(e);
+    } else if (event instanceof TraceEvent.FaultBegan e) {
+      onFault(e);
+    } else if (event instanceof TraceEvent.FaultEnded e) {
+      onEnd(e);
+    } else if (event instanceof TraceEvent.ClientCalled e && !isAudit(e)) {
+      client(e.client()).onCall(e.client(), e.call(), now);
+    } else if (event instanceof TraceEvent.ClientReturned e && !isAudit(e)) {
+      onReturn(e);
+    }
+  }
+
+  /** Takes from the first glances what the trace does not say, and so has no known time. */
+  public void complete(long at, List<Glance> glances) {
+    advanceTo(at);
+    for (Glance seen : glances) {
+      NodeRow node = node(seen.name());
+      Glance.Role role = seen.role();
+      if (node.roles.last().from() > at && node.hasChanged()) {
+        continue; // an event has overtaken the glance
+      }
+      if (!seen.node().isDown()) {
+        node.become(
+            now, role.name().isEmpty() ? NodeRow.UP : State.ofRole(role.name(), role.term()));
+        hasRoles |= !role.name().isEmpty();
+        hasLed |= node.hasLeadingRole();
+      } else if (!node.isDown()) {
+        node.become(now, NodeRow.DOWN);
+      }
+    }
+  }
+
+  public void onGlances(long at, List<Glance> glances) {
+    advanceTo(at);
+    glances.forEach(this::onGlance);
+    boolean isDisturbed = !faults.isEmpty()
+        || (!endedFaults.isEmpty() && now - endedFaults.last().to() < FoldedAxis.SECOND);
+    copies.update(glances(), isDisturbed).forEach(key -> tell(key.inWords(), key.differ));
+  }
+
+  public void onNotice(Notice notice) {
+    advanceTo(notice.atNanos());
+    switch (notice.kind()) {
+      case GRANTED -> news.addOrCount(now, notice.text(), false);
+      case BACKUP, RESTORED -> {
+        backups.add(now, notice);
+        tell(notice.text(), false);
+      }
+      case REFUSED, OVERWRITTEN, DROPPED -> {
+        node(notice.node()).marks.add(now, notice);
+        news.addOrCount(now, notice.text(), true);
+      }
+    }
+  }
+
+  public void onAlarm(String name, AlarmRow.State state, long at) {
+    advanceTo(at);
+    AlarmRow alarm = alarms.computeIfAbsent(name, unused -> new AlarmRow(now));
+    if (alarm.set(state, now)) {
+      tell("“" + name + "” " + (alarm.isSilent() ? "ends" : alarm.inWords()), !alarm.isSilent());
+    }
+  }
+
+  public long now() {
+    return now;
+  }
+
+  public long lastNewsAt() {
+    return news.lastAt();
+  }
+
+  List<News> news() {
+    return news.all(this::term);
+  }
+
+  List<Glance> glances() {
+    return nodes.values().stream()
+        .map(node -> node.glance)
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
+  /** True if what is counted from messages may be too little. */
+  boolean lacksMessages() {
+    return lacksMessages;
+  }
+
+  /** The totals count from this time. */
+  long knownSince() {
+    return unknownUntil;
+  }
+
+  /** From this time on, all rows are complete. */
+  long completeSince() {
+    return Stream.<Stream<Spans<?>>>of(
+            Stream.of(endedFaults, backups.spans),
+            nodes.values().stream()
+                .flatMap(node -> Stream.of(node.roles, node.pauses, node.marks.spans)),
+            clients.values().stream().flatMap(client -> Stream.of(client.outcomes, client.waits)),
+            alarms.values().stream().map(alarm -> alarm.states))
+        .flatMap(rows -> rows)
+        .mapToLong(Spans::forgottenUntil)
+        .reduce(Math.max(unknownUntil, news.forgottenUntil()), Math::max);
+  }
+
+  boolean hasChangedSince(ClientRow.Audit audit) {
+    return changes > audit.changes();
+  }
+
+  boolean hasLed() {
+    return hasLed;
+  }
+
+  /** True if nodes trace roles, and none of them has ever led. */
+  boolean awaitsFirstLeader() {
+    return hasRoles && !hasLed;
+  }
+
+  OptionalLong firstLeaderAt() {
+    return firstLeaderAt;
+  }
+
+  List<String> leaders() {
+    return nodes.keySet().stream().filter(name -> nodes.get(name).leads()).toList();
+  }
+
+  long timeWithoutLeader() {
+    return timeWithLeaders[0];
+  }
+
+  long timeWithSeveralLeaders() {
+    return timeWithLeaders[2];
+  }
+
+  /** What follows the name of a role. */
+  String term(long term) {
+    return term == 0 ? "" : ", " + termName + " " + term;
+  }
+
+  private void onStart(String name, int incarnation) {
+    NodeRow node = nodes.get(name); // null for a client
+    if (incarnation > 1) {
+      boolean isEmpty = node != null && node.is(NodeRow.NO_DISK);
+      tell(name + " restarts" + (isEmpty ? " with an empty disk" : ""), false);
+    }
+    if (node != null) {
+      node.incarnation = incarnation;
+      if (node.isDown()) { // unless it has traced a role already
+        node.become(now, NodeRow.UP);
+        node.tracesRoles = false;
+      }
+    }
+  }
+
+  private void onGlance(Glance seen) {
+    NodeRow node = node(seen.name());
+    if (node.is(NodeRow.NO_DISK) || seen.node().incarnation() < node.incarnation) {
+      return; // the node no longer has what was in that memory
+    }
+    Glance.Role role = seen.role();
+    if (role.saysTerm() && role.term() > 0) {
+      termName = "term";
+    }
+    if (!role.isTraced() && !role.name().isEmpty() && !node.tracesRoles && !node.isDown()) {
+      onRole(seen.name(), role.name(), role.term());
+    }
+    LogShape before = node.glance == null ? null : node.glance.log();
+    long dropped =
+        before == null || seen.log() == null ? 0 : before.length() - before.sharedWith(seen.log());
+    if (dropped > 0) {
+      String text = seen.name() + " has dropped " + LogBar.entries(dropped);
+      onNotice(new Notice(now, Notice.Kind.DROPPED, seen.name(), text));
+    }
+    node.glance = seen;
+  }
+
+  private void countIfAwake(NodeRow node) {
+    if (node.waking != null && leaders().isEmpty()) {
+      node.waking = null;
+    } else if (node.waking != null && node.waking.goesOnLeading(now)) {
+      timeWithLeaders[2] += leaders().size() == 1 ? now - node.waking.since : 0;
+      node.waking = null;
+    }
+  }
+
+  private void onRole(String name, String role, long term) {
+    State before = node(name).state();
+    hasRoles = true;
+    node(name).become(now, State.ofRole(role, term));
+    if (NodeView.isLeading(role) && !node(name).is(before)) {
+      firstLeaderAt = hasLed || unknownUntil > 0 ? firstLeaderAt : OptionalLong.of(now);
+      hasLed = true;
+      news.add(now, name + " leads", term, false);
+    } else if (before.isLeading() && !NodeView.isLeading(role)) {
+      tell(name + " stops leading", false);
+    }
+  }
+
+  private void onNote(TraceEvent.Noted note) {
+    String name = note.node();
+    String remark = note.remark();
+    if (endings.isOwnStop(note)) {
+      onCrash(name, NodeRow.DOWN);
+      tell(name + " " + remark.lines().findFirst().orElseThrow(), true);
+    } else if (clients.containsKey(name)) {
+      LostWrites.in(remark)
+          .ifPresent(lost -> clients.get(name).onAudit(new ClientRow.Audit(lost, now, changes)));
+    }
+  }
+
+  private void onFault(TraceEvent.FaultBegan fault) {
+    String name = fault.where();
+    NodeRow victim = nodes.get(name);
+    if (fault.kind() == FaultKind.CRASH && victim != null && victim.isDown()) {
+      return; // the power-off or the loss of a disk that causes it is shown
+    }
+    Optional<Stonith> stonith = endings.stonithIn(fault);
+    Label label = stonith.isEmpty() ? labelOf(fault) : labelOf(NodeRow.OFF, name);
+    faults.put(fault.fault(), new Span<>(now, Spans.OPEN, label));
+    tell(stonith.map(Stonith::inWords).orElse(label.whole()), true);
+    copies.onFault();
+    if (fault.kind() == FaultKind.DISK && victim != null) {
+      onCrash(name, NodeRow.NO_DISK);
+      victim.glance = null;
+    } else if (isFatal(fault.kind())) {
+      onCrash(
+          name,
+          stonith.isPresent() || fault.kind() == FaultKind.POWER_OFF ? NodeRow.OFF : NodeRow.DOWN);
+    } else if (fault.kind() == FaultKind.PAUSE && victim != null) {
+      victim.pause(now);
+    }
+  }
+
+  private static Label labelOf(TraceEvent.FaultBegan fault) {
+    String kind = fault.kind().words();
+    String detail = fault.detail().strip();
+    return fault.kind() == FaultKind.DISK
+        ? labelOf(NodeRow.NO_DISK, fault.where())
+        : new Label(FaultText.label(kind, detail), kind);
+  }
+
+  private static Label labelOf(State state, String node) {
+    return new Label(state.name() + ": " + node, state.name());
+  }
+
+  private void onEnd(TraceEvent.FaultEnded end) {
+    Span<Label> fault = faults.remove(end.fault());
+    if (fault == null) {
+      return;
+    }
+    endedFaults.add(fault.until(now));
+    if (end.kind() == FaultKind.PAUSE && nodes.containsKey(end.where())) {
+      NodeRow node = node(end.where());
+      node.resume(now);
+      node.waking = node.leads() && leaders().size() > 1 ? new Waking(now) : null;
+    }
+    if (!isFatal(end.kind()) && !endings.isCutShort(end) && now > fault.from()) {
+      tell("the " + end.kind().words() + " ends", false);
+    }
+  }
+
+  private void onCrash(String name, State state) {
+    if (nodes.containsKey(name) && !node(name).is(NodeRow.NO_DISK)) {
+      node(name).become(now, state);
+    }
+    clients.values().forEach(client -> client.onCrash(name, now));
+  }
+
+  private void onReturn(TraceEvent.ClientReturned call) {
+    String outcome = call.ok()
+        ? ClientRow.OK
+        : call.outcome() instanceof Outcome.Fail ? ClientRow.FAILED : ClientRow.UNKNOWN;
+    ClientRow client = client(call.client());
+    boolean isNew = !outcome.equals(client.lastOutcome());
+    long wait = client.onReturn(call.client(), call.call(), outcome, now);
+    if (isNew || (call.ok() && wait > ClientRow.LONG_WAIT)) {
+      String after = wait > ClientRow.LONG_WAIT ? " after " + seconds(wait) : "";
+      tell(call.client() + ": " + outcome + after, !call.ok());
+    }
+  }
+
+  private NodeRow node(String name) {
+    return nodes.computeIfAbsent(name, unused -> new NodeRow(now));
+  }
+
+  /** Clients may come and go indefinitely, so the later ones share a row. */
+  private ClientRow client(String name) {
+    boolean hasRow = clients.containsKey(name) || clients.size() < MAX_CLIENTS;
+    return clients.computeIfAbsent(hasRow ? name : OTHERS, unused -> new ClientRow());
+  }
+
+  private void tell(String text, boolean isBad) {
+    news.add(now, text, 0, isBad);
+  }
+
+  private static boolean isAudit(TraceEvent call) {
+    return call.where().equals(SteadyWriter.AUDITOR) || call.where().equals(BackupClient.NAME);
+  }
+
+  private static boolean isFatal(FaultKind kind) {
+    return kind == FaultKind.CRASH || kind == FaultKind.POWER_OFF || kind == FaultKind.DISK;
+  }
+}
