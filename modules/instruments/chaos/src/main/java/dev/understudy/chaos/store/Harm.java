@@ -56,6 +56,10 @@ enum Harm {
     return this == CRASH || this == ISOLATE || this == SPLIT || this == MUTE || this == PAUSE;
   }
 
+  boolean namesVictim() {
+    return this != BLACKOUT && this != LOSS && this != DUPLICATION;
+  }
+
   String words(String victim) {
     return words.replace("%s", victim);
   }

@@ -82,7 +82,8 @@ record Marathon(Supplier<? extends Node> store, List<String> names) implements S
       }
       nemesis.healAll();
       workload.quiesce();
-      nemesis.inflict("all messages are lost", List.of(new Fault.Loss(Fault.Traffic.ALL, 1)));
+      nemesis.inflict(
+          "all messages are lost", List.of(), List.of(new Fault.Loss(Fault.Traffic.ALL, 1)));
       cluster.runFor(LONG_OUTAGE);
       failOver();
       verify();

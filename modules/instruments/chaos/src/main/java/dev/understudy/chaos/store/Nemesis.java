@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Begins and ends faults, and reports each in a line. The name is Jepsen's. */
 final class Nemesis {
@@ -32,14 +33,15 @@ final class Nemesis {
   Injury inflict(Harm harm, String victim) {
     List<Fault> faults =
         harm.faults(victim, workload.nodesBut(List.of(victim)), workload.clients());
-    return inflict(harm.words(victim), faults);
+    return inflict(harm.words(victim), harm.namesVictim() ? List.of(victim) : List.of(), faults);
   }
 
-  Injury inflict(String words, List<Fault> faults) {
+  /** The story also says if one of the nodes that the words name was serving. */
+  Injury inflict(String words, List<String> named, List<Fault> faults) {
     if (faults.stream().anyMatch(Fault.Drift.class::isInstance) && isDrifting()) {
       return new Injury(words, List.of(), List.of()); // the rates of two drifts would multiply
     }
-    boolean hitsServer = workload.ledger.acks() > 0 && words.contains(workload.serving());
+    boolean hitsServer = workload.ledger.acks() > 0 && named.contains(workload.serving());
     say.accept(words + (hitsServer ? " (" + workload.serving() + " was serving)" : ""));
     return begin(words, faults);
   }
@@ -47,13 +49,16 @@ final class Nemesis {
   Injury partition(List<String> one, List<String> other) {
     return inflict(
         "no message passes between " + names(one) + " and " + names(other),
+        both(one, other),
         List.of(new Fault.Partition(List.of(one, other))));
   }
 
   /** Delays messages until the injury is healed, but no longer than 3 s. */
   Injury hold(List<String> from, List<String> to) {
     return inflict(
-        "messages from " + names(from) + " to " + names(to) + " are held", delays(from, to));
+        "messages from " + names(from) + " to " + names(to) + " are held",
+        both(from, to),
+        delays(from, to));
   }
 
   /** Cuts a side off. What it sends is held, and what is sent to it is lost. */
@@ -62,6 +67,7 @@ final class Nemesis {
     faults.add(new Fault.OneWay(rest, side));
     return inflict(
         names(side) + " hears nothing from " + names(rest) + ", and its messages there are held",
+        both(side, rest),
         faults);
   }
 
@@ -90,6 +96,7 @@ final class Nemesis {
   void slowDownDisks(List<String> nodes) {
     inflict(
         "a sync takes 21 ms on " + names(nodes),
+        nodes,
         nodes.stream().<Fault>map(node -> new Fault.SlowDisk(node, SLOW_SYNC)).toList());
   }
 
@@ -152,6 +159,10 @@ final class Nemesis {
       }
     }
     return delays;
+  }
+
+  private static List<String> both(List<String> one, List<String> other) {
+    return Stream.concat(one.stream(), other.stream()).toList();
   }
 
   static String names(List<String> nodes) {
