@@ -91,7 +91,7 @@ class CellValuesTest {
         // Cluster.java
         /** Ends all network faults. */
         public void heal() {
-          faults.heal();
+          runtime.faults.heal();
         }""");
     assertThat(Display.source(Cluster.class, "local").text()).contains("local()", "local(Path");
     assertThat(Display.source(NodeView.Entry.class).text())

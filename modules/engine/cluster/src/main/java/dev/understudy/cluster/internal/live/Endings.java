@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Who has ended the nodes of one cluster, and why, which the trace does not say. The engine adds each
+ * The causes for which the nodes of one cluster have ended, which the trace lacks. The engine adds each
  * cause before it records the event, so any thread that has an event can ask, at once or later.
  */
 public final class Endings {

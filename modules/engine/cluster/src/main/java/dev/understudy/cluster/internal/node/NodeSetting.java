@@ -24,7 +24,7 @@ public record NodeSetting(
     NodeWorld world) {
 
   /**
-   * Who the node is, as its protocol sees it.
+   * What a protocol knows about its own node.
    *
    * @param incarnation the number of its starts, including this one
    * @param disk the number of its disk, counted from 1
