@@ -218,6 +218,7 @@ public final class Client extends Node {
   @Override
   protected void onStart() {
     sequence = earlierStarts() << 32;
+    instance.warnings().onClientStart(self(), isConcurrent());
   }
 
   @Override

@@ -4,6 +4,8 @@ import dev.understudy.activeactive.Version;
 import dev.understudy.activeactive.VersionVector;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Envelope;
+import dev.understudy.cluster.internal.diagnostics.Warnings;
+import dev.understudy.storage.Command;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +63,13 @@ final class RecentReads {
           before.stream().anyMatch(it -> more.contains(it.dot()) && !seen.contains(it.dot()));
       remember(request, coversUnseen ? seen : more);
     });
+  }
+
+  /** A put or a delete takes what any task of its client has read for its own. An append does not. */
+  void warnIfShared(Request request, Warnings warnings) {
+    if (!(request.command() instanceof Command.Append) && seenBy(request).isPresent()) {
+      visits.warnIfShared(request, warnings);
+    }
   }
 
   /** Empty if this client has not read this key since it came here, or if that is forgotten. */

@@ -10,6 +10,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.RecordCodec;
+import dev.understudy.cluster.internal.CausalText;
+import dev.understudy.cluster.internal.CausalText.Reading;
+import dev.understudy.cluster.internal.Leaderless;
 import dev.understudy.http.Exchange;
 import dev.understudy.http.GuardedServer;
 import dev.understudy.storage.Command;
@@ -24,7 +27,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -36,7 +39,9 @@ final class KeyValueRoutes {
   /** As JSON. With the name of its client, a command has to fit in a request between processes. */
   static final int MOST_COMMAND_BYTES = 31 << 10;
 
-  private static final int MAX_CONDITION_BYTES = 512; // that do not count towards that limit
+  /** Of a condition or a causal context, these do not count towards that limit. */
+  private static final int MAX_CONDITION_BYTES = 512;
+
   private static final Pattern CHARSET = Pattern.compile("(?i);\\s*charset=\"?([^\\s\";]+)");
   private static final String CAS_BODY =
       "the body must be {\"expected\": TEXT or null, \"value\": TEXT or null}";
@@ -46,10 +51,19 @@ final class KeyValueRoutes {
       .build();
 
   private final RecordCodec codec = new RecordCodec();
-  private final Function<Command, Future<Outcome<String>>> store;
+  private final Store store;
+  private final Supplier<Optional<Leaderless>> leaderless; // empty also until the node starts
+  private final ContextHeader contexts;
 
-  KeyValueRoutes(Function<Command, Future<Outcome<String>>> store) {
+  /** Executes a command with a wish, as a client does. */
+  interface Store {
+    Future<Outcome<String>> execute(Command command, String wish);
+  }
+
+  KeyValueRoutes(Store store, Supplier<Optional<Leaderless>> leaderless, ContextHeader contexts) {
     this.store = store;
+    this.leaderless = leaderless;
+    this.contexts = contexts;
   }
 
   void addTo(GuardedServer server) {
@@ -61,14 +75,39 @@ final class KeyValueRoutes {
   }
 
   private void onGet(Exchange exchange) {
-    execute(exchange, new Command.Get(key(exchange)), value -> {
-      if (value == null) {
-        exchange.refuse(404, "there is no such key");
+    Command.Get get = new Command.Get(key(exchange));
+    if (hasContexts()) {
+      getWithContext(exchange, get);
+      return;
+    }
+    execute(exchange, get, "", value -> {
+      if (hasContexts()) { // the node has started only now
+        getWithContext(exchange, get);
       } else {
-        tag(exchange, value);
-        exchange.send(200, value);
+        sendValue(exchange, value);
       }
     });
+  }
+
+  private boolean hasContexts() {
+    return leaderless.get().filter(Leaderless::hasContexts).isPresent();
+  }
+
+  private void getWithContext(Exchange exchange, Command.Get get) {
+    execute(exchange, get, CausalText.READ, result -> {
+      Reading reading = Reading.parse(result);
+      contexts.addTo(exchange, get.key(), reading.context());
+      sendValue(exchange, reading.value());
+    });
+  }
+
+  private static void sendValue(Exchange exchange, String value) {
+    if (value == null) {
+      exchange.refuse(404, "there is no such key");
+    } else {
+      tag(exchange, value);
+      exchange.send(200, value);
+    }
   }
 
   private void onDelete(Exchange exchange) {
@@ -85,7 +124,7 @@ final class KeyValueRoutes {
         new Conditional(key, tags(exchange.ifMatch()), tags(exchange.ifNoneMatch()), value);
     Command plain = value == null ? new Command.Delete(key) : new Command.Put(key, value);
     boolean isPlain = change.match() == null && change.noneMatch() == null;
-    execute(exchange, isPlain ? plain : change, found -> {
+    execute(exchange, isPlain ? plain : change, wishOf(exchange, key), found -> {
       if (change.holds(found)) {
         tag(exchange, value);
         exchange.send(200, JsonObject.of("previous", found));
@@ -93,6 +132,10 @@ final class KeyValueRoutes {
         exchange.send(412, JsonObject.of("refused", "the condition does not hold", "found", found));
       }
     });
+  }
+
+  private String wishOf(Exchange write, String key) {
+    return contexts.readFrom(write, key).map(CausalText::replacing).orElse("");
   }
 
   /** The tags as a command has them. One of another form names no value, and is left out. */
@@ -113,7 +156,7 @@ final class KeyValueRoutes {
 
   private void onCompareAndSet(Exchange exchange) {
     Command.CompareAndSet command = compareAndSet(key(exchange), body(exchange));
-    execute(exchange, command, found -> {
+    execute(exchange, command, wishOf(exchange, command.key()), found -> {
       if (Objects.equals(found, command.expected())) {
         exchange.send(200, JsonObject.of("previous", found));
       } else {
@@ -123,8 +166,8 @@ final class KeyValueRoutes {
     });
   }
 
-  private void execute(Exchange exchange, Command command, Consumer<String> onResult) {
-    int bytes = bytes(command);
+  private void execute(Exchange exchange, Command command, String wish, Consumer<String> onResult) {
+    int bytes = bytes(command) + Math.max(0, wish.length() - MAX_CONDITION_BYTES);
     if (command instanceof Conditional change && change.value() != null) {
       // Whatever a plain PUT can write, one with a condition can write too.
       bytes = Math.max(
@@ -137,15 +180,20 @@ final class KeyValueRoutes {
               + ": split the value, or name the old one with If-Match");
       return;
     }
-    store.apply(command).otherwise(bug -> Outcome.unknown(bug.toString())).onSuccess(outcome -> {
-      if (outcome instanceof Outcome.Ok<String> ok) {
-        onResult.accept(ok.value());
-      } else if (outcome instanceof Outcome.Fail<String> fail) {
-        exchange.refuse(503, fail.reason());
-      } else if (outcome instanceof Outcome.Unknown<String> unknown) {
-        exchange.send(504, JsonObject.of("unknown", unknown.reason()));
-      }
-    });
+    store
+        .execute(command, wish)
+        .otherwise(bug -> Outcome.unknown(bug.toString()))
+        .onSuccess(outcome -> {
+          if (outcome instanceof Outcome.Ok<String> ok) {
+            onResult.accept(ok.value());
+          } else if (outcome instanceof Outcome.Fail<String> fail) {
+            Optional<String> lasting =
+                leaderless.get().flatMap(member -> member.objection(command));
+            exchange.refuse(lasting.isPresent() ? 422 : 503, lasting.orElse(fail.reason()));
+          } else if (outcome instanceof Outcome.Unknown<String> unknown) {
+            exchange.send(504, JsonObject.of("unknown", unknown.reason()));
+          }
+        });
   }
 
   private int bytes(Command command) {

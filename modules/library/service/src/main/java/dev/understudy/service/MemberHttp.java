@@ -1,7 +1,10 @@
 package dev.understudy.service;
 
 import dev.understudy.cluster.Client;
+import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
+import dev.understudy.cluster.internal.Leaderless;
+import dev.understudy.cluster.internal.ListedProcess;
 import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.JoinOptions;
 import dev.understudy.distributed.MemberProcess;
@@ -106,8 +109,11 @@ public final class MemberHttp {
         .flatMap(tls -> Certificates.read(tls.folder().resolve(Certificates.CERTIFICATE)));
     int port = listen(wanted -> {
       GuardedServer server = server(wanted).closingIdleAfter(LONGEST_SILENCE);
-      new KeyValueRoutes(command ->
-              onThisLoop(member.vertx(), client.execute(command)).onSuccess(metrics::count))
+      new KeyValueRoutes(
+              (command, wish) -> onThisLoop(member.vertx(), client.execute(command, wish))
+                  .onSuccess(metrics::count),
+              () -> node.filter(Leaderless.class::isInstance).map(Leaderless.class::cast),
+              new ContextHeader(() -> clusterId(member.cluster())))
           .addTo(server);
       new StatusRoutes(member, () -> node, prober, furtherCheck, metrics, certificate)
           .addTo(server);
@@ -128,6 +134,12 @@ public final class MemberHttp {
   /** The term of a Raft member, and otherwise 0. */
   long term() {
     return node.orElse(null) instanceof RaftServer server ? server.status().term() : 0;
+  }
+
+  /** A member with an empty folder has only its list to tell. */
+  private String clusterId(Cluster here) {
+    String id = here.placement().orElse(null) instanceof ListedProcess it ? it.clusterId() : "";
+    return id.isEmpty() ? options.cluster().identity().id() : id;
   }
 
   /** A client answers on its own event loop. */

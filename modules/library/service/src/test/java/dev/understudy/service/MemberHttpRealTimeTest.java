@@ -24,6 +24,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -223,8 +224,11 @@ class MemberHttpRealTimeTest {
   @DisplayName("An unknown outcome has another status than a refusal")
   void unknown() throws Exception {
     GuardedServer server = GuardedServer.loopback(0);
-    new KeyValueRoutes(command -> Future.succeededFuture(
-            command.key().equals("lost") ? Outcome.unknown("silence") : Outcome.fail("busy")))
+    new KeyValueRoutes(
+            (command, wish) -> Future.succeededFuture(
+                command.key().equals("lost") ? Outcome.unknown("silence") : Outcome.fail("busy")),
+            Optional::empty,
+            new ContextHeader(() -> "cluster"))
         .addTo(server);
     String url = "http://127.0.0.1:" + server.open(vertx);
     assertThat(ask("PUT", url + "/kv/lost", "v")).isEqualTo("504 {\"unknown\":\"silence\"}\n");

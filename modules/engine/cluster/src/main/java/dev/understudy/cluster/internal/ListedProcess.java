@@ -9,6 +9,9 @@ public interface ListedProcess {
   /** The name of this process. */
   String process();
 
+  /** Empty if the cluster is not founded yet, or this process does not know which one it is. */
+  String clusterId();
+
   /** The listed processes that are no members, such as a storage. */
   List<String> attached();
 
