@@ -137,6 +137,10 @@ public record ClusterFile(
         new ProtocolName(protocol, added).text(), timeout, members, clients, identity);
   }
 
+  ProtocolName.Rebuild rebuild() {
+    return ProtocolName.parse(protocol).rebuild();
+  }
+
   /** Those of the listed processes that are {@linkplain #withAttached attached}. */
   public List<String> attached() {
     return ProtocolName.parse(protocol).attached().stream()

@@ -1,5 +1,6 @@
 package dev.understudy.distributed;
 
+import dev.understudy.distributed.internal.ProtocolName.Rebuild;
 import dev.understudy.launch.Program;
 import dev.understudy.launch.TemporaryFiles;
 import dev.understudy.launch.internal.LogLine;
@@ -62,18 +63,27 @@ public final class ClusterFolder {
         boolean hasData = inherited > 0 || ClusterFile.hasEndedWithoutIdentity(data);
         list = list.with(ClusterIdentity.planned(list.members()).founded(id, hasData));
       }
-      List.copyOf(sound.values()).stream().filter(one -> !one.isSeated()).forEach(this::seat);
+      boolean mayRejoin = list.rebuild() == Rebuild.BY_ITSELF
+          && sound.values().stream().anyMatch(FolderIdentity::isSeated); // to catch up from
+      List.copyOf(sound.values()).stream()
+          .filter(one -> !one.isSeated())
+          .forEach(one -> seat(one, mayRejoin));
     }
 
-    private void seat(FolderIdentity folder) {
+    private void seat(FolderIdentity folder, boolean mayRejoin) {
       String name = folder.member();
+      if (mayRejoin
+          && !Admission.fits(folder, list.identity().seat(name))
+          && Admission.mayVacate(folder, list.identity())) {
+        list = list.with(list.identity().vacating(name, list.members().get(name)));
+      }
       if (Admission.fits(folder, list.identity().seat(name))) {
         sound.put(name, folder.seatedIn(list.identity()));
         list = list.with(sound.get(name).cluster());
       } else {
         sound.remove(name);
         Admission.Unfit cause = Admission.withoutSeat(folder, list.identity());
-        unfit.put(name, new UnfitFolderException(data.resolve(name), name, cause));
+        unfit.put(name, new UnfitFolderException(data.resolve(name), name, list.rebuild(), cause));
       }
     }
 
@@ -138,6 +148,11 @@ public final class ClusterFolder {
     boolean hasRunHere = known.members().keySet().stream()
         .anyMatch(name -> Endpoint.read(data.resolve(name)).isPresent());
     return new Plan(hasRunHere && known.hasFreePorts() ? known : known.onFreePorts());
+  }
+
+  /** As {@link Plan#unfit}, but also while the cluster runs. */
+  public SortedMap<String, String> unfit(ClusterFile list) {
+    return new Plan(list).unfit();
   }
 
   /**

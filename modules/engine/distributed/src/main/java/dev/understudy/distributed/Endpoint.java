@@ -25,6 +25,7 @@ record Endpoint(long pid, String started, long parent, int port, String token, S
   static final String NAME = "endpoint.json";
   private static final RecordCodec CODEC = new RecordCodec();
   private static final int STATE = 1; // in /proc/PID/stat, behind the name of the program
+  private static final int THREADS = 18;
   private static final int START = 20;
 
   /** The endpoint of this process. */
@@ -57,14 +58,20 @@ record Endpoint(long pid, String started, long parent, int port, String token, S
 
   /** True if none of its code runs any more, even if no parent has collected its exit code. */
   boolean hasEnded() {
-    return process().isEmpty() || stat(pid, STATE).filter("ZX"::contains).isPresent();
+    return process().isEmpty();
   }
 
-  /** The process, unless it has ended. */
+  /** The process, unless it {@link #hasEnded}. */
   Optional<ProcessHandle> process() {
     return ProcessHandle.of(pid)
         .filter(ProcessHandle::isAlive)
-        .filter(one -> startOf(one).equals(started));
+        .filter(one -> startOf(one).equals(started) && !isZombie());
+  }
+
+  /** Linux shows the state of the first thread. Until the others end, they keep ports and locks. */
+  private boolean isZombie() {
+    return stat(pid, STATE).filter("ZX"::contains).isPresent()
+        && stat(pid, THREADS).map(Integer::parseInt).orElse(0) <= 1;
   }
 
   /**

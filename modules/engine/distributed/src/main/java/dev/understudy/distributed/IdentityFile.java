@@ -59,7 +59,7 @@ final class IdentityFile {
       }
       return admission;
     } catch (Admission.Unfit unfit) {
-      throw new UnfitFolderException(folder, member, unfit);
+      throw new UnfitFolderException(folder, member, list.rebuild(), unfit);
     }
   }
 

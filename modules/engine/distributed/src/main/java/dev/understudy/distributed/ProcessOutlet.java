@@ -85,8 +85,10 @@ public final class ProcessOutlet {
             && it.cluster().id().equals(list.identity().id()))
         .isPresent();
     if (!isOurs) {
-      throw new IllegalArgumentException(folder
-          + " is not its folder in this cluster, so it may run elsewhere. Start it on that folder");
+      throw new IllegalArgumentException(
+          folder + " is lost, or is not its folder in this cluster, so"
+              + " it may run elsewhere. Put the right folder back, or start a new cluster in another"
+              + " folder");
     }
     return folder;
   }

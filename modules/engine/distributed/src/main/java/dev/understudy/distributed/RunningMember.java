@@ -1,5 +1,7 @@
 package dev.understudy.distributed;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
 import dev.understudy.cluster.RecordCodec;
 import dev.understudy.launch.Program;
 import io.vertx.core.buffer.Buffer;
@@ -21,6 +23,8 @@ import java.util.concurrent.locks.LockSupport;
 public final class RunningMember {
   private static final Duration TO_SAY_HOW_IT_IS = Duration.ofSeconds(3);
   private static final Duration TO_OBEY = Duration.ofSeconds(20);
+  private static final Duration TO_BE_COLLECTED = Duration.ofMillis(500);
+  private static final long POLL_NANOS = 1_000_000;
   private static final HttpClient HTTP =
       HttpClient.newBuilder().connectTimeout(TO_OBEY).build();
 
@@ -61,12 +65,18 @@ public final class RunningMember {
   }
 
   /**
-   * Kills the process (SIGKILL), so that none of its code runs any more, and waits until it is
-   * gone.
+   * Kills the process (SIGKILL), so that none of its code runs any more, and waits until it has
+   * ended. Its parent gets a moment to collect it, which a script may never do.
    */
   public void kill() {
     process.destroyForcibly();
-    process.onExit().join();
+    while (!endpoint.hasEnded()) {
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+    process
+        .onExit()
+        .completeOnTimeout(process, TO_BE_COLLECTED.toMillis(), MILLISECONDS)
+        .join();
   }
 
   /**
@@ -89,7 +99,7 @@ public final class RunningMember {
         throw new IllegalStateException(name + " still runs " + TO_OBEY.toSeconds()
             + " s after SIGSTOP: if another command has resumed it, pause it again");
       }
-      LockSupport.parkNanos(1_000_000);
+      LockSupport.parkNanos(POLL_NANOS);
     }
   }
 

@@ -2,6 +2,7 @@ package dev.understudy.distributed;
 
 import dev.understudy.cluster.internal.StopCause;
 import dev.understudy.distributed.Admission.Unfit.Membership;
+import dev.understudy.distributed.internal.ProtocolName.Rebuild;
 import dev.understudy.launch.Program;
 import java.nio.file.Path;
 
@@ -17,7 +18,7 @@ final class UnfitFolderException extends IllegalArgumentException implements Sto
   private final boolean isReplaced;
   private final boolean isRemoved;
 
-  UnfitFolderException(Path folder, String member, Admission.Unfit cause) {
+  UnfitFolderException(Path folder, String member, Rebuild rebuild, Admission.Unfit cause) {
     super(problem(folder, member, cause) + ". "
         + (isRemoval(cause) ? "To bring it back, call add" : REBUILD + "call replace")
         + " at a running member, and start this one on an empty folder (an EmbeddedMember with"
@@ -26,8 +27,20 @@ final class UnfitFolderException extends IllegalArgumentException implements Sto
     problem = problem(folder, member, cause);
     String arguments =
         member + " --data " + Program.quoted(folder.toAbsolutePath().getParent());
-    isReplaced = cause.membership == Membership.REPLACED;
-    command = switch (cause.membership) {
+    isReplaced = rebuild == Rebuild.BY_OPERATOR && cause.membership == Membership.REPLACED;
+    command = switch (rebuild) {
+      case BY_OPERATOR -> commandOfOperator(cause, arguments);
+      case BY_ITSELF ->
+        "If you have the right folder, put it back. Otherwise move this one away, and start the"
+            + " member again: it begins empty, and gets what the others have";
+      case NEVER ->
+        "This cluster cannot rebuild it: put the right folder back, or start a new cluster in"
+            + " another folder";
+    };
+  }
+
+  private static String commandOfOperator(Admission.Unfit cause, String arguments) {
+    return switch (cause.membership) {
       case REMOVED -> "To bring it back, run: ./lab cluster add " + arguments;
       case REPLACED ->
         "Use its new folder. If it has none yet, move this one away and run: ./lab node "

@@ -4,6 +4,8 @@ import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.ClusterFolder;
 import dev.understudy.distributed.ProcessCluster;
 import dev.understudy.distributed.RunningMember;
+import dev.understudy.distributed.internal.ProtocolName;
+import dev.understudy.distributed.internal.ProtocolName.Rebuild;
 import dev.understudy.launch.Program;
 import dev.understudy.service.internal.BlueprintProtocol;
 import java.nio.file.Files;
@@ -86,11 +88,7 @@ public final class LocalCluster {
           + ": start as many with that protocol, or use another folder");
     }
     if (!plan.unfit().isEmpty()) {
-      if (BlueprintProtocol.optionsIn(stored.protocol()).isPresent()) {
-        throw new IllegalArgumentException(plan.causes() + "A blueprint cannot rebuild a process:"
-            + " put the right folders back, or start a new cluster in another folder");
-      }
-      checkMajority(plan, size - plan.unfit().size());
+      checkCanRebuild(plan, size - plan.unfit().size());
       throw new IllegalArgumentException(String.join("\n", plan.unfit().values()));
     }
     return plan;
@@ -104,6 +102,11 @@ public final class LocalCluster {
   /** Starts one member of the running cluster. */
   public void start(String name) {
     launch(List.of(name));
+  }
+
+  /** Starts these members of the running cluster together. If one fails, none of them stays. */
+  public void startAll(Collection<String> names) {
+    launch(names);
   }
 
   private void start(ClusterFolder.Plan plan, Collection<String> names) {
@@ -141,6 +144,16 @@ public final class LocalCluster {
         .keySet()
         .forEach(name -> RunningMember.find(data, name).ifPresent(RunningMember::kill));
     list.members().keySet().forEach(folder::heal);
+  }
+
+  private void checkCanRebuild(ClusterFolder.Plan plan, int sound) {
+    Rebuild rebuild = ProtocolName.parse(plan.list().protocol()).rebuild();
+    if (rebuild == Rebuild.BY_OPERATOR) {
+      checkMajority(plan, sound);
+    } else if (rebuild == Rebuild.NEVER || sound == 0) {
+      throw new IllegalArgumentException(plan.causes() + "This cluster cannot rebuild a process:"
+          + " put the right folders back, or start a new cluster in another folder");
+    }
   }
 
   private void checkMajority(ClusterFolder.Plan plan, int sound) {

@@ -2,6 +2,7 @@ package dev.understudy.service;
 
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.RecordCodec;
+import dev.understudy.distributed.internal.ProtocolName;
 import dev.understudy.launch.TemporaryFiles;
 import dev.understudy.storage.internal.JsonSeal;
 import io.vertx.core.buffer.Buffer;
@@ -26,7 +27,6 @@ import java.util.function.UnaryOperator;
  * member that restarts runs the same code as the others, even if the source has been edited.
  */
 public final class OwnNode {
-  private static final String PROTOCOL = "node ";
   private static final String FILE = "node.json";
 
   record Compiled(String node, Map<String, byte[]> classes) {}
@@ -87,12 +87,20 @@ public final class OwnNode {
 
   /** True if a cluster with this protocol runs a learner's node. */
   public static boolean runs(String protocol) {
-    return protocol.startsWith(PROTOCOL);
+    return ProtocolName.parse(protocol).isOwnNode();
   }
 
   /** The protocol in the cluster file. Another class must not continue with the data of this one. */
   public String protocol() {
-    return PROTOCOL + type.getSimpleName();
+    return ProtocolName.ofOwnNode(type.getSimpleName()).text();
+  }
+
+  /** True if the folder of this cluster has saved these very classes. */
+  public boolean isSavedIn(Path data) {
+    Map<String, byte[]> saved = in(data).compiled.classes();
+    return saved.keySet().equals(compiled.classes().keySet())
+        && saved.keySet().stream()
+            .allMatch(name -> Arrays.equals(saved.get(name), compiled.classes().get(name)));
   }
 
   /** Loads the node's class again, after each class file has been rewritten. */

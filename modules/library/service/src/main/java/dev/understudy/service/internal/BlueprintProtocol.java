@@ -11,30 +11,23 @@ import java.util.regex.Pattern;
 
 /** How a cluster file names a blueprint, and where the processes of its fences listen. */
 public final class BlueprintProtocol {
-  private static final String PREFIX = "blueprint ";
   private static final int TO_ATTACHED_PORTS = 100;
 
   private BlueprintProtocol() {}
 
   /** The name for the design with these options of the command line, and these attached nodes. */
   public static String of(String options, List<String> attached) {
-    return new ProtocolName(PREFIX + options, attached).text();
+    return ProtocolName.ofBlueprint(options, attached).text();
   }
 
   /** The options in such a name; empty for any other protocol. */
   public static Optional<String> optionsIn(String protocol) {
-    return parse(protocol).map(name -> name.base().substring(PREFIX.length()));
+    return ProtocolName.parse(protocol).blueprintOptions();
   }
 
   /** The attached nodes in such a name. */
   public static List<String> attachedIn(String protocol) {
-    return parse(protocol).map(ProtocolName::attached).orElse(List.of());
-  }
-
-  private static Optional<ProtocolName> parse(String protocol) {
-    return protocol.startsWith(PREFIX + "--")
-        ? Optional.of(ProtocolName.parse(protocol))
-        : Optional.empty();
+    return optionsIn(protocol).isPresent() ? ProtocolName.parse(protocol).attached() : List.of();
   }
 
   /** A protocol as a message names it. */

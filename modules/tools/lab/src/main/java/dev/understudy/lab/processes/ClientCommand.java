@@ -125,10 +125,11 @@ public final class ClientCommand {
           return Exit.HOLDS;
         }
         console.tell("lab: " + outcome);
-        new ClusterFaults(data, list)
-            .fencesThatAreDown()
-            .forEach(fence -> console.tell("lab: " + fence
-                + " does not run, and a leader may need it: ./lab node " + fence + " starts it"));
+        ClusterFaults faults = new ClusterFaults(data, list);
+        for (String fence : faults.fencesThatAreDown()) {
+          console.tell("lab: " + fence + " does not run, and a leader may need it: "
+              + faults.howToStart(fence));
+        }
         return outcome instanceof Outcome.Unknown<String> ? Exit.UNKNOWN : Exit.DOES_NOT_HOLD;
       }
     });

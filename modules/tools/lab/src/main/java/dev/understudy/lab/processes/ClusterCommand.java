@@ -42,7 +42,7 @@ import picocli.CommandLine.ScopeType;
           + " cut off.",
       "",
       "They run in the background until ./lab cluster stop, but end after 12 hours, or when their"
-          + " folder is gone. Restart a killed one with ./lab node NAME --data DIR."
+          + " folder is gone. ./lab cluster start also brings back those that were killed."
     },
     footer = {"", "Exit code: 0 done, 1 a member does not do it, 2 wrong usage or input."})
 public final class ClusterCommand {
@@ -66,7 +66,7 @@ public final class ClusterCommand {
   @Command(
       description =
           "Starts the members, and returns when each can be reached. A cluster that was stopped"
-              + " continues with its data.",
+              + " continues with its data. One that runs gets back its missing members.",
       footer = {"", ProcessDesign.HELP})
   int start(
       @Option(names = "--nodes", paramLabel = "N", description = "how many; as stored, or else 3")
@@ -99,22 +99,30 @@ public final class ClusterCommand {
       Optional<String> runs = ProcessDesign.protocol(data, protocol, design);
       Optional<OwnNode> own = source.map(file -> OwnNode.compile(file, console::tell));
       source.ifPresent(review);
-      ClusterFolder.Plan plan =
-          local().plan(nodes, own.map(OwnNode::protocol).or(() -> runs), timeout);
-      own.ifPresent(node -> {
-        node.create(plan.list().timeout()); // fails before anything is written
-        node.saveIn(data);
-      });
-      if (timeout.isPresent()) {
-        warnIfUnused(plan.list().protocol());
-      }
-      local().start(plan);
-      console.answer(String.join(", ", plan.list().members().keySet()) + " run "
-          + ProcessDesign.nameOf(plan.list().protocol())
-          + "; try ./lab client put KEY VALUE --data "
-          + Program.quoted(data));
-      Curl.put(data, plan.list().members().firstKey()).ifPresent(console::answer);
+      Optional<String> asked = own.map(OwnNode::protocol).or(() -> runs);
+      MissingMembers.in(data)
+          .filter(missing -> missing.agreesWith(nodes, asked, timeout))
+          .filter(missing -> own.stream().allMatch(node -> node.isSavedIn(data)))
+          .ifPresentOrElse(
+              missing -> missing.start(console::answer),
+              () -> startWhole(local().plan(nodes, asked, timeout), own, timeout.isPresent()));
     });
+  }
+
+  private void startWhole(ClusterFolder.Plan plan, Optional<OwnNode> own, boolean hasTimeout) {
+    own.ifPresent(node -> {
+      node.create(plan.list().timeout()); // fails before anything is written
+      node.saveIn(data);
+    });
+    if (hasTimeout) {
+      warnIfUnused(plan.list().protocol());
+    }
+    local().start(plan);
+    console.answer(String.join(", ", plan.list().members().keySet()) + " run "
+        + ProcessDesign.nameOf(plan.list().protocol())
+        + "; try ./lab client put KEY VALUE --data "
+        + Program.quoted(data));
+    Curl.put(data, plan.list().members().firstKey()).ifPresent(console::answer);
   }
 
   /** The connections between the processes use the timeout in any case, so it is not refused. */

@@ -32,9 +32,11 @@ record ClusterFaults(Path data, ClusterFile list) {
     Optional<RunningMember> member = RunningMember.find(data, name);
     if (member.isPresent()) {
       here.accept(member.get());
+    } else if (RebootingOutlet.reportOf(data).isAt(RebootingOutlet.Step.RESTARTING, name)) {
+      throw new WrongInput(
+          name + " does not run: STONITH has switched it off, and is starting it again");
     } else if (isOfThisFolder(name)) {
-      throw new WrongInput(name + " does not run: ./lab node " + name + " --data "
-          + Program.quoted(data) + " starts it");
+      throw new WrongInput(name + " does not run: " + howToStart(name));
     } else if (remotely(name, elsewhere).isEmpty()) {
       throw new WrongInput(name + " does not run here, and does not answer from elsewhere: start it"
           + " there with ./lab node " + name + " --data DIR --classroom");
@@ -112,11 +114,17 @@ record ClusterFaults(Path data, ClusterFile list) {
     return list.attached().stream().filter(this::isDownHere).toList();
   }
 
+  String howToStart(String name) {
+    String folder = " --data " + Program.quoted(data);
+    return "./lab node " + name + folder + " starts it"
+        + (list.isLocal() ? " here, and ./lab cluster start" + folder + " in the background" : "");
+  }
+
   boolean isOfThisFolder(String name) {
     return Files.exists(data.resolve(name));
   }
 
-  private boolean isDownHere(String name) {
+  boolean isDownHere(String name) {
     return isOfThisFolder(name) && RunningMember.find(data, name).isEmpty();
   }
 

@@ -2,7 +2,6 @@ package dev.understudy.lab.processes;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.understudy.blueprint.Blueprint;
 import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.ClusterFolder;
 import dev.understudy.distributed.FaultMessage.Condition;
@@ -14,7 +13,6 @@ import dev.understudy.replication.Mode;
 import dev.understudy.service.OperatorClient;
 import dev.understudy.service.ProcessProtocol;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -24,8 +22,6 @@ import java.util.TreeMap;
 
 /** Prints a line for each process of a cluster, and what its operator should know besides. */
 final class ClusterStatus {
-  private static final Duration TO_ANSWER = Duration.ofSeconds(3);
-
   private record Line(
       String name,
       String role,
@@ -56,9 +52,8 @@ final class ClusterStatus {
       console.answer(asJson ? json(line) : text(line));
     }
     mode.ifPresent(it -> advise(it, roles.values()));
-    if (BlueprintProcess.ATTACHED.equals(roles.get(Blueprint.STORAGE))
-        && faults.isOfThisFolder(Blueprint.STORAGE)) {
-      tellCheckpoints();
+    if (ProcessDesign.choiceIn(list.protocol()).isPresent()) {
+      new FenceStatus(faults, console::tell).print(roles);
     }
   }
 
@@ -120,16 +115,6 @@ final class ClusterStatus {
         && roles.size() < list.members().size()) {
       console.tell("a follower does not answer, and clients wait for it as long as it counts as in"
           + " sync" + promote);
-    }
-  }
-
-  private void tellCheckpoints() {
-    try {
-      OperatorClient.ask(data, Blueprint.STORAGE, BlueprintProcess.CHECKPOINTS, "", TO_ANSWER)
-          .ifPresent(console::tell);
-    } catch (IllegalArgumentException noCredential) {
-      console.tell(
-          "the storage does not tell its checkpoints, because " + noCredential.getMessage());
     }
   }
 }

@@ -5,23 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.ClusterFolder;
 import dev.understudy.lab.CommandLineOnTrial.Result;
-import dev.understudy.lab.Screen;
-import dev.understudy.lab.cli.Complaints;
-import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
-import dev.understudy.lab.cli.Interruption;
+import dev.understudy.launch.Program;
 import dev.understudy.service.OperatorClient;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,23 +25,13 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import picocli.CommandLine;
 
 /** Plays the experiments of the classroom page, with real processes. */
 @Tag("real-time")
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(900)
-class ExperimentsRealTimeTest {
+class ExperimentsRealTimeTest extends WithProcesses {
   private static final Path PAGE = Path.of("../../../docs/CLASSROOM.md");
-  private static final Duration LIMIT = Duration.ofMinutes(4);
-
-  @TempDir
-  private Path data;
-
-  @AfterEach
-  void stop() {
-    lab("cluster stop");
-  }
 
   @Test
   @Tag("thorough")
@@ -68,6 +52,7 @@ class ExperimentsRealTimeTest {
       assertThat(missed).as("leaders that were frozen, and not shot").isLessThan(3);
     }
     await("client get seat", "alice");
+    await("cluster status", "(?s)STONITH has switched \\w+ off");
   }
 
   private boolean isFrozenLeaderShot() throws IOException {
@@ -101,11 +86,12 @@ class ExperimentsRealTimeTest {
   @Tag("thorough")
   @DisplayName(
       "A merge keeps both toys. A cut is one-way, and outlasts its sender but not its cluster")
-  void merge() throws IOException {
+  void merge(@TempDir Path project) throws IOException, InterruptedException {
     play("merge");
+    playCurl(project);
     assertThat(lab("cluster cut athens byzantium").status()).isZero();
     assertThat(lab("cluster kill athens").status()).isZero();
-    Processes.inBackground(data).start("athens");
+    assertThat(lab("cluster start").out()).isEqualToIgnoringNewLines("athens runs again");
     await("client put pet owl --via athens", "done");
     await("client put toy kite --via byzantium", "done");
     await("cluster status --json", "\"cutTo\":\\[\"byzantium\"]");
@@ -150,43 +136,22 @@ class ExperimentsRealTimeTest {
     assertThat(answers).isGreaterThanOrEqualTo(3);
   }
 
+  /** Runs the page's lines of curl in a shell. The last one has its answer in a comment. */
+  private void playCurl(Path project) throws IOException, InterruptedException {
+    Matcher block =
+        Pattern.compile("(?s)```\n(url=.*?) +# (\\S+)\n").matcher(Files.readString(PAGE));
+    assertThat(block.find()).isTrue();
+    Files.createSymbolicLink(Files.createDirectory(project.resolve(".lab")).resolve("merge"), data);
+    String script = "cd \"$1\"; export no_proxy='*'; " + block.group(1);
+    Process shell = Program.of("sh", "-ec", script, "sh", project.toString()).start();
+    String said = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(shell.waitFor()).as(said).isZero();
+    assertThat(said).endsWith("\n" + block.group(2));
+  }
+
   /** A conditional put that is repeated after a timeout may find its own value. */
   private static String patternFor(String command, String comment) {
     return Pattern.quote(comment)
         + (comment.startsWith("done") ? "|has the value " + command.split(" ", -1)[3] : "");
-  }
-
-  /** Repeats a command until its answer has come true. */
-  private Matcher await(String command, String pattern) {
-    long began = System.nanoTime();
-    while (true) {
-      Result result = lab(command);
-      Matcher found = Pattern.compile(pattern).matcher(result.out() + result.err());
-      if (found.find()) {
-        return found;
-      }
-      assertThat(result.out()).as("a write that must not be acknowledged").doesNotStartWith("done");
-      assertThat(Duration.ofNanos(System.nanoTime() - began))
-          .as("%s should print %s: %s", command, pattern, result)
-          .isLessThan(LIMIT);
-      LockSupport.parkNanos(200_000_000);
-    }
-  }
-
-  private Result lab(String command) {
-    Screen screen = new Screen();
-    Console console = screen.console();
-    List<String> words = new ArrayList<>(List.of(command.split(" ")));
-    words.add("--data=" + data);
-    Object family = switch (words.remove(0)) {
-      case "cluster" -> new ClusterCommand(console, file -> {});
-      case "client" -> new ClientCommand(console);
-      case "node" -> new NodeCommand(console, new Interruption(console));
-      default -> new ClassroomCommand(console, new Interruption(console));
-    };
-    int status = new CommandLine(family)
-        .setExecutionExceptionHandler(new Complaints(console))
-        .execute(words.toArray(String[]::new));
-    return new Result(status, screen.out(), screen.err());
   }
 }
