@@ -24,6 +24,11 @@
       <artifactId>understudy-chaos</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>dev.understudy</groupId>
+      <artifactId>understudy-blueprint</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <!-- Puts probes into a copy of the user's classes. -->
     <dependency>
       <groupId>org.ow2.asm</groupId>

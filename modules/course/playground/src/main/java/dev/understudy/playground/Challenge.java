@@ -31,7 +31,7 @@ record Challenge(
     List<String> nodes = shop.attachedNodes();
     boolean hasLeader = nodes.contains(Blueprint.STORAGE);
     boolean hasOtherFence = nodes.size() > 1; // the storage cannot be one if it is overwritten
-    boolean asksMajority = BlueprintAccess.modeOf(shop) == Mode.QUORUM;
+    boolean asksMajority = BlueprintAccess.of(shop).mode() == Mode.QUORUM;
     return List.of(
         new Challenge(
             "overwritten-checkpoint",

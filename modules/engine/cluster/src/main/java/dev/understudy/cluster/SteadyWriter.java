@@ -1,6 +1,8 @@
 package dev.understudy.cluster;
 
 import dev.understudy.cluster.internal.LostWrites;
+import dev.understudy.cluster.internal.MachineHost;
+import dev.understudy.cluster.internal.control.Member;
 import dev.understudy.storage.Command;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -79,6 +81,12 @@ public final class SteadyWriter {
     if (cluster.placement().isEmpty() && cluster.members().isEmpty()) {
       throw new IllegalStateException(
           "'" + name + "' has nobody to write to: start the members first");
+    }
+    for (Member member : cluster.runtime.members.all()) {
+      if (member.lastStarted() != null
+          && member.lastStarted().verticle() instanceof MachineHost host) {
+        host.checkHasKeys("a SteadyWriter");
+      }
     }
     return new SteadyWriter(cluster, cluster.client(name), pause);
   }

@@ -9,7 +9,7 @@ record ProcessPart(Blueprint blueprint, Cluster cluster, ListedProcess here) {
   /** The names may be that of this process, or those of all members. */
   Cluster start(List<String> names) {
     String self = here.process();
-    blueprint.checkOwnPartsAreUsed();
+    blueprint.checkParts();
     checkNames(self, names);
     if (blueprint.fences().isEmpty() && !isListed(Blueprint.STORAGE)) {
       return cluster.start(blueprint::newMember, self);

@@ -9,6 +9,7 @@ import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.internal.control.RequestFilter;
 import dev.understudy.quorum.Change.Claim;
 import dev.understudy.quorum.Change.Copy;
 import dev.understudy.quorum.Change.Hint;
@@ -81,7 +82,7 @@ public class Keeper extends Node {
   @Override
   protected Handlers handlers() {
     return Handlers.of(QuorumMessage.class, ClientMessage.class)
-        .on(Request.class, this::onRequest)
+        .on(Request.class, RequestFilter.keysOnly(this, this::onRequest))
         .on(Survey.class, this::onQuestion)
         .on(Proposal.class, this::onQuestion)
         .on(Store.class, this::onQuestion)

@@ -8,6 +8,7 @@ import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Log;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Position;
+import dev.understudy.cluster.internal.control.RequestFilter;
 import dev.understudy.raft.RaftMessage.AppendEntries;
 import dev.understudy.raft.RaftMessage.AppendEntriesReply;
 import dev.understudy.raft.RaftMessage.Entry;
@@ -123,7 +124,7 @@ public class RaftNode extends Node {
   @Override
   protected Handlers handlers() {
     return Handlers.of(RaftMessage.class)
-        .on(Request.class, this::onRequest)
+        .on(Request.class, RequestFilter.keysOnly(this, this::onRequest))
         .on(PreVote.class, this::onPreVote)
         .on(PreVoteReply.class, this::onPreVoteReply)
         .on(RequestVote.class, this::onRequestVote)

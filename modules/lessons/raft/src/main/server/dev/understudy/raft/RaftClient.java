@@ -3,6 +3,7 @@ package dev.understudy.raft;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.internal.ClientReason;
+import dev.understudy.raft.internal.Machines;
 import dev.understudy.storage.Command;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
@@ -10,7 +11,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A client of a {@link StateMachine} that {@link RaftServer}s replicate. It finds the leader and
+ * A client of a {@link StateMachine} that {@link RaftServer}s or a blueprint replicate. It finds the leader and
  * retries, and each command is applied at most once. With a plain {@link Client} its commands run one
  * after the other, in the order of the calls. With {@link Client#concurrent} many are in flight.
  *
@@ -20,6 +21,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class RaftClient<C, R> {
   /** The most commands that may wait for their results; further ones are refused at once. */
   public static final int MOST_WAITING = 10_000;
+
+  static {
+    Machines.provide(MachineStore::new);
+  }
 
   private final AtomicInteger waiting = new AtomicInteger();
   private final Encoding<C, R> encoding;
@@ -40,7 +45,7 @@ public final class RaftClient<C, R> {
 
   /**
    * Executes a write, or a read if the machine says that the command {@link StateMachine#isReadOnly is
-   * read-only}. Both are linearizable. If a verticle calls this, the future completes on its context.
+   * read-only}. With Raft, both are linearizable. If a verticle calls this, the future completes on its context.
    *
    * @return the result; or a failure with a {@link RefusedException}, or, at the client's deadline,
    *     with an {@link OutcomeUnknownException}. The commands that wait behind such a command in a

@@ -71,10 +71,7 @@ final class Requests {
     int length = request.command().length()
         - (raft.isKeyValueStore ? 0 : request.command().key().length());
     if (length > LONGEST_COMMAND) {
-      raft.refuse(
-          request,
-          "the command has " + length + " characters, more than the " + LONGEST_COMMAND
-              + " allowed: split it");
+      raft.refuse(request, tooLong(length));
       return;
     }
     if (raft.withdrawals.isPending()) { // or further ones could hold up the commit indefinitely
@@ -104,6 +101,11 @@ final class Requests {
       String wish = stamp.map(RequestKind.COMMAND::stamped).orElse(RequestKind.ONCE.wish);
       raft.propose(new Request(request.client(), request.sequence(), request.command(), wish));
     }
+  }
+
+  static String tooLong(int length) {
+    return "the command has " + length + " characters, more than the " + LONGEST_COMMAND
+        + " allowed: split it";
   }
 
   /** Through the log, because another leader may have taken this request, or may take a late copy. */

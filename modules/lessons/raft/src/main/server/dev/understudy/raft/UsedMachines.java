@@ -18,7 +18,7 @@ final class UsedMachines {
   @SuppressWarnings("ReferenceEquality") // two new machines may be equal
   static synchronized void claim(Object machine) {
     if (LAST.stream().anyMatch(used -> used.get() == machine)) {
-      throw new IllegalArgumentException("another RaftServer has this instance of "
+      throw new IllegalArgumentException("another member has this instance of "
           + machine.getClass().getName()
           + ", which would apply commands twice: create a new one for each member and each start");
     }

@@ -14,6 +14,7 @@ import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Require;
+import dev.understudy.cluster.internal.control.RequestFilter;
 import dev.understudy.recovery.RecoveryMessage.Alive;
 import dev.understudy.recovery.RecoveryMessage.Heartbeat;
 import dev.understudy.recovery.RecoveryMessage.TakeOver;
@@ -91,7 +92,7 @@ public final class Machine extends Node {
   @Override
   protected Handlers handlers() {
     return Handlers.of(ClientMessage.class, RecoveryMessage.class)
-        .on(Request.class, this::onRequest)
+        .on(Request.class, RequestFilter.keysOnly(this, this::onRequest))
         .on(Heartbeat.class, this::onHeartbeat)
         .on(TakeOver.class, this::onTakeOver)
         .answers(Done.class, NotLeader.class, Rejected.class, Busy.class)

@@ -9,6 +9,7 @@ import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Require;
+import dev.understudy.cluster.internal.control.RequestFilter;
 import dev.understudy.replication.Membership.Disks;
 import dev.understudy.replication.ReplicationMessage.Admit;
 import dev.understudy.replication.ReplicationMessage.Append;
@@ -209,7 +210,7 @@ public class Replica extends HostNode {
   @Override
   protected Handlers handlers() {
     return withReads(Root.handlers(() -> root, ReplicationMessage.class, ClientMessage.class))
-        .on(Request.class, this::onRequest)
+        .on(Request.class, RequestFilter.keysOnly(this, this::onRequest))
         .on(Append.class, this::onAppend)
         .on(Written.class, this::onFromFollower)
         .on(Flushed.class, this::onFromFollower)

@@ -8,6 +8,7 @@ import dev.understudy.cluster.ClientMessage.Rejected;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Node;
+import dev.understudy.cluster.internal.control.RequestFilter;
 import dev.understudy.storage.ExactlyOnceStore;
 import dev.understudy.storage.ExactlyOnceStore.Answer;
 import dev.understudy.storage.ExactlyOnceStore.Session;
@@ -28,7 +29,7 @@ public class Database extends Node {
   @Override
   protected Handlers handlers() {
     return Handlers.of(ClientMessage.class)
-        .on(Request.class, this::onRequest)
+        .on(Request.class, RequestFilter.keysOnly(this, this::onRequest))
         .answers(Done.class, NotLeader.class, Rejected.class, Busy.class);
   }
 

@@ -1,12 +1,17 @@
 package dev.understudy.testkit;
 
+import dev.understudy.blueprint.Blueprint;
+import dev.understudy.blueprint.internal.BlueprintAccess;
 import dev.understudy.chaos.ChaosRun;
 import dev.understudy.chaos.Report;
+import dev.understudy.chaos.Schedule;
 import dev.understudy.chaos.Shrinking;
 import dev.understudy.chaos.Subject;
 import dev.understudy.chaos.Swarm;
+import dev.understudy.cluster.Require;
 import dev.understudy.cluster.internal.PassedOver;
 import dev.understudy.cluster.trace.Recorder.Keep;
+import dev.understudy.raft.KeyValueMachine;
 import dev.understudy.raft.StateMachine;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -47,6 +52,7 @@ public final class MachineChaos<C, R, S> {
   private final Map<String, Predicate<S>> invariants = new LinkedHashMap<>();
   private final List<String> ignored = new ArrayList<>();
   private final MachineChaos<?, ?, ?> previous; // null unless this is an upgrade
+  private Blueprint design; // null if the members are RaftServers
 
   private MachineChaos(
       Supplier<? extends StateMachine<C, R, S>> machines,
@@ -86,6 +92,34 @@ public final class MachineChaos<C, R, S> {
   }
 
   /**
+   * Runs the machine on this design instead of on {@code RaftServer}s, and returns this test. It then
+   * also cuts leaders off, and fails if an acknowledged command is forgotten, as one can be with
+   * asynchronous replication. All members come back in the end, and there are no watches.
+   *
+   * @throws IllegalArgumentException if the design restores a backup, or this is a test of an upgrade
+   *     or of a {@link KeyValueMachine}
+   * @throws IllegalStateException if the design has no leader
+   */
+  public MachineChaos<C, R, S> on(Blueprint blueprint) {
+    checkIsNoUpgrade(previous != null);
+    if (!BlueprintAccess.of(Require.given("blueprint", blueprint)).restored().isEmpty()) {
+      throw new IllegalArgumentException(
+          "each run begins with a new machine: give the design without restoring");
+    } else if (machines.get() instanceof KeyValueMachine) {
+      throw new IllegalArgumentException("search a design of keys and values with a Guarantee");
+    }
+    design = blueprint.replicating(machines);
+    return this;
+  }
+
+  private static void checkIsNoUpgrade(boolean isUpgrade) {
+    if (isUpgrade) {
+      throw new IllegalArgumentException(
+          "only RaftServer converts between releases: test with on or with upgradingTo, not both");
+    }
+  }
+
+  /**
    * Returns a test of both classes, and of a rolling release from this one to the next. Members are
    * restarted with the new class one at a time, during faults, and some get the old class again.
    * The new one must read the old commands and state, and give the same answers and state whenever it
@@ -97,6 +131,7 @@ public final class MachineChaos<C, R, S> {
    */
   public <D, Q, T> MachineChaos<D, Q, T> upgradingTo(
       Supplier<? extends StateMachine<D, Q, T>> machines, Function<RandomGenerator, D> commands) {
+    checkIsNoUpgrade(design != null);
     MachineChaos<D, Q, T> next = new MachineChaos<>(machines, commands, this);
     next.ignored.addAll(ignored);
     return next;
@@ -114,9 +149,7 @@ public final class MachineChaos<C, R, S> {
     if (previous != null) {
       previous.asUpgrade().showDoubts(machines.get().getClass());
     }
-    new Determinism<>(machines, commands, ignored)
-        .check(
-            seeds, () -> play(new MachineSubject<>(machines, commands, invariants, null), seeds));
+    new Determinism<>(machines, commands, ignored).check(seeds, () -> play(subject(), seeds));
     if (previous != null) {
       previous.run(seeds);
       Upgrade<?, ?, ?> upgrade = previous.asUpgrade();
@@ -125,6 +158,11 @@ public final class MachineChaos<C, R, S> {
       }
       play(new MachineSubject<>(machines, commands, invariants, upgrade), seeds);
     }
+  }
+
+  private Subject subject() {
+    MachineSubject<C, R, S> onRaft = new MachineSubject<>(machines, commands, invariants, null);
+    return design == null ? onRaft : new DesignSubject<>(onRaft, machines, invariants, design);
   }
 
   private Upgrade<C, R, S> asUpgrade() {
@@ -138,7 +176,11 @@ public final class MachineChaos<C, R, S> {
   private static void playSeeds(Subject subject, int seeds) {
     boolean wasApplied = false;
     for (int seed = 1; seed <= seeds; seed++) {
-      ChaosRun.Result run = ChaosRun.of(subject, Swarm.draw(subject, seed), Keep.NOTHING);
+      Schedule schedule = Swarm.draw(subject, seed);
+      if (subject instanceof DesignSubject) { // SYNC, for one, does not serve without a member
+        schedule = schedule.withForGood(List.of());
+      }
+      ChaosRun.Result run = ChaosRun.of(subject, schedule, Keep.NOTHING);
       if (run.violation().isPresent()) {
         Shrinking.Shrunk shrunk = Shrinking.of(subject, run, MOST_SHRINKING_RUNS);
         Report report = new Report(subject, shrunk.schedule(), shrunk.violation());

@@ -101,8 +101,9 @@ class LessonReadmesRealTimeTest {
     "VERTX, 0, 3, election",
     "VERTX, 1, 3, raft fencing",
     "VERTX, 2, 3, crdt",
-    "BLUEPRINTS, 0, 2, blueprint",
-    "BLUEPRINTS, 1, 2, blueprint"
+    "BLUEPRINTS, 0, 3, blueprint",
+    "BLUEPRINTS, 1, 3, blueprint",
+    "BLUEPRINTS, 2, 3, blueprint"
   })
   @Tag("thorough")
   @DisplayName("Each program of the pages on verticles and designs prints what its page shows")

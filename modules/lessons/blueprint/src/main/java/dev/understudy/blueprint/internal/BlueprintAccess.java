@@ -1,23 +1,34 @@
 package dev.understudy.blueprint.internal;
 
 import dev.understudy.blueprint.Blueprint;
+import dev.understudy.cluster.internal.MachineHost;
+import dev.understudy.replication.Entry;
 import dev.understudy.replication.Mode;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
 /** Tells other modules what a {@link Blueprint} has no public method for. */
 public final class BlueprintAccess {
-  private static final AtomicReference<Function<Blueprint, Mode>> MODE = new AtomicReference<>();
+  private static final AtomicReference<Function<Blueprint, Facts>> FACTS = new AtomicReference<>();
+
+  /** What other modules may know of a design. */
+  public interface Facts extends MachineHost {
+    /** The mode of replication, which is ASYNC in a design without a leader. */
+    Mode mode();
+
+    /** The entries with which every log begins; empty unless there was a restore. */
+    List<Entry> restored();
+  }
 
   private BlueprintAccess() {}
 
   /** {@link Blueprint} calls this once, before the first design exists. */
-  public static void provide(Function<Blueprint, Mode> mode) {
-    MODE.compareAndSet(null, mode);
+  public static void provide(Function<Blueprint, Facts> facts) {
+    FACTS.compareAndSet(null, facts);
   }
 
-  /** The mode of replication, which is ASYNC in a design without a leader. */
-  public static Mode modeOf(Blueprint blueprint) {
-    return MODE.get().apply(blueprint);
+  public static Facts of(Blueprint blueprint) {
+    return FACTS.get().apply(blueprint);
   }
 }

@@ -7,6 +7,7 @@ import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.Require;
+import dev.understudy.cluster.internal.control.RequestFilter;
 import dev.understudy.quorum.Version;
 import dev.understudy.storage.Command;
 import java.time.Duration;
@@ -69,7 +70,7 @@ public class QuorumNode extends Node {
   @Override
   protected Handlers handlers() {
     return Handlers.of(Message.class)
-        .on(Request.class, this::onRequest)
+        .on(Request.class, RequestFilter.keysOnly(this, this::onRequest))
         .on(Read.class, this::onRead)
         .on(Store.class, this::onStore)
         .answers(Copy.class, Stored.class);

@@ -7,6 +7,7 @@ import dev.understudy.cluster.ClientMessage.NotLeader;
 import dev.understudy.cluster.ClientMessage.Rejected;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Handlers;
+import dev.understudy.cluster.internal.control.RequestFilter;
 import dev.understudy.replication.Configuration;
 import dev.understudy.replication.Entry;
 import dev.understudy.replication.Following;
@@ -174,7 +175,7 @@ public class Standby extends HostNode {
         .on(Offer.class, this::onOffer)
         .on(Handed.class, this::onHanded)
         .on(Refused.class, (from, refused) -> place.onRefused(from))
-        .on(Request.class, this::onRequest)
+        .on(Request.class, RequestFilter.keysOnly(this, this::onRequest))
         .answers(LabelWanted.class, LabelTold.class)
         .answers(Done.class, NotLeader.class, Rejected.class, Busy.class);
   }

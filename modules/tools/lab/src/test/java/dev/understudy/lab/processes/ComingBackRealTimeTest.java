@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(900)
-class ComingBackRealTimeTest extends WithProcesses {
+class ComingBackRealTimeTest extends AbstractProcessesRealTimeTest {
   private static final String NEW_CLUSTER = "right folder back, or start a new cluster";
 
   @TempDir

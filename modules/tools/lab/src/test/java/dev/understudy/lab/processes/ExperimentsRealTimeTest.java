@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("real-time")
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(900)
-class ExperimentsRealTimeTest extends WithProcesses {
+class ExperimentsRealTimeTest extends AbstractProcessesRealTimeTest {
   private static final Path PAGE = Path.of("../../../docs/CLASSROOM.md");
 
   @Test

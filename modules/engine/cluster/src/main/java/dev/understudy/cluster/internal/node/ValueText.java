@@ -2,6 +2,7 @@ package dev.understudy.cluster.internal.node;
 
 import dev.understudy.cluster.ClientMessage;
 import dev.understudy.cluster.Node;
+import dev.understudy.cluster.internal.TypedKey;
 import dev.understudy.storage.Command;
 import dev.understudy.storage.KeyValueStore;
 import java.util.Arrays;
@@ -31,7 +32,7 @@ final class ValueText {
     if (value instanceof ClientMessage.Request request) {
       return caption(request.command(), omitted);
     } else if (value instanceof Command.Put put) {
-      return of(put.key() + "=" + put.value());
+      return of(TypedKey.isIn(put) ? put.value() : put.key() + "=" + put.value());
     } else if (value instanceof Command.Append append) {
       return of(append.key() + "+=" + append.suffix());
     } else if (value instanceof Command command) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Runs the commands for clusters of processes on one folder, and stops its cluster afterwards. */
-abstract class WithProcesses {
+abstract class AbstractProcessesRealTimeTest {
   private static final Duration LIMIT = Duration.ofMinutes(4);
 
   @TempDir

@@ -1,0 +1,69 @@
+package dev.understudy.zoo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.understudy.activeactive.ConflictStrategy;
+import dev.understudy.blueprint.Blueprint;
+import dev.understudy.cluster.Client;
+import dev.understudy.cluster.Node;
+import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.WithCluster;
+import dev.understudy.election.BullyNode;
+import dev.understudy.quorum.lesson.QuorumNode;
+import dev.understudy.raft.KeyValueMachine;
+import dev.understudy.raft.RaftClient;
+import dev.understudy.raft.RaftNode;
+import dev.understudy.raft.RaftServer;
+import dev.understudy.raft.RefusedException;
+import dev.understudy.raft.StateMachine;
+import dev.understudy.replication.Mode;
+import dev.understudy.replication.Replica;
+import dev.understudy.replication.lesson.LogReplica;
+import dev.understudy.stateless.Database;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A {@link RaftClient} is pointed at nodes that store keys and values. */
+class TypedClientScenarioTest extends WithCluster {
+  private static final Duration TIMEOUT = Duration.ofMillis(300);
+
+  abstract static class Account implements StateMachine<Integer, Integer, Integer> {}
+
+  static Stream<Supplier<Node>> nodes() {
+    return Stream.of(
+        () -> new RaftNode(TIMEOUT),
+        () -> new RaftServer(new KeyValueMachine()),
+        () -> new LogReplica(Mode.QUORUM),
+        () -> new Replica(Mode.ASYNC),
+        () -> new QuorumNode(2, 2),
+        Database::new,
+        Blueprint.of(Mode.SYNC, () -> new BullyNode(TIMEOUT))::newMember,
+        Blueprint.activeActive(new ConflictStrategy.Siblings())::newMember);
+  }
+
+  @ParameterizedTest
+  @MethodSource("nodes")
+  @DisplayName("Its commands are refused, and every other key works")
+  void refused(Supplier<Node> node) {
+    cluster.start(node, "a", "b", "c");
+    Client alice = cluster.client("alice");
+    Future<Integer> deposit = RaftClient.of(Account.class, alice).submit(5);
+    cluster.runUntil(deposit::isComplete, Client.DEADLINE);
+    assertThat(deposit.cause())
+        .isInstanceOf(RefusedException.class)
+        .hasMessageContaining("replicating");
+    String typed = "form-8123456789abcdef";
+    for (String key : List.of("", "form-0123456789abcdef", "form-8123456789ABCDEF", typed + "0")) {
+      assertThat(cluster.await(alice.put(key, "bear")).isOk()).as(key).isTrue();
+    }
+    assertThat(cluster.await(alice.put(typed, "bear"))).isInstanceOf(Outcome.Fail.class);
+    assertThat(cluster.await(alice.get(typed)).isOk()).isTrue();
+    assertThat(cluster.await(alice.delete(typed)).isOk()).isTrue();
+  }
+}

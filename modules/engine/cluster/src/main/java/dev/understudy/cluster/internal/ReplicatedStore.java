@@ -1,0 +1,44 @@
+package dev.understudy.cluster.internal;
+
+import dev.understudy.cluster.ClientMessage.Done;
+import dev.understudy.cluster.ClientMessage.Request;
+import dev.understudy.storage.ExactlyOnceStore;
+import dev.understudy.storage.ExactlyOnceStore.Answer;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** What a replicated log feeds. It executes each request once, however often the log has it. */
+public interface ReplicatedStore {
+  /** Why a new request must not enter the log; empty if it may. All members say the same. */
+  Optional<String> objection(Request request);
+
+  /** Returns the answer for the client; empty if that has gone on to a later request. */
+  Optional<Record> apply(Request request);
+
+  /** The state as keys and values, for tests and tools. */
+  SortedMap<String, String> snapshot();
+
+  /** An empty key-value store. */
+  static ReplicatedStore ofKeys() {
+    ExactlyOnceStore store = new ExactlyOnceStore();
+    return new ReplicatedStore() {
+      @Override
+      public Optional<String> objection(Request request) {
+        return TypedKey.objectionOfStore(request.command());
+      }
+
+      @Override
+      public Optional<Record> apply(Request request) {
+        Answer answer = store.apply(request.client(), request.sequence(), request.command());
+        return answer.hasResult()
+            ? Optional.of(new Done(request.sequence(), answer.result()))
+            : Optional.empty();
+      }
+
+      @Override
+      public SortedMap<String, String> snapshot() {
+        return store.snapshot();
+      }
+    };
+  }
+}

@@ -1,0 +1,82 @@
+package dev.understudy.blueprint;
+
+import dev.understudy.blueprint.OwnState.MachineTypes;
+import dev.understudy.cluster.ClientMessage.Done;
+import dev.understudy.cluster.ClientMessage.Request;
+import dev.understudy.cluster.internal.BackupClient;
+import dev.understudy.cluster.internal.ReplicatedStore;
+import dev.understudy.raft.internal.Machines;
+import dev.understudy.replication.Entry;
+import dev.understudy.storage.Command;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * The user's machine at one member, with the two kinds of entries that no {@code RaftClient} sends. A
+ * backup marks its moment with a read. A restored state is the beginning of the log, so that a folder
+ * opens without the backup: its pieces are appends, and a put with its types ends them.
+ */
+final class OwnStateStore implements ReplicatedStore {
+  private static final String RESTORER = "(state restored from a backup)";
+
+  final Machines.Store machine;
+  private StringBuilder pieces = new StringBuilder();
+
+  OwnStateStore(Machines.Store machine) {
+    this.machine = machine;
+  }
+
+  /** The log that begins with this state. */
+  static List<Entry> entriesOf(MachineTypes types, List<String> pieces) {
+    List<Command> commands = new ArrayList<>();
+    pieces.forEach(piece -> commands.add(new Command.Append("", piece)));
+    commands.add(new Command.Put(types.forms(), types.name()));
+    List<Entry> entries = new ArrayList<>();
+    for (Command command : commands) {
+      Request request = new Request(RESTORER, entries.size() + 1L, command);
+      entries.add(new Entry(BlueprintBackups.EPOCH, request));
+    }
+    return List.copyOf(entries);
+  }
+
+  /** The types in such a log; empty for any other. */
+  static Optional<MachineTypes> typesIn(List<Entry> entries) {
+    Request last = entries.isEmpty() ? null : entries.get(entries.size() - 1).request();
+    return last != null
+            && last.client().equals(RESTORER)
+            && last.command() instanceof Command.Put put
+        ? Optional.of(new MachineTypes(put.value(), put.key()))
+        : Optional.empty();
+  }
+
+  @Override
+  public Optional<String> objection(Request request) {
+    return isOfBackup(request) ? Optional.empty() : machine.objection(request);
+  }
+
+  @Override
+  public Optional<Record> apply(Request request) {
+    if (isOfBackup(request)) {
+      return Optional.of(new Done(request.sequence(), null));
+    } else if (!request.client().equals(RESTORER)) {
+      return machine.apply(request);
+    } else if (request.command() instanceof Command.Append piece) {
+      pieces.append(piece.suffix());
+    } else {
+      machine.restore(pieces.toString());
+      pieces = new StringBuilder();
+    }
+    return Optional.empty();
+  }
+
+  private static boolean isOfBackup(Request request) {
+    return request.client().equals(BackupClient.NAME) && request.command().isReadOnly();
+  }
+
+  @Override
+  public SortedMap<String, String> snapshot() {
+    return machine.snapshot();
+  }
+}

@@ -1,0 +1,40 @@
+package dev.understudy.blueprint;
+
+import dev.understudy.blueprint.OwnState.MachineTypes;
+import dev.understudy.cluster.internal.ReplicatedStore;
+import dev.understudy.cluster.internal.node.NodeInstance;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Gives one member its stores: of keys and values, or of the user's own state. */
+final class Stores implements Supplier<ReplicatedStore> {
+  private final Optional<OwnState> own;
+  private Optional<OwnStateStore> latest = Optional.empty();
+
+  Stores(Optional<OwnState> own) {
+    this.own = own;
+  }
+
+  @Override
+  public ReplicatedStore get() {
+    latest = own.map(OwnState::newStore);
+    return latest.isPresent() ? latest.get() : ReplicatedStore.ofKeys();
+  }
+
+  /** The member's own state now; empty if it has keys and values. */
+  Optional<OwnStateStore> latest() {
+    return latest;
+  }
+
+  /** At a start, refuses a folder with other data than this member's, and marks an empty one. */
+  void claimFolder(NodeInstance member, boolean hasEntries) {
+    Optional<MachineTypes> stored = member.storage().load(MachineTypes.class);
+    if (stored.isEmpty() && !hasEntries) {
+      own.ifPresent(state -> member.storage().save(state.types()));
+      return;
+    }
+    OwnState.mismatch(stored, own).ifPresent(reason -> {
+      throw new IllegalStateException("the folder of '" + member.self() + "' has " + reason);
+    });
+  }
+}

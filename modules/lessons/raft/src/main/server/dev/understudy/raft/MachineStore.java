@@ -1,0 +1,105 @@
+package dev.understudy.raft;
+
+import dev.understudy.cluster.ClientMessage.Request;
+import dev.understudy.cluster.Position;
+import dev.understudy.cluster.internal.TypedKey;
+import dev.understudy.cluster.internal.forms.Difference;
+import dev.understudy.raft.internal.Machines;
+import dev.understudy.storage.Command;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * A {@link StateMachine} behind a log that is not Raft's. It answers as a {@link RaftServer} does, but
+ * knows one release of the types only, and never forgets a client.
+ */
+final class MachineStore implements Machines.Store {
+  private record Session(long sequence, Answer answer) {}
+
+  private final Class<?> type;
+  private final EncodedMachine<?, ?, ?> machine;
+  private final SortedMap<String, Session> sessions = new TreeMap<>(); // by client
+
+  MachineStore(StateMachine<?, ?, ?> own) {
+    type = own.getClass();
+    machine = new EncodedMachine<>(own);
+  }
+
+  @Override
+  public Optional<String> objection(Request request) {
+    Command command = request.command();
+    if (!isOwn(command)) {
+      return Optional.of("this cluster replicates " + type.getName() + ", and "
+          + (TypedKey.isIn(command) ? "no commands of other types" : "is not a key-value store")
+          + ": send its commands with a RaftClient of that class");
+    }
+    int length = command.length() - command.key().length();
+    if (length > Requests.LONGEST_COMMAND) {
+      return Optional.of(Requests.tooLong(length));
+    }
+    try {
+      machine.isReadOnly(request); // what cannot be read would stop every member
+      return Optional.empty();
+    } catch (Throwable thrown) {
+      return Optional.of(EncodedMachine.describe(thrown));
+    }
+  }
+
+  private boolean isOwn(Command command) {
+    return command instanceof Command.Put && command.key().equals(machine.readings.key);
+  }
+
+  @Override
+  public Optional<Record> apply(Request request) {
+    Session last = sessions.get(request.client());
+    if (last == null || last.sequence() < request.sequence()) {
+      last = new Session(request.sequence(), execute(request));
+      sessions.put(request.client(), last);
+    }
+    return last.sequence() == request.sequence()
+        ? Optional.of(last.answer().to(request, Position.NONE))
+        : Optional.empty();
+  }
+
+  /** The log has a foreign command only if its leader ran another design. */
+  private Answer execute(Request request) {
+    if (!isOwn(request.command())) {
+      return Answer.refused(objection(request).orElseThrow());
+    }
+    return machine.isReadOnly(request) ? machine.query(request) : machine.apply(request);
+  }
+
+  @Override
+  public SortedMap<String, String> snapshot() {
+    return machine.data();
+  }
+
+  @Override
+  public Class<?> type() {
+    return type;
+  }
+
+  @Override
+  public String forms() {
+    return TypedKey.of(String.join("\n", machine.readings.own.both()));
+  }
+
+  @Override
+  public String export() {
+    EncodedMachine.Encoded state = machine.snapshot(Integer.MAX_VALUE);
+    for (Difference difference : state.differences()) {
+      if (!machine.mayDiffer(difference)) {
+        throw new IllegalStateException(
+            "in the state of " + type.getName() + ", " + difference.advice());
+      }
+    }
+    return String.join("", state.parts());
+  }
+
+  @Override
+  public void restore(String json) {
+    machine.restore(machine.stateForm(), List.of(json));
+  }
+}

@@ -1,0 +1,79 @@
+package dev.understudy.testkit;
+
+import dev.understudy.blueprint.Blueprint;
+import dev.understudy.chaos.Budget;
+import dev.understudy.chaos.Sometimes;
+import dev.understudy.chaos.Subject;
+import dev.understudy.cluster.Cluster;
+import dev.understudy.raft.StateMachine;
+import dev.understudy.sim.RandomStream;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** A user's machine on a blueprint, with the commands and faults that it gets on {@code RaftServer}s. */
+record DesignSubject<C, R, S>(
+    MachineSubject<C, R, S> onRaft,
+    Supplier<? extends StateMachine<C, R, S>> machines,
+    Map<String, Predicate<S>> invariants,
+    Blueprint design)
+    implements Subject {
+  private static final double SHARE_OF_CUTS = 0.1;
+
+  sealed interface Act {}
+
+  record Submit(String json) implements Act {}
+
+  /** Random faults seldom leave a leader alone with its client until another member takes over. */
+  record CutOffLeader() implements Act {}
+
+  @Override
+  public String name() {
+    return design.toString();
+  }
+
+  @Override
+  public List<Integer> sizes() {
+    return onRaft.sizes();
+  }
+
+  @Override
+  public List<String> bystanders() {
+    return onRaft.bystanders();
+  }
+
+  @Override
+  public Budget budget() {
+    return onRaft.budget();
+  }
+
+  @Override
+  public Class<?> acts() {
+    return Act.class;
+  }
+
+  @Override
+  public Record drawAct(RandomStream random) {
+    return random.chance(SHARE_OF_CUTS)
+        ? new CutOffLeader()
+        : new Submit(((MachineSubject.Submit) onRaft.drawAct(random)).json());
+  }
+
+  @Override
+  public String words(Record act) {
+    return act instanceof Submit submit
+        ? onRaft.words(new MachineSubject.Submit(submit.json(), false))
+        : "from now or from its election, the leader reaches no member until another leads";
+  }
+
+  @Override
+  public List<String> hopes() {
+    return onRaft.hopes();
+  }
+
+  @Override
+  public Play start(Cluster cluster, List<String> nodes, Sometimes sometimes) {
+    return new DesignRun<>(this, design.start(cluster, nodes.toArray(String[]::new)), sometimes);
+  }
+}
