@@ -130,7 +130,7 @@ public final class ClusterFolder {
     if (isInUse(list)) {
       throw new IllegalArgumentException(
           "a cluster runs in " + data + ": stop it first, or use another folder."
-              + " ./lab node NAME brings back a single member");
+              + " If members are missing, ./lab cluster start with no other options, or ./lab node NAME, brings them back");
     }
     if (!list.isLocal()) {
       throw new IllegalArgumentException("the members in " + data + " are " + list.members()

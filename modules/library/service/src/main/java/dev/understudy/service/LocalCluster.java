@@ -89,7 +89,7 @@ public final class LocalCluster {
     }
     if (!plan.unfit().isEmpty()) {
       checkCanRebuild(plan, size - plan.unfit().size());
-      throw new IllegalArgumentException(String.join("\n", plan.unfit().values()));
+      throw new IllegalArgumentException(String.join(".\n", plan.unfit().values()));
     }
     return plan;
   }

@@ -35,7 +35,7 @@ record ClusterFaults(Path data, ClusterFile list) {
     } else if (RebootingOutlet.reportOf(data).isAt(RebootingOutlet.Step.RESTARTING, name)) {
       throw new WrongInput(
           name + " does not run: STONITH has switched it off, and is starting it again");
-    } else if (isOfThisFolder(name)) {
+    } else if (isMissing(name)) {
       throw new WrongInput(name + " does not run: " + howToStart(name));
     } else if (remotely(name, elsewhere).isEmpty()) {
       throw new WrongInput(name + " does not run here, and does not answer from elsewhere: start it"
@@ -111,10 +111,20 @@ record ClusterFaults(Path data, ClusterFile list) {
   }
 
   List<String> fencesThatAreDown() {
-    return list.attached().stream().filter(this::isDownHere).toList();
+    return list.attached().stream().filter(this::isMissing).toList();
   }
 
+  /** Without a folder here, it may run on another one. On this machine, its port tells. */
+  boolean isMissing(String name) {
+    return isOfThisFolder(name) ? isDownHere(name) : list.isLocal() && list.hasFreePort(name);
+  }
+
+  /** The command for a process that is missing, or else what is wrong with its folder. */
   String howToStart(String name) {
+    String refusal = list.isLocal() ? new ClusterFolder(data).unfit(list).get(name) : null;
+    if (refusal != null) {
+      return refusal;
+    }
     String folder = " --data " + Program.quoted(data);
     return "./lab node " + name + folder + " starts it"
         + (list.isLocal() ? " here, and ./lab cluster start" + folder + " in the background" : "");
@@ -124,7 +134,7 @@ record ClusterFaults(Path data, ClusterFile list) {
     return Files.exists(data.resolve(name));
   }
 
-  boolean isDownHere(String name) {
+  private boolean isDownHere(String name) {
     return isOfThisFolder(name) && RunningMember.find(data, name).isEmpty();
   }
 

@@ -16,7 +16,7 @@ record FenceStatus(ClusterFaults faults, Consumer<String> out) {
     for (String name : faults.list().attached()) {
       if (!roles.containsKey(name)) {
         out.accept(name + " does not answer, and a leader may need it: "
-            + (faults.isDownHere(name) ? faults.howToStart(name) : "resume it, or start it"));
+            + (faults.isMissing(name) ? faults.howToStart(name) : "resume it, or start it"));
       } else if (name.equals(FenceKind.STONITH.node())) {
         RebootingOutlet.reportOf(faults.data()).targets().forEach(this::printTarget);
       } else if (roles.get(name).equals(BlueprintProcess.ATTACHED) && faults.isOfThisFolder(name)) {
@@ -36,8 +36,8 @@ record FenceStatus(ClusterFaults faults, Consumer<String> out) {
 
   private void printTarget(String member, Target target) {
     if (target.timesKilled() > 0) {
-      out.accept("STONITH has switched " + member + " off"
-          + (target.timesKilled() == 1 ? "" : " " + target.timesKilled() + " times"));
+      out.accept("so far, STONITH has switched " + member + " off "
+          + (target.timesKilled() == 1 ? "once" : target.timesKilled() + " times"));
     }
     String latest = switch (target.step()) {
       case UNCONFIRMED ->

@@ -2,7 +2,6 @@ package dev.understudy.lab.processes;
 
 import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.ClusterFolder;
-import dev.understudy.distributed.RunningMember;
 import dev.understudy.lab.cli.WrongInput;
 import dev.understudy.lab.processes.RebootingOutlet.Step;
 import java.nio.file.Files;
@@ -33,9 +32,7 @@ record MissingMembers(Path data, ClusterFile list, List<String> sound, List<Stri
   private static MissingMembers find(Path data, ClusterFile list) {
     RebootingOutlet.Report power = RebootingOutlet.reportOf(data);
     List<String> down = list.members().keySet().stream()
-        .filter(name -> RunningMember.find(data, name).isEmpty())
-        // Without a folder here and at a port that is taken, it runs on another folder.
-        .filter(name -> Files.exists(data.resolve(name)) || list.hasFreePort(name))
+        .filter(new ClusterFaults(data, list)::isMissing)
         .toList();
     SortedMap<String, String> unfit = new ClusterFolder(data).unfit(list);
     return new MissingMembers(
@@ -60,10 +57,14 @@ record MissingMembers(Path data, ClusterFile list, List<String> sound, List<Stri
 
   /** Starts the sound ones even if others are refused, because their repair may need a majority. */
   void start(Consumer<String> out) {
+    List<String> lost =
+        sound.stream().filter(name -> Files.notExists(data.resolve(name))).toList();
     Processes.inBackground(data).startAll(sound);
-    sound.forEach(name -> out.accept(name + " runs again"));
+    for (String name : sound) {
+      out.accept(name + " runs again" + (lost.contains(name) ? ", in a new and empty folder" : ""));
+    }
     if (!refusals.isEmpty()) {
-      throw new WrongInput(String.join("\n", refusals));
+      throw new WrongInput(String.join(".\n", refusals));
     }
   }
 }

@@ -57,7 +57,7 @@ class ComingBackRealTimeTest extends AbstractProcessesRealTimeTest {
       lab("cluster start " + other).assertFailed(Exit.WRONG_INPUT, "a cluster runs in");
     }
     takeFolder("byzantium", "first");
-    done("cluster start --conflicts union --nodes 2");
+    assertThat(done("cluster start --conflicts union --nodes 2").out()).contains("empty folder");
     await("client get cart --via byzantium", "bear");
     await("client put cart bear,owl --via byzantium", "done");
     await("client get cart --via athens", "owl");
@@ -94,7 +94,9 @@ class ComingBackRealTimeTest extends AbstractProcessesRealTimeTest {
     List.of("athens", "byzantium", "cyrene").forEach(name -> lab("cluster kill " + name));
     takeFolder("cyrene", "lost");
     await("cluster status", "power does not answer, .* \\./lab cluster start");
-    lab("node cyrene").assertFailed(Exit.WRONG_INPUT, NEW_CLUSTER);
+    for (String command : List.of("node cyrene", "cluster resume cyrene")) {
+      lab(command).assertFailed(Exit.WRONG_INPUT, NEW_CLUSTER);
+    }
     Result partly = lab("cluster start");
     assertThat(partly.status()).isEqualTo(Exit.WRONG_INPUT);
     assertThat(partly.out()).contains("athens runs again", "power runs again");
