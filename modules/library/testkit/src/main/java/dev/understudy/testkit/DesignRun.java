@@ -174,8 +174,8 @@ final class DesignRun<C, R, S> implements Subject.Play {
   }
 
   private String blame() {
-    return "The design is to blame, not the machine: it answers before every later leader is sure"
-        + " to have the command. The leaders were " + String.join(", ", leaders);
+    return "The design is to blame, not the machine: it lets a leader answer without the members"
+        + " that its successor will ask. The leaders were " + String.join(", ", leaders);
   }
 
   private static String seconds(Duration time) {

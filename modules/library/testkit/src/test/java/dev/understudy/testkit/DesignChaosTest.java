@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.understudy.blueprint.Blueprint;
 import dev.understudy.blueprint.FenceKind;
+import dev.understudy.chaos.Sometimes;
+import dev.understudy.chaos.Subject;
+import dev.understudy.cluster.Cluster;
 import dev.understudy.election.BullyNode;
 import dev.understudy.raft.RaftNode;
 import dev.understudy.raft.StateMachine;
@@ -13,6 +16,7 @@ import dev.understudy.replication.Mode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -85,6 +89,28 @@ class DesignChaosTest {
         .hasMessageContainingAll(
             "SM14", "was acknowledged at", "and then forgotten", "ASYNC replication of Theatre");
     assertThat(failure.getMessage().lines()).hasSizeLessThan(10);
+  }
+
+  @Test
+  @DisplayName(
+      "A replaced leader that answers a read from its old state is blamed on the design too")
+  void staleAnswer() {
+    Blueprint async = design(Mode.ASYNC, false, 300, FenceKind.EPOCH).replicating(Theatre::new);
+    var onRaft = new MachineSubject<>(Theatre::new, Book::draw, Map.of(), null);
+    try (Cluster cluster = Cluster.simulated(1)) {
+      Subject.Play play = new DesignSubject<>(onRaft, Theatre::new, Map.of(), async)
+          .start(cluster, List.of("a", "b", "c"), new Sometimes());
+      cluster.runFor(Duration.ofSeconds(2));
+      cluster.partition("c", "a b alice storage");
+      play.act(new DesignSubject.Submit("{\"seat\":1}"));
+      cluster.runFor(Duration.ofSeconds(5));
+      cluster.partition("c alice", "a b storage");
+      play.act(new DesignSubject.Submit("{\"seat\":-1}"));
+      cluster.runFor(Duration.ofSeconds(5));
+      cluster.heal();
+      assertThatThrownBy(() -> play.judge(List.of("a", "b", "c")))
+          .hasMessageContainingAll("SM15", "got 0", "instead of 1", "design is to blame");
+    }
   }
 
   @Test
