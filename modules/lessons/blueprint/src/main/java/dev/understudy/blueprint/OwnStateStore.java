@@ -3,6 +3,7 @@ package dev.understudy.blueprint;
 import dev.understudy.blueprint.OwnState.MachineTypes;
 import dev.understudy.cluster.ClientMessage.Done;
 import dev.understudy.cluster.ClientMessage.Request;
+import dev.understudy.cluster.Envelope;
 import dev.understudy.cluster.internal.BackupClient;
 import dev.understudy.cluster.internal.ReplicatedStore;
 import dev.understudy.raft.internal.Machines;
@@ -72,7 +73,8 @@ final class OwnStateStore implements ReplicatedStore {
   }
 
   private static boolean isOfBackup(Request request) {
-    return request.client().equals(BackupClient.NAME) && request.command().isReadOnly();
+    return Envelope.nodeOf(request.client()).endsWith(BackupClient.NAME)
+        && request.command().isReadOnly();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.understudy.testkit;
 
 import dev.understudy.blueprint.Blueprint;
+import dev.understudy.blueprint.internal.BlueprintAccess;
 import dev.understudy.chaos.Budget;
 import dev.understudy.chaos.Sometimes;
 import dev.understudy.chaos.Subject;
@@ -30,7 +31,7 @@ record DesignSubject<C, R, S>(
 
   @Override
   public String name() {
-    return design.toString();
+    return design + (BlueprintAccess.of(design).hasOwnParts() ? ", with parts of your own" : "");
   }
 
   @Override
@@ -64,7 +65,7 @@ record DesignSubject<C, R, S>(
   public String words(Record act) {
     return act instanceof Submit submit
         ? onRaft.words(new MachineSubject.Submit(submit.json(), false))
-        : "from now or from its election, the leader reaches no member until another leads";
+        : "the leader, once there is one, is cut off until another leads, even past the healing";
   }
 
   @Override

@@ -94,7 +94,8 @@ public final class MachineChaos<C, R, S> {
   /**
    * Runs the machine on this design instead of on {@code RaftServer}s, and returns this test. It then
    * also cuts leaders off, and fails if an acknowledged command is forgotten, as one can be with
-   * asynchronous replication. All members come back in the end, and there are no watches.
+   * asynchronous replication. All members come back in the end, and there are no watches. This test's
+   * machine takes the place of whatever the design replicates.
    *
    * @throws IllegalArgumentException if the design restores a backup, or this is a test of an upgrade
    *     or of a {@link KeyValueMachine}

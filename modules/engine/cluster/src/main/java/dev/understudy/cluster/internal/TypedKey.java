@@ -35,9 +35,10 @@ public final class TypedKey {
   /** Why a key-value store refuses this command; empty if it does not. */
   public static Optional<String> objectionOfStore(Command command) {
     return isIn(command)
-        ? Optional.of("this cluster stores keys and values, and '" + command.key()
-            + "' is the key of a RaftClient's commands: run their state machine on RaftServer or"
-            + " Blueprint.replicating, or choose another key")
+        ? Optional.of(
+            "this cluster stores keys and values, and takes no commands of a RaftClient: run their"
+                + " state machine on RaftServer or Blueprint.replicating. If this is a plain put, choose"
+                + " another key than '" + command.key() + "'")
         : Optional.empty();
   }
 }

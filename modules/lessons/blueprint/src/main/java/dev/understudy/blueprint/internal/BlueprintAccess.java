@@ -17,6 +17,9 @@ public final class BlueprintAccess {
     /** The mode of replication, which is ASYNC in a design without a leader. */
     Mode mode();
 
+    /** True if its storage, its lease server or its commit rule is the user's. */
+    boolean hasOwnParts();
+
     /** The entries with which every log begins; empty unless there was a restore. */
     List<Entry> restored();
   }

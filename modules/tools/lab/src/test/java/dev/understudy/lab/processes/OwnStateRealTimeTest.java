@@ -74,6 +74,9 @@ class OwnStateRealTimeTest {
     public void restore(Long state) {}
   }
 
+  private final BackupTarget vault = DirectoryTarget.inMemory();
+  private final BlueprintBackups backups = BlueprintBackups.of("sums", vault, Clock.systemUTC());
+
   @TempDir
   private Path data;
 
@@ -103,25 +106,42 @@ class OwnStateRealTimeTest {
   }
 
   @Test
-  @DisplayName("Processes begin with a backup, and their folders then fit only these types")
+  @DisplayName(
+      "Processes begin with a backup and make further ones, and their folders fit only these types")
   void ofMachine() {
-    BackupTarget vault = DirectoryTarget.inMemory();
+    BackupTarget seed = DirectoryTarget.inMemory();
     try (Cluster first = SUMS.start(Cluster.simulated(1), "athens")) {
       add(first, 5);
-      BlueprintBackups.of("sums", vault, Clock.systemUTC()).full(first);
+      BlueprintBackups.of("sums", seed, Clock.systemUTC()).full(first);
     }
     ClusterFile list = listOf("athens", "cyrene");
-    assertThat(addInBoth(SUMS.restoring(Restore.from(vault)), list, 7)).isEqualTo(12);
+    assertThat(addInBoth(SUMS.restoring(Restore.from(seed)), list, 7)).isEqualTo(12);
     assertRefuses(KEYS, list, "has the state of " + Sum.class.getName());
     assertRefuses(KEYS.replicating(Echo::new), list, "other types");
     assertThat(addInBoth(SUMS, list, 1)).isEqualTo(13);
+    try (Cluster last = SUMS.restoring(Restore.from(vault)).start(Cluster.simulated(1), "athens")) {
+      assertThat(add(last, 0)).isEqualTo(13);
+    }
+  }
+
+  /** On a busy machine, a backup may meet a failover. */
+  private boolean isBackedUp(Cluster cluster) {
+    try {
+      backups.full(cluster);
+      return true;
+    } catch (IllegalStateException failover) {
+      assertThat(failover).hasMessageContaining("try again");
+      return false;
+    }
   }
 
   private long addInBoth(Blueprint design, ClusterFile list, long more) {
     try (Cluster athens = join("athens", list);
         Cluster cyrene = join("cyrene", list)) {
       design.start(cyrene, "cyrene");
-      return add(design.start(athens, "athens"), more);
+      long sum = add(design.start(athens, "athens"), more);
+      athens.runUntil(() -> isBackedUp(athens), LIMIT);
+      return sum;
     }
   }
 
