@@ -111,6 +111,7 @@ class ComingBackRealTimeTest extends AbstractProcessesRealTimeTest {
   }
 
   @Test
+  @Tag("exhaustive")
   @DisplayName("A member that the switch is restarting is not missing")
   void restarting() {
     done("cluster start --mode quorum --election bully --fence stonith");
