@@ -72,7 +72,7 @@ class CausalContextScenarioTest extends WithCluster {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})
-  @DisplayName("Whoever sends back an old context anywhere, just the values that nobody saw remain")
+  @DisplayName("After writes with old contexts at any member, only the unseen values remain")
   void exactly(long seed) {
     Random random = new Random(seed);
     List<Reading> readings = new ArrayList<>(List.of(read("a")));

@@ -58,6 +58,32 @@ class OwnStateScenarioTest extends WithCluster {
     }
   }
 
+  /** Reading its state runs the constructor again, which changes the value. */
+  static final class Drifting implements StateMachine<Integer, Integer, Drifting.Count> {
+    record Count(int value) {
+      Count {
+        value = value + 1;
+      }
+    }
+
+    private Count count = new Count(0);
+
+    @Override
+    public Integer apply(Integer ignored) {
+      return count.value();
+    }
+
+    @Override
+    public Count snapshot() {
+      return count;
+    }
+
+    @Override
+    public void restore(Count state) {
+      count = state;
+    }
+  }
+
   private final BackupTarget vault = DirectoryTarget.inMemory();
 
   private void start(Blueprint design) {
@@ -181,6 +207,17 @@ class OwnStateScenarioTest extends WithCluster {
     assertRefused(
         () -> Till.keysIn(Mode.SYNC).restoring(ofKeys).replicating(Till::new),
         "has keys and values");
+  }
+
+  @Test
+  @DisplayName(
+      "A state that would read back as another one is not backed up, and the cluster goes on")
+  void alteredState() {
+    start(Till.keysIn(Mode.QUORUM).replicating(Drifting::new));
+    assertThatThrownBy(this::backUp).hasMessageContaining("Count.value would read back");
+    assertThat(
+            cluster.await(RaftClient.of(Drifting.class, cluster.client("bob")).submit(0)))
+        .isOne();
   }
 
   private static void assertRefused(ThrowingCallable restore, String reason) {
