@@ -278,7 +278,7 @@ class StopRealTimeTest {
     }
     assertThat(call.result()).contains("has crashed or stopped during this call");
     assertThat(warnings)
-        .anyMatch(it -> it.startsWith("The stop() of 'news' has not finished"))
+        .anyMatch(it -> it.startsWith("The stop() of 'news' has not finished within 10 s"))
         .noneMatch(it -> it.contains("'uncalled'"));
   }
 }

@@ -102,9 +102,10 @@ public final class Entrance {
       System.getLogger(Node.class.getName())
           .log(
               System.Logger.Level.WARNING,
-              "The stop() of '" + node.self() + "' has not finished in time, so its open calls fail"
-                  + " now. A stopped node handles no message or timer: answer those calls in"
-                  + " stop(), and do not wait for them.");
+              "The stop() of '" + node.self() + "' has not finished within "
+                  + LastAnswers.MAX_WAIT.toSeconds() + " s, so its open calls fail now. A stopped"
+                  + " node handles no message or timer: answer those calls in stop(), and do not"
+                  + " wait for them.");
     }
     endAll(call -> true);
   }

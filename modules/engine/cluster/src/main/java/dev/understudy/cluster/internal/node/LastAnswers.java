@@ -14,7 +14,7 @@ import java.util.List;
  */
 final class LastAnswers {
   /** For a {@code stop()} that never finishes, perhaps because it waits for one of those calls. */
-  private static final Duration MAX_WAIT = Duration.ofSeconds(10);
+  static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
   private final Promise<Boolean> over = Promise.promise(); // with true if the time was up
   private final List<Runnable> ifDurable = new ArrayList<>(); // guarded by this
