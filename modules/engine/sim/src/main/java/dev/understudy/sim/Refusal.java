@@ -57,6 +57,16 @@ final class Refusal {
         cause);
   }
 
+  /** Vert.x closes a dropped client on the thread of a {@link java.lang.ref.Cleaner}. */
+  static IllegalStateException foreignThread(Thread thread, String loop) {
+    String advice = thread.getName().startsWith("Cleaner-")
+        ? "the garbage collector has closed something that a verticle dropped, such as an HTTP"
+            + " client. Keep it in a field, or add the module " + MODULE
+        : "keep threads, parallel streams and context-less Future.timeout out of simulated verticles";
+    return new IllegalStateException("thread '" + thread.getName() + "' reached into the loop of '"
+        + loop + "', so this run cannot be repeated: " + advice);
+  }
+
   static UnsupportedOperationException clusterManager() {
     return new UnsupportedOperationException("a simulated world has no cluster manager: let the"
         + " processes talk over HTTP or TCP, or start their verticles with deploy, which gives all"

@@ -34,12 +34,13 @@ class VertxInternalsTest {
         vertx -> Future.succeededFuture(vertx.fileSystem().readFileBlocking("pom.xml")),
         "file system"),
     LISTEN(vertx -> vertx.createNetServer().connectHandler(s -> {}).listen(0), "sockets"),
-    CONNECT(vertx -> vertx.createNetClient().connect(80, "127.0.0.1"), "sockets"),
+    CONNECT(vertx -> kept(vertx.createNetClient()).connect(80, "127.0.0.1"), "sockets"),
     HTTP_LISTEN(vertx -> vertx.createHttpServer().requestHandler(r -> {}).listen(0), "sockets"),
     HTTP_REQUEST(
-        vertx -> vertx.createHttpClient().request(HttpMethod.GET, 80, "127.0.0.1", "/"), "sockets"),
+        vertx -> kept(vertx.createHttpClient()).request(HttpMethod.GET, 80, "127.0.0.1", "/"),
+        "sockets"),
     HOST_NAME(
-        vertx -> vertx.createHttpClient().request(HttpMethod.GET, 80, "localhost", "/"),
+        vertx -> kept(vertx.createHttpClient()).request(HttpMethod.GET, 80, "localhost", "/"),
         "understudy-sockets"),
     DATAGRAM(vertx -> vertx.createDatagramSocket().listen(0, "127.0.0.1"), "sockets"),
     DNS(vertx -> vertx.createDnsClient(53, "127.0.0.1").lookup("example.org"), "sockets"),
@@ -56,7 +57,7 @@ class VertxInternalsTest {
             new DeploymentOptions().setThreadingModel(ThreadingModel.WORKER)),
         "executeBlocking"),
     WORKER_POOL(
-        vertx -> vertx.createSharedWorkerExecutor("pool").executeBlocking(() -> 1),
+        vertx -> kept(vertx.createSharedWorkerExecutor("pool")).executeBlocking(() -> 1),
         "executeBlocking");
 
     private final Function<Vertx, Future<?>> attempt;
@@ -66,6 +67,12 @@ class VertxInternalsTest {
       this.attempt = attempt;
       this.word = word;
     }
+  }
+
+  /** As a field of the verticle would. Otherwise the garbage collector may close it during a run. */
+  private static <T> T kept(T client) {
+    Vertx.currentContext().put("client", client);
+    return client;
   }
 
   @ParameterizedTest
