@@ -1,6 +1,5 @@
 package dev.understudy.storage;
 
-import dev.understudy.storage.internal.disk.GroupCommit;
 import dev.understudy.storage.internal.format.Checksum;
 import dev.understudy.storage.internal.format.RecordFrame;
 import dev.understudy.storage.internal.format.RecordHeader;

@@ -1,5 +1,5 @@
 /**
  * Small parts of the real and the simulated disk. {@link FileNames} and {@link FileRange} make
- * both refuse the same arguments, and {@link GroupCommit} lets many requests share one sync.
+ * both refuse the same arguments.
  */
 package dev.understudy.storage.internal.disk;

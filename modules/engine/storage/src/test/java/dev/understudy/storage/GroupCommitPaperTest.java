@@ -1,8 +1,7 @@
-package dev.understudy.storage.internal.disk;
+package dev.understudy.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.understudy.storage.SyncFailedException;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -17,6 +16,12 @@ class GroupCommitPaperTest {
   private Future<Void> slowSync() {
     syncs.add(Promise.promise());
     return syncs.get(syncs.size() - 1).future();
+  }
+
+  @Test
+  @DisplayName("It keeps the name under which N02 of release 0.3 shows its source")
+  void releasedName() {
+    assertThat(GroupCommit.class.getName()).isEqualTo("dev.understudy.storage.GroupCommit");
   }
 
   @Test

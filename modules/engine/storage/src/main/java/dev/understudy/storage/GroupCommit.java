@@ -1,6 +1,5 @@
-package dev.understudy.storage.internal.disk;
+package dev.understudy.storage;
 
-import dev.understudy.storage.SyncFailedException;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.function.Supplier;
@@ -9,7 +8,7 @@ import java.util.function.Supplier;
  * Combines syncs: all requests during a sync share the next one. They cannot share the running one,
  * which may already have passed their bytes. After a failure there is no next one.
  */
-public final class GroupCommit {
+final class GroupCommit {
   private final Supplier<String> what;
   private final Supplier<Future<Void>> sync;
   private boolean running; // volatile, as all here, because a crash ends every call
@@ -19,12 +18,12 @@ public final class GroupCommit {
   /**
    * Runs {@code sync} on request. Errors use {@code what} to name the data that was to be saved.
    */
-  public GroupCommit(Supplier<String> what, Supplier<Future<Void>> sync) {
+  GroupCommit(Supplier<String> what, Supplier<Future<Void>> sync) {
     this.what = what;
     this.sync = sync;
   }
 
-  public Future<Void> ask() {
+  Future<Void> ask() {
     Future<Void> asked;
     boolean starts;
     synchronized (this) {
@@ -45,7 +44,7 @@ public final class GroupCommit {
   }
 
   /** Throws the error of the failed sync, if there was one. */
-  public synchronized void checkHealthy() {
+  synchronized void checkHealthy() {
     if (failure != null) {
       throw failure;
     }
