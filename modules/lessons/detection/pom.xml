@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.understudy</groupId>
     <artifactId>understudy-lesson</artifactId>
-    <version>1.6.0-SNAPSHOT</version>
+    <version>1.6.0</version>
   </parent>
   <artifactId>understudy-detection</artifactId>
   <name>Understudy :: detection</name>
