@@ -9,6 +9,8 @@ import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.WithCluster;
 import dev.understudy.election.BullyNode;
+import dev.understudy.quorum.Keeper;
+import dev.understudy.quorum.Rules;
 import dev.understudy.quorum.lesson.QuorumNode;
 import dev.understudy.raft.KeyValueMachine;
 import dev.understudy.raft.RaftClient;
@@ -16,16 +18,22 @@ import dev.understudy.raft.RaftNode;
 import dev.understudy.raft.RaftServer;
 import dev.understudy.raft.RefusedException;
 import dev.understudy.raft.StateMachine;
+import dev.understudy.recovery.Disks;
+import dev.understudy.recovery.Machine;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Replica;
 import dev.understudy.replication.lesson.LogReplica;
+import dev.understudy.replication.standby.Standby;
 import dev.understudy.stateless.Database;
+import dev.understudy.storage.Disk;
+import dev.understudy.storage.DurableStore.Options;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -42,6 +50,7 @@ class TypedClientScenarioTest extends WithCluster {
         () -> new LogReplica(Mode.QUORUM),
         () -> new Replica(Mode.ASYNC),
         () -> new QuorumNode(2, 2),
+        () -> new Keeper(Rules.of(3, 2, 2)),
         Database::new,
         Blueprint.of(Mode.SYNC, () -> new BullyNode(TIMEOUT))::newMember,
         Blueprint.activeActive(new ConflictStrategy.Siblings())::newMember);
@@ -52,6 +61,28 @@ class TypedClientScenarioTest extends WithCluster {
   @DisplayName("Its commands are refused, and every other key works")
   void refused(Supplier<Node> node) {
     cluster.start(node, "a", "b", "c");
+    assertOnlyItsCommandsAreRefused();
+  }
+
+  @Test
+  @DisplayName("A promoted standby refuses them too")
+  void promotedStandby() {
+    Standby standby = new Standby("lost");
+    cluster.start(() -> standby, "a");
+    cluster.await(standby.promote());
+    assertOnlyItsCommandsAreRefused();
+  }
+
+  @Test
+  @DisplayName("The single database of a restore drill refuses them too")
+  void singleDatabase() {
+    Disk disk = Disks.simulated(1, "a");
+    Options options = Options.defaults();
+    cluster.start(() -> Machine.serving(disk, options, Disks.clock(cluster), "1".repeat(32)), "a");
+    assertOnlyItsCommandsAreRefused();
+  }
+
+  private void assertOnlyItsCommandsAreRefused() {
     Client alice = cluster.client("alice");
     Future<Integer> deposit = RaftClient.of(Account.class, alice).submit(5);
     cluster.runUntil(deposit::isComplete, Client.DEADLINE);
