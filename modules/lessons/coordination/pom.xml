@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.understudy</groupId>
     <artifactId>understudy-lesson</artifactId>
-    <version>1.6.0</version>
+    <version>2.0.0-SNAPSHOT</version>
   </parent>
   <artifactId>understudy-coordination</artifactId>
   <name>Understudy :: coordination</name>
