@@ -207,13 +207,12 @@ class ExercisesTest {
   @TestFactory
   @Tag("thorough")
   @Execution(ExecutionMode.CONCURRENT)
-  @DisplayName(
-      "What learners finished with a released version still passes, and so do other styles")
+  @DisplayName("What learners finished with the last release still passes, and so do other styles")
   Stream<DynamicTest> otherSolutions() throws IOException {
     List<Exercise> all = new Catalogue(Path.of("").toAbsolutePath()).all();
-    Map<String, DynamicTest> byText = new LinkedHashMap<>(); // releases share most solutions
+    Map<String, DynamicTest> byText = new LinkedHashMap<>();
     for (Path file : filesIn(Path.of("src/test/resources"))) {
-      if (file.toString().endsWith(".zip")) { // a release
+      if (file.toString().endsWith(".zip")) { // the last release
         try (FileSystem zip = FileSystems.newFileSystem(file)) {
           for (Path solution : filesIn(zip.getPath("solutions"))) {
             byText.put(

@@ -28,8 +28,8 @@ import java.util.stream.Stream;
  * The compiler is called directly, because that release's Maven build takes several times as long.
  */
 final class LastRelease {
-  static final String VERSION = "1.5.0";
-  static final String COMMIT = "a0f92ce87e1f63615d78e7b5f0b336bafa47f23b"; // also in ci.yml
+  static final String VERSION = "1.6.0";
+  static final String COMMIT = "4ddd1db7ab9f68d6fbd0a442519f8fe99cabf1a7"; // also in ci.yml
 
   private static final Path ROOT = Path.of("../../..");
   private static final Path FOLDER = Path.of("target", "last-release", COMMIT);

@@ -1,5 +1,7 @@
 package dev.understudy.lab;
 
+import static dev.understudy.lab.ApiPage.found;
+import static dev.understudy.lab.ApiPage.type;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.raft.RaftOptions;
@@ -16,30 +18,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/API.md} is enough to write a program. It lists a class by linking to its source. */
+/** {@code docs/API.md} is enough to write a program. */
 @Tag("checks")
 class ApiPageTest {
   private static final Path ROOT = Path.of("../../..");
-  private static final String MACHINERY = "## Methods that belong to the machinery";
-  private static final String OURS = "(dev\\.understudy\\.[a-z.]+[A-Z]\\w*)";
 
-  private static String page;
-  private static List<String> listed;
-
-  @BeforeAll
-  static void read() throws IOException {
-    page = Files.readString(ROOT.resolve("docs/API.md"));
-    listed = found("/src/main/\\w+/([\\w/]+)\\.java\\)", page)
-        .map(path -> path.replace('/', '.'))
-        .toList();
-  }
+  private final List<String> listed = ApiPage.classes();
 
   @Test
   @DisplayName("Each listed class is public, is not internal, and stands on the page once")
@@ -56,8 +45,7 @@ class ApiPageTest {
     Map<String, Set<String>> leaks = leaks(listed);
     assertThat(leaks.keySet())
         .as("list these classes in docs/API.md, or their users as machinery: %s", leaks)
-        .containsExactlyInAnyOrderElementsOf(
-            found("`(\\w+\\.\\w+)`", page.substring(page.indexOf(MACHINERY))).toList());
+        .containsExactlyInAnyOrderElementsOf(ApiPage.machinery());
   }
 
   @Test
@@ -75,7 +63,8 @@ class ApiPageTest {
     try (Stream<Path> files = Files.walk(ROOT.resolve(".ci/consumer/src"))) {
       Set<String> imported = new TreeSet<>();
       for (Path file : files.filter(file -> file.toString().endsWith(".java")).toList()) {
-        found("import (?:static )?" + OURS, Files.readString(file)).forEach(imported::add);
+        found("import (?:static )?" + ApiPage.OUR_CLASS, Files.readString(file))
+            .forEach(imported::add);
       }
       assertThat(imported).isNotEmpty().isSubsetOf(listed);
     }
@@ -85,10 +74,10 @@ class ApiPageTest {
   private static Map<String, Set<String>> leaks(List<String> classes) {
     Map<String, Set<String>> leaks = new TreeMap<>();
     classes.stream()
-        .map(ApiPageTest::type)
-        .flatMap(ApiPageTest::withNested)
+        .map(ApiPage::type)
+        .flatMap(ApiPage::withNested)
         .forEach(type -> signatures(type)
-            .forEach(signature -> found(OURS, signature.text())
+            .forEach(signature -> found(ApiPage.OUR_CLASS, signature.text())
                 .filter(used ->
                     !classes.contains(used) && Modifier.isPublic(type(used).getModifiers()))
                 .forEach(used -> leaks
@@ -114,21 +103,5 @@ class ApiPageTest {
     return Stream.concat(
         parents.map(parent -> new Signature("super", parent.getTypeName())),
         ReleasedApiTest.visible(type).filter(member -> !member.isSynthetic()).map(Signature::of));
-  }
-
-  private static Stream<Class<?>> withNested(Class<?> type) {
-    return Stream.concat(
-        Stream.of(type),
-        Stream.of(type.getDeclaredClasses())
-            .filter(nested -> (nested.getModifiers() & (Modifier.PUBLIC | Modifier.PROTECTED)) != 0)
-            .flatMap(ApiPageTest::withNested));
-  }
-
-  private static Class<?> type(String name) {
-    return ArchitectureTest.MAIN.get(name).reflect();
-  }
-
-  private static Stream<String> found(String regex, String text) {
-    return Pattern.compile(regex).matcher(text).results().map(match -> match.group(1));
   }
 }

@@ -27,9 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /**
- * What was released is still there. A line of {@code members.txt} has a class and its members, and
- * one of {@code flags.txt} a command and its flags. Nothing is removed from them. For a
- * release, {@code -Dunderstudy.released.update=true} adds all that is public now.
+ * The commands of the last release are still there, and so are the classes that its API.md linked.
+ * A line of {@code members.txt} has a class and its members, and one of {@code flags.txt} a command
+ * and its flags. For a release, {@code -Dunderstudy.released.update=true} replaces both lists.
  */
 @Tag("checks")
 class ReleasedApiTest {
@@ -41,7 +41,8 @@ class ReleasedApiTest {
   /** One of the two lists, and the lines that describe today's code in its format. */
   private record Listing(String file, String separator, Stream<String> today) {
     static List<Listing> all(Path project) {
-      Stream<Class<?>> types = ArchitectureTest.MAIN.stream().map(JavaClass::reflect);
+      Stream<Class<?>> types =
+          ApiPage.classes().stream().map(ApiPage::type).flatMap(ApiPage::withNested);
       CommandLine lab = new CommandLineOnTrial(project).commands(List.of()).line("help", "all");
       return List.of(
           new Listing(
@@ -58,15 +59,14 @@ class ReleasedApiTest {
   static void update(@TempDir Path project) throws IOException {
     if (Boolean.getBoolean("understudy.released.update")) {
       for (Listing list : Listing.all(project)) {
-        Files.write(
-            RELEASED.resolve(list.file()), merged(list.released(), list.separator(), list.today()));
+        Files.write(RELEASED.resolve(list.file()), sorted(list.today(), list.separator()));
       }
     }
   }
 
   @Test
   @Tag("thorough")
-  @DisplayName("A version without SNAPSHOT has listed all its classes, members, commands and flags")
+  @DisplayName("A version without SNAPSHOT has listed its linked classes, commands and flags")
   void releaseIsListed(@TempDir Path project) throws IOException {
     assumeFalse(
         SNAPSHOT.matcher(Files.readString(Path.of("../../../pom.xml"))).find(),
@@ -97,7 +97,7 @@ class ReleasedApiTest {
     assertThat(Files.readAllLines(RELEASED.resolve("members.txt")))
         .isNotEmpty()
         .flatMap(ReleasedApiTest::missing)
-        .as("keep these, as deprecated forwarders if they have a new name")
+        .as("keep these, or write the upgrade step in CHANGELOG.md and take them off the list")
         .isEmpty();
   }
 
@@ -172,8 +172,18 @@ class ReleasedApiTest {
         .filter(member -> member.getDeclaringClass().getName().startsWith("dev.understudy."))
         .filter(member ->
             !member.isSynthetic() && !member.getName().matches("equals|hashCode|toString"))
+        .filter(member -> !isMachinery(type, member))
         .map(member -> "; " + signature(member));
     return shortened(type.getName()) + members.collect(Collectors.joining());
+  }
+
+  /** The page names a method without its parameters, and means those that use unlisted classes. */
+  private static boolean isMachinery(Class<?> type, Member member) {
+    return ApiPage.machinery().contains(type.getSimpleName() + "." + member.getName())
+        && member instanceof Method method
+        && !ApiPage.classes()
+            .containsAll(
+                ApiPage.found(ApiPage.OUR_CLASS, method.toGenericString()).toList());
   }
 
   private static Stream<String> lines(CommandLine command) {
@@ -198,8 +208,8 @@ class ReleasedApiTest {
     return parts;
   }
 
-  private static List<String> merged(List<String> listed, String separator, Stream<String> today) {
-    return parts(Stream.concat(listed.stream(), today), separator).entrySet().stream()
+  private static List<String> sorted(Stream<String> lines, String separator) {
+    return parts(lines, separator).entrySet().stream()
         .map(line -> line.getKey() + String.join(separator, line.getValue()))
         .toList();
   }

@@ -172,19 +172,19 @@ class TidyTest {
   @Test
   @DisplayName("A new public class has a name of its own, so that imports with * do not collide")
   void ownNames() {
-    String released = FILES.get("modules/tools/lab/src/test/resources/released/members.txt");
-    assertThat(collisions(List.of("a.Report", "b.Report", "b.Toy"), "a.Report; size() int\n"))
+    String shared = FILES.get("modules/tools/lab/src/test/resources/shared-names.txt");
+    assertThat(collisions(List.of("a.Report", "b.Report", "b.Toy"), "a.Report\n"))
         .containsExactly("b.Report");
     List<String> types = MAIN_SOURCES.entrySet().stream()
         .filter(file -> !file.getKey().matches(".*/(lab|internal)/.*")) // no user imports these
         .filter(file -> file.getValue().contains("\npublic "))
         .map(file -> file.getKey().replaceAll(".*/understudy/|\\.java", "").replace('/', '.'))
         .toList();
-    assertThat(collisions(types, released)).as("give these another name").isEmpty();
+    assertThat(collisions(types, shared)).as("give these another name").isEmpty();
   }
 
-  private static List<String> collisions(List<String> types, String released) {
-    List<String> older = released.lines().map(line -> line.split(";")[0]).toList();
+  private static List<String> collisions(List<String> types, String shared) {
+    List<String> older = shared.lines().toList();
     return types.stream()
         .filter(type -> !older.contains(type))
         .filter(type -> types.stream()

@@ -8,18 +8,17 @@ import dev.understudy.notebook.NotebookCell;
 import dev.understudy.notebook.NotebookLint;
 import dev.understudy.notebook.RunMode;
 import java.io.IOException;
-import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -35,10 +34,10 @@ class NotebooksTest {
   private static final Path COURSE =
       Path.of("../../../notebooks").toAbsolutePath().normalize();
 
-  /** A zip for each release, with its notebooks and its finished exercises. */
+  /** The notebooks and the finished exercises of the last release. */
   private static final Path RELEASED = Path.of("../../../exercises/src/test/resources/released");
 
-  /** Each release takes minutes, so all run only on request, and otherwise a sample of the last. */
+  /** They take minutes, so all run only on request, and otherwise a sample. */
   private static final boolean RUNS_ALL = Boolean.getBoolean("understudy.exhaustive");
 
   private static final String SAMPLE = "(00|05|09|13|15)-.*";
@@ -83,23 +82,13 @@ class NotebooksTest {
     return notebooks.size() + " notebooks, [1-9][0-9]* cells, 0 errors";
   }
 
-  static List<String> releases() throws IOException {
-    try (Stream<Path> zips = Files.list(RELEASED)) {
-      List<String> all = zips.map(zip -> zip.getFileName().toString().replace(".zip", ""))
-          .sorted(Comparator.comparing(Version::parse))
-          .toList();
-      return RUNS_ALL ? all : List.of(all.get(all.size() - 1));
-    }
-  }
-
-  @ParameterizedTest
-  @MethodSource("releases")
+  @Test
   @Tag("thorough")
   @Execution(ExecutionMode.CONCURRENT)
-  @DisplayName("The notebooks of a released version still run")
-  void released(String release) throws IOException {
+  @DisplayName("The notebooks of the last release still run")
+  void released() throws IOException {
     Path copies = folder.resolve("notebooks"); // what they write stays out of the sources
-    try (FileSystem zip = FileSystems.newFileSystem(RELEASED.resolve(release + ".zip"))) {
+    try (FileSystem zip = FileSystems.newFileSystem(onlyZip())) {
       copy(zip.getPath("notebooks"), copies);
     }
     copy(Path.of("../../../benchmarks/results"), folder.resolve("benchmarks/results"));
@@ -111,6 +100,14 @@ class NotebooksTest {
     assumeFalse(released.isEmpty(), "their code is that of today's notebooks, which run anyway");
     assertThat(NotebooksJvm.summary(NotebooksJvm.start(RunMode.RUN, released, folder)))
         .matches(withoutErrors(released));
+  }
+
+  private static Path onlyZip() throws IOException {
+    try (Stream<Path> files = Files.list(RELEASED)) {
+      List<Path> zips = files.toList();
+      assertThat(zips).as("a release replaces the zip of the one before").hasSize(1);
+      return zips.get(0);
+    }
   }
 
   private static List<String> code(Path file) {
