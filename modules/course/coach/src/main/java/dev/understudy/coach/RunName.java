@@ -2,7 +2,6 @@ package dev.understudy.coach;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
@@ -21,15 +20,6 @@ record RunName(String test, int call, long seed, int number, String kept, Origin
       Pattern.compile("(\\p{XDigit}{4})\\.(\\d{1,9})\\.(-?\\d{1,19})\\.(\\d{1,9})\\.([a-z]*)"
           + "(?:\\.v([\\d.]+)-(\\p{XDigit}*))?\\.\\p{XDigit}{4}");
   private static final int LETTERS = 25;
-
-  /** The morals of tests in earlier releases, whose replay lines still work, by those of today. */
-  private static final Map<String, String> FORMER_MORALS = Map.of(
-      "A read returns the newest copy also if there is nothing to repair",
-      "A read takes one round if there is nothing to repair",
-      "§5.3 A leader goes back to what a follower lacks, and remembers what it has confirmed",
-      "§5.3 A leader goes back to what a follower lacks, but not to what it has confirmed",
-      "The shop runs the election that it is given, and the parts that its fences need",
-      "The shop runs the election, the storage and the lease server that it is given");
 
   RunName(String test, int call, long seed, int number, String kept) {
     this(test, call, seed, number, kept, Origin.UNNAMED);
@@ -60,8 +50,7 @@ record RunName(String test, int call, long seed, int number, String kept, Origin
   }
 
   boolean isOf(String moral) {
-    return test.equals(digest(moral))
-        || test.equals(digest(FORMER_MORALS.getOrDefault(moral, moral)));
+    return test.equals(digest(moral));
   }
 
   /** This name after one more try has failed, which followed so many that passed. */

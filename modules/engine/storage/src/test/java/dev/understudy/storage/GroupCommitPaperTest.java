@@ -19,12 +19,6 @@ class GroupCommitPaperTest {
   }
 
   @Test
-  @DisplayName("It keeps the name under which N02 of release 0.3 shows its source")
-  void releasedName() {
-    assertThat(GroupCommit.class.getName()).isEqualTo("dev.understudy.storage.GroupCommit");
-  }
-
-  @Test
   @DisplayName("A thousand requests during one sync share the next one")
   void sharing() {
     Future<Void> first = group.ask();

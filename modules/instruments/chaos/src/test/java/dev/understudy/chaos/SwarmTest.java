@@ -9,7 +9,6 @@ import dev.understudy.cluster.ClientMessage.Done;
 import dev.understudy.cluster.ClientMessage.NotLeader;
 import dev.understudy.cluster.ClientMessage.Rejected;
 import dev.understudy.cluster.ClientMessage.Request;
-import dev.understudy.cluster.OffloadTime;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.fault.Fault.BitRot;
 import dev.understudy.cluster.fault.Fault.Bridge;
@@ -26,7 +25,6 @@ import dev.understudy.cluster.fault.Fault.PauseAt;
 import dev.understudy.cluster.fault.Fault.PowerOff;
 import dev.understudy.cluster.fault.Fault.RegionLoss;
 import dev.understudy.cluster.fault.Fault.Reordering;
-import dev.understudy.sim.WakeOrder;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -57,18 +55,6 @@ class SwarmTest {
   void repeats() {
     assertThat(Swarm.draw(SUBJECT, 7)).isEqualTo(SCHEDULES.get(6));
     assertThat(SCHEDULES).doesNotHaveDuplicates();
-  }
-
-  @Test
-  @DisplayName(
-      "A seed draws the same schedule as in the first release, despite newer kinds of fault")
-  void drawsAsEver() {
-    ScheduleFile file = new ScheduleFile();
-    String all = SCHEDULES.stream()
-        .map(schedule -> schedule.withOffloadTime(OffloadTime.FIXED))
-        .map(schedule -> file.write(SUBJECT, schedule.withWakeOrder(WakeOrder.MESSAGES_FIRST)))
-        .collect(Collectors.joining());
-    assertThat(all.hashCode()).isEqualTo(1714947924);
   }
 
   @Test

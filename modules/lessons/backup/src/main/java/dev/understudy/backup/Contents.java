@@ -196,14 +196,4 @@ public record Contents(
       file.close();
     }
   }
-
-  /**
-   * Files that an interrupted job has left.
-   *
-   * @deprecated use {@link #unfinished}
-   */
-  @Deprecated
-  public List<String> unowned() {
-    return unfinished;
-  }
 }

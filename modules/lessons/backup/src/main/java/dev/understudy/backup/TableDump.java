@@ -49,7 +49,6 @@ public final class TableDump {
    * @param bytes the size of the file with the rows
    * @param rowsSha256 the hash of that file
    */
-  @SuppressWarnings("deprecation") // it keeps its earlier name
   public record Dump(
       String name,
       String system,
@@ -57,19 +56,7 @@ public final class TableDump {
       Instant created,
       Map<String, Long> rows,
       long bytes,
-      String rowsSha256)
-      implements dev.understudy.backup.Dump {
-    /**
-     * The hash of the rows.
-     *
-     * @deprecated use {@link #rowsSha256}
-     */
-    @Deprecated
-    @Override
-    public String sha256() {
-      return rowsSha256;
-    }
-  }
+      String rowsSha256) {}
 
   private final BackupTarget target;
 

@@ -36,8 +36,7 @@ public record Night(
    * @param lsn its last commit
    * @param time the time of that commit
    */
-  @SuppressWarnings("deprecation") // it keeps its earlier name
-  public record Recovered(long lsn, Instant time) implements dev.understudy.recovery.Recovered {
+  public record Recovered(long lsn, Instant time) {
     @Override
     public String toString() {
       return "restored, up to record %d of %s".formatted(lsn, time);
@@ -53,10 +52,8 @@ public record Night(
    * @param cause why it failed; "" if it worked
    * @param drillSaid when a restore drill ended three weeks before, and what it reported
    */
-  @SuppressWarnings("deprecation") // it keeps its earlier name
   public record Finding(
-      String mechanism, String believed, String found, String cause, String drillSaid)
-      implements dev.understudy.recovery.Finding {}
+      String mechanism, String believed, String found, String cause, String drillSaid) {}
 
   /** Copies the lists. */
   public Night {

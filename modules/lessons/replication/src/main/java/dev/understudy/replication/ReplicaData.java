@@ -36,9 +36,7 @@ public final class ReplicaData {
    * @param snapshotsSent how often it began to send a snapshot, to a follower or standby
    * @param snapshotsTaken how often a snapshot from another replica replaced its log
    */
-  @SuppressWarnings("deprecation") // it keeps its earlier name
-  public record Counts(long setAside, long snapshotsSent, long snapshotsTaken)
-      implements dev.understudy.replication.Counts {}
+  public record Counts(long setAside, long snapshotsSent, long snapshotsTaken) {}
 
   /** An entry that was removed from the log, with its index, as it is set aside for the operator. */
   record CutEntry(long index, Entry entry) {}

@@ -181,18 +181,6 @@ class SiteTest {
   }
 
   @Test
-  @DisplayName("The address of a page that is gone redirects, unless a course still has the page")
-  void redirect() throws IOException {
-    write("README.md", "# Toys");
-    write("docs/MEASURED.md", "# Measured");
-    Document gone = parsed(Site.of(project)).get("docs/PROFILES.html");
-    assertThat(gone.select("meta[http-equiv=refresh]").attr("content"))
-        .isEqualTo("0; url=../docs/MEASURED.html");
-    write("docs/PROFILES.md", "# Mine");
-    assertThat(parsed(Site.of(project)).get("docs/PROFILES.html").title()).isEqualTo("Mine");
-  }
-
-  @Test
   @DisplayName("The book has every picture, table and answer of its chapters, and links to itself")
   void book() throws IOException {
     Document book = pages.get("book.html");

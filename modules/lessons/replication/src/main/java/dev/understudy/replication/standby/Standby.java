@@ -120,7 +120,6 @@ public class Standby extends HostNode {
    * @param counts its counters since it started
    * @param downstreams the replicas that it feeds
    */
-  @SuppressWarnings("deprecation") // it keeps its earlier name
   public record Status(
       String name,
       String role,
@@ -132,8 +131,7 @@ public class Standby extends HostNode {
       Duration behind,
       boolean isCutOff,
       Counts counts,
-      List<String> downstreams)
-      implements StandbyStatus {
+      List<String> downstreams) {
     public Status {
       downstreams = List.copyOf(downstreams);
     }
