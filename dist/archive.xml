@@ -44,6 +44,7 @@
         <include>.mvn/wrapper/maven-wrapper.properties</include>
         <include>.binder/**</include>
         <include>.devcontainer/**</include>
+        <include>CHANGELOG.md</include>
         <include>LICENSE</include>
         <include>SECURITY.md</include>
         <include>docs/**</include>

@@ -23,6 +23,7 @@ public final class StudentEdition {
       ".gitattributes",
       ".gitignore",
       ".mvn",
+      "CHANGELOG.md",
       "CONTRIBUTING.md",
       "LICENSE",
       "README.md",
