@@ -112,7 +112,6 @@ public final class Orchestrator extends Node {
   public record State(Phase phase, long epoch, String leader, List<Failover> failovers) {}
 
   private final Settings settings;
-  private final boolean hasSafeSurvey;
 
   // Durable.
   private long epoch; // the latest one used; none is used twice
@@ -133,19 +132,14 @@ public final class Orchestrator extends Node {
   private final Map<Phase, Duration> began = new EnumMap<>(Phase.class);
   private final List<Failover> failovers = new ArrayList<>();
 
-  /** Creates an orchestrator that counts a follower which lost its disk, and may then lose writes. */
+  /** Creates an orchestrator. With QUORUM or SYNC, it waits rather than lose a write with a disk. */
   public Orchestrator(Settings settings) {
-    this(settings, false);
-  }
-
-  private Orchestrator(Settings settings, boolean hasSafeSurvey) {
     this.settings = settings;
-    this.hasSafeSurvey = hasSafeSurvey;
   }
 
-  /** Creates one that waits instead. With QUORUM or SYNC, one lost disk then loses no write. */
+  /** The same as the constructor. */
   public static Orchestrator withSafeSurvey(Settings settings) {
-    return new Orchestrator(settings, true);
+    return new Orchestrator(settings);
   }
 
   @Override
@@ -336,7 +330,7 @@ public final class Orchestrator extends Node {
   /** Chooses the member with the most recent log; if too much would be lost, asks again. */
   private void choose() {
     Standings answers = new Standings(standings, peers().size());
-    answers.dropEmptied(leader, hasSafeSurvey);
+    answers.dropEmptied(leader);
     if (!successor.isEmpty() && !standings.containsKey(leader)) {
       awaitLeader();
       return;

@@ -14,14 +14,14 @@ import java.util.SortedMap;
  */
 record Standings(SortedMap<String, Standing> byMember, int members) {
   /**
-   * A member that lost its disk says nothing about the writes that it has acknowledged. Drops such a
-   * leader, unless all have answered. A safe survey does the same with followers, if the mode
-   * promises to lose nothing.
+   * A member that lost its disk says nothing about the writes that it has acknowledged. If the mode
+   * promises to lose nothing, its answer is dropped. In another mode only such a leader's is, unless
+   * all have answered.
    */
-  void dropEmptied(String leader, boolean isSafe) {
+  void dropEmptied(String leader) {
     Optional<Mode> promise =
         mostRecent("").map(this::modeOf).filter(mode -> mode == Mode.QUORUM || mode == Mode.SYNC);
-    if (isSafe && promise.isPresent()) {
+    if (promise.isPresent()) {
       int needed = SurveyAnswers.witnessesNeeded(promise.get(), members);
       byMember
           .keySet()

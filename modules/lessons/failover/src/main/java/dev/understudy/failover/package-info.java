@@ -20,7 +20,7 @@
  *   <li>O2 No member is promoted before the required number of fences has confirmed.
  *   <li>O3 Of the members that answer, the one with the most recent log is promoted.
  *   <li>O4 With quorum replication, no member is promoted unless a majority has answered. A
- *       {@linkplain Orchestrator#withSafeSurvey safe survey} counts no member that lost its disk.
+ *       member that lost its disk does not count until it has caught up.
  *   <li>O5 With asynchronous or semi-synchronous replication, no member is promoted that is known
  *       to lack more entries than the loss budget allows. The true loss may be greater, so such a
  *       failover reports a lower bound or "unknown", and never 0.

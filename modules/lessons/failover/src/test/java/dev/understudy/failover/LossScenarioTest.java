@@ -85,6 +85,10 @@ class LossScenarioTest extends WithCluster {
     cluster.crash("byzantium");
     cluster.loseDisk("byzantium");
     cluster.restart("byzantium");
+    assertThat(losses()).as("while the only copy may come back").isEmpty();
+
+    cluster.loseDisk("athens");
+    cluster.restart("athens");
     assertThat(losses()).containsExactly(Failover.UNKNOWN);
   }
 

@@ -32,27 +32,14 @@ class SafeSurveyScenarioTest extends WithCluster {
   }
 
   @Test
-  @DisplayName("The plain orchestrator serves without that copy, and calls the loss unknown")
-  void serves() {
-    Deployment deployment =
-        new Deployment(cluster, new Deployment.Plan(Mode.QUORUM, Fencing.EPOCH), Orchestrator::new);
-    Client alice = loseLeaderAndDisk(deployment);
+  @DisplayName("So does an orchestrator that a program creates itself")
+  void plainOrchestratorWaits() {
+    Client alice = loseLeaderAndDisk(new Deployment(
+        cluster, new Deployment.Plan(Mode.QUORUM, Fencing.EPOCH), Orchestrator::new));
+    assertThat(cluster.leaders()).isEmpty();
 
-    assertThat(cluster.await(alice.get("toy"))).isEqualTo(Outcome.ok(null));
-    assertThat(deployment.orchestrator().failovers())
-        .extracting(Orchestrator.Failover::lost)
-        .containsExactly(Orchestrator.Failover.UNKNOWN);
-  }
-
-  @Test
-  @DisplayName("It also serves if the emptied member first hears of its peer after a survey")
-  void servesAfterCut() {
-    Deployment deployment =
-        new Deployment(cluster, new Deployment.Plan(Mode.QUORUM, Fencing.EPOCH), Orchestrator::new);
-    cluster.begin(new Fault.Broken("byzantium", "cyrene"));
-    Client alice = loseLeaderAndDisk(deployment);
-
-    assertThat(cluster.await(alice.get("shop"))).isEqualTo(Outcome.ok("open"));
+    cluster.restart("athens");
+    assertThat(cluster.await(alice.get("toy"))).isEqualTo(Outcome.ok("bear"));
   }
 
   @ParameterizedTest

@@ -61,9 +61,9 @@ public final class Deployment {
     }
   }
 
-  /** Starts all nodes. The orchestrator has the {@linkplain Orchestrator#withSafeSurvey safe survey}. */
+  /** Starts all nodes. */
   public Deployment(Cluster cluster, Plan plan) {
-    this(cluster, plan, Orchestrator::withSafeSurvey);
+    this(cluster, plan, Orchestrator::new);
   }
 
   /** Starts all nodes, with an orchestrator of your choice. */

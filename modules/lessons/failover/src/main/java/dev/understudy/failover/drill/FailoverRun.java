@@ -77,8 +77,7 @@ public final class FailoverRun implements AutoCloseable {
     this.mode = mode;
     this.fencing = fencing;
     this.random = new RandomStream(seed, "failover");
-    this.deployment =
-        new Deployment(cluster, new Plan(mode, fencing), Orchestrator::withSafeSurvey, storage);
+    this.deployment = new Deployment(cluster, new Plan(mode, fencing), Orchestrator::new, storage);
     cluster.join(INSIDER, new Client(LEADER));
     deployment.client("alice");
     deployment.client("bob");
