@@ -268,7 +268,7 @@ abstract class FailuresContract {
     go(node -> {
       for (int i = 0; i < 3; i++) {
         node.replyWhen(Future.failedFuture(new NoSuchElementException("no toy " + i)));
-        node.replyWhen(Future.failedFuture(new UnsupportedOperationException("read-only")));
+        node.replyWhen(Future.failedFuture(new IllegalStateException("read-only")));
       }
       node.begin(Promise::complete).onComplete(turn -> over.complete());
     });
@@ -277,7 +277,20 @@ abstract class FailuresContract {
     assertThat(log)
         .satisfiesExactly(
             line -> assertThat(line).contains("'till'", "NoSuchElementException: no toy 0"),
-            line -> assertThat(line).contains("UnsupportedOperationException"));
+            line -> assertThat(line).contains("IllegalStateException"));
+  }
+
+  @Test
+  @DisplayName("A reply that fails with an unsupported operation counts as a bug")
+  void unsupportedReply() {
+    assertThatThrownBy(() -> {
+          go(node -> node.replyWhen(Future.succeededFuture(List.of(1)).map(fixed -> {
+            fixed.clear();
+            return new Pong();
+          })));
+          cluster.runUntil(() -> false, LONG);
+        })
+        .hasRootCauseInstanceOf(UnsupportedOperationException.class);
   }
 
   @Test

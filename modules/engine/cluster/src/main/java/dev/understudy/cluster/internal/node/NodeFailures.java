@@ -1,6 +1,6 @@
 package dev.understudy.cluster.internal.node;
 
-import dev.understudy.cluster.InvariantBroken;
+import dev.understudy.cluster.internal.Bugs;
 import dev.understudy.cluster.internal.CallerCode;
 import dev.understudy.cluster.internal.NodeDownException;
 import dev.understudy.cluster.internal.StopNote;
@@ -12,7 +12,6 @@ import dev.understudy.storage.SyncFailedException;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import java.io.UncheckedIOException;
-import java.util.ConcurrentModificationException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
@@ -68,7 +67,7 @@ final class NodeFailures {
 
   /** Takes the cause of a failure that only we read. A bug counts as thrown; others stop nothing. */
   void ifBug(Throwable cause) {
-    if (isBug(cause)) {
+    if (Bugs.include(cause.getClass())) {
       inOwnCallback(cause);
     } else {
       passOver(Kind.KEEPS_RUNNING, cause);
@@ -140,17 +139,6 @@ final class NodeFailures {
     if (isWorthTelling(thrown)) {
       node.runtime().warnings().passedOver(new Failure(node.self(), kind, thrown));
     }
-  }
-
-  /** True for the exceptions that no program throws on purpose. */
-  private static boolean isBug(Throwable cause) {
-    return cause instanceof InvariantBroken
-        || cause instanceof Error
-        || cause instanceof NullPointerException
-        || cause instanceof IndexOutOfBoundsException
-        || cause instanceof ClassCastException
-        || cause instanceof ArithmeticException
-        || cause instanceof ConcurrentModificationException;
   }
 
   private static boolean isWorthTelling(Throwable thrown) {
