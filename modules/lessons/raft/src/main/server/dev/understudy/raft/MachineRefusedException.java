@@ -1,32 +1,15 @@
 package dev.understudy.raft;
 
-import java.util.Optional;
-
 /**
- * {@link StateMachine#apply} threw an exception. The {@link #getCause cause} has its message, and also
- * its class if the client has that class and it has a public constructor for a message.
+ * {@link StateMachine#apply} threw an exception that is no bug. The {@link #getCause cause} has its
+ * message, and also its class if the client has that class and it has a public constructor for a message.
  */
 public final class MachineRefusedException extends RefusedException {
-  /** On its way to the client, the text of the exception follows this. */
-  private static final String PREFIX = "apply threw ";
-
   private static final long serialVersionUID = 1;
 
   /** Reads what {@link Throwable#toString} wrote. */
   MachineRefusedException(String thrown, ClassLoader classes) {
     super(thrown, rebuild(thrown, classes));
-  }
-
-  /** The reason with which a member refuses a command for this exception. */
-  static String reason(String thrown) {
-    return PREFIX + thrown;
-  }
-
-  /** The exception in such a reason; empty for any other. */
-  static Optional<RefusedException> in(String reason, ClassLoader classes) {
-    return reason.startsWith(PREFIX)
-        ? Optional.of(new MachineRefusedException(reason.substring(PREFIX.length()), classes))
-        : Optional.empty();
   }
 
   private static Throwable rebuild(String thrown, ClassLoader classes) {

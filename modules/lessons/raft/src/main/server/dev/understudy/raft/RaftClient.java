@@ -47,9 +47,9 @@ public final class RaftClient<C, R> {
    * Executes a write, or a read if the machine says that the command {@link StateMachine#isReadOnly is
    * read-only}. With Raft, both are linearizable. If a verticle calls this, the future completes on its context.
    *
-   * @return the result; or a failure with a {@link RefusedException}, or, at the client's deadline,
-   *     with an {@link OutcomeUnknownException}. The commands that wait behind such a command in a
-   *     sequential client fail with an {@link OverloadedException}
+   * @return the result; or a failure with a {@link RefusedException}, or with an {@link
+   *     OutcomeUnknownException} after a bug in {@code apply} or at the client's deadline. In a sequential
+   *     client, the commands behind one that reaches its deadline fail with an {@link OverloadedException}
    */
   public Future<R> submit(C command) {
     Objects.requireNonNull(command, "the command is null");
@@ -94,7 +94,12 @@ public final class RaftClient<C, R> {
   private static String valueOf(Outcome<String> outcome, ClassLoader classes) {
     if (outcome instanceof Outcome.Fail<String> fail) {
       String reason = fail.reason();
-      throw MachineRefusedException.in(reason, classes)
+      Answer answer = ApplyFailure.corrected(Answer.refused(reason), classes);
+      if (answer.kind() != Answer.Kind.REFUSED) {
+        throw new OutcomeUnknownException(answer.text());
+      }
+      throw ApplyFailure.thrownIn(reason)
+          .<RefusedException>map(thrown -> new MachineRefusedException(thrown, classes))
           .orElseGet(() -> ClientReason.isShed(fail)
               ? new OverloadedException(reason)
               : new RefusedException(reason));

@@ -47,7 +47,7 @@ final class Requests {
 
   /** A slow leader gets retries, and would become slower if each of them were another entry. */
   private boolean absorbsRetry(Request request) {
-    Optional<Answer> known = raft.sessions.answerTo(request);
+    Optional<Answer> known = raft.sessions.answerTo(request).map(raft.machine::repeat);
     known.ifPresent(
         answer -> raft.host.send(request.client(), answer.to(request, raft.position())));
     return known.isPresent()
@@ -195,6 +195,7 @@ final class Requests {
     unanswered.remove(request.client(), request.sequence());
     return raft.sessions
         .known(request)
+        .map(raft.machine::repeat)
         .orElseGet(() -> raft.sessions.remember(request, index, execution.get()));
   }
 }

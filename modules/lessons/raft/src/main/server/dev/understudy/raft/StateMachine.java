@@ -22,6 +22,10 @@ public interface StateMachine<C, R, S> {
    *
    * <p>An exception refuses the command: the client gets its message, and the cluster continues.
    * Nothing is rolled back, so check first and change afterwards.
+   *
+   * <p>A bug gives an {@link OutcomeUnknownException} instead. That is an {@code Error}, an {@code
+   * InvariantBroken}, or the exception for a null pointer, an index, a cast, arithmetic, an unsupported
+   * operation or a concurrent modification, each with its subclasses.
    */
   R apply(C command);
 

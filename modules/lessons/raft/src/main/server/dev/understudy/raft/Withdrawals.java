@@ -95,7 +95,7 @@ final class Withdrawals {
     if (!isFirst || index <= triedIndex || !raft.snapshots.rebuild(before)) {
       throw error;
     }
-    String reason = EncodedMachine.refusal(error.getCause()).text();
+    String reason = ApplyFailure.refusal(error.getCause()).text();
     triedIndex = index;
     pendingIndex =
         raft.propose(new Request("", index, Encoding.pack(reason), RequestKind.WITHDRAWAL.wish));

@@ -109,12 +109,13 @@ class MachineFailureScenarioTest {
   }
 
   @Test
-  @DisplayName("Whatever the class throws, the caller is refused and no member stops")
+  @DisplayName("Whatever the class throws, the caller is answered and no member stops")
   void refusals() {
     assertThat(say("checked").cause()).hasCauseInstanceOf(IOException.class);
-    for (String word : List.of("error", "mute", "long", "read", "unsure")) {
+    for (String word : List.of("mute", "long", "read", "unsure")) {
       assertThat(say(word).cause()).as(word).isInstanceOf(RefusedException.class);
     }
+    assertThat(say("error").cause()).isInstanceOf(OutcomeUnknownException.class);
     assertThat(say("long").cause().getMessage()).hasSizeLessThan(5000);
     assertThat(count(1)).isEqualTo(1);
   }

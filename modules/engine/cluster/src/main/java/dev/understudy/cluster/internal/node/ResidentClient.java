@@ -8,6 +8,7 @@ import dev.understudy.cluster.ClientMessage.Rejected;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.Resident;
+import dev.understudy.cluster.SessionMessage.Forgotten;
 import dev.understudy.cluster.internal.ClientReason;
 import dev.understudy.cluster.internal.NodeDownException;
 import dev.understudy.storage.Command;
@@ -54,6 +55,8 @@ public final class ResidentClient {
               + (other.leader().isEmpty() ? "" : ": ask " + other.leader())));
     } else if (message instanceof Rejected rejected) {
       finish(rejected.sequence(), Outcome.fail(rejected.reason()));
+    } else if (message instanceof Forgotten forgotten) {
+      finish(forgotten.sequence(), Outcome.unknown(forgotten.reason()));
     } else if (message instanceof Busy busy) {
       finish(
           busy.sequence(),
