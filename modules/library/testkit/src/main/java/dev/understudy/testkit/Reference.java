@@ -4,9 +4,9 @@ import static dev.understudy.cluster.InvariantBroken.unless;
 import static dev.understudy.testkit.Codecs.copy;
 
 import dev.understudy.cluster.ValueCodec;
+import dev.understudy.cluster.internal.Bugs;
 import dev.understudy.raft.StateMachine;
 import io.vertx.core.Future;
-import java.util.ConcurrentModificationException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -49,6 +49,15 @@ final class Reference<C, R, S> {
 
   /** Applies the next command, and compares with the cluster's result or refusal. */
   void checkAnswer(C command, Future<R> answer) {
+    Future<R> expected = checkCommand(command);
+    unless(
+        isSame(results, expected, answer),
+        SAME_ANSWER,
+        () -> command + " got " + words(answer) + " instead of " + words(expected) + ADVICE);
+  }
+
+  /** Applies the next command, checks all that needs no cluster, and returns the answer. */
+  Future<R> checkCommand(C command) {
     S returned = machine.snapshot();
     checkReadsBack(returned);
     S before = copy(states, returned);
@@ -60,11 +69,7 @@ final class Reference<C, R, S> {
             + ". Return a copy from snapshot, or false from isSnapshotImmutable");
     S after = machine.snapshot();
     checkReadsBack(after);
-    boolean mayChange = expected.succeeded() && !machine.isReadOnly(command);
-    unless(
-        mayChange || Codecs.isSame(states, before, after),
-        UNCHANGED,
-        () -> command + " changed " + before + " to " + after);
+    checkUnchanged(command, expected, before, after);
     checkInvariants(after);
     restored.restore(copy(states, after));
     unless(
@@ -75,10 +80,28 @@ final class Reference<C, R, S> {
         twin, apply(twin, copy(commands, command)), expected)) { // or else apply is to blame
       checkSnapshot(before, command, expected);
     }
-    unless(
-        isSame(results, expected, answer),
-        SAME_ANSWER,
-        () -> command + " got " + words(answer) + " instead of " + words(expected) + ADVICE);
+    return expected;
+  }
+
+  /** Tries a command on a copy of the machine, because the cluster has not applied it. */
+  void checkRefused(C command) {
+    S before = copy(states, machine.snapshot());
+    StateMachine<C, R, S> fresh = machines.get();
+    fresh.restore(copy(states, before));
+    Future<R> answer = apply(fresh, copy(commands, command));
+    checkUnchanged(command, answer, before, fresh.snapshot());
+  }
+
+  private void checkUnchanged(C command, Future<R> answer, S before, S after) {
+    boolean mayChange = answer.succeeded() && !machine.isReadOnly(command);
+    unless(mayChange || Codecs.isSame(states, before, after), UNCHANGED, () -> {
+      String change = command + " changed " + before + " to " + after + " ("
+          + Codecs.difference(states, before, after) + ")";
+      return answer.succeeded()
+          ? change
+          : change + ", and then got " + words(answer)
+              + ". Nothing is rolled back, so check first and change afterwards";
+    });
   }
 
   /** Applies a command that the cluster has applied, and checks only the invariants. */
@@ -137,14 +160,11 @@ final class Reference<C, R, S> {
   static <C, R> Future<R> apply(StateMachine<C, R, ?> instance, C command) {
     try {
       return Future.succeededFuture(instance.apply(command));
-    } catch (NullPointerException
-        | IndexOutOfBoundsException
-        | ClassCastException
-        | UnsupportedOperationException
-        | ConcurrentModificationException bug) {
-      throw bug; // a cluster would only refuse the command, which a test should not hide
-    } catch (RuntimeException refusal) {
-      return Future.failedFuture(refusal);
+    } catch (RuntimeException thrown) {
+      if (Bugs.include(thrown.getClass())) {
+        throw thrown; // a cluster would go on, which a test should not
+      }
+      return Future.failedFuture(thrown);
     }
   }
 

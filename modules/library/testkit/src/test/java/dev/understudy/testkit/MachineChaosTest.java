@@ -179,4 +179,35 @@ class MachineChaosTest {
     assertThatThrownBy(() -> MachineChaos.of(Numbers::new, random -> 0).run(1))
         .hasMessageContaining("proves nothing");
   }
+
+  /** Refuses a zero, and has added it by then. */
+  static class Hasty extends Numbers {
+    @Override
+    public Integer apply(Integer number) {
+      numbers.add(number);
+      return super.apply(number);
+    }
+  }
+
+  @Test
+  @DisplayName("A refusal that has changed the state fails, with the command and the difference")
+  void changingRefusal() {
+    assertThatThrownBy(() -> chaos(Hasty::new).run(30))
+        .hasMessageContainingAll(
+            "SM3", "0 changed [] to [0] (/0 went from nothing to 0)", "no zeros");
+  }
+
+  @Test
+  @DisplayName(
+      "A bug in apply fails the test, although the cluster only says that the outcome is unknown")
+  void bug() {
+    Supplier<Numbers> dividing = () -> new Numbers() {
+      @Override
+      public Integer apply(Integer number) {
+        return super.apply(12 / number);
+      }
+    };
+    assertThatThrownBy(() -> chaos(dividing).run(30))
+        .hasMessageContainingAll("ArithmeticException", "alice submits 0");
+  }
 }
