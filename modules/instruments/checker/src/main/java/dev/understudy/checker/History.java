@@ -2,6 +2,7 @@ package dev.understudy.checker;
 
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.internal.Traces;
+import dev.understudy.cluster.internal.TypedKey;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.storage.Command;
@@ -50,7 +51,8 @@ public final class History<C, R> {
    * The operations of all clients in a trace, in the order of its events. Of two events at the same
    * time, the first in the trace happened first.
    *
-   * @throws IllegalArgumentException if a client's operation is not a {@link Command}
+   * @throws IllegalArgumentException if a client's operation is not a {@link Command}, or is the
+   *     command of a state machine, which only travels in one
    */
   public static History<Command, String> of(Trace trace) {
     Map<String, Integer> running = new LinkedHashMap<>();
@@ -84,6 +86,7 @@ public final class History<C, R> {
     Set<String> known = new LinkedHashSet<>();
     for (int i = 0; i < size; i++) {
       Operation<C, R> operation = operations.get(i);
+      refuseMachineCommand(operation);
       if (!known.add(operation.id())) {
         throw new IllegalArgumentException("two operations have number " + operation.number()
             + " of " + operation.client() + ": a client must number its operations");
@@ -105,6 +108,16 @@ public final class History<C, R> {
       (moment < size ? calls : ends)[moment % size] = place;
     }
     return new History<>(operations, calls, ends, Gaps.NONE);
+  }
+
+  /** Every history passes here, so that no check, count or picture takes such a command for a put. */
+  private static void refuseMachineCommand(Operation<?, ?> operation) {
+    if (operation.command() instanceof Command command && TypedKey.isIn(command)) {
+      throw new IllegalArgumentException(operation.client()
+          + " submitted a command of a state machine, which cannot be judged as one of a key-value"
+          + " store: test the machine with MachineChaos, or record its commands and results as"
+          + " Operations, and check them against a Model of your own");
+    }
   }
 
   private static <C, R> Duration at(List<Operation<C, R>> operations, int moment) {
@@ -246,6 +259,7 @@ public final class History<C, R> {
      * @return its index in the history
      */
     public int begin(Operation<C, R> operation) {
+      refuseMachineCommand(operation);
       int index = operations.size();
       if (index == calls.length) {
         calls = Arrays.copyOf(calls, 2 * index);

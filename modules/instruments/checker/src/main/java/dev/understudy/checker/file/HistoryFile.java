@@ -164,7 +164,11 @@ public final class HistoryFile<S, C, R> {
           recent.same(Outcome.unknown("no answer")),
           at(call),
           null);
-      process.index = recorder.begin(process.operation);
+      try {
+        process.index = recorder.begin(process.operation);
+      } catch (IllegalArgumentException ofMachine) {
+        throw new UnreadableHistoryException(call.line(), ofMachine.getMessage());
+      }
     }
 
     private void end(Process<C, R> process, Entry end) throws UnreadableHistoryException {
