@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaField;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import dev.understudy.activeactive.ActiveActiveNode;
 import dev.understudy.cluster.Node;
+import dev.understudy.cluster.internal.live.Reporter;
 import dev.understudy.crdt.MergingNode;
+import dev.understudy.display.internal.live.Reporters;
 import dev.understudy.election.BullyNode;
 import dev.understudy.election.TermBullyNode;
 import dev.understudy.fencing.FencedStorage;
@@ -17,6 +20,10 @@ import dev.understudy.raft.RaftNode;
 import dev.understudy.replication.HostNode;
 import dev.understudy.replication.lesson.LogReplica;
 import dev.understudy.text.TextNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -67,6 +74,34 @@ class ReportedNodesTest {
             "Probe.log",
             "BackedUpServer.log",
             "Vault.log");
+  }
+
+  @Test
+  @DisplayName("The display lists every reporter")
+  void listed() {
+    Stream<String> reporters = ArchitectureTest.MAIN.stream()
+        .filter(type -> type.isAssignableTo(Reporter.class) && !type.isInterface())
+        .filter(type -> type.getModifiers().contains(JavaModifier.PUBLIC))
+        .map(JavaClass::getName);
+    assertThat(reporters).containsExactlyInAnyOrderElementsOf(Reporters.CLASSES);
+  }
+
+  @Test
+  @DisplayName(
+      "No two modules have a resource of the same name, of which a merged jar would keep one")
+  void resources() throws IOException {
+    List<Path> names = new ArrayList<>();
+    try (Stream<Path> modules = Files.walk(Path.of("../.."), 2)) {
+      for (Path root : modules
+          .map(it -> it.resolve("src/main/resources"))
+          .filter(Files::isDirectory)
+          .toList()) {
+        try (Stream<Path> files = Files.walk(root)) {
+          files.filter(Files::isRegularFile).map(root::relativize).forEach(names::add);
+        }
+      }
+    }
+    assertThat(names).isNotEmpty().doesNotHaveDuplicates();
   }
 
   private static Stream<JavaField> readableFields(JavaClass node) {

@@ -7,10 +7,11 @@ import java.util.function.Consumer;
 
 /**
  * Tells a live picture what the nodes and messages of one lesson mean, so that neither the picture
- * nor the protocol knows the other. It is a service, and each picture has an instance of its own.
+ * nor the protocol knows the other. The display's {@code Reporters} lists them all, and each picture
+ * has an instance of its own.
  *
  * <p>A reporter that reads package-private fields is a hidden class in its node's package, so the
- * compiler checks each read. Its nested {@code Provider} is the public class that a service needs.
+ * compiler checks each read. Its nested {@code Provider} is the public class that the list names.
  */
 public interface Reporter {
   /**

@@ -7,18 +7,44 @@ import dev.understudy.cluster.internal.live.Reporter;
 import dev.understudy.cluster.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.ServiceLoader;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The {@link Reporter}s of one live picture: one of each lesson that is on the class path. */
 public final class Reporters {
+  /**
+   * Named here and not in service files, of which a merged jar keeps only one. The reporter of a
+   * subclass comes before that of its superclass.
+   */
+  public static final List<String> CLASSES = List.of(
+      "dev.understudy.activeactive.ConflictReporter$Provider",
+      "dev.understudy.crdt.internal.CrdtReporter",
+      "dev.understudy.election.BullyReporter$Provider",
+      "dev.understudy.fencing.FenceReporter$Provider",
+      "dev.understudy.raft.ServerReporter$Provider",
+      "dev.understudy.raft.RaftReporter$Provider",
+      "dev.understudy.replication.ReplicaReporter$Provider",
+      "dev.understudy.replication.lesson.LogReplicaReporter$Provider",
+      "dev.understudy.text.TextReporter$Provider");
+
   private final List<Reporter> all = new ArrayList<>();
   private volatile List<String> keys = List.of();
 
   public Reporters() {
-    ServiceLoader.load(Reporter.class, Reporter.class.getClassLoader()).forEach(all::add);
+    CLASSES.forEach(name -> create(name).ifPresent(all::add));
+  }
+
+  private static Optional<Reporter> create(String name) {
+    try {
+      Class<?> type = Class.forName(name, true, Reporter.class.getClassLoader());
+      return Optional.of(type.asSubclass(Reporter.class).getConstructor().newInstance());
+    } catch (ClassNotFoundException lessonIsAbsent) {
+      return Optional.empty();
+    } catch (ReflectiveOperationException broken) {
+      throw new IllegalStateException(name + " cannot be created", broken);
+    }
   }
 
   public void onEvent(TraceEvent event, Consumer<Notice> picture) {
