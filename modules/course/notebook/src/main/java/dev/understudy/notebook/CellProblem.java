@@ -24,6 +24,8 @@ public record CellProblem(int cell, Kind kind, String text) {
     /** A question or a "Try it" does not give what the file of answers says. */
     WRONG_ANSWER,
     /** The JVM ended before the notebook did. */
-    JVM_ENDED
+    JVM_ENDED,
+    /** The file was changed during the run, so the outputs were not written. */
+    CHANGED_MEANWHILE
   }
 }

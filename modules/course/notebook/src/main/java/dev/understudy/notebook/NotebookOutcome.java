@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The outcome of running a notebook.
@@ -32,6 +33,11 @@ public record NotebookOutcome(
     CellProblem problem = new CellProblem(0, kind, reason);
     return new NotebookOutcome(
         path, 0, List.of(problem), List.of(), Duration.ZERO, Optional.empty());
+  }
+
+  NotebookOutcome with(CellProblem problem) {
+    List<CellProblem> all = Stream.concat(problems.stream(), Stream.of(problem)).toList();
+    return new NotebookOutcome(path, cells, all, leakedThreads, took, executed);
   }
 
   /** True if there were no problems. */

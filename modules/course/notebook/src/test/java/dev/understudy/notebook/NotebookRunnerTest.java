@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NotebookRunnerTest {
   private static final Duration LIMIT = Duration.ofMinutes(10);
@@ -188,5 +189,22 @@ class NotebookRunnerTest {
     assertThatThrownBy(() -> new NotebookRunner(RunMode.RUN, LIMIT).run(List.of()))
         .isInstanceOf(NotebookException.class);
     assertThat(run(RunMode.RUN, folder.resolve("none.ipynb")).details()).contains("cannot be read");
+  }
+
+  @ParameterizedTest
+  @DisplayName("What is saved while a notebook runs is not overwritten, even if it is no notebook")
+  @ValueSource(strings = {"Files.readString(file).replace(\"dra\" + \"ft\", \"work\")", "\"work\""})
+  void savedMeanwhile(String saved) throws Exception {
+    Path notebook = folder.resolve("mine.ipynb");
+    String code = "import java.nio.file.*; var file = Path.of(java.net.URI.create(\""
+        + notebook.toUri() + "\")); Files.writeString(file, " + saved + "); // draft";
+    Files.writeString(notebook, """
+        {"cells": [{"cell_type": "code", "metadata": {}, "outputs": [], "source": "%s"}],
+         "metadata": {"kernelspec": {"language": "java"}}, "nbformat": 4}""".formatted(code.replace("\"", "\\\"")));
+    RunSummary summary = run(RunMode.REWRITE, notebook);
+    assertThat(summary.passed()).isFalse();
+    assertThat(summary.details())
+        .contains("mine.ipynb: was changed while it ran", "update it again");
+    assertThat(Files.readString(notebook)).doesNotContain("draft");
   }
 }

@@ -25,11 +25,19 @@ public final class Folders {
     void writeTo(Path folder) throws IOException;
   }
 
+  /** Throws if a folder, which need not exist, has something that must not be replaced. */
+  @FunctionalInterface
+  public interface Guard {
+    void check(Path folder) throws IOException;
+  }
+
   /**
    * Writes or replaces a folder either completely or not at all, and returns its absolute path. Of a
    * symbolic link it replaces the target.
+   *
+   * @param guard is asked before the work, and again after it, because a user may save a file meanwhile
    */
-  public static Path replace(Path place, Content content) {
+  public static Path replace(Path place, Guard guard, Content content) {
     try {
       Path target =
           Files.exists(place) ? place.toRealPath() : place.toAbsolutePath().normalize();
@@ -37,7 +45,9 @@ public final class Folders {
       Path old = target.resolveSibling("." + target.getFileName() + ".old");
       try {
         TemporaryFiles.delete(part);
+        guard.check(target);
         content.writeTo(part);
+        guard.check(target);
         if (Files.exists(target)) {
           TemporaryFiles.rename(target, old);
         }

@@ -40,10 +40,10 @@ final class StudentEditionCommand implements Callable<Integer> {
     Path target = checked();
     List<Exercise> exercises = desk.all();
     new Jobs(desk.interruption())
-        .run(() -> Folders.replace(target, part -> {
-          StudentEdition.copy(desk.project().root(), exercises, part);
-          checked(); // a file that was put there meanwhile must not be replaced
-        }));
+        .run(() -> Folders.replace(
+            target,
+            old -> checked(),
+            part -> StudentEdition.copy(desk.project().root(), exercises, part)));
     desk.console()
         .answer("wrote " + exercises.size() + " exercises, without solutions, to "
             + desk.shown(target));

@@ -109,11 +109,11 @@ public final class ExamCommand implements Callable<Integer> {
         exam.pieces(students, done -> progress.count("exam", done, students.size(), "papers")));
     files.put(SEED_FILE, Stream.of(exam.seed() + "\n"));
     Path written = new Jobs(interruption)
-        .run(() -> Folders.replace(place, part -> {
-          SiteFolder.refuseFilesOfOthers(Files.exists(place) ? place.toRealPath() : place, LIST);
-          write(files, part);
-          refuseLoss(place, exam.seed(), part);
-        }));
+        .run(() ->
+            Folders.replace(place, old -> SiteFolder.refuseFilesOfOthers(old, LIST), part -> {
+              write(files, part);
+              refuseLoss(place, exam.seed(), part);
+            }));
     console.answer("""
         wrote %s of %s points with seed %s to %s
           paper.html    for the students

@@ -73,10 +73,8 @@ public final class SiteCommand implements Callable<Integer> {
       throw new WrongInput("where to? ./lab site ../site writes it there");
     }
     Path written = new Jobs(interruption)
-        .run(() -> Folders.replace(place, part -> {
-          SiteFolder.refuseFilesOfOthers(Files.exists(place) ? place.toRealPath() : place);
-          SiteFolder.write(read(), part);
-        }));
+        .run(() -> Folders.replace(
+            place, SiteFolder::refuseFilesOfOthers, part -> SiteFolder.write(read(), part)));
     console.answer("wrote the site; open " + written.resolve("index.html"));
     return Exit.HOLDS;
   }
