@@ -1,17 +1,20 @@
 package dev.understudy.cluster.internal;
 
 import dev.understudy.sim.internal.Callbacks;
+import io.vertx.core.Closeable;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.internal.CloseFuture;
 import io.vertx.core.internal.ContextInternal;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
 
 /** Ties what a verticle has begun to the life of that verticle. */
 public final class CallingVerticle {
@@ -42,6 +45,19 @@ public final class CallingVerticle {
         action.run();
       }
     });
+  }
+
+  /**
+   * Takes a step when a verticle has stopped or failed to start, and at once if it has. Its undeployment
+   * waits for the step, and ignores a failure. The result cancels the step.
+   */
+  public static Runnable atEnd(Context context, Supplier<Future<?>> step) {
+    CloseFuture end = ((ContextInternal) context).closeFuture();
+    Closeable hook = done -> step.get().onComplete(over -> done.succeed());
+    if (!end.add(hook)) {
+      hook.close(Promise.promise());
+    }
+    return () -> end.remove(hook);
   }
 
   /**
@@ -117,6 +133,13 @@ public final class CallingVerticle {
   /** True on the event loop of this context, which other contexts may share. */
   public static boolean isOnThreadOf(Context context) {
     return ((ContextInternal) context).inThread();
+  }
+
+  /** True if both contexts have the same event loop, which in a simulation is one machine. */
+  public static boolean shareLoop(Context one, Context other) {
+    return ((ContextInternal) one)
+        .nettyEventLoop()
+        .equals(((ContextInternal) other).nettyEventLoop());
   }
 
   /** The failure of something that an ended verticle has begun. */

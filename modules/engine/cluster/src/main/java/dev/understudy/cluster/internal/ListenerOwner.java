@@ -6,11 +6,13 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
  * Whose a listener is: it runs on the context of that verticle, and ends with it. This is the rule
- * for all listeners, whether they hear of roles, of a CRDT's values or of a Raft member.
+ * for all listeners, whether they hear of roles, of a CRDT's values or of a Raft member. A node
+ * that is handed to a cluster has an owner in the same way.
  *
  * <p>A listener belongs to the verticle whose code adds it. That is the current one, with two
  * exceptions. Code such as a node's factory or a listener of the trace runs wherever the cluster
@@ -75,6 +77,11 @@ public final class ListenerOwner {
   /** This owner or, for nobody, the given context, which may be null too. */
   public ListenerOwner orElse(Context other) {
     return context == null ? new ListenerOwner(other) : this;
+  }
+
+  /** The context of the verticle; empty if this owner is none. */
+  public Optional<Context> verticle() {
+    return Optional.ofNullable(context).filter(it -> it.deploymentID() != null);
   }
 
   /** True once the verticle has ended. */

@@ -3,6 +3,7 @@ package dev.understudy.cluster.internal.control;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Envelope;
 import dev.understudy.cluster.Node;
+import dev.understudy.cluster.internal.CallingVerticle;
 import dev.understudy.cluster.internal.ListenerOwner;
 import dev.understudy.cluster.internal.diagnostics.MessageLimit;
 import dev.understudy.cluster.internal.diagnostics.Warnings;
@@ -16,10 +17,12 @@ import dev.understudy.cluster.internal.node.Peers;
 import dev.understudy.cluster.internal.world.ClusterWorld;
 import dev.understudy.cluster.trace.Recorder;
 import dev.understudy.cluster.trace.TraceEvent;
+import dev.understudy.sim.World;
 import dev.understudy.sim.internal.DropReason;
 import dev.understudy.storage.CorruptJournalException;
 import dev.understudy.storage.DiskFullException;
 import dev.understudy.storage.SyncFailedException;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -245,11 +248,58 @@ public final class Members {
     return world.newName(++unnamed);
   }
 
-  /** Adds and starts a member of the fixed list, or else a client, without waiting. */
+  /** Adds and starts a client, and waits until it has started. It ends with the calling verticle. */
+  public <N extends Node> N join(String name, N node) {
+    ListenerOwner owner = ListenerOwner.current();
+    joinForGood(name, node);
+    endWith(owner, get(name));
+    return node;
+  }
+
+  /** The same for a client that all callers share, so it ends only with the cluster. */
+  public <N extends Node> N joinForGood(String name, N node) {
+    launch(Member.Part.CLIENT, unused -> node, name);
+    return node;
+  }
+
+  /**
+   * Adds and starts a member of the fixed list, or else a client, without waiting. It ends with the
+   * calling verticle.
+   */
   public Future<?> deployLater(String name, NodeInstance node) {
     Member.Part part = world.members().contains(name) ? Member.Part.MEMBER : Member.Part.CLIENT;
-    return world.deployLater(() ->
-        List.of(incarnate(add(name, part, () -> unused(node).verticle()))));
+    ListenerOwner owner = ListenerOwner.current();
+    return world.deployLater(() -> {
+      if (owner.hasEnded()) {
+        throw CallingVerticle.ended();
+      }
+      Member member = add(name, part, () -> unused(node).verticle());
+      incarnate(member);
+      endWith(owner, member);
+      return List.of(node);
+    });
+  }
+
+  /** A verticle in real time must not touch a simulation, which runs only while it is called. */
+  private void endWith(ListenerOwner owner, Member member) {
+    Context verticle = owner.verticle().orElse(null);
+    if (verticle == null || World.simulates(verticle.owner()) != world.isSimulated()) {
+      return;
+    }
+    Life life = member.node.life();
+    Runnable cancel = CallingVerticle.atEnd(verticle, () -> stop(member));
+    life.end().onComplete(ended -> cancel.run());
+    if (world.isSimulated()) { // a machine that crashes undeploys nothing
+      all().stream()
+          .map(Member::node)
+          .filter(it ->
+              it != null && it.isDeployed() && CallingVerticle.shareLoop(it.context(), verticle))
+          .forEach(host -> host.life().end().onComplete(ended -> {
+            if (!life.isCutOff()) {
+              stop(member);
+            }
+          }));
+    }
   }
 
   private static NodeInstance unused(NodeInstance node) {
@@ -266,11 +316,15 @@ public final class Members {
       return Future.failedFuture(new IllegalArgumentException(
           "this node is no client of this cluster: a member stops with shutdown()"));
     }
-    return world.undeploy(member.name, node).andThen(stopped -> forget(member));
+    return stop(member);
+  }
+
+  private Future<Void> stop(Member member) {
+    return world.undeploy(member.name, member.node).andThen(stopped -> forget(member));
   }
 
   private synchronized void forget(Member member) {
-    if (!member.node.sessionName().equals(member.name)) {
+    if (member.client && !member.node.sessionName().equals(member.name)) {
       byName.remove(member.name, member);
     }
   }

@@ -310,7 +310,7 @@ public final class NodeInstance {
     return runtime;
   }
 
-  Context context() {
+  public Context context() {
     return context;
   }
 

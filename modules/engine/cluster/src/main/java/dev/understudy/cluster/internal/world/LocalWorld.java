@@ -5,6 +5,7 @@ import dev.understudy.cluster.Envelope;
 import dev.understudy.cluster.Placement;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.internal.CallingVerticle;
+import dev.understudy.cluster.internal.ListenerOwner;
 import dev.understudy.cluster.internal.diagnostics.Failure;
 import dev.understudy.cluster.internal.diagnostics.Failure.Kind;
 import dev.understudy.cluster.internal.journal.Journal;
@@ -320,12 +321,13 @@ public final class LocalWorld implements ClusterWorld {
       return Future.failedFuture(new IllegalStateException(
           "this cluster is closed: " + (placement == null ? "create a new one" : "join again")));
     }
+    ListenerOwner caller = ListenerOwner.current(); // a worker is called back on one of our loops
     road.executeBlocking(prepared::get)
         .compose(this::deployAll)
         .onComplete(result -> starting.remove(started))
         .onComplete(
-            result -> callBack(() -> started.tryComplete(result)),
-            cause -> callBack(() -> started.tryFail(cause)));
+            result -> callBack(() -> caller.actFor(() -> started.tryComplete(result))),
+            cause -> callBack(() -> caller.actFor(() -> started.tryFail(cause))));
     return started.future();
   }
 

@@ -189,7 +189,9 @@ public final class SimulatedWorld implements ClusterWorld {
 
   @Override
   public Future<Void> undeploy(String name, NodeInstance node) {
-    atomically(() -> crash(name, node));
+    if (!isClosed) {
+      atomically(() -> crash(name, node));
+    }
     return Future.succeededFuture();
   }
 
