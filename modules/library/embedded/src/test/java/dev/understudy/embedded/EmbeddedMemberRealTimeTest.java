@@ -53,6 +53,9 @@ class EmbeddedMemberRealTimeTest {
 
     @Override
     public Integer apply(Integer added) {
+      if (added < 0) {
+        throw new IllegalArgumentException("negative");
+      }
       sum = Math.addExact(sum, added);
       return sum;
     }
@@ -189,9 +192,12 @@ class EmbeddedMemberRealTimeTest {
       until(() -> athens.status().isReady());
       assertThat(athens.submit(1).await()).isEqualTo(expected);
       assertThatThrownBy(() -> athens.submit(Integer.MAX_VALUE).await())
+          .isInstanceOf(OutcomeUnknownException.class)
           .hasMessageContaining("overflow");
+      assertThatThrownBy(() -> athens.submit(-1).await()).hasMessageContaining("negative");
       assertThat(List.of(gauge("up"), gauge("ready"), gauge("leading"))).containsOnly(1.0);
-      assertThat(List.of(operations("done"), operations("refused"))).containsOnly(1.0);
+      assertThat(List.of(operations("done"), operations("refused"), operations("unknown")))
+          .containsOnly(1.0);
       vertx.undeploy(verticle).await();
       athens.stopped().await();
       until(() -> gauge("up") + gauge("ready") + gauge("leading") == 0);
