@@ -13,6 +13,9 @@
  * acknowledged. {@link Sessions}, {@link Convergence} and {@link NoLostWrite} check weaker
  * promises.
  *
+ * <p>A history refuses the commands of a {@code RaftClient} as a trace has them, because they are no puts.
+ * Record them and their results as {@link Operation}s, and write a model.
+ *
  * <p><b>Your own object.</b> A {@link Model} needs an initial state and a step. For example, a
  * counter that adds a number and answers with the sum:
  *

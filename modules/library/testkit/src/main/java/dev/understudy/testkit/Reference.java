@@ -83,15 +83,6 @@ final class Reference<C, R, S> {
     return expected;
   }
 
-  /** Tries a command on a copy of the machine, because the cluster has not applied it. */
-  void checkRefused(C command) {
-    S before = copy(states, machine.snapshot());
-    StateMachine<C, R, S> fresh = machines.get();
-    fresh.restore(copy(states, before));
-    Future<R> answer = apply(fresh, copy(commands, command));
-    checkUnchanged(command, answer, before, fresh.snapshot());
-  }
-
   private void checkUnchanged(C command, Future<R> answer, S before, S after) {
     boolean mayChange = answer.succeeded() && !machine.isReadOnly(command);
     unless(mayChange || Codecs.isSame(states, before, after), UNCHANGED, () -> {
