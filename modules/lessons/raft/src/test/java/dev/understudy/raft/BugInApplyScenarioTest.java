@@ -141,7 +141,8 @@ class BugInApplyScenarioTest extends WithCluster {
   void resident() {
     start();
     assertThat(cluster.await(server.resident().execute(command("null"))))
-        .isInstanceOf(Outcome.Unknown.class);
+        .isInstanceOfSatisfying(
+            Outcome.Unknown.class, it -> assertThat(it.reason()).contains("NullPointerException"));
   }
 
   @Test
