@@ -55,7 +55,7 @@ public final class LeaderlessProcess implements BiFunction<String, String, Strin
     return values().stream().map(String::strip).sorted().toList().toString();
   }
 
-  /** Adds two long values. In the store they are siblings, if this release remembers reads. */
+  /** Adds two long values. In the store they are siblings. */
   private void addTwo(String key) {
     String padding = " ".repeat(30_000);
     if (isCrdt) {
@@ -65,7 +65,6 @@ public final class LeaderlessProcess implements BiFunction<String, String, Strin
     }
     Client alice = here.join(name + "/alice-" + key, new Client(name));
     Client bob = here.join(name + "/bob-" + key, new Client(name));
-    here.await(bob.get(key));
     here.await(alice.put(key, key + "a" + padding));
     here.await(bob.put(key, key + "b" + padding));
   }

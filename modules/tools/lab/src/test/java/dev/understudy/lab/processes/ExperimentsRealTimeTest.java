@@ -104,6 +104,25 @@ class ExperimentsRealTimeTest extends AbstractProcessesRealTimeTest {
     assertThat(OperatorClient.cuts(data, "athens")).isEmpty();
   }
 
+  @Test
+  @Tag("thorough")
+  @DisplayName("The client shows siblings with their context, which resolves them")
+  void siblings() {
+    assertThat(lab("cluster start --conflicts siblings --nodes 1").status()).isZero();
+    assertThat(lab("client put toy bear").err()).isEmpty();
+    assertThat(lab("client put toy fox").err()).contains("siblings(bear | fox)", "--context");
+    lab("client delete toy").assertFailed(Exit.DOES_NOT_HOLD, "--context");
+    var both = lab("client get toy");
+    assertThat(both.out()).isEqualTo("siblings(bear | fox)\n");
+    String context = both.err().strip().replaceFirst(".* --context ", "");
+    lab("client put pet owl --context " + context).assertFailed(Exit.WRONG_INPUT, "another key");
+    assertThat(lab("client put toy owl --context " + context).err()).isEmpty();
+    assertThat(lab("client delete toy --context " + context).err()).contains("now has owl");
+    String ofOwl = lab("client get toy --context").out().lines().findFirst().orElseThrow();
+    assertThat(lab("client delete toy --context " + ofOwl).out()).isEqualTo("done: toy\n");
+    lab("client get toy").assertFailed(Exit.DOES_NOT_HOLD, "no such key");
+  }
+
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       classroom a=127.0.0.1 --fence stonith                  | give --fence lease or epoch

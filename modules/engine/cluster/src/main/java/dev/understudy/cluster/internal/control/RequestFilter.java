@@ -3,6 +3,8 @@ package dev.understudy.cluster.internal.control;
 import dev.understudy.cluster.ClientMessage.Rejected;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Node;
+import dev.understudy.cluster.internal.CausalText;
+import dev.understudy.cluster.internal.Leaderless;
 import dev.understudy.cluster.internal.TypedKey;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -24,7 +26,9 @@ public final class RequestFilter {
       Function<Request, Optional<String>> objection,
       BiConsumer<String, Request> handler) {
     return (from, request) -> {
-      Optional<String> reason = objection.apply(request);
+      Optional<String> reason = CausalText.isIn(request.wish()) && !hasContexts(node)
+          ? Optional.of(CausalText.NO_CONTEXTS)
+          : objection.apply(request);
       if (reason.isEmpty()) {
         handler.accept(from, request);
       } else { // the sender may be a router, which passes no answer on
@@ -32,5 +36,9 @@ public final class RequestFilter {
             .send(request.client(), new Rejected(request.sequence(), reason.get()));
       }
     };
+  }
+
+  private static boolean hasContexts(Node node) {
+    return node instanceof Leaderless member && member.hasContexts();
   }
 }
