@@ -9,7 +9,9 @@ import dev.understudy.activeactive.Version;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.Seen;
 import dev.understudy.cluster.trace.TraceEvent;
+import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -28,11 +30,13 @@ class ActiveActiveChaosTest {
   private final SortedMap<String, Outcome<String>> outcomes = new TreeMap<>(); // by item
   private final List<Version> written = new ArrayList<>();
   private int calls;
+  private boolean hasContexts;
 
   @ParameterizedTest
   @MethodSource("dev.understudy.blueprint.ActiveActiveScenarioTest#strategies")
   @DisplayName("A write is applied once if it is ok, never if it fails, and otherwise at most once")
   void atMostOnce(ConflictStrategy conflicts) {
+    hasContexts = !(conflicts instanceof LastWriterWins);
     for (long seed = 1; seed <= 4; seed++) {
       outcomes.clear();
       written.clear();
@@ -45,7 +49,7 @@ class ActiveActiveChaosTest {
         List<SortedMap<String, String>> data =
             List.copyOf(cluster.read(ActiveReplica.class, ActiveReplica::data).values());
         assertThat(data).as("seed %d converges", seed).hasSize(3).containsOnly(data.get(0));
-        if (!losesDisks && !(conflicts instanceof LastWriterWins)) {
+        if (!losesDisks && hasContexts) {
           assertThat(data.get(0).get("cart")).as("seed %d", seed).contains(acknowledgedAppends());
         }
       }
@@ -82,11 +86,24 @@ class ActiveActiveChaosTest {
     String item = "<" + (kind < 2 ? "append " : "") + ++calls + ">";
     (kind < 2
             ? client.append("cart", item)
-            : kind == 2 ? client.put("toy", item) : client.delete(item))
+            : kind == 2 ? replace(client, "toy", item) : replace(client, item, null))
         .onSuccess(outcome -> {
           outcomes.put(item, outcome);
           idle.add(client);
         });
+  }
+
+  /** Puts the value, or deletes the key for null. */
+  private Future<Outcome<String>> replace(Client client, String key, String value) {
+    if (!hasContexts) {
+      return value == null ? client.delete(key) : client.put(key, value);
+    }
+    return client.read(key).compose(read -> {
+      if (read instanceof Outcome.Ok<Seen> ok) {
+        return value == null ? client.delete(ok.value()) : client.put(ok.value(), value);
+      }
+      return Future.succeededFuture(read.as(String.class));
+    });
   }
 
   private static void disturb(Cluster cluster, Random random, boolean losesDisks) {
