@@ -53,7 +53,7 @@ class TypedClientScenarioTest extends WithCluster {
         () -> new Keeper(Rules.of(3, 2, 2)),
         Database::new,
         Blueprint.of(Mode.SYNC, () -> new BullyNode(TIMEOUT))::newMember,
-        Blueprint.activeActive(new ConflictStrategy.Siblings())::newMember);
+        Blueprint.activeActive(ConflictStrategy.LastWriterWins.BY_HYBRID_CLOCK)::newMember);
   }
 
   @ParameterizedTest
