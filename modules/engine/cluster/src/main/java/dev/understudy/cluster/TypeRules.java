@@ -78,8 +78,8 @@ public final class TypeRules {
   }
 
   /**
-   * These rules, and the number of this release of the application. A member with a number starts only
-   * if each change since the cluster's last release is an addition, a widening, or named by a rule.
+   * These rules, and the number of this release of the application. With numbers, a member also
+   * refuses to skip a release, and can tell a rollback from a new release with earlier types.
    *
    * @param number from 1, and one more than in the last release if a type or a rule has changed. A
    *     release without a number counts as 1

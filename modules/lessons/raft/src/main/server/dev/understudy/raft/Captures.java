@@ -2,7 +2,6 @@ package dev.understudy.raft;
 
 import dev.understudy.cluster.Position;
 import dev.understudy.cluster.ValueCodec;
-import dev.understudy.raft.EncodedMachine.Encoded;
 import dev.understudy.raft.Snapshots.Header;
 import dev.understudy.raft.Snapshots.Piece;
 import io.vertx.core.AsyncResult;
@@ -62,10 +61,9 @@ final class Captures {
 
   AsyncResult<List<Piece>> takeNow(List<String> readers) {
     try {
-      List<Piece> pieces = capture(readers, () -> raft.machine.snapshot(raft.options.batchBytes()))
-          .get();
-      raft.readBack.onCaptured(pieces);
-      return Future.succeededFuture(pieces);
+      return Future.succeededFuture(
+          capture(readers, () -> raft.machine.snapshot(raft.options.batchBytes()))
+              .get());
     } catch (IllegalStateException failure) {
       return Future.failedFuture(failure);
     }
@@ -88,8 +86,6 @@ final class Captures {
       isEncoding = false;
       if (encoded.cause() instanceof Error fatal) {
         throw fatal;
-      } else if (encoded.succeeded()) {
-        raft.readBack.onCaptured(encoded.result());
       }
       finish(purpose, encoded);
     });
@@ -104,17 +100,17 @@ final class Captures {
    * Copies what belongs to the state at commitIndex, so that the result can run on any thread. Without
    * the sessions, a restored member would apply a retry again.
    */
-  private Supplier<List<Piece>> capture(List<String> readers, Supplier<Encoded> machine) {
+  private Supplier<List<Piece>> capture(List<String> readers, Supplier<List<String>> machine) {
     Position last = raft.position();
     Configuration members = raft.membership.committed();
     Sessions.Table table = raft.sessions.table();
     List<String> releases = raft.releases.pieces();
     Function<List<String>, Optional<String>> objection = raft.releases.objectionToState(readers);
-    Optional<String> loss = raft.retention.objection(readers.isEmpty());
+    Optional<String> loss = raft.retention.objection().or(raft.readBack::objection);
     return () -> {
       try {
-        Encoded state = loss.isEmpty() ? machine.get() : new Encoded(List.of(), List.of());
-        loss.or(() -> objection.apply(state.parts())).ifPresent(why -> {
+        List<String> state = loss.isEmpty() ? machine.get() : List.of();
+        loss.or(() -> objection.apply(state)).ifPresent(why -> {
           throw new IllegalStateException("the state is not stored yet, because " + why);
         });
         List<String> sessions = TABLES.encodeInParts(table, raft.options.batchBytes());
@@ -127,11 +123,10 @@ final class Captures {
   }
 
   static List<Piece> assemble(
-      String header, List<String> releases, List<String> sessions, Encoded state) {
-    List<Piece> pieces = Stream.of(List.of(header), releases, sessions, state.parts())
+      String header, List<String> releases, List<String> sessions, List<String> state) {
+    return Stream.of(List.of(header), releases, sessions, state)
         .flatMap(List::stream)
         .map(Piece::new)
         .toList();
-    return ReadBack.marked(pieces, state.differences());
   }
 }

@@ -99,36 +99,25 @@ final class Exports {
     }
   }
 
-  /**
-   * A new snapshot would lack what {@link Retention} holds back, and it may fail or be doubtful. The
-   * old one and the log have everything.
-   */
+  /** If a new snapshot fails, the old one and the log have everything. */
   private void take(String id, Consumer<AsyncResult<List<Piece>>> then) {
-    if (raft.retention.objection(false).isEmpty() || !takeWithLog(then)) {
-      raft.captures.take("export " + id, List.of(), taken -> {
-        boolean isSound = taken.succeeded() && !ReadBack.isDoubtful(taken.result());
-        if (isSound || !takeWithLog(then)) {
-          then.accept(taken);
-        }
-      });
-    }
+    raft.captures.take("export " + id, List.of(), taken -> {
+      if (taken.succeeded() || !takeWithLog(then)) {
+        then.accept(taken);
+      }
+    });
   }
 
-  /** False if no snapshot is kept to begin with. */
+  /** False if the log lacks its beginning, and no snapshot is kept in its place. */
   private boolean takeWithLog(Consumer<AsyncResult<List<Piece>>> then) {
-    List<Piece> old = raft.snapshots.beforeLog().orElse(null);
+    List<Piece> old = raft.snapshots.beforeLog().orElse(raft.log.start() == 0 ? List.of() : null);
     if (old != null) {
-      RaftBackup.Tail tail = tailAfter(old);
+      long covered = old.isEmpty() ? 0 : Snapshots.header(old).last().index();
+      RaftBackup.Tail tail = new RaftBackup.Tail(
+          raft.membership.committed().voters(), raft.log.slice(covered + 1, raft.commitIndex));
       raft.host.offload(() -> tail.after(old, raft.options.batchBytes()), then);
     }
     return old != null;
-  }
-
-  /** The committed entries after this snapshot; all of them if it is empty. */
-  RaftBackup.Tail tailAfter(List<Piece> snapshot) {
-    long covered = snapshot.isEmpty() ? 0 : Snapshots.header(snapshot).last().index();
-    return new RaftBackup.Tail(
-        raft.membership.committed().voters(), raft.log.slice(covered + 1, raft.commitIndex));
   }
 
   private void sendPage(Request request, String id, int number) {

@@ -3,7 +3,6 @@ package dev.understudy.raft;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Position;
 import dev.understudy.cluster.internal.TypedKey;
-import dev.understudy.cluster.internal.forms.Difference;
 import dev.understudy.raft.internal.Machines;
 import dev.understudy.storage.Command;
 import java.util.List;
@@ -93,14 +92,7 @@ final class MachineStore implements Machines.Store {
 
   @Override
   public String export() {
-    EncodedMachine.Encoded state = machine.snapshot(Integer.MAX_VALUE);
-    for (Difference difference : state.differences()) {
-      if (!machine.mayDiffer(difference)) {
-        throw new IllegalStateException(
-            "in the state of " + type.getName() + ", " + difference.advice());
-      }
-    }
-    return String.join("", state.parts());
+    return String.join("", machine.snapshot(Integer.MAX_VALUE));
   }
 
   @Override

@@ -84,6 +84,9 @@ final class Requests {
       if (!isForLease(request)) {
         request = raft.releases.admit(request);
         isReadOnly = raft.machine.isReadOnly(request);
+        objection = isReadOnly
+            ? Optional.empty()
+            : raft.logLimit.cause().map(why -> "the command is refused, because " + why);
       }
     } catch (RefusedException unreadable) {
       objection = Optional.of(unreadable.getMessage());
@@ -112,6 +115,12 @@ final class Requests {
   private void refuse(Request request, Optional<Long> stamp, String reason) {
     if (stamp.isEmpty()) {
       raft.refuse(request, reason);
+    } else if (!raft.logLimit.hasRoomForRefusal()) {
+      unanswered.remove(request.client());
+      Answer unknown =
+          Answer.forgotten("there is no room to record a refusal, so another leader may"
+              + " still apply the command: " + raft.logLimit.cause().orElseThrow());
+      raft.host.send(request.client(), unknown.to(request, raft.position()));
     } else {
       String wish = RequestKind.REFUSAL.stamped(stamp.get());
       raft.propose(new Request(request.client(), request.sequence(), Encoding.pack(reason), wish));

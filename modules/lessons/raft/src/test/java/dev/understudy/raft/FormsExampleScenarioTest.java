@@ -1,7 +1,7 @@
 package dev.understudy.raft;
 
-import static dev.understudy.raft.Shelves.VOTERS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.cluster.TypeRules;
 import dev.understudy.cluster.ValueCodec;
@@ -69,7 +69,7 @@ class FormsExampleScenarioTest {
   private static final String NO_CASE = "Order has no case Lend";
 
   @AutoClose
-  private final Shelves shop = new Shelves(1, 1000, A::new);
+  private final OldFolder folder = new OldFolder();
 
   @Test
   @DisplayName("A new upgrade must take a type of the release before; a renamed copy is not new")
@@ -86,26 +86,23 @@ class FormsExampleScenarioTest {
   @Test
   @DisplayName("A late rule answers the open doubt, and converts only the case that it is for")
   void lateRule() {
-    shop.pass(1000);
-    shop.roll(B::new, VOTERS);
-    assertThat(shop.warnings("athens")).contains("this release: " + NO_CASE);
-    shop.roll(C::new, VOTERS);
-    assertThat(shop.warnings("athens")).isEmpty();
+    folder.ran(new A()).ran(new B());
+    folder.start(new B());
+    folder.start(new C());
     assertThat(submit(new A.Lend(2))).isEqualTo(new B.Borrow(2, 14).toString());
     assertThat(submit(new A.Add(2))).isEqualTo(new B.Add(2).toString());
   }
 
   @Test
-  @DisplayName("After a rollback the doubt of the newer release stays open")
+  @DisplayName("The doubt of the newer release refuses a rollback")
   void rollback() {
-    shop.pass(1000);
-    shop.roll(B::new, VOTERS);
-    shop.roll(A::new, VOTERS);
-    assertThat(shop.warnings("athens")).contains("the newer release had this doubt: " + NO_CASE);
+    folder.ran(new A()).ran(new B());
+    assertThatThrownBy(() -> folder.start(new A()))
+        .hasMessageContaining("the newer release had this doubt: " + NO_CASE);
   }
 
   private String submit(A.Order order) {
-    return shop.cluster.await(RaftClient.of(A.class, shop.client()).submit(order));
+    return folder.submit(A.class, order);
   }
 
   private static List<String> between(Class<?> earlier, Class<?> later) {

@@ -257,34 +257,15 @@ class NumberedReleaseScenarioTest {
   }
 
   @Test
-  @DisplayName("Without numbers that rollback starts, and warns")
+  @DisplayName("Without numbers that rollback is refused in the same way")
   void narrowerWithoutNumber() {
     found(First::new);
     shop.roll(Wide::new, VOTERS);
-    shop.add(1);
     shop.roll(First::new, VOTERS);
-    assertThat(shop.warnings("athens")).contains("Shelf.books is int here and long");
-  }
-
-  @Test
-  @DisplayName(
-      "A warning outlasts snapshots and restarts, until a rule answers it or the types change")
-  void warnings() {
-    found(Plain::new);
-    submit(Plain.class, BEAR);
-    shop.roll(Forgetful::new, VOTERS);
-    snapshots();
-    shop.roll(Forgetful::new, VOTERS);
-    assertThat(shop.warnings("athens")).contains("has lost colour", "has lost size");
-    shop.roll(
-        () -> new Box<Bare.Toy>() {
-          static final TypeRules TYPES = NONE.dropping(Bare.Toy.class, "size");
-        },
-        VOTERS);
-    assertThat(shop.warnings("athens")).contains("has lost colour").doesNotContain("size");
-    record Toy(String name, int stock) {}
-    shop.roll(() -> new Box<Toy>() {}, VOTERS);
-    assertThat(shop.warnings("athens")).isEmpty();
+    shop.roll(Wide::new, VOTERS);
+    shop.add(1);
+    shop.pass(200);
+    assertRefused(First::new, "this rollback is refused", "Shelf.books is int here and long");
   }
 
   @Test

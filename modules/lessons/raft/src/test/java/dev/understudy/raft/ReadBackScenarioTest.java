@@ -1,17 +1,17 @@
 package dev.understudy.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.understudy.cluster.Cluster;
-import dev.understudy.cluster.SetAside;
 import dev.understudy.cluster.TypeRules;
 import dev.understudy.cluster.fault.Fault;
+import dev.understudy.cluster.fault.Fault.Traffic;
+import dev.understudy.cluster.internal.forms.Difference;
+import dev.understudy.cluster.trace.Recorder.Keep;
 import io.vertx.core.Future;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,15 +26,14 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A state that reads back as another value keeps its service, and loses nothing in silence. */
+/** A state that reads back as another value reaches no disk and no other member. */
 // A member finds its rules by reflection, and a corrected release keeps the names of its types.
 @SuppressWarnings({"UnusedVariable", "SameNameButDifferent"})
 class ReadBackScenarioTest {
-  /** Sets the value of a key, or removes the key if the value is null. */
+  /** Sets the value of a key, or removes the key if the value is null. Without a key it only counts. */
   record Put(String key, String value, String ballast) {}
 
   abstract static class Store<V> implements StateMachine<Put, Integer, Map<String, V>> {
@@ -44,8 +43,15 @@ class ReadBackScenarioTest {
 
     @Override
     public Integer apply(Put put) {
-      all.compute(put.key(), (key, old) -> put.value() == null ? null : valueOf(put.value()));
+      if (!isReadOnly(put)) {
+        all.compute(put.key(), (key, old) -> put.value() == null ? null : valueOf(put.value()));
+      }
       return all.size();
+    }
+
+    @Override
+    public boolean isReadOnly(Put put) {
+      return put.key() == null;
     }
 
     @Override
@@ -75,6 +81,10 @@ class ReadBackScenarioTest {
     }
   }
 
+  static final class DeclaredPages extends Pages {
+    static final TypeRules TYPES = TypeRules.defaults().mayDiffer(Page.class, "cache");
+  }
+
   static class Users extends Store<Users.User> {
     record User(
         @JsonProperty(access = JsonProperty.Access.WRITE_ONLY)
@@ -95,7 +105,8 @@ class ReadBackScenarioTest {
     }
   }
 
-  private static final String BALLAST = "x".repeat(200_000);
+  private static final String BALLAST = "x".repeat(1_000_000);
+  private static final int LIMIT = 68; // such commands, for 64 MiB
   private static final RaftOptions OPTIONS = RaftOptions.defaults().withOperator(any -> true);
 
   @AutoClose
@@ -108,6 +119,7 @@ class ReadBackScenarioTest {
 
   private void start(Supplier<Store<?>> first, String... names) {
     release = first;
+    cluster.keep(Keep.NOTHING);
     cluster.startEach(this::newServer, names);
     cluster.awaitLeader();
   }
@@ -125,8 +137,28 @@ class ReadBackScenarioTest {
   }
 
   private void put(String key, String value, String ballast) {
-    cluster.await(
-        RaftClient.of(Pages.class, cluster.client("alice")).submit(new Put(key, value, ballast)));
+    cluster.await(submit("alice", new Put(key, value, ballast)));
+  }
+
+  private Future<Integer> submit(String client, Put put) {
+    return RaftClient.of(Pages.class, cluster.client(client)).submit(put);
+  }
+
+  private <T> Future<T> ended(Future<T> call) {
+    cluster.runUntil(call::isComplete, Duration.ofMinutes(1));
+    return call;
+  }
+
+  /** Writes until the log is full, and lets a snapshot on another thread end. */
+  private void fill(int commands) {
+    for (int i = 0; i < commands; i++) {
+      put("ballast", "", BALLAST);
+    }
+    cluster.runFor(Duration.ofSeconds(2));
+  }
+
+  private Throwable failureOfWrite() {
+    return ended(submit("alice", new Put("refused", "", ""))).cause();
   }
 
   private List<String> warnings(String name) {
@@ -161,7 +193,7 @@ class ReadBackScenarioTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   @DisplayName(
-      "A constructor that resets a cache gets its snapshots, and a warning while it differs")
+      "A constructor that resets a cache fails every snapshot, on any thread, while it differs")
   void cache(boolean isImmutable) {
     options = OPTIONS.withSnapshotEvery(10);
     start(
@@ -174,65 +206,140 @@ class ReadBackScenarioTest {
         "athens");
     for (int i = 0; i < 30; i++) {
       put("page", "text " + i, "");
-      cluster.runFor(Duration.ofSeconds(1));
     }
-    assertThat(servers.get("athens").status().logStart()).isGreaterThan(20);
+    assertThat(ended(servers.get("athens").snapshot()).cause())
+        .hasMessageContainingAll("Page.cache would read back", "mayDiffer(Page.class, \"cache\")");
+    cluster.runFor(Duration.ofSeconds(1));
+    assertThat(servers.get("athens").status().logStart()).isZero();
     assertThat(warnings("athens"))
         .singleElement()
         .asString()
-        .contains("Page.cache would read back", "mayDiffer(Page.class, \"cache\")");
-    long snapshot = servers.get("athens").snapshots.last().index();
+        .contains("keeps its log", "Page.cache");
+    assertThat(cluster.setAside("athens")).isEmpty();
     put("page", null, "");
-    cluster.runFor(Duration.ofMinutes(1));
+    cluster.runFor(Duration.ofMinutes(2));
     assertThat(warnings("athens")).isEmpty();
-    assertThat(servers.get("athens").snapshots.last().index()).isEqualTo(snapshot);
+    assertThat(servers.get("athens").status().logStart()).isPositive();
   }
 
   @Test
-  @DisplayName("A field that may differ gives no warning and no file, also after a restart")
+  @DisplayName("A field that may differ gives no warning, also next to members without the rule")
   void declared() {
-    class Declared extends Pages {
-      static final TypeRules TYPES = TypeRules.defaults().mayDiffer(Page.class, "cache");
-    }
     start(Pages::new, "athens", "byzantium", "cyrene");
     put("page", "text", "");
-    cluster.runFor(Duration.ofSeconds(1));
+    release = DeclaredPages::new;
+    restart("athens");
     snapshot("athens");
-    release = Declared::new;
     restart("athens");
     cluster.runFor(Duration.ofMinutes(1));
-    assertThat(warnings("athens")).as("next to members without the rule").isEmpty();
-    restart("byzantium");
-    restart("cyrene");
-    snapshot("byzantium");
-    cluster.runFor(Duration.ofMinutes(1));
     servers.keySet().forEach(name -> assertThat(warnings(name)).isEmpty());
-    assertThat(cluster.setAside("byzantium")).isEmpty();
   }
 
   @Test
-  @DisplayName("A corrected constructor gets its value from the snapshot, without a warning")
-  void corrected() {
-    record Page(String text, List<Integer> cache) {}
-    class Corrected extends Store<Page> {
-      @Override
-      Page valueOf(String text) {
-        return new Page(text, List.of());
-      }
+  @DisplayName(
+      "A full log refuses writes and serves reads and backups, until the class is corrected")
+  void limit() {
+    start(Users::new, "athens");
+    put("alice", "h4sh", "");
+    fill(LIMIT);
+    for (int i = 0; i < 2; i++) {
+      assertThat(failureOfWrite())
+          .isExactlyInstanceOf(RefusedException.class)
+          .hasMessageContainingAll("the log of athens is full", "User.hash");
+      assertThat(ended(submit("alice", new Put(null, null, ""))).result()).isEqualTo(2);
+      restart("athens");
     }
-    start(Pages::new, "athens");
-    put("page", "text", "");
-    snapshot("athens");
+    assertThat(recovered(backup()).get("alice").hash()).isEqualTo("h4sh");
+    release = CorrectedUsers::new;
     restart("athens");
-    assertThat(warnings("athens")).singleElement().asString().contains("has restored");
-    release = Corrected::new;
+    assertThat(servers.get("athens").status().logStart()).isPositive();
     restart("athens");
-    assertThat(machines.get("athens").all.get("page")).isEqualTo(new Page("text", List.of(4)));
+    put("bob", "", "");
+    assertThat(machines.get("athens").all).containsOnlyKeys("alice", "ballast", "bob");
+    assertThat(machines.get("athens").all.get("alice")).isEqualTo(new CorrectedUsers.User("h4sh"));
     assertThat(warnings("athens")).isEmpty();
   }
 
   @Test
-  @DisplayName("A hidden value stays in the log for a while, which a restart and a backup both use")
+  @Tag("thorough")
+  @DisplayName(
+      "A retry of the command that has filled the log gets its result from the next leader")
+  void retry() {
+    start(Pages::new, "athens", "byzantium", "cyrene");
+    fill(LIMIT - 1);
+    String leader = cluster.awaitLeader();
+    long loss = cluster.begin(new Fault.Loss(new Traffic(leader, "alice", "Done"), 1));
+    Future<Integer> last = submit("alice", new Put("last", "", BALLAST));
+    cluster.runUntil(
+        () -> servers.values().stream().allMatch(it -> it.logLimit.cause().isPresent()),
+        Duration.ofSeconds(5));
+    assertThat(last.isComplete()).isFalse();
+    cluster.crash(leader);
+    assertThat(ended(last).result()).isEqualTo(2);
+    cluster.end(loss);
+    assertThat(failureOfWrite()).isExactlyInstanceOf(RefusedException.class);
+    release = DeclaredPages::new;
+    cluster.restart(leader);
+    List.copyOf(servers.keySet()).forEach(this::restart);
+    put("page", "text", "");
+    cluster.runFor(Duration.ofSeconds(2));
+    machines.values().forEach(it -> assertThat(it.all).containsOnlyKeys("ballast", "last", "page"));
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("A snapshot that throws on another thread has the same limit, and so have refusals")
+  void refusals() {
+    start(
+        () -> new Users() {
+          @Override
+          public boolean isSnapshotImmutable() {
+            return true;
+          }
+
+          @Override
+          public Map<String, User> snapshot() {
+            throw new IllegalStateException("broken ".repeat(1000));
+          }
+        },
+        "athens");
+    fill(LIMIT);
+    int refused = 0;
+    while (refused < 5000 && failureOfWrite() instanceof RefusedException) {
+      refused++;
+    }
+    assertThat(refused).as("refusals of 4,000 characters in 16 MiB").isBetween(3000, 4200);
+    long last = servers.get("athens").status().lastIndex();
+    assertThat(failureOfWrite())
+        .isInstanceOf(OutcomeUnknownException.class)
+        .hasMessageContaining("broken");
+    assertThat(servers.get("athens").status().lastIndex()).isEqualTo(last);
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName(
+      "A snapshot that only waits for a voter's upgrade is taken at the limit, and refuses nothing")
+  void noLimit() {
+    record User(String hash, boolean isActive) {}
+    class Extended extends Store<User> {
+      @Override
+      User valueOf(String text) {
+        return new User(text, true);
+      }
+    }
+    start(CorrectedUsers::new, "athens", "byzantium", "cyrene");
+    release = Extended::new;
+    restart("athens");
+    cluster.await(new RaftAdmin(cluster.client("operator"), "").transfer("athens"));
+    fill(LIMIT - 1);
+    assertThat(warnings("athens").toString()).contains("cannot read it");
+    fill(3);
+    assertThat(servers.get("athens").status().logStart()).isPositive();
+  }
+
+  @Test
+  @DisplayName("A hidden value stays in the log, which a restart and a backup both use")
   void held() {
     options = OPTIONS.withSnapshotEvery(2);
     start(Users::new, "athens");
@@ -259,64 +366,79 @@ class ReadBackScenarioTest {
   }
 
   @Test
-  @Tag("thorough")
-  @DisplayName(
-      "Log and disk stay bounded, and the first file that was set aside restores the value")
-  void bounded(@TempDir Path folder) throws IOException {
-    start(Users::new, "athens");
-    put("alice", "h4sh", "");
-    for (int i = 0; i < 450; i++) { // 90 MB
-      put("bob", "", BALLAST);
-      RaftServer.Status status = servers.get("athens").status();
-      assertThat(status.lastIndex() - status.logStart()).isLessThan(50);
-    }
-    List<SetAside> files = cluster.setAside("athens");
-    assertThat(files).hasSizeBetween(2, 5);
-    assertThat(cluster.diskBytes("athens")).isLessThan(60_000_000);
-    Path first = Files.write(folder.resolve("first"), files.get(0).lines());
-    assertThat(recovered(RaftBackup.read(first)).get("alice").hash()).isEqualTo("h4sh");
-  }
-
-  @Test
-  @DisplayName("A member that restores a doubtful snapshot warns, and so does a backup of that")
-  void restored() {
-    options = OPTIONS.withSnapshotEvery(1000);
+  @DisplayName("A lagging follower gets the last good snapshot, and the hidden value from the log")
+  void lagging() {
     start(Users::new, "athens", "byzantium", "cyrene");
     String leader = cluster.awaitLeader();
     String behind = leader.equals("cyrene") ? "athens" : "cyrene";
     cluster.crash(behind);
-    put("alice", "h4sh", BALLAST);
-    for (int i = 0; i < 5; i++) {
-      put("bob", "", BALLAST);
-    }
+    fill(3);
     snapshot(leader);
+    put("alice", "h4sh", "");
+    assertThat(ended(servers.get(leader).snapshot()).failed()).isTrue();
     cluster.restart(behind);
     cluster.runFor(Duration.ofSeconds(5));
-    assertThat(warnings(behind).toString()).contains("has restored a snapshot", "User.hash");
-    assertThat(backup().toString()).contains("A restore changes values of User.hash");
-
-    restart(leader);
-    assertThat(warnings(leader).toString()).contains("has restored a snapshot", "User.hash");
-    put("carol", "", "");
-    cluster.runFor(Duration.ofSeconds(1));
-    snapshot(leader);
-    assertThat(warnings(leader).toString()).doesNotContain("User.hash");
-    assertThat(cluster.setAside(leader)).hasSize(2);
+    assertThat(servers.get(behind).status().logStart()).isPositive();
+    assertThat(machines.get(behind).all.get("alice")).isEqualTo(new Users.User("h4sh"));
   }
 
   @Test
-  @DisplayName("Whenever a crash interrupts the snapshot, the log or the file has the value")
-  void crashes() {
-    start(Users::new, "athens");
-    for (int millis = 0; millis < 15; millis++) {
-      String hash = "h4sh-" + millis + ".";
-      put("alice", hash, "");
-      Future<Long> unused = servers.get("athens").snapshot();
-      cluster.runFor(Duration.ofMillis(millis));
-      restart("athens");
-      assertThat(machines.get("athens").all + " " + cluster.setAside("athens")).contains(hash);
+  @DisplayName("An initial state that differs is backed up as the log alone, and never as a state")
+  void initialState() {
+    class Admin extends Users {
+      Admin() {
+        all.put("admin", new User("h4sh"));
+      }
     }
-    assertThat(machines.get("athens").all.get("alice")).isEqualTo(new Users.User(null));
+    start(Admin::new, "athens");
+    put("alice", "s3cret", "");
+    assertThat(recovered(backup()).get("alice").hash()).isEqualTo("s3cret");
+    assertThatThrownBy(() -> RaftBackup.of(new Admin(), 1)).hasMessageContaining("User.hash");
+  }
+
+  @Test
+  @DisplayName("A marked snapshot is reported and kept, until a corrected constructor has read it")
+  void marked() {
+    record Page(String text, List<Integer> cache) {}
+    class Corrected extends Store<Page> {
+      @Override
+      Page valueOf(String text) {
+        return new Page(text, List.of());
+      }
+    }
+    try (OldFolder folder = new OldFolder()) {
+      folder
+          .ran(new Pages())
+          .marked(
+              "{\"page\":{\"text\":\"text\",\"cache\":[4]}}", new Difference("Page.cache", false));
+      RaftServer server = folder.start(new Pages());
+      assertThat(server.health().warnings().toString()).contains("has restored", "Page.cache");
+      assertThatThrownBy(() -> folder.cluster.await(server.snapshot()))
+          .hasMessageContainingAll("the last snapshot has values", "Page.cache");
+      assertThat(folder
+              .cluster
+              .await(RaftBackup.take(folder.cluster.client("olga"), ""))
+              .toString())
+          .contains("A restore changes values of Page.cache");
+      Corrected corrected = new Corrected();
+      RaftServer healed = folder.start(corrected);
+      assertThat(corrected.all.get("page")).isEqualTo(new Page("text", List.of(4)));
+      assertThat(healed.health().warnings()).isEmpty();
+      folder.cluster.await(healed.snapshot());
+    }
+  }
+
+  @Test
+  @DisplayName("A marked snapshot that lacks the value is reported until the next one replaces it")
+  void markedAndHidden() {
+    try (OldFolder folder = new OldFolder()) {
+      folder.ran(new Users()).marked("{\"alice\":{}}", new Difference("User.hash", true));
+      RaftServer server = folder.start(new CorrectedUsers());
+      assertThat(server.health().warnings().toString()).contains("User.hash", "before-snapshot");
+      folder.cluster.await(server.snapshot());
+      folder.cluster.runFor(Duration.ofSeconds(1));
+      assertThat(server.health().warnings()).isEmpty();
+    }
   }
 
   @Test
@@ -331,22 +453,7 @@ class ReadBackScenarioTest {
     }
     start(Many::new, "athens");
     put("user 17777", "h4sh", "");
-    snapshot("athens");
-    assertThat(warnings("athens")).singleElement().asString().contains("User.hash");
-  }
-
-  @Test
-  @DisplayName("A disk without room for the file gives a warning, and the member goes on")
-  void fullDisk() {
-    start(Pages::new, "athens");
-    for (int i = 0; i < 10; i++) {
-      put("page", "text", BALLAST);
-    }
-    cluster.begin(new Fault.DiskFull("athens", 1_000_000));
-    snapshot("athens");
-    put("page", "more", "");
-    assertThat(warnings("athens").toString()).contains("could not set aside");
-    assertThat(cluster.setAside("athens")).isEmpty();
+    assertThat(ended(servers.get("athens").snapshot()).cause()).hasMessageContaining("User.hash");
   }
 
   @Test

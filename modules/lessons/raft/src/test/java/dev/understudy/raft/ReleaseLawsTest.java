@@ -31,7 +31,7 @@ class ReleaseLawsTest {
 
   private record Written(int release, Map<Integer, String> values) {}
 
-  /** Ends a run without numbers that has a wrong value, after a warning or a skipped release. */
+  /** Ends a run without numbers that has a wrong value, after a skipped release. */
   private static final class Excused extends RuntimeException {
     private static final long serialVersionUID = 1;
   }
@@ -41,8 +41,7 @@ class ReleaseLawsTest {
   @Test
   @Tag("thorough")
   @Tag("exhaustive")
-  @DisplayName(
-      "With numbers a release gives the model's values or a refusal; without, a wrong value has a warning")
+  @DisplayName("With or without numbers, a release gives the model's values or a refusal")
   void modelOrRefusal(@TempDir Path folder) throws IOException {
     List<Series> all = IntStream.rangeClosed(1, SEEDS).mapToObj(Series::new).toList();
     try (URLClassLoader classes = compile(all, folder)) {
@@ -51,7 +50,7 @@ class ReleaseLawsTest {
         try (run) {
           run.play();
         } catch (Excused wrong) {
-          run.note("wrong, but warned or skipped");
+          continue; // only numbers show a skipped release
         } catch (RuntimeException | AssertionError failure) {
           throw new AssertionError(series + run.story.toString() + failure.getMessage(), failure);
         }
@@ -59,14 +58,7 @@ class ReleaseLawsTest {
     }
     assertThat(seen.keySet())
         .containsExactly(
-            "back",
-            "back refused",
-            "forward",
-            "forward refused",
-            "skip",
-            "snapshot",
-            "write",
-            "wrong, but warned or skipped");
+            "back", "back refused", "forward", "forward refused", "skip", "snapshot", "write");
     assertThat(seen.values()).as(seen.toString()).allMatch(count -> count >= SEEDS / 40);
   }
 
@@ -190,12 +182,6 @@ class ReleaseLawsTest {
       assertThat(cluster.waitFor(
               () -> server.isSuspended || server.status().isReady(), Duration.ofSeconds(9)))
           .isTrue();
-      boolean hasDoubt =
-          server.health().warnings().toString().contains("incompatible schema change");
-      assertThat(hasDoubt && series.isNumbered())
-          .as("a number starts with a doubt")
-          .isFalse();
-      isExcused |= hasDoubt;
       return server.isSuspended ? server.health().warnings().toString() : "";
     }
 

@@ -3,6 +3,7 @@ package dev.understudy.raft;
 import static dev.understudy.raft.Shelves.VOTERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.understudy.cluster.TypeRules;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.fault.Fault.Traffic;
 import dev.understudy.raft.Shelves.First;
@@ -18,7 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@SuppressWarnings("SameNameButDifferent") // each release has its own record of the same name
+// Releases share names, and rules are found by their type.
+@SuppressWarnings({"SameNameButDifferent", "UnusedVariable"})
 class ReleaseScenarioTest {
   /** Unlike the first release, it has no use for a field of the second. */
   private static final class Third implements StateMachine<Third.Order, Integer, Third.Shelf> {
@@ -27,6 +29,13 @@ class ReleaseScenarioTest {
     record Add(int books) implements Order {}
 
     record Shelf(int books, int lent) {}
+
+    static final TypeRules TYPES = TypeRules.defaults()
+        .dropping(Add.class, "donor")
+        .dropping(Order.class, "Lend")
+        .dropping(Order.class, "Count")
+        .dropping(Shelf.class, "donor")
+        .dropping(Shelf.class, "sign");
 
     private Shelf shelf = new Shelf(0, 0);
 

@@ -23,17 +23,25 @@ import org.junit.jupiter.api.Test;
 @SuppressWarnings({"SameNameButDifferent", "UnusedVariable"
 }) // releases share names; rules are found by type
 class RollbackScenarioTest {
-  /** The types of the first release, and a rule that the additions of the second are meant to go. */
-  private static final class Third implements StateMachine<First.Add, Integer, First.Shelf> {
+  /** Says that the additions of the second release are meant to go. */
+  private static final class Third implements StateMachine<Third.Order, Integer, First.Shelf> {
+    sealed interface Order {}
+
+    record Add(int books) implements Order {}
+
     static final TypeRules TYPES = TypeRules.defaults()
-        .dropping(First.Add.class, "donor")
-        .dropping(First.Shelf.class, "donor");
+        .dropping(Add.class, "donor")
+        .dropping(Order.class, "Lend")
+        .dropping(Order.class, "Count")
+        .dropping(First.Shelf.class, "donor")
+        .dropping(First.Shelf.class, "lent")
+        .dropping(First.Shelf.class, "sign");
 
     private final First first = new First();
 
     @Override
-    public Integer apply(First.Add add) {
-      return first.apply(add);
+    public Integer apply(Order order) {
+      return first.apply(new First.Add(((Add) order).books()));
     }
 
     @Override
@@ -122,8 +130,8 @@ class RollbackScenarioTest {
     donate();
     for (String place : List.of("the command", "a snapshot")) {
       assertThatThrownBy(() -> shop.restart("cyrene", First::new))
-          .hasMessageContainingAll(place, "donor", "start the member with the newer release")
-          .hasMessageNotContaining("TypeRules");
+          .hasMessageContainingAll(
+              place, "start the member with the newer release", "dropping(", "donor");
       shop.cluster.crash("cyrene");
       shop.roll(Second::new, List.of("cyrene"));
       assertThat(shop.state("cyrene")).contains("dora");
@@ -194,6 +202,17 @@ class RollbackScenarioTest {
   }
 
   @Test
+  @DisplayName("A rollback keeps its log also if the newer release has new commands")
+  void keptForNewCommands() {
+    shop.add(1);
+    shop.roll(Second::new, VOTERS);
+    shop.add(1);
+    shop.roll(First::new, VOTERS);
+    assertThat(shop.nodes.get("athens").captures.takeNow(List.of()).cause())
+        .hasMessageContaining("this is a rollback");
+  }
+
+  @Test
   @DisplayName("What a rollback holds back reaches a new member and a backup")
   void heldBack() {
     for (boolean hasSnapshot : List.of(false, true)) {
@@ -230,7 +249,7 @@ class RollbackScenarioTest {
     shop.add(1);
     shop.pass(200);
     assertThatThrownBy(() -> shop.restart("cyrene", First::new))
-        .hasMessageContainingAll("cannot take over", "TypeRules.upgrade");
+        .hasMessageContainingAll("Shelf has lost counts", "TypeRules.upgrade");
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.understudy.embedded;
 
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.StoredJournal;
 import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.DistributedCluster;
 import dev.understudy.distributed.JoinOptions;
@@ -157,10 +158,27 @@ public final class MemberBuilder {
 
   /**
    * Reads the folder of a member that does not run, and leaves it unchanged. The backup says which
-   * writes may be missing or were never acknowledged. It ends before damage, which is logged. This blocks.
+   * writes may be missing or were never acknowledged. This blocks.
+   *
+   * @throws IllegalArgumentException if the folder may lack a write that it has acknowledged
    */
   public RaftBackup salvage() {
-    var journal = DistributedCluster.salvage(required(folder, "folder"));
+    StoredJournal journal = DistributedCluster.salvage(required(folder, "folder"));
+    if (!journal.isWhole()) {
+      throw new IllegalArgumentException(
+          folder + " may lack acknowledged writes: "
+              + String.join("; ", journal.flaws())
+              + ". Use another member's folder or a backup. If there is none, call salvageAcceptingLoss()");
+    }
+    return backupOf(journal);
+  }
+
+  /** Like {@link #salvage}, but also takes a damaged or outdated folder. The backup ends before damage. */
+  public RaftBackup salvageAcceptingLoss() {
+    return backupOf(DistributedCluster.salvage(required(folder, "folder")));
+  }
+
+  private RaftBackup backupOf(StoredJournal journal) {
     Logger log = Logger.getLogger(MemberBuilder.class.getName());
     journal.flaws().forEach(flaw -> log.warning("damage in " + folder + ": " + flaw));
     return RaftBackup.of(journal);

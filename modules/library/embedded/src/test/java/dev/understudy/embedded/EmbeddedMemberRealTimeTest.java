@@ -257,7 +257,8 @@ class EmbeddedMemberRealTimeTest {
   }
 
   @Test
-  @DisplayName("A damaged folder gives the commands before the damage, and stays as it is")
+  @DisplayName(
+      "A damaged folder gives the commands before the damage only on demand, and stays as it is")
   void damaged() throws IOException {
     EmbeddedMember<Integer, Integer> athens = start(member("athens"));
     List.of(1, 20, 7654321, 300).forEach(added -> athens.submit(added).await());
@@ -267,7 +268,9 @@ class EmbeddedMemberRealTimeTest {
         Files.readString(file, StandardCharsets.ISO_8859_1).replace("7654321", "7654320");
     Files.writeString(file, damaged, StandardCharsets.ISO_8859_1);
 
-    RaftBackup backup = member("athens").salvage();
+    assertThatThrownBy(member("athens")::salvage)
+        .hasMessageContainingAll("may lack acknowledged writes", "salvageAcceptingLoss()");
+    RaftBackup backup = member("athens").salvageAcceptingLoss();
     assertThat(backup.mayLackWrites()).isTrue();
     assertThat(backup.toString())
         .contains("damaged in " + file.getFileName(), "saved up to entry " + backup.lastIndex());

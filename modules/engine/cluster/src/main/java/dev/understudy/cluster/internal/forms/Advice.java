@@ -1,5 +1,6 @@
 package dev.understudy.cluster.internal.forms;
 
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -16,6 +17,18 @@ public final class Advice {
   /** A refusal without the rule to write, which helps only the author of the release that reads. */
   public static String withoutRule(String refusal) {
     return RULE.matcher(refusal).replaceFirst("");
+  }
+
+  /** What {@link #withoutRule} leaves out. */
+  public static String ruleIn(String refusal) {
+    return RULE.matcher(refusal).results().map(MatchResult::group).findFirst().orElse("");
+  }
+
+  /** The text of a loss with a rule, which it lacks if the data names no form. */
+  public static String withRule(String loss) {
+    return ruleIn(loss).isEmpty()
+        ? loss + IF_THE + "field" + IS_TO_GO + "TypeRules.dropping with its record and its name"
+        : loss;
   }
 
   static String describe(FormPart part) {
@@ -55,6 +68,14 @@ public final class Advice {
     String old = from.equals(to) ? "Old" + from : from;
     return WRITE + "TypeRules.upgrade(" + old + ".class, " + to + ".class, old -> …)"
         + (from.equals(to) ? ", where " + old + " is a copy of the earlier type" : "");
+  }
+
+  /** An upgrade gets only its own record, so it cannot carry a value to another. */
+  static String moved(FormPart from) {
+    return from.isRecord()
+        ? ". If the field has moved to another record, upgrade the record that encloses both places"
+            + " instead, from a copy that contains Old" + from.name()
+        : "";
   }
 
   static String dropping(FormPart to, String name) {

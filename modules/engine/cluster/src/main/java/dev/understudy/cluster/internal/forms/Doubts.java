@@ -1,6 +1,7 @@
 package dev.understudy.cluster.internal.forms;
 
 import static dev.understudy.cluster.internal.forms.Advice.dropping;
+import static dev.understudy.cluster.internal.forms.Advice.moved;
 import static dev.understudy.cluster.internal.forms.Advice.retyped;
 import static dev.understudy.cluster.internal.forms.Advice.rule;
 import static dev.understudy.cluster.internal.forms.Advice.ruleAt;
@@ -111,7 +112,8 @@ public final class Doubts {
   private void compareMembers(FormPart was, FormPart is, String place) {
     for (String name : is.kind() == Kind.SCALAR ? List.<String>of() : was.names()) {
       doubtIf(
-          is.overlooks(name), was.name() + " has lost " + name + rule(is, is) + dropping(is, name));
+          is.overlooks(name),
+          was.name() + " has lost " + name + rule(is, is) + moved(was) + dropping(is, name));
       if (is.fields().contains(name)) {
         compare(was.member(name), is.member(name), is.placeOf(name, place));
       }

@@ -180,7 +180,9 @@ final class Fitting {
     }
     for (Object name : unknown) {
       note(
-          isDefault(json.get(name)) ? Grade.IGNORES_DEFAULT : Grade.LOSSY,
+          isDefault(json.get(name)) || part.dropped().contains(name)
+              ? Grade.IGNORES_DEFAULT
+              : Grade.LOSSY,
           "unknown field " + part.name() + "." + name + " with a value");
     }
     note(missing.isEmpty() ? Grade.EXACT : Grade.ADAPTED, "");
