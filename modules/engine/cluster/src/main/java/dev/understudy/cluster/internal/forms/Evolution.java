@@ -153,6 +153,11 @@ public final class Evolution<T> {
     return conversion(form, other, true).added();
   }
 
+  /** True for this release's form, also as 1.0.0 of this library described it. */
+  public boolean isOwn(String form) {
+    return form.equals(own.toString()) || form.equals(ownCoarse);
+  }
+
   /** True if the cluster has had the first form before the second. */
   public boolean isEarlier(String form, String other) {
     return rank(form) < rank(other);
