@@ -257,6 +257,17 @@ class NumberedReleaseScenarioTest {
   }
 
   @Test
+  @DisplayName("A number shows that a release is a rollback, so its refusal advises no rule")
+  void noRule() {
+    found(One::new);
+    shop.roll(Two::new, VOTERS);
+    submit(Two.class, BEAR);
+    assertThatThrownBy(() -> shop.restart("cyrene", One::new))
+        .hasMessageContaining("start the member with the newer release")
+        .hasMessageNotContaining("TypeRules");
+  }
+
+  @Test
   @DisplayName("Without numbers that rollback is refused in the same way")
   void narrowerWithoutNumber() {
     found(First::new);

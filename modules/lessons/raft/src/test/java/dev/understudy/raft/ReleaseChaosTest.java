@@ -53,7 +53,9 @@ class ReleaseChaosTest {
         shop.cluster.crash(member);
       }
       adds.add(old.submit(new First.Add(1)));
-      adds.add(young.submit(new Second.Add(1, null)));
+      boolean isKnown = VOTERS.stream()
+          .allMatch(name -> shop.nodes.get(name).releases.committed().known().size() > 1);
+      adds.add(isKnown ? young.submit(new Second.Add(1, null)) : old.submit(new First.Add(1)));
       loans.add(young.submit(new Second.Lend()));
       shop.pass(random.nextInt(10, 300));
     }

@@ -142,13 +142,13 @@ class StoredValueScenarioTest {
   }
 
   @Test
-  @DisplayName("A refused rollback advises the newer release, and no rule")
+  @DisplayName("A refused rollback advises the newer release first")
   void rollback() {
     run(new First());
     run(new Wider());
     assertThat(submit(Wider.class, new Wider.Add(1, "new"))).isNull();
     assertThatThrownBy(() -> run(new First()))
-        .hasMessageContainingAll("note", "start the member with the newer release")
-        .hasMessageNotContaining("TypeRules");
+        .hasMessageContaining(
+            "note with a value. Its journal is intact: start the member with the newer release");
   }
 }

@@ -87,6 +87,11 @@ public final class RuleList {
     return new RuleList(Stream.concat(all.stream(), Stream.of(rule)).toList());
   }
 
+  RuleList exceptCodecs() {
+    Stream<MayDiffer> coded = codecs.stream().map(codec -> new MayDiffer(codec.type(), ""));
+    return new RuleList(Stream.concat(all.stream(), coded).toList());
+  }
+
   /** The number of the release, or 0. */
   int release() {
     return every(Numbered.class).map(Numbered::release).reduce(0, (first, last) -> last);
