@@ -212,9 +212,7 @@ final class Series {
       if (isReplaced) {
         fields.add(newField());
       }
-      boolean looksLikeRollback =
-          releases.stream().anyMatch(earlier -> isAlike(earlier.fields(), fields));
-      isSound &= hasRule || !(isReplaced || looksLikeRollback || isNumbered());
+      isSound &= hasRule;
     }
 
     void rename() {
