@@ -148,7 +148,7 @@ public final class MachineChaos<C, R, S> {
       throw new IllegalArgumentException("a test needs at least 1 seed, not " + seeds);
     }
     if (previous != null) {
-      previous.asUpgrade().showDoubts(machines.get().getClass());
+      previous.asUpgrade().checkDoubts(machines.get().getClass());
     }
     new Determinism<>(machines, commands, ignored).check(seeds, () -> play(subject(), seeds));
     if (previous != null) {

@@ -111,15 +111,14 @@ final class Upgrade<C, R, S> {
         evolution(from.commands(), reader, false));
   }
 
-  /** Prints the doubts of the next release. Throws them if it has a number, because it would not start. */
-  void showDoubts(Class<?> next) {
+  /** Throws the doubts of the next release, because it would not start. */
+  void checkDoubts(Class<?> next) {
     Codecs<?, ?, ?> to = Codecs.of(next);
     FormCatalog catalog =
         new FormCatalog(List.of(to.commands(), to.results(), to.states()), from.storedForms());
     List<String> doubts = new ArrayList<>(catalog.unusedRules());
     doubts.addAll(new Doubts(catalog, from.storedForms(), to.storedForms()).find());
-    doubts.forEach(doubt -> System.out.println(next.getName() + " has a doubt: " + doubt));
-    if (catalog.release() > 0 && !doubts.isEmpty()) {
+    if (!doubts.isEmpty()) {
       throw new AssertionError(
           SAME + "the new class would not start: " + String.join("\n", doubts));
     }

@@ -1,22 +1,16 @@
 package dev.understudy.testkit;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.cluster.TypeRules;
 import dev.understudy.raft.StateMachine;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 @SuppressWarnings("SameNameButDifferent") // each release has its own record of the same name
-@Isolated("it reads System.out")
 class UpgradeTest {
   static class First implements StateMachine<First.Pay, Integer, First.Till> {
     record Pay(int cents) {}
@@ -159,21 +153,8 @@ class UpgradeTest {
       static final TypeRules TYPES =
           TypeRules.defaults().release(2).dropping(Second.Till.class, "tax");
     }
-    String printed = printedBy(() -> assertThatThrownBy(() -> to(Numbered::new).run(1))
-        .hasMessageContainingAll("would not start", "\"tax\") names nothing"));
-    assertThat(printed).contains("Numbered has a doubt");
-  }
-
-  private static String printedBy(Runnable action) {
-    PrintStream console = System.out;
-    ByteArrayOutputStream printed = new ByteArrayOutputStream();
-    System.setOut(new PrintStream(printed, true, UTF_8));
-    try {
-      action.run();
-    } finally {
-      System.setOut(console);
-    }
-    return printed.toString(UTF_8);
+    assertThatThrownBy(() -> to(Numbered::new).run(1))
+        .hasMessageContainingAll("would not start", "\"tax\") names nothing");
   }
 
   @Test
@@ -207,10 +188,8 @@ class UpgradeTest {
   @Test
   @DisplayName("A new class that cannot read what is stored is found")
   void unreadable() {
-    String printed = printedBy(() -> assertThatThrownBy(
-            () -> first().upgradingTo(Bare::new, random -> 1).run(1))
-        .hasMessageContaining("cannot read the old state {\"sum\":0}"));
-    assertThat(printed).contains("Bare has a doubt: the value was Till");
+    assertThatThrownBy(() -> first().upgradingTo(Bare::new, random -> 1).run(1))
+        .hasMessageContainingAll("would not start", "the value was Till");
   }
 
   @Test
@@ -223,6 +202,6 @@ class UpgradeTest {
         sum += cents < 0 ? 2 * cents : cents; // the first release never sent a negative amount
       }
     };
-    assertThatThrownBy(() -> to(refunding).run(10)).hasMessageContainingAll("SM2", "cents=-");
+    assertThatThrownBy(() -> to(refunding).run(20)).hasMessageContainingAll("SM2", "cents=-");
   }
 }
