@@ -92,12 +92,16 @@ final class Shelves implements AutoCloseable {
 
   /** Starts three voters, and delphi, which waits to be added. */
   Shelves(long seed, int snapshotEvery, Supplier<StateMachine<?, ?, ?>> first) {
+    this(seed, snapshotEvery, 330, first);
+  }
+
+  Shelves(long seed, int snapshotEvery, int batchBytes, Supplier<StateMachine<?, ?, ?>> first) {
     cluster = Cluster.simulated(seed);
     cluster.keep(Keep.NOTHING);
     RaftOptions options = RaftOptions.defaults()
         .withElectionTimeout(Duration.ofMillis(150))
         .withSnapshotEvery(snapshotEvery)
-        .withBatchBytes(330)
+        .withBatchBytes(batchBytes)
         .withOperator(Group.CREDENTIAL::equals)
         .withFounders(VOTERS);
     cluster.startEach(

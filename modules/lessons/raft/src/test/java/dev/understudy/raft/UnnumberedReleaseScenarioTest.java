@@ -236,6 +236,19 @@ class UnnumberedReleaseScenarioTest {
     }
   }
 
+  @Test
+  @DisplayName("A late founder with a doubt has not run its release, although its log says so")
+  void lateFounder() {
+    shop = new Shelves(1, 1000, RaftOptions.defaults().batchBytes(), Toys::new);
+    shop.cluster.crash("cyrene");
+    submit(Toys.class, new Before.Toy(new Before.Euros(5)));
+    shop.restart("cyrene", CheapToys::new);
+    shop.until(() -> shop.warnings("cyrene").contains("was Euros and is Cents"));
+    shop.pass(200);
+
+    assertThatThrownBy(() -> shop.restart("cyrene")).hasMessageContaining("was Euros and is Cents");
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   @DisplayName(
