@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.chaos.Batch;
 import dev.understudy.chaos.Subject;
-import dev.understudy.cluster.OrderWarnings;
 import dev.understudy.raft.chaos.RaftProtocol;
 import dev.understudy.replication.lesson.chaos.LogReplicaProtocol;
 import java.io.IOException;
@@ -47,6 +46,5 @@ class LessonsChaosTest {
   @DisplayName("Whatever breaks, a subject keeps its promises, and afterwards it works again")
   void keepsItsPromises(Subject subject, int seeds) throws IOException {
     assertThat(Batch.of(subject, 1, seeds).problems()).isEmpty();
-    assertThat(OrderWarnings.logged()).as("our records keep their order").isEmpty();
   }
 }

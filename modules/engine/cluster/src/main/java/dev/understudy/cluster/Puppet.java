@@ -1,5 +1,6 @@
 package dev.understudy.cluster;
 
+import dev.understudy.cluster.internal.codec.RecordWalk;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,9 +39,10 @@ public final class Puppet extends Node {
 
   /** Sends these messages in one turn. */
   public Future<Void> tell(String to, List<? extends Record> messages) {
+    List<Object> copies = RecordWalk.copiesOf(messages); // they wait for a turn
     return begin(promise -> {
-      messages.forEach(
-          message -> instance.runtime().outbox().post(new String(self()), to, 0, message));
+      copies.forEach(
+          copy -> instance.runtime().outbox().post(new String(self()), to, 0, (Record) copy));
       promise.complete();
     });
   }

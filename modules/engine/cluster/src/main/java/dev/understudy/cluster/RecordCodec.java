@@ -4,7 +4,7 @@ import dev.understudy.cluster.internal.codec.RecordSerializer;
 import io.vertx.core.buffer.Buffer;
 
 /**
- * Converts records to JSON and back, for journals and the network. A value whose declared type is a
+ * Converts records to JSON and back, in the format of journals and the network. A value whose declared type is a
  * sealed interface is written with the simple name of its record, {@code
  * {"Put":{"key":"paw","value":"left"}}}, so no class name is ever read. A duration is a text such
  * as {@code "PT0.25S"}. It refuses unknown and missing fields, which the message names, and values
@@ -23,7 +23,7 @@ public final class RecordCodec {
    * number has the full length.
    */
   public RecordCodec() {
-    this(new RecordSerializer());
+    this(RecordSerializer.sortingMaps());
   }
 
   private RecordCodec(RecordSerializer serializer) {

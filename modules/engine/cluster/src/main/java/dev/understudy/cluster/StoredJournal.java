@@ -89,7 +89,7 @@ public final class StoredJournal {
   }
 
   private static WalContent newContent() {
-    return new WalContent(new RecordSerializer().binary(), WalRules.KEPT);
+    return new WalContent(RecordSerializer.REPEATABLE.binary(), WalRules.KEPT);
   }
 
   /** Writes it to an empty disk, and succeeds when it is durable. */

@@ -3,22 +3,32 @@ package dev.understudy.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.understudy.cluster.internal.diagnostics.ChangeWatch;
 import dev.understudy.cluster.internal.journal.Journal;
 import dev.understudy.cluster.internal.journal.MemoryJournal;
 import dev.understudy.cluster.trace.Recorder.Keep;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.DayOfWeek;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -31,8 +41,23 @@ class ChangedMessageScenarioTest {
   record Page(int number, List<String> lines) {}
 
   static final class Box {
+    final List<String> names = List.of();
+  }
+
+  static final class Counter {
     int count;
   }
+
+  static final class Bean {
+    public int count;
+
+    @Override
+    public String toString() {
+      return "count " + count;
+    }
+  }
+
+  record Shared(ConcurrentMap<String, Page> pages, EnumSet<DayOfWeek> days) {}
 
   /** Keeps the first parcel. */
   static final class Keeper extends Node {
@@ -72,38 +97,76 @@ class ChangedMessageScenarioTest {
     }
   }
 
-  private static void assertNoticed(Object content, Runnable change, String... words) {
-    try (Cluster cluster = after(content)) {
-      assertThatThrownBy(() -> in(cluster, "oslo", node -> change.run()))
-          .cause()
-          .isInstanceOf(InvariantBroken.class)
-          .hasMessageContainingAll(ChangeWatch.PROMISE, "oslo changed", "sent the Parcel to lima")
-          .hasMessageContainingAll(words);
+  private static void assertUnchanged(Object content, Runnable change) {
+    String sent = text(content);
+    try (Cluster cluster = Cluster.simulated(1).start(Keeper::new, "oslo", "lima")) {
+      in(cluster, "oslo", node -> {
+        node.send("lima", new Parcel(content));
+        change.run();
+      });
+      assertThat(text(cluster.read("lima", Keeper.class, node -> node.kept))).isEqualTo(sent);
     }
   }
 
-  @Test
-  @DisplayName("A change to a list that was sent is named with its field and its cure")
-  void lists() {
-    assertNoticed(lines, () -> lines.add("two"), "list in Parcel.content", "List.copyOf");
-    assertNoticed(List.of(new Page(1, lines)), () -> lines.set(0, "1"), "list in Page.lines");
-    assertNoticed(lines.subList(0, 1), () -> lines.add("three"), "subList");
-    assertNoticed(Collections.unmodifiableList(lines), lines::clear, "unmodifiableList");
-    assertNoticed(Map.of("key", lines), () -> lines.add("four"), "list in Parcel.content");
+  private static String text(Object content) {
+    return Arrays.deepToString(new Object[] {content});
   }
 
   @Test
-  @DisplayName("So is a change to a map, a set, an array or another object")
+  @DisplayName("A list arrives as it was when it was sent, also behind a view or inside others")
+  void lists() {
+    assertUnchanged(lines, () -> lines.add("two"));
+    assertUnchanged(List.of(new Page(1, lines)), () -> lines.set(0, "1"));
+    assertUnchanged(lines.subList(0, 1), () -> lines.add("three"));
+    assertUnchanged(Collections.unmodifiableList(lines), lines::clear);
+    assertUnchanged(Map.of("key", lines), () -> lines.add("four"));
+    assertUnchanged(Optional.of(lines), () -> lines.add("five"));
+    assertUnchanged(Map.entry("key", lines), () -> lines.add("six"));
+  }
+
+  @Test
+  @DisplayName("So does a map, a set, an array, JSON or another object")
   void others() {
     Map<String, Integer> map = new TreeMap<>(Map.of("a", 1));
-    assertNoticed(map, () -> map.put("a", 2), "the map in");
-    assertNoticed(map.keySet(), map::clear, "the set in");
+    assertUnchanged(map, () -> map.put("a", 2));
+    assertUnchanged(map.keySet(), map::clear);
     int[] numbers = {1};
-    assertNoticed(numbers, () -> numbers[0]++, "clone()");
+    assertUnchanged(numbers, () -> numbers[0]++);
     StringBuilder text = new StringBuilder();
-    assertNoticed(text, () -> text.append('a'), "the StringBuilder in", "immutable record");
-    Box box = new Box();
-    assertNoticed(box, () -> box.count++, "the Box in");
+    assertUnchanged(text, () -> text.append('a'));
+    Bean bean = new Bean();
+    assertUnchanged(bean, () -> bean.count++);
+    JsonArray inner = new JsonArray();
+    assertUnchanged(new JsonObject().put("z", 1L).put("a", inner), () -> inner.add(1));
+    Buffer buffer = Buffer.buffer("a");
+    assertUnchanged(buffer, () -> buffer.appendString("b"));
+    Queue<String> queue = new PriorityQueue<>(Comparator.reverseOrder());
+    queue.addAll(List.of("a", "c", "b"));
+    assertUnchanged(queue, queue::remove);
+    Shared shared = new Shared(
+        new ConcurrentHashMap<>(Map.of("a", new Page(1, lines))), EnumSet.of(DayOfWeek.MONDAY));
+    assertUnchanged(shared, () -> {
+      lines.clear();
+      shared.days().clear();
+    });
+  }
+
+  @Test
+  @DisplayName("A message from outside is copied at the call, although it waits for a turn")
+  void fromOutside() {
+    try (Cluster cluster = Cluster.simulated(1).start(Keeper::new, "oslo", "lima", "kyiv")) {
+      Keeper oslo = (Keeper) cluster.nodeOf("oslo");
+      oslo.ask("lima", new Parcel(lines), WHILE.multipliedBy(9), Page.class);
+      Puppet puppet = new Puppet();
+      cluster.attach(() -> puppet, "puppet");
+      puppet.tell("kyiv", new Parcel(lines));
+      lines.clear();
+      cluster.runFor(WHILE);
+      for (String name : List.of("lima", "kyiv")) {
+        Object kept = cluster.read(name, Keeper.class, node -> node.kept);
+        assertThat(kept).isEqualTo(List.of("one"));
+      }
+    }
   }
 
   @Test
@@ -115,19 +178,6 @@ class ChangedMessageScenarioTest {
       in(cluster, "lima", node -> ((List<?>) node.kept).clear());
       assertThat(cluster.trace().text()).contains("[one]").doesNotContain("[]");
       assertThat(lines).containsExactly("one");
-    }
-  }
-
-  @Test
-  @DisplayName("A change that comes too late to be noticed still does not cross the network")
-  void unnoticed() {
-    try (Cluster cluster = after(new Page(1, lines))) {
-      for (int i = 0; i < 70; i++) {
-        in(cluster, "oslo", node -> node.send("lima", new Parcel(new ArrayList<>())));
-      }
-      in(cluster, "oslo", node -> lines.add("two"));
-      Object kept = cluster.read("lima", Keeper.class, node -> node.kept);
-      assertThat(kept).isEqualTo(new Page(1, List.of("one")));
     }
   }
 
@@ -168,11 +218,21 @@ class ChangedMessageScenarioTest {
   }
 
   @Test
-  @DisplayName("What cannot change is not copied, nor a record that its constructor would alter")
+  @DisplayName("What cannot change is not copied")
   void notCopied() {
-    for (Object sent : List.of(List.of(new Page(1, List.copyOf(lines))), new Signed(lines, 0))) {
+    for (Object sent :
+        List.of(List.of(new Page(1, List.copyOf(lines))), new Signed(List.of(), 0), new Box())) {
       assertThat(arrived(sent)).isSameAs(sent);
     }
+  }
+
+  @Test
+  @DisplayName("What can change but has no true copy is refused, with its field")
+  void refused() {
+    assertThatThrownBy(() -> arrived(new Signed(lines, 0)))
+        .hasStackTraceContaining("Signed cannot be copied: Signed.signatures would become another");
+    assertThatThrownBy(() -> arrived(new Counter()))
+        .hasStackTraceContaining("the Counter in Parcel.content can change, and cannot be copied");
   }
 
   @Test

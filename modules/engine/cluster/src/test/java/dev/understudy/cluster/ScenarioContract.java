@@ -30,6 +30,5 @@ public abstract class ScenarioContract extends WithCluster {
     assertThat(scenario.run(seed).trace().hash())
         .as(command)
         .isEqualTo(run.trace().hash());
-    assertThat(OrderWarnings.logged()).as("our records keep their order").isEmpty();
   }
 }

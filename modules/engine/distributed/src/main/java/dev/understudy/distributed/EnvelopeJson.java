@@ -4,6 +4,8 @@ import dev.understudy.cluster.ClientMessage;
 import dev.understudy.cluster.Envelope;
 import dev.understudy.cluster.RecordCodec;
 import dev.understudy.cluster.SessionMessage;
+import dev.understudy.cluster.internal.codec.RecordSerializer;
+import dev.understudy.cluster.internal.codec.RoundTrip;
 import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -25,8 +27,8 @@ final class EnvelopeJson {
   private static final int MOST_ESCAPED = 9; // bytes of JSON for one of the binary form
   private static final int USUAL_HEAD = 192; // bytes before the JSON
 
-  private final RecordCodec records = new RecordCodec();
-  private final RecordCodec binary = records.binary();
+  private final RecordSerializer records = new RecordSerializer();
+  private final RecordSerializer binary = records.binary();
   private final Map<String, Class<?>> families = new ConcurrentHashMap<>(); // by name
   private final Map<Class<?>, Family> byRecord = new ConcurrentHashMap<>();
   private final Set<Class<?>> expected = ConcurrentHashMap.newKeySet();
@@ -94,7 +96,7 @@ final class EnvelopeJson {
     expect(envelope.message().getClass());
     Family family = byRecord.computeIfAbsent(envelope.message().getClass(), Family::of);
     Encoded last = lastEncoded; // a leader sends the same entries to each follower
-    Buffer json = last.isBinary() == isBinary && last.message().equals(envelope.message())
+    Buffer json = last.isBinary() == isBinary && isWrittenAlike(last.message(), envelope.message())
         ? last.json()
         : (isBinary ? binary : records).encode(envelope.message(), family.type());
     lastEncoded = new Encoded(envelope.message(), isBinary, json);
@@ -104,6 +106,12 @@ final class EnvelopeJson {
     appendText(buffer, envelope.from());
     appendText(buffer, envelope.to());
     return buffer.appendLong(envelope.id()).appendLong(envelope.answers()).appendBuffer(json);
+  }
+
+  /** The {@code equals} of an application's record ignores the order of a map, and perhaps more. */
+  @SuppressWarnings("ReferenceEquality") // a message that can change is a new copy each time
+  private static boolean isWrittenAlike(Object last, Object message) {
+    return last == message || (RoundTrip.isExact(message.getClass()) && last.equals(message));
   }
 
   /**

@@ -101,7 +101,7 @@ abstract class BinaryForm {
   }
 
   /** Annotations may tell Jackson to write something else. */
-  private static boolean hasAnnotations(Class<?> type) {
+  static boolean hasAnnotations(Class<?> type) {
     return Stream.of(
                 new AnnotatedElement[] {type},
                 type.getDeclaredFields(),

@@ -4,19 +4,32 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import dev.understudy.cluster.RecordCodec;
 import dev.understudy.cluster.internal.JsonFormat;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;
 import java.io.CharConversionException;
 import java.io.IOException;
+import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.Set;
 
-/** Does the work of {@link RecordCodec}, and adds the two operations that only a journal needs. */
+/**
+ * Does the work of {@link RecordCodec}, and writes the records of nodes for journals and the network.
+ * These keep the order of their maps and sets.
+ */
 public final class RecordSerializer {
-  /** Shared, because learning how to write a type often takes longer than a whole run. */
-  public static final RecordSerializer JSON = new RecordSerializer();
+  /**
+   * For a simulation: see {@link RepeatableOrder}. Shared, because learning how to write a type often
+   * takes longer than a whole run.
+   */
+  public static final RecordSerializer REPEATABLE = new RecordSerializer(
+      mapperKeepingOrder(new SimpleModule().setSerializerModifier(new RepeatableOrder())), false);
 
   private static final int MOST_BYTES = RecordCodec.MOST_BYTES;
 
@@ -24,22 +37,39 @@ public final class RecordSerializer {
   private final ObjectWriter writer;
   private final boolean isBinary;
 
+  /** Creates a serializer that writes each map and set in the order that it has. */
   public RecordSerializer() {
-    this(
-        JsonFormat.mapper(StreamReadConstraints.builder()
-                .maxNestingDepth(JsonFormat.DEEPEST)
-                .maxDocumentLength(MOST_BYTES)
-                .maxStringLength(MOST_BYTES)
-                .maxNameLength(MOST_BYTES)
-                .maxNumberLength(MOST_BYTES))
-            .build(),
-        false);
+    this(mapperKeepingOrder(new SimpleModule()), false);
   }
 
   private RecordSerializer(JsonMapper mapper, boolean isBinary) {
     this.mapper = mapper;
     this.writer = mapper.writer();
     this.isBinary = isBinary;
+  }
+
+  /** A serializer that writes equal maps alike, in the order of their keys. */
+  public static RecordSerializer sortingMaps() {
+    return new RecordSerializer(format().build(), false);
+  }
+
+  private static JsonMapper mapperKeepingOrder(SimpleModule module) {
+    return format()
+        .disable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+        .addModule(module
+            .addAbstractTypeMapping(Set.class, LinkedHashSet.class)
+            .addSerializer(JsonObject.class, new VertxJson())
+            .addSerializer(JsonArray.class, new VertxJson()))
+        .build();
+  }
+
+  private static JsonMapper.Builder format() {
+    return JsonFormat.mapper(StreamReadConstraints.builder()
+        .maxNestingDepth(JsonFormat.DEEPEST)
+        .maxDocumentLength(MOST_BYTES)
+        .maxStringLength(MOST_BYTES)
+        .maxNameLength(MOST_BYTES)
+        .maxNumberLength(MOST_BYTES));
   }
 
   public RecordSerializer binary() {
@@ -64,8 +94,55 @@ public final class RecordSerializer {
     return encodeAfter(new byte[0], value);
   }
 
+  /**
+   * Writes a prefix and a record for a disk.
+   *
+   * @throws IllegalArgumentException also if the record would not read back as it is
+   */
+  public Buffer encodeChecked(byte[] prefix, Object record) {
+    Buffer bytes = encodeAfter(prefix, record);
+    if (!RoundTrip.isCertain(record, 0)) {
+      readBack(record, bytes.slice(prefix.length, bytes.length()), " cannot be saved");
+    }
+    return bytes;
+  }
+
+  /**
+   * Throws an {@link IllegalArgumentException} if another process would get this message changed. One
+   * that cannot be encoded passes, because it never arrives.
+   */
+  public void checkMessage(Object message) {
+    if (RoundTrip.isCertain(message, 0)) {
+      return;
+    }
+    Buffer bytes;
+    try {
+      bytes = encode(message);
+    } catch (IllegalArgumentException unwritable) {
+      return;
+    }
+    readBack(message, bytes, " cannot be sent");
+  }
+
+  private void readBack(Object record, Buffer bytes, String verdict) {
+    String refusal = record.getClass().getSimpleName() + verdict;
+    Object copy;
+    try {
+      copy = decode(bytes, record.getClass());
+    } catch (IllegalArgumentException unreadable) {
+      throw new ChangedRecordException(
+          refusal,
+          "it could not be read back. Use only the types that a record may contain, and a"
+              + " constructor that accepts its own values. The reader says: "
+              + unreadable.getMessage());
+    }
+    Comparison.of(null, record, copy).ifPresent(difference -> {
+      throw new ChangedRecordException(refusal, difference.text());
+    });
+  }
+
   /** Writes a prefix and a record into one buffer, which saves a copy. */
-  public Buffer encodeAfter(byte[] prefix, Object value) {
+  private Buffer encodeAfter(byte[] prefix, Object value) {
     return asBinary(prefix, value, value == null ? Object.class : value.getClass())
         .orElseGet(() -> {
           byte[] json = encode(value, writer);

@@ -1,68 +1,42 @@
 package dev.understudy.cluster.internal.codec;
 
+import dev.understudy.cluster.internal.Immutable;
 import dev.understudy.cluster.internal.Persistent;
 import dev.understudy.cluster.internal.codec.Shape.Slot;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.lang.reflect.Array;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Arrays;
+import java.lang.reflect.Modifier;
+import java.util.AbstractMap.SimpleEntry;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Predicate;
+import java.util.Optional;
 
 /**
- * A walk through a record. It finds the parts that can change, copies them as a network or a disk
- * would, and estimates the size. A record without such parts is not copied.
+ * A walk through a record. It copies the parts that can change, as a network or a disk would, and
+ * estimates the size. A record without such parts is not copied. One whose copy would differ is refused
+ * with an {@link IllegalArgumentException}.
  */
 public final class RecordWalk {
-  /** A collection, array or other object that can change, and its {@link #contentsOf} when found. */
-  public record Part(Slot slot, Object value, Object contents) {}
-
   /** The copy of a map or a set without an order. It is linked only so that runs repeat. */
-  interface Unordered {}
-
-  private static final class UnorderedMap extends LinkedHashMap<Object, Object>
-      implements Unordered {
-    private static final long serialVersionUID = 1;
+  interface Unordered {
+    /** The original's {@link Order#repeats}. */
+    boolean repeats();
   }
 
-  private static final class UnorderedSet extends LinkedHashSet<Object> implements Unordered {
-    private static final long serialVersionUID = 1;
-  }
-
-  public static final int MAX_DEPTH = 200; // as in JSON
+  static final int MAX_DEPTH = 200; // as in JSON
   private static final int WEIGHED_ELEMENTS = 8; // of a collection that cannot change
   private static final int ELEMENT_BYTES = 8;
   private static final int LONG_TEXT = 400; // characters
 
-  public final List<Part> parts = new ArrayList<>();
-  private long partBytes; // the size of the parts, without what their elements hold
+  private long partBytes; // the size of the copied parts, without what their elements hold
   private long textBytes; // the size of the rest, roughly, if it is weighing
   private boolean isWeighing; // looks also into what cannot change
-  private final Predicate<Object> hasOrder; // is asked for each map and set that is copied
   private boolean isThawing; // copies also the collections that cannot change
   private Object lastLongText; // it takes no more memory if it comes again
-
-  public RecordWalk() {
-    this(CodecOrder::isDefined);
-  }
-
-  public RecordWalk(Predicate<Object> hasOrder) {
-    this.hasOrder = hasOrder;
-  }
 
   /** The record itself if nothing in it can change, otherwise a copy. */
   public static Object copyOf(Object record) {
@@ -74,30 +48,16 @@ public final class RecordWalk {
   public static Object changeableCopyOf(Object record) {
     RecordWalk walk = new RecordWalk();
     walk.isThawing = true;
-    return walk.through(record);
+    try {
+      return walk.through(record);
+    } catch (IllegalArgumentException hasNoSuchCopy) {
+      return copyOf(record);
+    }
   }
 
   /** The {@link #copyOf} each record of a list. */
   public static List<Object> copiesOf(List<?> records) {
     return records.stream().map(RecordWalk::copyOf).toList();
-  }
-
-  /** What a part holds now, to be compared with {@code Objects.deepEquals}. */
-  public static Object contentsOf(Object part) {
-    if (part instanceof Collection<?> collection) {
-      return collection.toArray();
-    } else if (part instanceof Map<?, ?> map) {
-      return new Object[] {map.keySet().toArray(), map.values().toArray()};
-    } else if (part.getClass().isArray()) {
-      int length = Array.getLength(part);
-      Object copy = Array.newInstance(part.getClass().getComponentType(), length);
-      System.arraycopy(part, 0, copy, 0, length);
-      return copy;
-    }
-    List<Slot> fields = Shape.of(part).slots();
-    return fields.isEmpty()
-        ? part.toString()
-        : Arrays.deepToString(fields.stream().map(field -> field.in(part)).toArray());
   }
 
   public Object through(Object record) {
@@ -109,17 +69,12 @@ public final class RecordWalk {
     this.isWeighing = isWeighing;
   }
 
-  public long partBytes() {
-    return partBytes;
-  }
-
   public long bytes() {
     return partBytes + textBytes;
   }
 
   /** Prepares for the next record. */
   public void clear() {
-    parts.clear();
     partBytes = 0;
     textBytes = 0;
   }
@@ -137,6 +92,8 @@ public final class RecordWalk {
     }
     Shape shape = Shape.of(value);
     if (shape.isFrozen() && !isWeighing) {
+      return value;
+    } else if (value instanceof Immutable) {
       return value;
     } else if (value instanceof Record) {
       return visitRecord(value, shape, depth + 1);
@@ -174,65 +131,82 @@ public final class RecordWalk {
         values[i] = copy;
       }
     }
-    return values == null ? record : shape.with(record, values);
+    return values == null ? record : Copies.ofRecord(record, values);
   }
 
+  @SuppressWarnings("unchecked") // the copy of a JsonObject's map has the same keys
   private Object visitPart(Object value, Shape shape, Slot slot, int depth) {
-    int partsBefore = parts.size();
-    Object contents = contentsOf(value);
-    if (!shape.isFixed() || isThawing) {
-      parts.add(new Part(slot, value, contents));
-    }
-    Object copied = contents instanceof Object[] elements
-        ? visitAll(elements, value instanceof Map, slot, depth)
-        : contents;
-    if (!(contents instanceof Object[])) {
-      partBytes += contents instanceof String text ? text.length() : Array.getLength(contents);
-    }
-    if (parts.size() == partsBefore) {
-      return value;
+    if (value instanceof Map<?, ?> map) {
+      Object[] keys = map.keySet().toArray();
+      Object[] values = map.values().toArray();
+      boolean hasCopiedKey = visitAll(keys, slot, depth);
+      boolean hasCopiedValue = visitAll(values, slot, depth);
+      partBytes += 2 * ELEMENT_BYTES;
+      return hasCopiedKey || hasCopiedValue || !isShared(shape)
+          ? Copies.ofMap(map, keys, values)
+          : value;
+    } else if (value instanceof Collection<?> collection) {
+      Object[] elements = collection.toArray();
+      return visitAll(elements, slot, depth) || !isShared(shape)
+          ? Copies.ofCollection(collection, elements)
+          : value;
     } else if (value.getClass().isArray()) {
-      return copied instanceof Object[] ? copied : contentsOf(value);
+      return visitArray(value, slot, depth);
+    } else if (value instanceof JsonObject json) {
+      return new JsonObject((Map<String, Object>) visit(json.getMap(), slot, depth));
+    } else if (value instanceof JsonArray json) {
+      return new JsonArray((List<?>) visit(json.getList(), slot, depth));
+    } else if (value instanceof Map.Entry<?, ?> entry) {
+      Object[] pair = {entry.getKey(), entry.getValue()};
+      visitAll(pair, slot, depth);
+      return new SimpleEntry<>(pair[0], pair[1]);
+    } else if (value instanceof Buffer buffer) {
+      partBytes += buffer.length();
+      return buffer.copy();
+    } else if (value instanceof Optional<?> optional) {
+      Object[] content = optional.stream().toArray();
+      return visitAll(content, slot, depth) ? Optional.of(content[0]) : value;
     }
-    return shape.isPlain() && copied instanceof Object[] elements ? like(value, elements) : value;
+    return shape.isOpaque() || isImmutable(value, shape, depth)
+        ? value
+        : Copies.throughJson(value, slot);
   }
 
-  private Object[] visitAll(Object[] elements, boolean isMap, Slot slot, int depth) {
-    Object[] copies = elements.clone();
-    boolean looksInside = isMap || isWeighing || !slot.holdsFrozen();
-    for (int i = 0; looksInside && i < copies.length; i++) {
-      copies[i] = isMap
-          ? visitAll((Object[]) elements[i], false, slot, depth)
-          : visit(elements[i], slot, depth);
-    }
-    partBytes += (long) ELEMENT_BYTES * copies.length;
-    return copies;
+  private boolean isShared(Shape collection) {
+    return collection.isFixed() && !isThawing;
   }
 
-  /** A collection with these contents that has the order and the interfaces of the original. */
-  @SuppressWarnings("unchecked") // a comparator gets the same elements as before
-  private Object like(Object original, Object[] contents) {
-    if (original instanceof Map) {
-      Map<Object, Object> map = original instanceof SortedMap<?, ?> sorted
-          ? new TreeMap<>((Comparator<Object>) sorted.comparator())
-          : hasOrder.test(original) ? new LinkedHashMap<>() : new UnorderedMap();
-      Object[] keys = (Object[]) contents[0];
-      for (int i = 0; i < keys.length; i++) {
-        map.put(keys[i], ((Object[]) contents[1])[i]);
-      }
-      return map;
-    }
-    Collection<Object> copy;
-    if (original instanceof Set) {
-      copy = original instanceof SortedSet<?> sorted
-          ? new TreeSet<>((Comparator<Object>) sorted.comparator())
-          : hasOrder.test(original) ? new LinkedHashSet<>() : new UnorderedSet();
-    } else if (original instanceof Queue) {
-      copy = original instanceof ArrayDeque ? new ArrayDeque<>() : new LinkedList<>();
+  private Object visitArray(Object array, Slot slot, int depth) {
+    int length = Array.getLength(array);
+    Object copy = Array.newInstance(array.getClass().getComponentType(), length);
+    System.arraycopy(array, 0, copy, 0, length);
+    if (copy instanceof Object[] elements) {
+      visitAll(elements, slot, depth);
     } else {
-      copy = new ArrayList<>(contents.length);
+      partBytes += length;
     }
-    Collections.addAll(copy, contents);
     return copy;
+  }
+
+  /** Replaces each element that can change by its copy. True if there was one. */
+  private boolean visitAll(Object[] elements, Slot slot, int depth) {
+    boolean hasCopied = false;
+    boolean looksInside = isWeighing || !slot.holdsFrozen();
+    for (int i = 0; looksInside && i < elements.length; i++) {
+      Object copy = visit(elements[i], slot, depth);
+      hasCopied |= copy != elements[i];
+      elements[i] = copy;
+    }
+    partBytes += (long) ELEMENT_BYTES * elements.length;
+    return hasCopied;
+  }
+
+  /** True for an object of an ordinary class whose fields are final, and need no copy. */
+  private boolean isImmutable(Object value, Shape shape, int depth) {
+    return !value.getClass().getName().startsWith("java.")
+        && shape.slots().stream()
+            .allMatch(field -> Modifier.isFinal(field.field().getModifiers())
+                && (field.field().getType().isPrimitive()
+                    || visit(field.in(value), field, depth) == field.in(value)));
   }
 }

@@ -1,14 +1,15 @@
 package dev.understudy.cluster.internal.diagnostics;
 
 import dev.understudy.cluster.Envelope;
+import dev.understudy.cluster.internal.codec.RecordSerializer;
 import dev.understudy.cluster.internal.codec.RecordWalk;
+import dev.understudy.cluster.internal.codec.RoundTrip;
 import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Protects a cluster in one process from two mistakes of a node: messages or timers that multiply,
- * and messages that change. It does nothing among processes, which must not stop under load. A
- * simulation also warns of maps and sets that would lose their order.
+ * Sees to it that a message arrives as it was sent. In one process it also stops a run whose messages
+ * or timers multiply; processes must not stop under load.
  */
 public final class Safeguards {
   /** While all messages are small, only one in so many is weighed. */
@@ -20,11 +21,9 @@ public final class Safeguards {
   private final Supplier<List<Envelope>> outbox;
   private final MessageLimit limit;
   private final boolean isOn;
-  private final ChangeWatch watch = new ChangeWatch();
-  private final OrderWatch order; // null in real time
   private final Growth timers = new Growth();
   private final Growth realTurns = new Growth(); // in real time nobody knows what is in flight
-  private final RecordWalk sending;
+  private final RecordWalk sending = new RecordWalk();
   private boolean hasHandledEvent;
   private long sinceLarge; // messages
   private long sent; // in this turn, like the next two; a large message counts as several
@@ -44,14 +43,12 @@ public final class Safeguards {
     this.outbox = outbox;
     isOn = world.placement().isEmpty();
     timers.expect(MessageLimit.NORMAL);
-    order = world.isSimulated() ? new OrderWatch(warnings) : null;
-    sending = order == null ? new RecordWalk() : new RecordWalk(order::promisesOrder);
   }
 
   /** Counts a message, and returns it in a form that later changes by the node do not reach. */
   public Envelope sends(Envelope envelope) {
     if (!isOn) {
-      return envelope;
+      return amongProcesses(envelope);
     } else if (sent - events > limit.atOnce() / (realTurns.hasRisenOften() ? 4 : 1)) {
       throw limit.broken(
           outbox.get(),
@@ -64,15 +61,29 @@ public final class Safeguards {
     long size = sending.bytes() / MessageLimit.MESSAGE_BYTES;
     sinceLarge = size > 0 ? 0 : sinceLarge + 1;
     sent += 1 + size;
-    watch.add(envelope, sending);
-    boolean mayLeaveTheProcess = !node.equals(envelope.to());
-    if (order != null && mayLeaveTheProcess && envelope.message() instanceof Record message) {
-      order.check(message);
-    }
     if (copy != envelope.message()) {
       limit.hasCopied = true;
     }
     sending.clear();
+    return with(envelope, copy);
+  }
+
+  private Envelope amongProcesses(Envelope envelope) {
+    Object copy = RecordWalk.copyOf(envelope.message());
+    if (!RoundTrip.isExact(copy.getClass()) && isRemote(envelope)) {
+      RecordSerializer.REPEATABLE.checkMessage(copy);
+    }
+    return with(envelope, copy);
+  }
+
+  private boolean isRemote(Envelope envelope) {
+    return world
+        .placement()
+        .orElseThrow()
+        .isRemote(Envelope.nodeOf(envelope.from()), Envelope.nodeOf(envelope.to()));
+  }
+
+  private static Envelope with(Envelope envelope, Object copy) {
     return copy == envelope.message()
         ? envelope
         : new Envelope(envelope.id(), envelope.from(), envelope.to(), envelope.answers(), copy);
@@ -81,20 +92,6 @@ public final class Safeguards {
   /** The message for the handler, which may change it: a duplicate and the trace keep their own. */
   public Object receives(Envelope envelope) {
     return limit.hasCopied ? RecordWalk.copyOf(envelope.message()) : envelope.message();
-  }
-
-  public void stores(Record record) {
-    if (order != null) {
-      order.check(record);
-    }
-  }
-
-  /** Notes the records that the node gets from its disk, and returns them. */
-  public <R extends Record> List<R> loads(List<R> records) {
-    if (order != null) {
-      records.forEach(order::loaded);
-    }
-    return records;
   }
 
   public void handlesEvent() {
@@ -123,7 +120,6 @@ public final class Safeguards {
   }
 
   public void turnEnded() {
-    watch.check();
     if (world.isSimulated()) {
       limit.turnEnded(outbox, sent, events, calls);
     } else if (isOn && sent > events) {

@@ -101,8 +101,8 @@ public final class MemoryJournal implements Journal {
   @Override
   public void replace(long index, List<?> snapshot) {
     Journal.checkReplacement(index);
+    front = new Front(index, RecordWalk.copiesOf(snapshot)); // first, because it may refuse
     keepTo(0);
-    front = new Front(index, RecordWalk.copiesOf(snapshot));
     compaction = null;
     unstage();
   }

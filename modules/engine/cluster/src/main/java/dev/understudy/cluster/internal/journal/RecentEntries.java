@@ -1,5 +1,6 @@
 package dev.understudy.cluster.internal.journal;
 
+import dev.understudy.cluster.internal.codec.RecordWalk;
 import io.vertx.core.buffer.Buffer;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Supplier;
@@ -17,7 +18,7 @@ public final class RecentEntries {
 
   private final AtomicReferenceArray<Encoded> byIndex = new AtomicReferenceArray<>(SLOTS);
 
-  /** The encoding of this entry, which nobody may change. */
+  /** The encoding of this entry, which nobody may change. An entry that can change is not kept. */
   @SuppressWarnings("ReferenceEquality") // comparing the contents would cost as much as encoding
   Buffer encoded(long index, Object entry, Supplier<Buffer> encoding) {
     int slot = (int) (index % SLOTS);
@@ -26,7 +27,7 @@ public final class RecentEntries {
       return known.bytes();
     }
     Buffer bytes = encoding.get();
-    if (bytes.length() <= LONGEST) {
+    if (bytes.length() <= LONGEST && RecordWalk.copyOf(entry) == entry) {
       byIndex.set(slot, new Encoded(entry, bytes));
     }
     return bytes;

@@ -33,6 +33,7 @@ public final class WalContent {
   private final RecordSerializer codec;
   private final WalRules rules;
   private final Map<String, Buffer> states = new LinkedHashMap<>();
+  private final Map<String, Class<?>> savedClasses = new LinkedHashMap<>(); // since it was opened
   private final List<Buffer> entries = new ArrayList<>();
   private final List<Buffer> pieces = new ArrayList<>(); // of a snapshot whose end is still to come
   private final List<Buffer> staged = new ArrayList<>();
@@ -50,8 +51,19 @@ public final class WalContent {
     return done(kind, "", value);
   }
 
-  /** The same with a label before the name of the type. */
-  Buffer done(byte kind, String label, Object value) {
+  /** Encodes a {@link #STATE}. Refuses one that would replace a state of another class. */
+  Buffer state(String label, Object value) {
+    Buffer record = done(STATE, label, value);
+    Class<?> other =
+        savedClasses.putIfAbsent(label + value.getClass().getSimpleName(), value.getClass());
+    if (other != null && other != value.getClass()) {
+      throw new IllegalArgumentException(value.getClass().getName() + " would replace the saved "
+          + other.getName() + ", because a disk knows only simple names: rename one of them");
+    }
+    return record;
+  }
+
+  private Buffer done(byte kind, String label, Object value) {
     byte[] name = (label + value.getClass().getSimpleName()).getBytes(UTF_8);
     if (name.length > LONGEST_NAME) {
       throw new IllegalArgumentException("the name of the record "
@@ -63,7 +75,7 @@ public final class WalContent {
           + " that a journal has for it: give it a shorter one");
     }
     ByteBuffer prefix = ByteBuffer.allocate(2 + name.length).put(kind).put((byte) name.length);
-    return codec.encodeAfter(prefix.put(name).array(), value);
+    return codec.encodeChecked(prefix.put(name).array(), value);
   }
 
   /** Encodes a truncation of the log to this length. */

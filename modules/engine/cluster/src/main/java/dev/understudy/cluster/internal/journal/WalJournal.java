@@ -152,7 +152,7 @@ public final class WalJournal implements Journal {
 
   @Override
   public void save(String label, Object state) {
-    write(content.done(WalContent.STATE, label, state));
+    write(content.state(label, state));
   }
 
   @Override
@@ -175,9 +175,9 @@ public final class WalJournal implements Journal {
   @Override
   public Future<Void> compact(long index, List<?> snapshot) {
     Journal.checkCompaction(index, content.start(), content.lastIndex());
+    front = new Front(index, RecordWalk.copiesOf(snapshot), Promise.promise()); // it may refuse
     content.compact(index);
     stored = null;
-    front = new Front(index, RecordWalk.copiesOf(snapshot), Promise.promise());
     Future<Void> written = front.written().future();
     if (journal.durableLsn() == journal.lastLsn()) {
       writeSnapshot();
@@ -217,10 +217,11 @@ public final class WalJournal implements Journal {
   public void replace(long index, List<?> snapshot) {
     Journal.checkReplacement(index);
     snapshot.forEach(record -> write(content.piece(record)));
+    List<Object> copies = RecordWalk.copiesOf(snapshot); // before the end, because it may refuse
     write(WalContent.end(index, snapshot.size()));
     content.forgetSnapshot();
     stored = null;
-    front = new Front(index, RecordWalk.copiesOf(snapshot), Promise.promise());
+    front = new Front(index, copies, Promise.promise());
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.understudy.cluster.internal.node;
 
+import dev.understudy.cluster.internal.codec.RecordWalk;
 import io.vertx.core.Future;
 import java.util.Objects;
 
@@ -55,8 +56,10 @@ public final class Dispatcher {
     long id = messageId;
     NodeRuntime runtime = node.runtime();
     answer.onComplete(
-        message ->
-            node.onLoop(() -> runtime.turns.add(() -> runtime.outbox().post(to, id, message))),
+        message -> {
+          Record copy = (Record) RecordWalk.copyOf(message); // it waits for a turn
+          node.onLoop(() -> runtime.turns.add(() -> runtime.outbox().post(to, id, copy)));
+        },
         node.failures::ifBug);
   }
 

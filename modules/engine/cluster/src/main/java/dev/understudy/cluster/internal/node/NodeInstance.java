@@ -7,6 +7,7 @@ import dev.understudy.cluster.PlacedNode;
 import dev.understudy.cluster.fault.Fault.Point;
 import dev.understudy.cluster.internal.CallerCode;
 import dev.understudy.cluster.internal.CallingVerticle;
+import dev.understudy.cluster.internal.codec.RecordWalk;
 import dev.understudy.cluster.internal.diagnostics.Warnings;
 import dev.understudy.cluster.internal.journal.Journal;
 import dev.understudy.cluster.trace.TraceEvent;
@@ -158,7 +159,8 @@ public final class NodeInstance {
   }
 
   public <A> Future<A> ask(String to, Record message, Duration timeout, Class<A> answer) {
-    Consumer<Promise<A>> request = result -> ask(to, message, timeout, answer, outcome -> {
+    Record sent = isInTurn() ? message : (Record) RecordWalk.copyOf(message); // it waits for a turn
+    Consumer<Promise<A>> request = result -> ask(to, sent, timeout, answer, outcome -> {
       if (outcome instanceof Outcome.Ok<A> ok) {
         result.complete(ok.value());
       } else {

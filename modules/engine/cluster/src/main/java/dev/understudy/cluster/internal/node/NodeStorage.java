@@ -6,7 +6,6 @@ import dev.understudy.cluster.SetAside;
 import dev.understudy.cluster.fault.Fault.Point;
 import dev.understudy.cluster.internal.codec.RecordSerializer;
 import dev.understudy.cluster.internal.codec.RecordWalk;
-import dev.understudy.cluster.internal.diagnostics.Safeguards;
 import dev.understudy.cluster.internal.journal.AsideFormat;
 import dev.understudy.cluster.internal.journal.AsideSeries;
 import dev.understudy.cluster.internal.journal.Journal;
@@ -49,14 +48,11 @@ public final class NodeStorage {
   }
 
   public <R extends Record> Optional<R> load(Class<R> type) {
-    Optional<R> state = recovered().state(type);
-    safeguards().loads(state.stream().toList());
-    return state;
+    return recovered().state(type);
   }
 
   public <E extends Record> List<E> loadLog(Class<E> type) {
-    List<E> entries = recovered().log(type);
-    return safeguards().loads(entries);
+    return recovered().log(type);
   }
 
   public long logStart() {
@@ -64,19 +60,16 @@ public final class NodeStorage {
   }
 
   public <R extends Record> List<R> loadSnapshot(Class<R> type) {
-    List<R> snapshot = recovered().snapshot(type);
-    return safeguards().loads(snapshot);
+    return recovered().snapshot(type);
   }
 
   public <R extends Record> List<R> loadStaged(Class<R> type) {
-    List<R> parts = recovered().staged(type);
-    return safeguards().loads(parts);
+    return recovered().staged(type);
   }
 
   public void save(Record state) {
     write(state, record -> {
       journal.save(record);
-      safeguards().stores(record);
       saved(record, false);
     });
   }
@@ -84,7 +77,6 @@ public final class NodeStorage {
   public void append(Record entry) {
     write(entry, record -> {
       journal.append(record);
-      safeguards().stores(record);
       saved(record, true);
     });
   }
@@ -112,7 +104,6 @@ public final class NodeStorage {
               }
             },
             this::keepsItsLog);
-    snapshot.forEach(safeguards()::stores);
     node.runtime().pass(Point.AFTER_SAVE);
     return true;
   }
@@ -120,7 +111,6 @@ public final class NodeStorage {
   public void stage(Record part) {
     write(part, record -> {
       journal.stage(record);
-      safeguards().stores(record);
       saved(record, false);
     });
   }
@@ -135,14 +125,13 @@ public final class NodeStorage {
   public void replaceLog(long index, List<? extends Record> snapshot) {
     write(snapshot, records -> {
       journal.replace(index, records);
-      records.forEach(safeguards()::stores);
       saved(new Replaced(index, records.size()), false);
     });
   }
 
   public void setAside(String name, List<? extends Record> records) {
     write(records, all -> {
-      SetAside aside = AsideFormat.of(name, all, RecordSerializer.JSON);
+      SetAside aside = AsideFormat.of(name, all, RecordSerializer.REPEATABLE);
       journal.setAside(aside);
       saved(new Aside(aside.file(), all.size(), AsideFormat.text(aside).length()), false);
     });
@@ -212,9 +201,5 @@ public final class NodeStorage {
           .saved(runtime.at(), node.self(), node.isGuest() ? node.asGuest().labelled(copy) : copy);
     }
     runtime.pass(Point.AFTER_SAVE);
-  }
-
-  private Safeguards safeguards() {
-    return node.runtime().safeguards;
   }
 }

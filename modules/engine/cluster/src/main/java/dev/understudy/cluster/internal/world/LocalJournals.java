@@ -46,8 +46,7 @@ final class LocalJournals {
         ? process.folderOfAttached(node)
         : Optional.empty();
     return ofAttached
-        .<Journal>map(
-            place -> new AttachedJournal(in(place, node), text -> warn("'" + node + "' " + text)))
+        .<Journal>map(place -> new AttachedJournal(in(place, node)))
         .orElseGet(MemoryJournal::new);
   }
 

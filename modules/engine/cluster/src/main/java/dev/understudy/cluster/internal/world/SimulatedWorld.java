@@ -206,7 +206,7 @@ public final class SimulatedWorld implements ClusterWorld {
     RandomStream random = world.random("disk of " + node);
     NodeDisk disk = new NodeDisk(random, world.random("rot of " + node), sync(node));
     disks.put(node, disk);
-    return new WalJournal(disk.disk(), RecordSerializer.JSON, disk::crash);
+    return new WalJournal(disk.disk(), RecordSerializer.REPEATABLE, disk::crash);
   }
 
   private LongFunction<Future<Void>> sync(String node) {

@@ -82,7 +82,7 @@ class BinaryFormTest {
       Tree tree = tree(random, 3);
       byte[] bytes = binary.encode(tree, Tree.class).getBytes();
       assertThat(BinaryForm.decode(bytes, Tree.class)).contains(tree);
-      assertThat(trees.readTree(RecordSerializer.JSON.binary().asJson(bytes)))
+      assertThat(trees.readTree(RecordSerializer.REPEATABLE.binary().asJson(bytes)))
           .isEqualTo(trees.readTree(json.encode(tree, Tree.class).getBytes()));
       assertThat(binary.decode(json.encode(tree, Tree.class), Tree.class)).isEqualTo(tree);
     }
