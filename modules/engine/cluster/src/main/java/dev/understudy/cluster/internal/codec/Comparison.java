@@ -64,6 +64,8 @@ final class Comparison {
       return null;
     } else if (value == null || copy == null) {
       return differs(Kind.VALUE);
+    } else if (value instanceof String && copy instanceof String) { // the usual case comes first
+      return value.equals(copy) ? null : differs(Kind.VALUE);
     } else if (value instanceof Record) {
       return value.getClass() == copy.getClass() ? compareFields(value, copy) : differs(Kind.TYPE);
     } else if (value instanceof Map<?, ?> map && copy instanceof Map<?, ?> other) {
@@ -113,15 +115,16 @@ final class Comparison {
     } else if (elements.size() != others.size()) {
       return differs(Kind.VALUE);
     }
-    boolean isList = !(value instanceof Map || value instanceof Set);
+    boolean isMap = value instanceof Map;
+    boolean isList = !isMap && !(value instanceof Set);
     Iterator<?> next = others.iterator();
     for (Object element : elements) {
       Object other = next.next();
-      Difference found = isList ? compare(element, other) : compare(keyOf(element), keyOf(other));
+      Difference found = isMap ? compare(keyOf(element), keyOf(other)) : compare(element, other);
       if (found != null && !isList) {
         found = compareInAnyOrder(elements, others);
         return found == null && Order.isDefined(value) ? differs(Kind.ORDER) : found;
-      } else if (found == null && value instanceof Map) {
+      } else if (found == null && isMap) {
         found = compare(element, other);
       }
       if (found != null) {
