@@ -122,7 +122,7 @@ final class Effects {
   private Runnable loseDisk(Member member) {
     long crash = faults.start(new Fault.Crash(member.name, null));
     faults.forgetDisk(member);
-    member.journal = world.newJournal(member.name, !member.isMember && !member.client);
+    member.journal = world.newJournal(member.name, member.client);
     member.disk++;
     return () -> faults.end(crash);
   }

@@ -62,7 +62,7 @@ public final class Members {
       throw new IllegalArgumentException("there is a '" + name + "' already");
     }
     Member member =
-        new Member(name, part, factory, world.newJournal(name, part == Member.Part.ATTACHED), ids);
+        new Member(name, part, factory, world.newJournal(name, part == Member.Part.CLIENT), ids);
     if (member.isMember && world.members().isEmpty()) {
       byName.values().stream()
           .filter(earlier -> earlier.isMember && earlier.isRunning())

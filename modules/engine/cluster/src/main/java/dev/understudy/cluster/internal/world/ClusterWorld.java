@@ -119,7 +119,7 @@ public interface ClusterWorld extends NodeWorld, AutoCloseable {
   Future<Void> shutdown();
 
   /** Creates a journal on a disk of the node's own, which survives the node's crashes. */
-  Journal newJournal(String node, boolean isAttached);
+  Journal newJournal(String node, boolean isClient);
 
   /** Deploys a node; the future completes when it has started. */
   Future<?> deploy(String name, NodeInstance node);

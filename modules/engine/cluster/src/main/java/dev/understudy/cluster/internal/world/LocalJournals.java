@@ -31,7 +31,7 @@ final class LocalJournals {
     this.vertxOf = vertxOf;
   }
 
-  Journal create(String node, boolean isAttached) {
+  Journal create(String node, boolean isClient) {
     Placement placement = world.placement().orElse(null);
     if (placement == null) {
       return folder
@@ -42,7 +42,7 @@ final class LocalJournals {
     if (ofMember.isPresent()) {
       return in(ofMember.get(), node);
     }
-    Optional<Path> ofAttached = isAttached && placement instanceof ListedProcess process
+    Optional<Path> ofAttached = !isClient && placement instanceof ListedProcess process
         ? process.folderOfAttached(node)
         : Optional.empty();
     return ofAttached

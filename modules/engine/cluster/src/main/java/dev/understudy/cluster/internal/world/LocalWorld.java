@@ -297,8 +297,8 @@ public final class LocalWorld implements ClusterWorld {
   }
 
   @Override
-  public Journal newJournal(String node, boolean isAttached) {
-    return journals.create(node, isAttached);
+  public Journal newJournal(String node, boolean isClient) {
+    return journals.create(node, isClient);
   }
 
   @Override

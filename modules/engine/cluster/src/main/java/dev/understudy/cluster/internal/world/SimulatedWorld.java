@@ -202,7 +202,7 @@ public final class SimulatedWorld implements ClusterWorld {
   }
 
   @Override
-  public Journal newJournal(String node, boolean isAttached) {
+  public Journal newJournal(String node, boolean isClient) {
     RandomStream random = world.random("disk of " + node);
     NodeDisk disk = new NodeDisk(random, world.random("rot of " + node), sync(node));
     disks.put(node, disk);
