@@ -26,6 +26,7 @@ final class RepeatableOrder extends BeanSerializerModifier {
   private static final long serialVersionUID = 1;
 
   private record Ranked(Object key, long number, String text) {
+    @SuppressWarnings("EnumOrdinal") // the natural order of the constants
     static Ranked of(Object key) {
       long number = key instanceof Enum<?> constant
           ? constant.ordinal()
