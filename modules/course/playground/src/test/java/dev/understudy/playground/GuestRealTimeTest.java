@@ -68,17 +68,10 @@ class GuestRealTimeTest {
   }
 
   @Test
-  @DisplayName("Endless messages and a list that changes after it was sent are broken promises")
+  @DisplayName("Endless messages are a broken promise")
   void beginnersMistakes() throws IOException {
-    String types =
-        "record Batch(java.util.List<String> lines) {} var lines = new java.util.ArrayList<String>();";
-    try (Table table = new Table(
-        Guest.node(save(types + "send(self(), new Batch(lines)); lines.add(motto);")),
-        Table.PATIENCE)) {
-      assertThat(table.scene(LATER).verdict().words()).contains("Batch.lines", "List.copyOf");
-
-      save(types + "while (true) { send(self(), new Batch(null)); }");
-      table.playground.menu();
+    String endless = "record Batch() {} while (true) { send(self(), new Batch()); }";
+    try (Table table = new Table(Guest.node(save(endless)), Table.PATIENCE)) {
       Verdict verdict = table.scene(LATER).verdict();
       assertThat(verdict.words()).contains("do not multiply", "mostly Batch");
       assertThat(verdict.isError()).isFalse();

@@ -154,15 +154,17 @@ class ChangedMessageScenarioTest {
   @Test
   @DisplayName("A message from outside is copied at the call, although it waits for a turn")
   void fromOutside() {
-    try (Cluster cluster = Cluster.simulated(1).start(Keeper::new, "oslo", "lima", "kyiv")) {
+    try (Cluster cluster =
+        Cluster.simulated(1).start(Keeper::new, "oslo", "lima", "kyiv", "rome")) {
       Keeper oslo = (Keeper) cluster.nodeOf("oslo");
       oslo.ask("lima", new Parcel(lines), WHILE.multipliedBy(9), Page.class);
       Puppet puppet = new Puppet();
       cluster.attach(() -> puppet, "puppet");
       puppet.tell("kyiv", new Parcel(lines));
+      cluster.tell("anna", "rome", new Parcel(lines));
       lines.clear();
       cluster.runFor(WHILE);
-      for (String name : List.of("lima", "kyiv")) {
+      for (String name : List.of("lima", "kyiv", "rome")) {
         Object kept = cluster.read(name, Keeper.class, node -> node.kept);
         assertThat(kept).isEqualTo(List.of("one"));
       }

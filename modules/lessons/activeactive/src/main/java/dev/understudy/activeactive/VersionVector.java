@@ -1,11 +1,12 @@
 package dev.understudy.activeactive;
 
+import dev.understudy.cluster.internal.Immutable;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** A set of writes: of each replica, all up to a number. */
-public record VersionVector(SortedMap<String, Long> numbers) {
+public record VersionVector(SortedMap<String, Long> numbers) implements Immutable {
   public static final VersionVector EMPTY = new VersionVector(new TreeMap<>());
 
   public VersionVector {
