@@ -1,6 +1,7 @@
 package dev.understudy.distributed;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Handlers;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,6 +57,19 @@ class SecondNodeRealTimeTest {
         }
         assertThat(here.await(counter.count())).isEqualTo(start);
       }
+    }
+  }
+
+  @Test
+  @DisplayName("A node that is attached in a client's process confirms no save")
+  void refuses() {
+    ClusterFile list = ClusterFile.local("test", Duration.ofMinutes(5), List.of("athens"), 0);
+    try (Cluster here = DistributedCluster.join(JoinOptions.guest(list, Count.class))) {
+      Counter counter = new Counter();
+      here.attach(() -> counter, "counter");
+      assertThatThrownBy(() -> here.await(counter.count()))
+          .hasStackTraceContaining(
+              "'counter' cannot save, because a client's process has no folder");
     }
   }
 }

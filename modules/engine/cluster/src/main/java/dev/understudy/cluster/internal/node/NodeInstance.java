@@ -8,7 +8,6 @@ import dev.understudy.cluster.fault.Fault.Point;
 import dev.understudy.cluster.internal.CallerCode;
 import dev.understudy.cluster.internal.CallingVerticle;
 import dev.understudy.cluster.internal.codec.RecordWalk;
-import dev.understudy.cluster.internal.diagnostics.Warnings;
 import dev.understudy.cluster.internal.journal.Journal;
 import dev.understudy.cluster.trace.TraceEvent;
 import io.vertx.core.AsyncResult;
@@ -134,10 +133,6 @@ public final class NodeInstance {
       throw asGuest.cannot("use resident()");
     }
     return isPrepared();
-  }
-
-  public Warnings warnings() {
-    return runtime.warnings();
   }
 
   // What a protocol does

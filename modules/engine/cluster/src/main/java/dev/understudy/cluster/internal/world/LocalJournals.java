@@ -7,6 +7,7 @@ import dev.understudy.cluster.internal.codec.RecordSerializer;
 import dev.understudy.cluster.internal.journal.AttachedJournal;
 import dev.understudy.cluster.internal.journal.Journal;
 import dev.understudy.cluster.internal.journal.MemoryJournal;
+import dev.understudy.cluster.internal.journal.NoDiskJournal;
 import dev.understudy.cluster.internal.journal.RecentEntries;
 import dev.understudy.cluster.internal.journal.WalJournal;
 import io.vertx.core.Vertx;
@@ -42,12 +43,13 @@ final class LocalJournals {
     if (ofMember.isPresent()) {
       return in(ofMember.get(), node);
     }
-    Optional<Path> ofAttached = !isClient && placement instanceof ListedProcess process
-        ? process.folderOfAttached(node)
-        : Optional.empty();
-    return ofAttached
+    if (isClient || !(placement instanceof ListedProcess process)) {
+      return new MemoryJournal();
+    }
+    return process
+        .folderOfAttached(node)
         .<Journal>map(place -> new AttachedJournal(in(place, node)))
-        .orElseGet(MemoryJournal::new);
+        .orElseGet(() -> new NoDiskJournal(node));
   }
 
   private WalJournal in(Path place, String node) {
