@@ -45,7 +45,7 @@ final class DeltaSaver<S extends Record> {
 
   /**
    * Returns the value of a copy and its staged deltas, and saves it as the new copy if it fits. A
-   * subclass of the node may discard what is staged, and release 1.3.0 reads only the copy.
+   * subclass of the node may discard what is staged.
    */
   S restore(S copy, List<S> deltas, BinaryOperator<S> merge) {
     S value = deltas.stream().reduce(copy, merge);

@@ -73,7 +73,7 @@ class OutgrownRecordTest {
   }
 
   @Test
-  @DisplayName("A start puts a value that fits into the copy, which is all that 1.3.0 reads")
+  @DisplayName("A start puts a value that fits into the copy")
   void wayBack() {
     staged.add(value.add("athens", "bear"));
     restart(true);
