@@ -64,12 +64,14 @@ class SecondNodeRealTimeTest {
   @DisplayName("A node that is attached in a client's process confirms no save")
   void refuses() {
     ClusterFile list = ClusterFile.local("test", Duration.ofMinutes(5), List.of("athens"), 0);
-    try (Cluster here = DistributedCluster.join(JoinOptions.guest(list, Count.class))) {
+    JoinOptions guest = JoinOptions.guest(list, Count.class);
+    try (Cluster here = DistributedCluster.join(guest)) {
       Counter counter = new Counter();
-      here.attach(() -> counter, "counter");
-      assertThatThrownBy(() -> here.await(counter.count()))
-          .hasStackTraceContaining(
-              "'counter' cannot save, because a client's process has no folder");
+      String name = guest.name() + "/counter";
+      here.attach(() -> counter, name);
+      assertThatThrownBy(() -> here.await(counter.count())).hasMessageContaining("has crashed");
+      assertThat(here.failure(name).orElseThrow())
+          .hasMessageContaining("cannot save, because a client's process has no folder");
     }
   }
 }
