@@ -66,7 +66,7 @@ enum Disaster {
     }
   },
   DISK_THEN_SITE(
-      "a machine loses its disk, and when it is back, the leader's site loses power", 2) {
+      "a machine loses its disk, and a second after it is back, the leader's site loses power", 2) {
     @Override
     List<Fault> faults(Town town, int round) {
       return round == 0 ? List.of(new Fault.DiskLost(town.follower())) : SITE.faults(town, round);

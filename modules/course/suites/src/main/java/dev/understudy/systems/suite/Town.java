@@ -158,7 +158,8 @@ final class Town {
       broken++;
       takePayments(disaster.pause());
       if (waitsForDisk) {
-        faults.forEach(cluster::end); // too late to be filled before the site fails
+        faults.forEach(cluster::end);
+        takePayments(SECOND); // while it is empty, the loss of a site may take a majority of copies
       }
     }
     Duration end = cluster.now();
