@@ -23,6 +23,10 @@ public final class Submissions {
   private static final Pattern CANVAS =
       Pattern.compile("(?i)(.+?)(?:_late)?_(\\d+)_(?:\\d+_.+\\.\\w+|(?:text|link)\\.html)");
 
+  /** {@code LATE_anon_Xk3fQ_501_Name.java}, from an assignment that is graded anonymously. */
+  private static final Pattern ANONYMOUS_CANVAS =
+      Pattern.compile("(?:LATE_)?(anon)_(?!LATE_)(\\p{Alnum}+)_(?:\\d+_.+|(?:text|link)\\.html)");
+
   /** The folder around the repositories of GitHub Classroom. */
   private static final Pattern CLASSROOM =
       Pattern.compile("(?i)(.*submissions|.*-\\d\\d-\\d\\d-\\d{4}(-\\d\\d){3})(\\.zip)?");
@@ -132,7 +136,7 @@ public final class Submissions {
 
   /** The person in a name that a platform made. The number keeps namesakes apart. */
   private static Optional<String> onPlatform(String name) {
-    return Stream.of(MOODLE.matcher(name), CANVAS.matcher(name))
+    return Stream.of(ANONYMOUS_CANVAS.matcher(name), MOODLE.matcher(name), CANVAS.matcher(name))
         .filter(Matcher::matches)
         .findFirst()
         .map(match -> match.group(1) + "_" + match.group(2));

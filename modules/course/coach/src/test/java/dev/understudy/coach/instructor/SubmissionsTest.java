@@ -70,6 +70,26 @@ class SubmissionsTest {
   }
 
   @Test
+  void anAnonymousExportOfCanvasHasOneRowForEachPerson() throws IOException {
+    Submissions all = read(zip(
+        WORK,
+        "anon_Xk3fQ_501_Tiny.java",
+        "anon_Xk3fQ_502_Other.java",
+        "LATE_anon_7b2Zq_503_Tiny.java",
+        "LATE_anon_7b2Zq_504_2_essay.pdf",
+        "LATE_anon_12345_505_Tiny.java",
+        "anon_aaaa1_text.html",
+        "anon_LATE_11_506_Tiny.java"));
+    assertThat(chosen(all))
+        .containsExactly(
+            "anon_11: anon_LATE_11_506_Tiny.java",
+            "anon_12345: LATE_anon_12345_505_Tiny.java",
+            "anon_7b2Zq: LATE_anon_7b2Zq_503_Tiny.java",
+            "anon_Xk3fQ: anon_Xk3fQ_501_Tiny.java",
+            "anon_aaaa1: none");
+  }
+
+  @Test
   void moodleHasZipsInFolders() throws IOException {
     Submissions all = read(zip(
         zip(WORK, "src\\Tiny (1).java", "__MACOSX/._Tiny.java"),
