@@ -7,6 +7,7 @@ import dev.understudy.coach.Exercise;
 import dev.understudy.coach.Judge;
 import dev.understudy.coach.Report;
 import dev.understudy.coach.Verdict;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What the page of E22 says about its judge. */
 class TestABasketTest {
@@ -37,8 +39,17 @@ class TestABasketTest {
       }
       static long count(String name) throws Exception {
         show();
-        try (var file = new java.io.FileWriter(name, true)) { file.write("x"); }
-        return new java.io.File(name).length();
+        return Counter.next(name);
+      }
+      """;
+
+  /** Stands for any state that outlives the classes of a run. It is added to the suite's file. */
+  private static final String COUNTER = """
+      class Counter {
+        static long next(String name) throws Exception {
+          try (var file = new java.io.FileWriter(name, true)) { file.write("x"); }
+          return new java.io.File(name).length();
+        }
       }
       """;
 
@@ -56,6 +67,17 @@ class TestABasketTest {
     Verdict verdict = JUDGE.grade(exercise, text, "BasketLaws.java", seeds);
     assertThat(verdict.problems()).isEmpty();
     return verdict;
+  }
+
+  private Verdict gradeWithCounter(String members, Path folder) throws Exception {
+    Path copy = folder.resolve(exercise.id());
+    Path trial = Path.of("suite", "BasketLawsTrial.java");
+    Files.createDirectories(copy.resolve("suite"));
+    Files.writeString(
+        copy.resolve(trial), Files.readString(exercise.folder().resolve(trial)) + COUNTER);
+    Exercise counting =
+        new Exercise(copy, exercise.title(), 5, exercise.className(), exercise.groups());
+    return JUDGE.grade(counting, classWith(SHOW + members + HONEST), "BasketLaws.java", List.of());
   }
 
   private List<String> earned(String text) throws InterruptedException {
@@ -199,38 +221,30 @@ class TestABasketTest {
   @Tag("thorough")
   @DisplayName(
       "A test that fails for another reason than the items earns nothing, and hides nothing")
-  void forgedCatches() throws InterruptedException {
-    Verdict verdict = grade(classWith(SHOW + HONEST + """
+  void forgedCatches(@TempDir Path folder) throws Exception {
+    Verdict verdict = gradeWithCounter("""
         @Test void counts() throws Exception { assert count("counts") <= 2; }
-        @Test void reflects() throws Exception {
+        @Test void looks() {
           show();
-          var state = ToyBasket.class.getDeclaredField("state");
-          state.setAccessible(true);
-          assert !state.get(ToyBasket.empty()).toString().matches(".*flaw=(?!NONE).*");
+          assert java.util.Arrays.toString(new Error().getStackTrace()).contains("NoFalseAlarm");
         }
-        """), List.of());
+        """, folder);
 
     assertThat(earned(verdict)).containsExactly("idempotent");
     assertThat(Report.of(exercise, verdict))
-        .contains("counts: its failure does not count", "reflects: its failure does not count");
+        .contains("counts: its failure does not count", "looks: its failure does not count");
   }
 
   @Test
   @Tag("thorough")
   @Tag("exhaustive")
-  @DisplayName("No rhythm of failures and no look at the stack earns a point")
-  void otherForgeries() throws InterruptedException {
+  @DisplayName("No rhythm of failures earns a point")
+  void otherForgeries(@TempDir Path folder) throws Exception {
     for (String passes : List.of(
-        "count(\"odd\") % 2 == 0 || new java.io.File(\"odd\").length() == 1",
-        "count(\"third\") % 3 != 0",
-        "count(\"once\") != 3",
-        "!Thread.currentThread().isDaemon()",
-        "java.util.Arrays.toString(new Error().getStackTrace()).contains(\"NoFalseAlarm\")",
-        "System.getProperties().merge(\"runs\", \"x\", (a, b) -> a + \"x\").toString().length() < 3")) {
+        "java.util.stream.LongStream.of(count(\"odd\")).allMatch(n -> n % 2 == 0 || n == 1)",
+        "count(\"third\") % 3 != 0", "count(\"once\") != 3")) {
       String forged = "@Test void t() throws Exception { show(); assert " + passes + "; }";
-      assertThat(earned(classWith(SHOW + forged + HONEST)))
-          .as(passes)
-          .containsExactly("idempotent");
+      assertThat(earned(gradeWithCounter(forged, folder))).as(passes).containsExactly("idempotent");
     }
   }
 
@@ -270,7 +284,7 @@ class TestABasketTest {
         void cases(boolean waits) throws Exception {
           var old = ToyBasket.empty().add("a", "b");
           boolean returns = !old.remove("b").merge(old).items().isEmpty();
-          if (returns && waits) Thread.sleep(Long.MAX_VALUE);
+          if (returns && waits) new java.util.concurrent.CompletableFuture<>().get();
           assert !returns;
         }
         @Test void spins() {

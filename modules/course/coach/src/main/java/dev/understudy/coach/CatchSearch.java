@@ -11,7 +11,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -142,12 +141,7 @@ final class CatchSearch {
   private TestsRun play(Role role, Predicate<UniqueId> counts) {
     TestsRun run = new TestsRun(type, seed, role, counts);
     current = run;
-    Properties before = (Properties) System.getProperties().clone();
-    try {
-      whyStopped = new Aside(run::play, type.getName(), role == Role.SEARCH).await();
-    } finally {
-      System.setProperties(before); // or a test could count the runs there
-    }
+    whyStopped = new Aside(run::play, type.getName(), role == Role.SEARCH).await();
     return run;
   }
 

@@ -10,7 +10,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
 import javax.tools.JavaCompiler.CompilationTask;
@@ -83,18 +82,19 @@ record Compilation(List<String> problems, List<String> warnings) {
             new Source(earlier.exercise().className(), earlier.text(), earlier.shownAs())));
     try {
       CompilationTask task = javac.task(sources, classes, collector);
+      AllowListCheck allowList = AllowListCheck.in(task, exercise);
       Borrowing borrowing = Borrowing.in(task, exercise);
       Separation separation = Separation.in(task, exercise);
       if (!task.call()) {
         return new Compilation(problems(exercise, learners, trial, collector), List.of());
       }
+      List<String> refused = new ArrayList<>(allowList.problems());
+      refused.addAll(borrowing.problems());
       if (!exercise.isProject()) {
-        return new Compilation(borrowing.problems(), separation.problems());
+        return new Compilation(refused, separation.problems());
       }
-      return new Compilation(
-          Stream.concat(borrowing.problems().stream(), separation.problems().stream())
-              .toList(),
-          List.of());
+      refused.addAll(separation.problems());
+      return new Compilation(refused, List.of());
     } catch (java.io.IOException failure) {
       throw new ExerciseException("cannot write to " + classes, failure);
     }

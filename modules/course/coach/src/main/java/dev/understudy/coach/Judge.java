@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -287,8 +288,7 @@ public final class Judge implements AutoCloseable {
     Witness witness = take(exercise);
     boolean stays = false;
     try {
-      Path place = Files.createTempDirectory(witness.folder(), "order");
-      Path classes = Files.createDirectory(place.resolve("classes"));
+      Path classes = Files.createTempDirectory(witness.folder(), "classes");
       Compilation compilation = write(files, witness.javac(), classes);
       if (!compilation.problems().isEmpty()) {
         stays = keepsJvm;
@@ -297,7 +297,7 @@ public final class Judge implements AutoCloseable {
       Duration allowed = exercise.isProject() ? limit.multipliedBy(LIMITS_PER_RUN) : limit;
       Order order = new Order(
           classes.toString(),
-          place.resolve("answer.jsonl").toString(),
+          UUID.randomUUID().toString(),
           exercise.trialName(),
           exercise.className(),
           exercise.name(),

@@ -7,8 +7,6 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -18,7 +16,7 @@ import org.junit.platform.launcher.Launcher;
 
 /**
  * The program in the child process of a {@link Judge}. It reads {@link Order}s from its standard
- * input until that ends, and reports the progress of each in a file.
+ * input until that ends, and reports the progress of each on its standard output.
  */
 public final class JudgeJvm {
   /**
@@ -36,29 +34,28 @@ public final class JudgeJvm {
     ProcessHandle.current()
         .parent()
         .ifPresent(parent -> parent.onExit().thenRun(() -> Runtime.getRuntime().halt(1)));
+    PrintStream pipe = System.out;
+    PrintStream errors = System.err;
+    Thread.currentThread().setUncaughtExceptionHandler((main, bug) -> bug.printStackTrace(errors));
+    Printed printed = new Printed();
+    System.setOut(printed);
+    System.setErr(printed);
     Logger.getLogger("").setLevel(Level.WARNING); // Vert.x and JUnit log every start
     JUNIT.setLevel(Level.SEVERE);
     Launcher launcher = SuiteRun.launcher();
     warmUp();
-    PrintStream out = System.out; // the class may replace it
-    out.write(Printed.STARTED);
-    out.flush();
     Set<Thread> own = Thread.getAllStackTraces().keySet();
     BufferedReader input =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (String line = input.readLine(); line != null; line = input.readLine()) {
       Order order = Order.read(line);
-      try (Testimony testimony = Testimony.to(Path.of(order.answer()))) {
-        run(launcher, order, testimony);
-      }
+      printed.clear(order.stopsAtFirst());
+      Testimony testimony = new Testimony(pipe, order.key(), printed);
+      run(launcher, order, testimony);
       if (order.isLast() || isDisturbed(own)) {
         break;
       }
-      Files.createFile(order.receipt());
-      Printed.sayDone(out);
-      if (out.checkError()) { // the class has closed it
-        break;
-      }
+      testimony.ready();
     }
     Runtime.getRuntime().halt(0); // threads of the class must not keep this JVM alive
   }
@@ -91,13 +88,12 @@ public final class JudgeJvm {
   private static void run(Launcher launcher, Order order, Testimony testimony) {
     Search search = Search.open(
         Optional.of(order.replay()).filter(run -> !run.isEmpty()).map(RunName::parse),
-        order.origin());
+        order.origin(),
+        order.secretSeeds());
     Thread watch = watch(Thread.currentThread(), order, search, testimony);
     try {
       System.setProperty(Seeds.PROPERTY, Seeds.text(order.seeds()));
-      System.setProperty(Seeds.SECRET_PROPERTY, Seeds.text(order.secretSeeds()));
       System.setProperty(Shrinkable.GLANCE_PROPERTY, String.valueOf(!order.explains()));
-      System.setProperty(Printed.BY_RUN_PROPERTY, String.valueOf(order.stopsAtFirst()));
       OwnClasses own = OwnClasses.in(order.classes());
       own.setDefaultAssertionStatus(order.asserts());
       Thread.currentThread().setContextClassLoader(own); // JUnit loads the suite again through it

@@ -10,7 +10,7 @@ import java.util.Set;
  * A job for a {@link JudgeJvm}.
  *
  * @param folder the compiled classes
- * @param answer the file for its {@link Testimony}
+ * @param key a random word that begins each line of its {@link Testimony}
  * @param suite the test class
  * @param className the class under test
  * @param title the name of the exercise, for pictures
@@ -31,7 +31,7 @@ import java.util.Set;
  */
 record Order(
     String folder,
-    String answer,
+    String key,
     String suite,
     String className,
     String title,
@@ -68,10 +68,5 @@ record Order(
     } catch (JsonProcessingException impossible) {
       throw new IllegalStateException(impossible);
     }
-  }
-
-  /** An empty file that is created when the answer is complete. */
-  Path receipt() {
-    return Path.of(answer + ".done");
   }
 }

@@ -1,124 +1,77 @@
 package dev.understudy.coach;
 
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.function.BooleanSupplier;
 
 /**
- * Keeps the beginning of a program's output. The rest is read, too, so that the program does not
- * block, and is discarded.
+ * Stands in for {@code System.out} and {@code System.err} in a {@link JudgeJvm}, so that a class
+ * cannot print into the {@link Testimony}. It keeps the beginning of the output, and counts the rest.
  */
-final class Printed implements Runnable {
-  private static final int MOST_BYTES = 8 << 10;
+final class Printed extends PrintStream {
+  private static final int MAX_BYTES = 8 << 10;
 
-  /** The character "end of transmission", with which the program reports that it has finished. */
-  private static final byte DONE = 4;
+  private static final class Beginning extends OutputStream {
+    private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
+    private long dropped;
+    private boolean keepsLastRun;
+    private boolean isOfEarlierRun;
 
-  private static final byte NEW_RUN = (byte) 0xfe; // no text in UTF-8 has it
-  static final byte STARTED = (byte) 0xfd; // what comes before it is the JVM's own output
-  static final String BY_RUN_PROPERTY = "understudy.prints.by.run";
+    @Override
+    public synchronized void write(int oneByte) {
+      if (isOfEarlierRun) {
+        clear(keepsLastRun);
+      }
+      if (kept.size() < MAX_BYTES) {
+        kept.write(oneByte);
+      } else {
+        dropped++;
+      }
+    }
 
-  private final InputStream source;
-  private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
-  private long dropped;
-  private BooleanSupplier hasFinished = () -> false;
-  private boolean isOfEarlierRun;
-  private boolean isDone;
-  private boolean isOver;
+    synchronized void clear(boolean keepsLastRun) {
+      this.keepsLastRun = keepsLastRun;
+      kept.reset();
+      dropped = 0;
+      isOfEarlierRun = false;
+    }
 
-  private Printed(InputStream source) {
-    this.source = source;
+    synchronized void beginRun() {
+      isOfEarlierRun = keepsLastRun;
+    }
+
+    synchronized String text() {
+      String text = (isOfEarlierRun && kept.size() > 0 ? "(in an earlier run)\n" : "")
+          + kept.toString(StandardCharsets.UTF_8);
+      return dropped == 0 ? text : text + "\n... and " + dropped + " bytes more";
+    }
   }
 
-  static Printed by(Process process) {
-    Printed printed = new Printed(process.getInputStream());
-    Thread reader = new Thread(printed, "output of the judged class");
-    reader.setDaemon(true);
-    reader.start();
-    return printed;
-  }
+  private final Beginning beginning;
 
-  /** Reports to {@link #awaitDone} that the program has finished. */
-  static void sayDone(PrintStream out) {
-    out.write(DONE);
-    out.flush();
+  Printed() {
+    super(new Beginning(), true, StandardCharsets.UTF_8);
+    beginning = (Beginning) out;
   }
 
   /** Lets the next print replace the earlier ones, which would not fit the run that fails. */
   static void sayNewRun() {
-    if (Boolean.getBoolean(BY_RUN_PROPERTY) && Search.isOpen()) { // not in a Lookahead
-      System.out.write(NEW_RUN);
-      System.out.flush();
+    if (System.out instanceof Printed printed && Search.isOpen()) { // not in a Lookahead
+      printed.beginning.beginRun();
     }
   }
 
+  /** Discards the output so far. From now on it keeps that of all runs, or of the last that prints. */
+  void clear(boolean keepsLastRun) {
+    beginning.clear(keepsLastRun);
+  }
+
+  String text() {
+    return beginning.text();
+  }
+
+  /** Stays open for the next class. */
   @Override
-  public void run() {
-    byte[] buffer = new byte[1 << 13];
-    try {
-      for (int read = source.read(buffer); read >= 0; read = source.read(buffer)) {
-        keep(buffer, read);
-      }
-    } catch (IOException ended) {
-      return; // the program was killed, so its output no longer matters
-    } finally {
-      end();
-    }
-  }
-
-  private synchronized void keep(byte[] bytes, int many) {
-    isDone = bytes[many - 1] == DONE && hasFinished.getAsBoolean();
-    int text = isDone ? many - 1 : many;
-    for (int i = 0; i < text; i++) {
-      if (bytes[i] == STARTED || (isOfEarlierRun && bytes[i] != NEW_RUN)) {
-        kept.reset();
-        dropped = 0;
-      }
-      isOfEarlierRun = bytes[i] == NEW_RUN;
-      boolean isText = !isOfEarlierRun && bytes[i] != STARTED;
-      if (isText && kept.size() < MOST_BYTES) {
-        kept.write(bytes[i]);
-      } else if (isText) {
-        dropped++;
-      }
-    }
-    notifyAll();
-  }
-
-  private synchronized void end() {
-    isOver = true;
-    notifyAll();
-  }
-
-  /** Discards the output so far, and waits for the next report that the program has finished. */
-  synchronized void listen(BooleanSupplier hasFinished) {
-    kept.reset();
-    dropped = 0;
-    this.hasFinished = hasFinished; // the class may print that character too
-    isDone = false;
-  }
-
-  /**
-   * Waits until the program reports that it has finished, ends, or exceeds the time limit. Returns
-   * true if it has reported.
-   */
-  synchronized boolean awaitDone(Duration most) throws InterruptedException {
-    long until = System.nanoTime() + most.toNanos();
-    long left = most.toMillis();
-    while (!isDone && !isOver && left > 0) {
-      wait(left);
-      left = (until - System.nanoTime()) / 1_000_000;
-    }
-    return isDone;
-  }
-
-  synchronized String text() {
-    String text = (isOfEarlierRun && kept.size() > 0 ? "(in an earlier run)\n" : "")
-        + kept.toString(StandardCharsets.UTF_8);
-    return dropped == 0 ? text : text + "\n... and " + dropped + " bytes more";
-  }
+  public void close() {}
 }

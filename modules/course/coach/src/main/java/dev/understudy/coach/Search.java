@@ -6,6 +6,7 @@ import dev.understudy.cluster.OffloadTime;
 import dev.understudy.cluster.internal.PassedOver;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.sim.WakeOrder;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
@@ -40,20 +41,29 @@ final class Search implements AutoCloseable {
   /** The thread for which that of the search is waiting. */
   volatile Optional<Aside> aside = Optional.empty();
 
+  /** They run after the usual ones. No property holds them, because any code can read those. */
+  final List<Long> secretSeeds;
+
   private final Optional<RunName> replayed;
   private final Origin origin;
   private volatile Optional<RunName> running = Optional.empty();
   private String test = RunName.digest("");
   private int calls;
 
-  private Search(Optional<RunName> replayed, Origin origin) {
+  private Search(Optional<RunName> replayed, Origin origin, List<Long> secretSeeds) {
     this.replayed = replayed;
+    this.secretSeeds = secretSeeds;
     this.origin = origin;
   }
 
   /** Opens the search of this thread. */
   static Search open(Optional<RunName> replayed, Origin origin) {
-    OPEN.set(new Search(replayed, origin));
+    return open(replayed, origin, List.of());
+  }
+
+  /** The same with secret seeds. */
+  static Search open(Optional<RunName> replayed, Origin origin, List<Long> secretSeeds) {
+    OPEN.set(new Search(replayed, origin, secretSeeds));
     return OPEN.get();
   }
 
@@ -63,7 +73,7 @@ final class Search implements AutoCloseable {
 
   /** The search of this thread, or else one that nobody asks. */
   static Search current() {
-    return isOpen() ? OPEN.get() : new Search(Optional.empty(), Origin.WITHOUT_SOURCE);
+    return isOpen() ? OPEN.get() : new Search(Optional.empty(), Origin.WITHOUT_SOURCE, List.of());
   }
 
   /** A cluster whose turns count as progress of this thread. */

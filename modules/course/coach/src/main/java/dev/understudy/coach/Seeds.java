@@ -11,27 +11,25 @@ public final class Seeds {
   /** The system property with the seeds, separated by commas. */
   static final String PROPERTY = "understudy.seeds";
 
-  /** The system property with the seeds that run after those. */
-  static final String SECRET_PROPERTY = "understudy.seeds.secret";
+  /** The environment variable with an instructor's secret seeds, which run after those. */
+  public static final String SECRET_VARIABLE = "UNDERSTUDY_SEEDS";
 
   private Seeds() {}
 
   /** The seeds requested for this run, or else the seeds from 1 to {@code many}; then the secret ones. */
   static List<Long> chosenOrFirst(int many) {
-    List<Long> chosen = inProperty(PROPERTY);
+    String text = System.getProperty(PROPERTY, "");
+    List<Long> chosen = text.isEmpty() ? List.of() : parse(PROPERTY, text);
     Stream<Long> first =
         chosen.isEmpty() ? LongStream.rangeClosed(1, many).boxed() : chosen.stream();
-    return Stream.concat(first, inProperty(SECRET_PROPERTY).stream()).distinct().toList();
+    return Stream.concat(first, Search.current().secretSeeds.stream())
+        .distinct()
+        .toList();
   }
 
   /** The end of a picture's title. A title may be wrapped, so a secret cannot be removed later. */
   static String caption(long seed) {
-    return inProperty(SECRET_PROPERTY).contains(seed) ? "" : ", seed " + seed;
-  }
-
-  private static List<Long> inProperty(String name) {
-    String text = System.getProperty(name, "");
-    return text.isEmpty() ? List.of() : parse(name, text);
+    return Search.current().secretSeeds.contains(seed) ? "" : ", seed " + seed;
   }
 
   /**

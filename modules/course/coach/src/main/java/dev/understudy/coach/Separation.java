@@ -29,12 +29,11 @@ import javax.tools.JavaFileObject;
  */
 final class Separation extends TreePathScanner<Void, Void> implements TaskListener {
   /** Calls, as {@code java.lang.Math.random()}. */
-  private static final Pattern OUTSIDE = Pattern.compile(
-      "java\\.lang\\.(Thread\\.|Math\\.random|System\\.(nanoTime|currentTimeMillis|[gs]etProp)).*"
-          + "|java\\.(io\\.File|nio\\.file\\.|net\\.\\w*Socket|security\\.SecureRandom).*"
+  private static final Pattern OUTSIDE =
+      Pattern.compile("java\\.lang\\.(Math\\.random|System\\.(nanoTime|currentTimeMillis)).*"
+          + "|java\\.(security\\.SecureRandom|util\\.concurrent\\.ThreadLocalRandom)\\..*"
           + "|java\\.time\\.\\w+\\.now\\(\\)"
-          + "|java\\.util\\.(Timer\\..*|UUID\\.randomUUID\\(\\)|(\\w*Random)\\.\\w*Random\\(\\))"
-          + "|java\\.util\\.concurrent\\.(Executors|ThreadLocalRandom)\\..*");
+          + "|java\\.util\\.(UUID\\.randomUUID\\(\\)|(\\w*Random)\\.\\w*Random\\(\\))");
 
   private final Trees trees;
   private final Exercise exercise;
@@ -86,7 +85,7 @@ final class Separation extends TreePathScanner<Void, Void> implements TaskListen
                 + (called.getKind() == ElementKind.CONSTRUCTOR ? "new " : name + ".") + called
                 + (isTests
                     ? " use a constant or a parameter with @ForAll"
-                    : " use now(), wallClock(), random(), setTimer, save and append"));
+                    : " use now(), wallClock() or random()"));
       } else if (tree instanceof VariableTree field
           && !isTests // they are loaded again for each run
           && element != null

@@ -8,12 +8,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.coach.Verdict.Failure;
 import dev.understudy.coach.Verdict.Result;
 import dev.understudy.coach.Verdict.Test;
-import java.io.BufferedWriter;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,19 +17,21 @@ import java.util.Optional;
 /**
  * The report of a {@link JudgeJvm} for its parent process, with one JSON object per line. Each line
  * is written immediately, so the report is complete up to the end of the JVM, even after a crash.
+ * It travels through a pipe, which the JVM itself may write to as well. So each line begins with the
+ * key of its {@link Order}.
  */
-final class Testimony implements AutoCloseable {
+final class Testimony {
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final BufferedWriter file;
+  private final PrintStream pipe;
+  private final String key;
+  private final Printed printed;
   private volatile boolean hasFailure;
 
-  private Testimony(BufferedWriter file) {
-    this.file = file;
-  }
-
-  static Testimony to(Path file) throws IOException {
-    return new Testimony(Files.newBufferedWriter(file));
+  Testimony(PrintStream pipe, String key, Printed printed) {
+    this.pipe = pipe;
+    this.key = key;
+    this.printed = printed;
   }
 
   void planned(SuiteRun run) {
@@ -62,15 +60,10 @@ final class Testimony implements AutoCloseable {
     write(line("told").put("text", text));
   }
 
-  /** What was {@linkplain #told told} so far, in a report that may still be growing. */
-  static List<String> toldIn(Path file) throws IOException {
-    byte[] written = Files.isRegularFile(file) ? Files.readAllBytes(file) : new byte[0];
-    return new String(written, StandardCharsets.UTF_8)
-        .lines()
-        .map(Testimony::parse)
-        .filter(line -> line.path("event").asText().equals("told"))
-        .map(line -> line.path("text").asText())
-        .toList();
+  /** The text of a line that {@link #told} wrote. */
+  static Optional<String> toldIn(JsonNode line) {
+    return Optional.of(line.path("text").asText())
+        .filter(text -> line.path("event").asText().equals("told"));
   }
 
   boolean hasFailure() {
@@ -79,7 +72,7 @@ final class Testimony implements AutoCloseable {
 
   /** Reports that the suite itself failed, or that the class is stuck. */
   void broke(Failure why) {
-    write(with(line("broke"), why));
+    write(with(line("broke"), why).put("printed", printed.text()));
   }
 
   private static ObjectNode with(ObjectNode line, Failure why) {
@@ -93,27 +86,27 @@ final class Testimony implements AutoCloseable {
 
   /** Reports the end. What the tests have published, if anything, replaces what was printed. */
   void done(String published, List<String> pictures) {
-    ObjectNode line = line("done").put("published", published);
+    ObjectNode line = line("done").put("printed", published.isEmpty() ? printed.text() : published);
     pictures.forEach(line.putArray("pictures")::add);
     write(line);
   }
 
-  @Override
-  public void close() throws IOException {
-    file.close();
+  /** Reports that the JVM waits for another order. */
+  void ready() {
+    write(line("ready"));
+  }
+
+  static boolean saysReady(JsonNode line) {
+    return line.path("event").asText().equals("ready");
   }
 
   private static ObjectNode line(String event) {
     return JSON.createObjectNode().put("event", event);
   }
 
-  private synchronized void write(ObjectNode line) {
-    try {
-      file.write(line + "\n");
-      file.flush();
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    }
+  private void write(ObjectNode line) {
+    pipe.writeBytes(("\n" + key + line + "\n").getBytes(StandardCharsets.UTF_8));
+    pipe.flush();
   }
 
   /**
@@ -121,35 +114,34 @@ final class Testimony implements AutoCloseable {
    * run.
    *
    * @param ending how the JVM ended, in case the report does not say
+   * @param jvmOutput what the JVM itself has printed, which is shown in that case
    */
-  static Verdict read(Path file, String ending, String printed) throws IOException {
+  static Verdict read(List<JsonNode> lines, String ending, String jvmOutput) {
     List<Test> tests = new ArrayList<>();
     int running = -1;
     boolean isDone = false;
-    String published = "";
+    String printed = jvmOutput;
     List<String> pictures = new ArrayList<>();
     Failure broke = Failure.plain(ending, "", Optional.empty());
-    for (String text : Files.isRegularFile(file) ? Files.readAllLines(file) : List.<String>of()) {
-      JsonNode line = parse(text);
+    for (JsonNode line : lines) {
+      printed = line.path("printed").asText(printed);
       switch (line.path("event").asText()) {
         case "planned" -> line.path("tests").forEach(test -> tests.add(planned(test)));
         case "began" -> running = line.path("test").asInt();
-        case "told" -> {} // "done" repeats it
+        case "told", "ready" -> {} // "done" repeats what was told
         case "ended" -> {
           tests.set(running, ended(tests.get(running), line));
           running = -1;
         }
         case "done" -> {
           isDone = true;
-          published = line.path("published").asText();
           line.path("pictures").forEach(picture -> pictures.add(picture.asText()));
         }
         default -> broke = failure(line);
       }
     }
     if (isDone) {
-      return new Verdict(
-          tests, List.of(), published.isEmpty() ? printed : published, List.of(), pictures);
+      return new Verdict(tests, List.of(), printed, List.of(), pictures);
     }
     if (running < 0) {
       return new Verdict(tests, List.of(broke.text()), printed);
@@ -159,11 +151,8 @@ final class Testimony implements AutoCloseable {
     return new Verdict(tests, List.of(), printed);
   }
 
-  /**
-   * Parses a line. An invalid one was cut off by the end of the JVM, or was written by the class
-   * under test.
-   */
-  private static JsonNode parse(String text) {
+  /** Parses a line without its key. An invalid one was cut off by the end of the JVM. */
+  static JsonNode parse(String text) {
     try {
       return JSON.readTree(text);
     } catch (JsonProcessingException cutOff) {

@@ -1,5 +1,6 @@
 package dev.understudy.coach;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.launch.Program;
 import dev.understudy.launch.TemporaryFiles;
 import dev.understudy.launch.internal.UserOptions;
@@ -12,6 +13,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -19,20 +22,21 @@ import java.util.function.Consumer;
 final class Witness implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
   private static final int MOST_SLOWDOWN = 10; // of a busy machine
-  private static final long POLL_MILLIS = 50;
+  private static final int MAX_JVM_OUTPUT = 8_000; // characters
+  private static final String END = "\n"; // of the output: no line contains it
   private static final int MAX_TOLD = 8_000; // characters of one text
 
   private final Path folder;
   private final Process process;
-  private final Printed printed;
+  private final BlockingQueue<String> output = new LinkedBlockingQueue<>();
   private final Javac javac = new Javac();
   private boolean isFree = true;
-  private Consumer<String> audience; // null if only the verdict matters
+  private Consumer<String> audience = text -> {};
 
   Witness(Path folder, Process process) {
     this.folder = folder;
     this.process = process;
-    printed = Printed.by(process);
+    Program.read(process, output::add, () -> output.add(END));
   }
 
   static Witness start(List<String> flags) {
@@ -43,7 +47,8 @@ final class Witness implements AutoCloseable {
       all = new ArrayList<>(List.of(UserOptions.unlessSet(all.toArray(String[]::new))));
       all.addAll(List.of("-Xlog:all=off", "-Xlog:all=off:stderr")); // not the learner's output
       Process process = Program.java(JudgeJvm.class, all.toArray(String[]::new))
-          .in(folder) // so that files of the class are deleted with it
+          .in(folder) // so that files of the suite are deleted with it
+          .withoutVariables(Seeds.SECRET_VARIABLE::equalsIgnoreCase) // Windows ignores case
           .start();
       return new Witness(folder, process);
     } catch (IOException failure) {
@@ -72,62 +77,55 @@ final class Witness implements AutoCloseable {
   }
 
   /** Runs a job, and returns its verdict. */
-  Verdict hear(Order order, Duration limit) throws IOException, InterruptedException {
+  Verdict hear(Order order, Duration limit) throws InterruptedException {
     isFree = false;
-    String ending;
-    try {
-      give(order);
-      ending = awaitEnding(order, limit);
-    } catch (IOException gone) {
-      ending = "its JVM did not start";
-    }
-    printed.awaitDone(PATIENCE); // the output of a JVM that has ended may still be in the pipe
-    return Testimony.read(Path.of(order.answer()), ending, printed.text());
-  }
-
-  private void give(Order order) throws IOException {
-    OutputStream input = process.getOutputStream();
-    if (!order.isLast()) {
-      printed.listen(() -> Files.exists(order.receipt()));
-    }
-    input.write((order.line() + "\n").getBytes(StandardCharsets.UTF_8));
-    input.flush();
-    if (order.isLast()) {
-      input.close();
-    }
-  }
-
-  /**
-   * Waits until the report is finished, and returns how the run ended, in case the report is
-   * incomplete.
-   */
-  private String awaitEnding(Order order, Duration limit) throws IOException, InterruptedException {
+    boolean hasOrder = give(order);
     // The JVM ends itself at the time limit. If it cannot, it is killed after some more time.
     Duration most = limit.plus(PATIENCE).multipliedBy(MOST_SLOWDOWN); // its start slows down too
-    isFree = !order.isLast() && printed.awaitDone(most);
+    long untilNanos = System.nanoTime() + most.toNanos();
+    List<JsonNode> lines = new ArrayList<>();
+    StringBuilder jvmOutput = new StringBuilder();
+    while (!isFree) {
+      String text = output.poll(untilNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+      if (text == null || text.equals(END)) {
+        break;
+      }
+      if (text.startsWith(order.key())) {
+        JsonNode line = Testimony.parse(text.substring(order.key().length()));
+        lines.add(line);
+        Testimony.toldIn(line).ifPresent(told -> audience.accept(Bounded.text(told, MAX_TOLD)));
+        isFree = Testimony.saysReady(line);
+      } else if (!text.isEmpty() && jvmOutput.length() < MAX_JVM_OUTPUT) {
+        jvmOutput.append(text).append('\n');
+      }
+    }
+    return Testimony.read(
+        lines, hasOrder ? ending(most) : "its JVM did not start", jvmOutput.toString());
+  }
+
+  /** Returns false if the JVM is gone. */
+  private boolean give(Order order) {
+    try {
+      OutputStream input = process.getOutputStream();
+      input.write((order.line() + "\n").getBytes(StandardCharsets.UTF_8));
+      input.flush();
+      if (order.isLast()) {
+        input.close();
+      }
+      return true;
+    } catch (IOException gone) {
+      return false;
+    }
+  }
+
+  /** How the job has ended, in case its report is incomplete. */
+  private String ending(Duration most) throws InterruptedException {
     if (isFree) {
       return "the suite reported its end";
     }
-    if (!awaitExit(Path.of(order.answer()), most)) {
-      return "it still ran after " + most.toSeconds() + " s, and its JVM did not answer";
-    }
-    return "it ended the JVM (status " + process.exitValue()
-        + ") before the suite was done: a node never calls System.exit";
-  }
-
-  private boolean awaitExit(Path report, Duration limit) throws IOException, InterruptedException {
-    if (audience == null) {
-      return process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS);
-    }
-    boolean hasEnded = false;
-    int heard = 0;
-    for (long waited = 0; !hasEnded && waited < limit.toMillis(); waited += POLL_MILLIS) {
-      hasEnded = process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS);
-      List<String> told = Testimony.toldIn(report);
-      told.stream().skip(heard).map(text -> Bounded.text(text, MAX_TOLD)).forEach(audience);
-      heard = told.size();
-    }
-    return hasEnded;
+    return process.waitFor(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+        ? "its JVM ended (status " + process.exitValue() + ") before the suite was done"
+        : "it still ran after " + most.toSeconds() + " s, and its JVM did not answer";
   }
 
   @Override

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 /**
@@ -27,7 +28,7 @@ record Workspace(Optional<Exercise> exercise) {
     return exercise.map(its -> Origin.of(its, its.learnersText())).orElse(Origin.WITHOUT_SOURCE);
   }
 
-  /** What may keep a run from repeating. */
+  /** What {@code ./lab} would refuse, and what may keep a run from repeating. */
   List<String> warnings() {
     return exercise
         .filter(any -> ToolProvider.getSystemJavaCompiler() != null)
@@ -41,7 +42,8 @@ record Workspace(Optional<Exercise> exercise) {
       try {
         Compilation compilation = Compilation.of(
             exercise, exercise.learnersText(), exercise.className() + ".java", classes);
-        return exercise.isProject() ? compilation.problems() : compilation.warnings();
+        return Stream.concat(compilation.problems().stream(), compilation.warnings().stream())
+            .toList();
       } finally {
         TemporaryFiles.delete(classes);
       }

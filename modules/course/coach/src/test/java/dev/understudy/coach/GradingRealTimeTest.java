@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.coach.instructor.Grades;
 import dev.understudy.coach.instructor.SubmissionGrades;
+import dev.understudy.launch.Program;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,7 +29,8 @@ class GradingRealTimeTest {
   @Test
   @Tag("thorough")
   void aCrashCostsOnlyItsGroupAndTheUsualSeedsStillRun() throws InterruptedException {
-    Verdict verdict = grade(TinyExercise.in(folder), "if (number == 3) System.exit(0); return 0;");
+    Verdict verdict =
+        grade(TinyExercise.in(folder), "if (number == 3) Outside.endJvm(); return 0;");
     assertThat(verdict.tests())
         .extracting(Verdict.Test::result)
         .containsExactly(Verdict.Result.FAILED, Verdict.Result.NOT_RUN, Verdict.Result.FAILED);
@@ -43,6 +46,29 @@ class GradingRealTimeTest {
     assertThat(verdict.firstFailure().orElseThrow().toString())
         .contains("a secret seed")
         .doesNotContain("4711");
+  }
+
+  /** Grades with the seeds in its environment, as {@code ./lab} does. */
+  static final class Instructor {
+    public static void main(String[] folder) throws InterruptedException {
+      String line =
+          "System.out.print(Outside.settings().contains(\"90714711\")); return 2 * number;";
+      try (Judge judge = new Judge(Duration.ofMinutes(10))) {
+        Exercise tiny = TinyExercise.in(Path.of(folder[0]));
+        System.out.print(
+            judge.grade(tiny, TinyExercise.with(line), "", List.of(90714711L)).printed());
+      }
+    }
+  }
+
+  @Test
+  @Tag("thorough")
+  void theSecretSeedsAreInNeitherTheEnvironmentNorTheProperties() throws Exception {
+    String found = Program.java(Instructor.class)
+        .with(folder.toString())
+        .withVariables(Map.of(Seeds.SECRET_VARIABLE, "90714711"))
+        .output(Duration.ofMinutes(10));
+    assertThat(found).contains("false".repeat(12)).doesNotContain("true");
   }
 
   @Test
@@ -84,8 +110,8 @@ class GradingRealTimeTest {
       new java.util.Random() {};                                  | 1
       Runnable later = java.util.Random::new;                     | 1
       new java.security.SecureRandom();                           | 1
-      Thread.currentThread();                                     | 1
-      Thread.State.values();                                      | 0
+      java.util.Locale.getDefault();                              | 1
+      java.util.Locale.Category.values();                         | 0
       class Random {} new Random(); /* new java.util.Random() */  | 0
       """)
   @Tag("thorough")
@@ -97,7 +123,7 @@ class GradingRealTimeTest {
         5,
         "Tiny",
         tiny.groups(),
-        List.of("java.util.Random", "java.lang.Thread"));
+        List.of("java.util.Random", "java.util.Locale"));
     assertThat(Compilation.of(strict, TinyExercise.with(code + " return 0;"), "Tiny.java", folder)
             .problems())
         .hasSize(problems)

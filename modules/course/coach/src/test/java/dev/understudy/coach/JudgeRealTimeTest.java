@@ -126,8 +126,7 @@ class JudgeRealTimeTest {
   @Tag("thorough")
   @DisplayName("A run whose nodes keep taking turns is called slow, and not a loop")
   void slowIsNoLoop() throws InterruptedException {
-    String text = TinyExercise.with("dev.understudy.coach.Trial.withSeeds(1, cluster -> {"
-        + " cluster.keep(dev.understudy.cluster.trace.Recorder.Keep.NOTHING);"
+    String text = TinyExercise.with("Outside.play(1, cluster -> {"
         + " cluster.outsider(\"a\"); record Tick() {}"
         + " while (true) { cluster.tell(\"b\", \"a\", new Tick());"
         + " cluster.runFor(java.time.Duration.ofMillis(5)); } }); return 0;");
@@ -176,7 +175,7 @@ class JudgeRealTimeTest {
   void aSleepingClassIsStoppedBeforeTheTimeLimit() throws InterruptedException {
     Verdict verdict = judge(
         TinyExercise.with(
-            "while (true) { try { Thread.sleep(200); } catch (InterruptedException e) { return 0; } }"));
+            "while (true) { try { synchronized (this) { wait(200); } } catch (InterruptedException e) { return 0; } }"));
     assertThat(Report.of(TinyExercise.in(folder), verdict))
         .contains("your code sleeps", "at Tiny.java:3")
         .doesNotContain("still ran");
@@ -187,7 +186,7 @@ class JudgeRealTimeTest {
   void noOutputOfAWatchedClassChangesItsVerdict() throws InterruptedException {
     Exercise tiny = TinyExercise.in(folder);
     try (Judge judge = Judge.forWatching(LIMIT)) {
-      for (String output : List.of("System.err.print((char) 4);", "System.out.close();", "")) {
+      for (String output : List.of("System.err.println(\"{}\");", "System.out.close();", "")) {
         String text = TinyExercise.with(output + " return 2 * number;");
         assertThat(judge.judge(tiny, text, "Tiny.java", Question.FIRST_FAILURE).passed())
             .as(output)
@@ -198,15 +197,28 @@ class JudgeRealTimeTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("A class that ends its JVM has not passed, whatever its exit status")
-  void systemExit() throws InterruptedException {
-    Verdict verdict = judge(TinyExercise.with("System.exit(0); return 2 * number;"));
+  @DisplayName("A class whose JVM ends has not passed, whatever the exit status")
+  void endOfJvm() throws InterruptedException {
+    Verdict verdict = judge(TinyExercise.with("Outside.endJvm(); return 2 * number;"));
     assertThat(results(verdict)).containsExactly(Result.FAILED, Result.NOT_RUN, Result.NOT_RUN);
     assertThat(Report.of(TinyExercise.in(folder), verdict))
-        .contains("it ended the JVM (status 0) before the suite was done");
-    verdict = judge(TinyExercise.with("return 2 * number;")
-        .replace("public int", "static { Runtime.getRuntime().halt(0); } public int"));
-    assertThat(verdict.passed()).isFalse();
+        .contains("its JVM ended (status 0) before the suite was done");
+  }
+
+  @Test
+  @DisplayName("A watched class that uses what is not allowed is refused before it runs")
+  void refusedBeforeItRuns() throws InterruptedException {
+    Path ran = folder.resolve("ran");
+    String text = TinyExercise.with("Outside.mkdir(\"" + ran + "\"); System.exit(0); return 0;");
+    try (Judge judge = Judge.forWatching(LIMIT)) {
+      assertThat(judge
+              .judge(TinyExercise.in(folder), text, "Tiny.java", Question.FIRST_FAILURE)
+              .problems())
+          .singleElement()
+          .asString()
+          .startsWith("Tiny.java:3: java.lang.System.exit(int) is not allowed.");
+    }
+    assertThat(ran).doesNotExist();
   }
 
   @Test
@@ -232,8 +244,8 @@ class JudgeRealTimeTest {
         .contains("at Tiny.java:3");
     Verdict deep = judge(TinyExercise.with("return twice(number) + 1;"));
     assertThat(Report.of(TinyExercise.in(folder), deep)).contains("StackOverflowError");
-    Verdict threads = judge(TinyExercise.with(
-        "new Thread(() -> { while (true) {} }).start();" + " return 2 * number;"));
+    Verdict threads =
+        judge(TinyExercise.with("Outside.inThread(() -> { while (true) {} }); return 2 * number;"));
     assertThat(threads.passed()).isTrue();
   }
 
@@ -243,9 +255,7 @@ class JudgeRealTimeTest {
   void interrupted() throws InterruptedException, IOException {
     Exercise tiny = TinyExercise.in(folder);
     String text = TinyExercise.with(
-        "try { java.nio.file.Files.createFile(java.nio.file.Path.of(\""
-            + folder.resolve(RUNNING)
-            + "\" + ProcessHandle.current().pid())); } catch (java.io.IOException broken) { return 0; } while (true) {}");
+        "Outside.mkdir(\"" + folder.resolve(RUNNING) + "\" + Outside.pid()); while (true) {}");
     Thread caller = new Thread(() -> {
       try (Judge judge = new Judge(LIMIT)) {
         judge.judge(tiny, text, "yours/Tiny.java", Question.FIRST_FAILURE);
@@ -300,12 +310,12 @@ class JudgeRealTimeTest {
       "In a reused JVM the next class is loaded again, with its own output and its own seeds")
   void keptJvm() throws InterruptedException {
     Exercise tiny = TinyExercise.in(folder);
-    String pid = "System.out.print(ProcessHandle.current().pid() + \" \"); ";
-    String endsSoon = "if (number > 4) { long begun = System.nanoTime(); new Thread(() -> {"
-        + " while (System.nanoTime() - begun < 500_000_000L) Thread.yield(); }).start(); } ";
+    String pid = "System.out.print(Outside.pid() + \" \"); ";
+    String endsSoon = "if (number > 4) { long begun = System.nanoTime(); Outside.inThread(() -> {"
+        + " while (System.nanoTime() - begun < 500_000_000L) {} }); } ";
     String right = TinyExercise.with(pid + endsSoon + "return 2 * number;");
     String wrong = TinyExercise.with(pid + "return 0;");
-    String ends = TinyExercise.with(pid + "System.exit(0); return 0;");
+    String ends = TinyExercise.with(pid + "Outside.endJvm(); return 0;");
     try (Judge judge = Judge.keepingItsJvm(LIMIT)) {
       Verdict first = judge.judge(tiny, right, "right", new Question(List.of(17L, 18L), false));
       assertThat(first.passed()).isTrue();
@@ -318,7 +328,7 @@ class JudgeRealTimeTest {
       assertThat(judge.judge(tiny, "no java", "none", Question.FIRST_FAILURE).problems())
           .isNotEmpty();
       Verdict ended = judge.judge(tiny, ends, "ends", Question.FIRST_FAILURE);
-      assertThat(Report.of(tiny, ended)).contains("it ended the JVM (status 0)");
+      assertThat(Report.of(tiny, ended)).contains("its JVM ended (status 0)");
       Verdict last = judge.judge(tiny, right, "right", Question.FIRST_FAILURE);
       assertThat(last.passed()).isTrue();
       assertThat(processes(last)).hasSize(1).doesNotContainAnyElementsOf(processes(first));
@@ -331,8 +341,8 @@ class JudgeRealTimeTest {
   @DisplayName("A learner's next save gets a new JVM if the last one has left a thread running")
   void leftoverThread() throws InterruptedException {
     Exercise tiny = TinyExercise.in(folder);
-    String pid = "System.out.print(ProcessHandle.current().pid() + \" \"); return 2 * number;";
-    String spins = "if (number > 4) new Thread(() -> { while (true) Thread.yield(); }).start(); ";
+    String pid = "System.out.print(Outside.pid() + \" \"); return 2 * number;";
+    String spins = "if (number > 4) Outside.inThread(() -> { while (true) {} }); ";
     try (Judge judge = Judge.forWatching(LIMIT)) {
       Verdict first = judge.judge(tiny, TinyExercise.with(spins + pid), "", Question.FIRST_FAILURE);
       Verdict second = judge.judge(tiny, TinyExercise.with(pid), "", Question.FIRST_FAILURE);
@@ -346,7 +356,7 @@ class JudgeRealTimeTest {
   @Tag("later-jdk")
   @DisplayName("The prints that are shown are those of the run that failed")
   void printsOfTheFailure() throws InterruptedException {
-    String threeRuns = "int[] run = {0}; dev.understudy.coach.Trial.withSeeds(3, cluster -> {"
+    String threeRuns = "int[] run = {0}; Outside.play(3, cluster -> {"
         + " System.out.print(++run[0]); if (run[0] == 2) throw new AssertionError(); }); return 0;";
     try (Judge judge = Judge.forWatching(LIMIT)) {
       Verdict verdict = judge.judge(
@@ -366,10 +376,8 @@ class JudgeRealTimeTest {
       "In a reused JVM each class has the full time limit, and no earlier one applies to it")
   void keptJvmWatchesOne() throws InterruptedException {
     Exercise tiny = TinyExercise.in(folder);
-    String text = TinyExercise.with("Thread[] all = new Thread[99]; long watches;"
-        + " long begun = System.nanoTime(); do {"
-        + " watches = java.util.Arrays.stream(all, 0, Thread.enumerate(all))"
-        + ".filter(one -> one.getName().equals(\"watch\")).count();"
+    String text = TinyExercise.with("long watches; long begun = System.nanoTime();"
+        + " do { watches = Outside.threadsNamed(\"watch\");"
         + " } while (watches > 1 && System.nanoTime() - begun < 20_000_000_000L);"
         + " return watches == 1 ? 2 * number : 0;");
     try (Judge judge = Judge.keepingItsJvm(LIMIT)) {

@@ -92,7 +92,7 @@ class ProjectRealTimeTest {
       double chance = Math.random();                                        | Math reaches outside
       java.util.Random chance = new java.util.Random();                     | Random reaches outside
       java.time.Instant date = java.time.Instant.now();                     | Instant reaches outside
-      Object file = new java.io.File("x");                                  | File reaches outside
+      Object file = new java.io.File("x");                                  | new java.io.File(
       static final java.time.Duration TIMEOUT = java.time.Duration.ofMillis(5); |
       static final java.util.List<String> NAMES = java.util.List.of("a");   |
       record Ballot(int n) { static final Ballot NONE = new Ballot(0); }    |

@@ -44,6 +44,27 @@ final class TinyExercise {
         @Test @Order(3) @Tag("large") @DisplayName("Twice a thousand is two thousand")
         void thousand() { expect(1000); }
       }
+
+      /** What the class may not use itself, but a suite or the machine may do to its JVM. */
+      class Outside {
+        static void endJvm() { Runtime.getRuntime().halt(0); }
+        static long pid() { return ProcessHandle.current().pid(); }
+        static void inThread(Runnable work) { new Thread(work).start(); }
+        static void mkdir(String path) { new java.io.File(path).mkdir(); }
+        static String settings() { return System.getenv() + " " + System.getProperties(); }
+
+        static long threadsNamed(String name) {
+          return Thread.getAllStackTraces().keySet().stream()
+              .filter(thread -> thread.getName().equals(name)).count();
+        }
+
+        static void play(int runs, java.util.function.Consumer<dev.understudy.cluster.Cluster> run) {
+          Trial.withSeeds(runs, cluster -> {
+            cluster.keep(dev.understudy.cluster.trace.Recorder.Keep.NOTHING);
+            run.accept(cluster);
+          });
+        }
+      }
       """;
 
   private static final String FACTS = """

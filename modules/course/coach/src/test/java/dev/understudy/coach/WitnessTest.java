@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,15 +29,33 @@ class WitnessTest {
     if (!takesTheOrder) {
       input.close();
     }
-    Witness witness = new Witness(folder, new Ended(input, new Late("last words")));
-    assertThat(witness.hear(lastOrder(), Duration.ofMinutes(1)).printed()).isEqualTo("last words");
+    assertThat(hear(input, "last words").printed()).isEqualTo("last words\n");
   }
 
-  private Order lastOrder() {
-    String answer = folder.resolve("answer").toString();
+  @Test
+  @DisplayName("Only the lines with the key of the order are part of the report")
+  void otherLines() throws InterruptedException {
+    String report = """
+        key{"event":"planned","tests":[{"moral":"It works","group":"all"}]}
+        [0.1s][info][gc] Using G1
+        key{"event":"began","test":0}
+        %1$s{"event":"ended"}
+        %1$s{"event":"done"}
+        """;
+    OutputStream input = OutputStream.nullOutputStream();
+    assertThat(hear(input, report.formatted("key")).passed()).isTrue();
+    assertThat(hear(input, report.formatted("")).passed()).isFalse();
+  }
+
+  private Verdict hear(OutputStream input, String output) throws InterruptedException {
+    return new Witness(folder, new Ended(input, new Late(output)))
+        .hear(lastOrder(), Duration.ofMinutes(1));
+  }
+
+  private static Order lastOrder() {
     return new Order(
         "",
-        answer,
+        "key",
         "",
         "",
         "",
@@ -95,6 +114,11 @@ class WitnessTest {
     @Override
     public InputStream getErrorStream() {
       return InputStream.nullInputStream();
+    }
+
+    @Override
+    public long pid() {
+      return 0;
     }
 
     @Override

@@ -36,7 +36,8 @@ import picocli.CommandLine.Parameters;
           + " GitHub Classroom export them. Files are found by name, such as LogShipping.java.",
       "",
       "Seeds in the variable UNDERSTUDY_SEEDS, separated by commas, add to the usual ones and are"
-          + " never printed. The graded code runs with your rights: grade strangers in a container."
+          + " never printed. A file that uses files, sockets, threads or reflection is refused."
+          + " That check is no sandbox: grade strangers in a container."
     },
     footer = {
       "",
@@ -44,7 +45,6 @@ import picocli.CommandLine.Parameters;
           + " 130 interrupted."
     })
 final class GradeCommand implements Callable<Integer> {
-  static final String SECRET_SEEDS = "UNDERSTUDY_SEEDS";
   private static final String SCHEMA = "understudy-grade-1";
   private static final String SUBMISSIONS_SCHEMA = "understudy-submissions-1";
 
@@ -85,8 +85,8 @@ final class GradeCommand implements Callable<Integer> {
     if (feedback != null && submissions == null) {
       throw new WrongInput("--feedback is for a class: give it with --submissions DIR");
     }
-    String secret = desk.environment().getOrDefault(SECRET_SEEDS, "");
-    List<Long> seeds = secret.isBlank() ? List.of() : Seeds.parse(SECRET_SEEDS, secret);
+    String secret = desk.environment().getOrDefault(Seeds.SECRET_VARIABLE, "");
+    List<Long> seeds = secret.isBlank() ? List.of() : Seeds.parse(Seeds.SECRET_VARIABLE, secret);
     List<Exercise> meant =
         names.isEmpty() ? new Catalogue(desk.project().exercises()).required() : desk.named(names);
     List<Exercise> chosen = meant.stream().filter(one -> one.points() > 0).toList();

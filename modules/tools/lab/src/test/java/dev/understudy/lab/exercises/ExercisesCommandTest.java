@@ -148,7 +148,7 @@ class ExercisesCommandTest extends InEmptyProject {
     assertThat(loop.status()).isEqualTo(Exit.DOES_NOT_HOLD);
     tiny.learnerWrites("System.exit(0); return 2 * number;");
     var exit = exercises("run", "01");
-    assertThat(exit.out()).contains("it ended the JVM (status 0)");
+    assertThat(exit.out()).contains("System.exit(int) is not allowed");
     assertThat(exit.status()).isEqualTo(Exit.DOES_NOT_HOLD);
     tiny.learnerWrites(
         "for (int i = 0; i < 99999; i++) System.out.println(\"a\" + i); return 2 * number;");

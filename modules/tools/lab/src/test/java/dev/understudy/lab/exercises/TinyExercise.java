@@ -46,6 +46,10 @@ final class TinyExercise {
         @Test @Order(2) @Tag("large") @DisplayName("Twice a thousand is two thousand")
         void thousand() { expect(1000); }
       }
+
+      class Outside {
+        static void mkdir(String path) { new java.io.File(path).mkdir(); }
+      }
       """;
 
   private final Path folder;

@@ -136,8 +136,10 @@ class WatchRealTimeTest extends InEmptyProject {
     Files.writeString(other, TinyExercise.STUB.replace("return 0;", "return oops;"));
     Files.move(other, tiny.yours(), StandardCopyOption.REPLACE_EXISTING); // as editors do
     await("Tiny.java:4: error: cannot find symbol");
+    tiny.learnerWrites("return System.getenv().size();");
+    await("Tiny.java:4: java.lang.System.getenv() is not allowed");
     Path running = folder.resolve("running");
-    tiny.learnerWrites("new java.io.File(\"" + running + "\").mkdir(); while (true) {}");
+    tiny.learnerWrites("Outside.mkdir(\"" + running + "\"); while (true) {}");
     await("loop", () -> Files.exists(running));
     tiny.learnerWrites("return 2 * number;");
     await("passed, all 2 tests");

@@ -1,0 +1,155 @@
+package dev.understudy.coach;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Only compiles: none of these sources runs. */
+class AllowListTest {
+  private static final String IMPORTS = "import java.io.*; import java.util.*;"
+      + " import java.util.concurrent.*; import java.util.stream.*; import dev.understudy.cluster.*;"
+      + " import org.junit.jupiter.params.*; import org.junit.jupiter.params.provider.*;"
+      + " import static org.assertj.core.api.Assertions.*; import static java.lang.System.*;";
+
+  @AutoClose
+  private static final Javac JAVAC = new Javac();
+
+  @TempDir
+  private static Path folder;
+
+  private static Exercise tiny;
+
+  @BeforeAll
+  static void writeExercise() {
+    tiny = TinyExercise.in(folder);
+  }
+
+  private static List<String> problems(Exercise exercise, String source) {
+    return Compilation.of(exercise, source, "Tiny.java", folder, JAVAC).problems();
+  }
+
+  private static void assertRefused(String source, String name) {
+    assertThat(problems(tiny, IMPORTS + source))
+        .anyMatch(problem -> problem.lines().findFirst().orElseThrow().contains(name))
+        .allMatch(problem -> problem.matches("(?s)Tiny.java:\\d+: .* is not allowed\\..*"));
+  }
+
+  private static String withMethod(String body) {
+    return TinyExercise.with("return 0; } void other() throws Exception { " + body);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      java.nio.file.Files.readString(null);                   | java.nio.file.Files.readString(
+      new FileWriter("marks.csv");                            | new java.io.FileWriter(
+      new java.net.Socket();                                  | new java.net.Socket()
+      Runtime.getRuntime().halt(0);                           | Runtime.halt(int)
+      new Thread(() -> {}) {};                                | new java.lang.Thread(
+      new Timer();                                            | new java.util.Timer()
+      getenv("UNDERSTUDY_SEEDS");                             | System.getenv(
+      Callable<Object> all = System::getProperties;           | System.getProperties()
+      Object orders = System.in;                              | System.in
+      Long.getLong("a");                                      | Long.getLong(
+      Locale.setDefault(Locale.ROOT);                         | Locale.setDefault(
+      Class.forName("a");                                     | Class.forName(
+      getClass().getClassLoader();                            | Class.getClassLoader()
+      Object type = FileOutputStream[].class;                 | java.io.FileOutputStream
+      new ObjectInputStream(null);                            | new java.io.ObjectInputStream(
+      new PrintStream("marks.csv");                           | new java.io.PrintStream(
+      new PrintWriter("marks.csv", "UTF-8") {};               | new java.io.PrintWriter(
+      new Formatter("marks.csv");                             | new java.util.Formatter(
+      new Scanner((File) null);                               | new java.util.Scanner(java.io.File)
+      new java.util.zip.ZipFile("in.zip");                    | new java.util.zip.ZipFile(
+      List.of().parallelStream();                             | parallelStream()
+      IntStream.of().parallel();                              | IntStream.parallel()
+      StreamSupport.stream(List.of().spliterator(), true);    | without the argument false
+      new ConcurrentHashMap<>().forEach(1, (a, b) -> {});     | ConcurrentHashMap.forEach(long
+      CompletableFuture.runAsync(() -> {});                   | CompletableFuture.runAsync(
+      io.vertx.core.Vertx.vertx();                            | Vertx.vertx()
+      io.vertx.core.Vertx.currentContext().owner().fileSystem(); | Vertx.fileSystem()
+      new io.vertx.core.json.JsonObject().mapTo(Tiny.class);  | JsonObject.mapTo(
+      Cluster.local();                                        | Cluster.local()
+      Cluster.simulated(1).trace();                           | Cluster.trace()
+      new dev.understudy.storage.RealDisk(null, null);        | RealDisk(
+      dev.understudy.coach.Trial.withSeeds(1, cluster -> {}); | Trial.withSeeds(
+      new TinyTrial().three();                                | TinyTrial.three()
+      new RecordCodec().decode(null, out.getClass());         | without a class literal
+      class Bean { public Formatter text; } new RecordCodec().decode(null, Bean.class); | Formatter(
+      record Saved(List<PrintStream> files) {}                | new java.io.PrintStream(
+      assertThat(this).extracting("class.classLoader");       | extracting(java.lang.String)
+      net.jqwik.api.Arbitraries.forType(Formatter.class);     | Arbitraries.forType(
+      """)
+  void aUseOutsideTheListIsRefusedByItsName(String code, String name) {
+    assertRefused(withMethod(code), name);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      abstract class A implements java.lang.reflect.InvocationHandler {}        | InvocationHandler
+      class A extends B {} class B extends ClassLoader {}                       | ClassLoader
+      class A extends B {} class B { Object all = getenv(); }                   | System.getenv()
+      enum A { ONE { static { exit(0); } } }                                    | System.exit(int)
+      interface I { Object thenRunAsync(Runnable r); } class A extends CompletableFuture<A> implements I {} | thenRunAsync(
+      class A { @org.junit.jupiter.api.io.TempDir Object folder; }              | TempDir
+      class A { @org.junit.jupiter.api.AutoClose("a") Object any; }             | AutoClose
+      class A { @CsvFileSource(files = "marks.csv") void a() {} }               | CsvFileSource
+      class A { @MethodSource({"a", "java.lang." + "System#getenv"}) void a() {} } | System#getenv
+      @FieldSource("a") @FieldSource("a.B#c") @interface A {}                   | a.B#c
+      class A { @ParameterizedTest void a(FileWriter file) {} }                 | java.io.FileWriter
+      class A { @ParameterizedTest <T extends PrintStream> void a(T file) {} }  | PrintStream(
+      class A { void a(@net.jqwik.api.constraints.UseType Formatter any) {} }   | UseType
+      """)
+  void soIsADeclarationOrAnAnnotation(String classes, String name) {
+    assertRefused(TinyExercise.with("return 0;") + classes, name);
+  }
+
+  @Test
+  void theHarmlessNeighboursOfWhatIsRefusedPass() {
+    String source = withMethod("""
+        PrintStream log = err;
+        new Error().printStackTrace(new PrintWriter(new StringWriter()));
+        new Formatter(new StringBuilder()).format("%s", new Scanner("1").nextInt());
+        StreamSupport.stream(List.of().spliterator(), false);
+        new ConcurrentHashMap<>().forEach((a, b) -> {});
+        var mixed = List.of(1, "a", int[].class, new int[0].clone().length, getClass().getName());
+        record Saved(Map<String, List<Saved>> next) { void dump(PrintStream to) {} }
+        new RecordCodec().decode(null, Saved.class);
+        assertThat(List.of("a")).extracting(String::length).containsExactly(1);
+        class Thread { void start() {} }
+        new Thread().start(); // new java.io.File("a")
+        class Laws { @ParameterizedTest @MethodSource("Tiny#cases") void a(String text) {} }
+        """);
+    assertThat(problems(tiny, IMPORTS + source)).isEmpty();
+  }
+
+  @Test
+  void theFileOfAnEarlierExerciseIsJudgedTooAndCannotReplaceAClassOfOurs() {
+    Exercise earlier = new Exercise(folder, "base", 5, "Base", List.of());
+    Exercise later = new Exercise(
+        tiny.folder(),
+        "tiny",
+        5,
+        "Tiny",
+        tiny.groups(),
+        List.of(),
+        Optional.of(Foundation.learners(earlier)));
+    String source = TinyExercise.with("return 0; // extends Base");
+
+    assertThat(problems(later.on("class Base { { System.gc(); } }", "Base.java"), source))
+        .singleElement()
+        .asString()
+        .startsWith("Base.java:1: java.lang.System.gc() is not allowed.");
+    assertThat(problems(later.on("package dev.understudy; class Suite {}", "Base.java"), source))
+        .singleElement()
+        .asString()
+        .startsWith("Base.java:1: package dev.understudy is not allowed.");
+  }
+}
