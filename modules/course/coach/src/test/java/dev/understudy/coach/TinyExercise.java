@@ -54,7 +54,8 @@ final class TinyExercise {
         static String settings() { return System.getenv() + " " + System.getProperties(); }
 
         static long threadsNamed(String name) {
-          return Thread.getAllStackTraces().keySet().stream()
+          Thread[] all = new Thread[99];
+          return java.util.Arrays.stream(all, 0, Thread.enumerate(all))
               .filter(thread -> thread.getName().equals(name)).count();
         }
 
