@@ -27,11 +27,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * An HTTP server that listens on the loopback address, or else requires mutual TLS. A handler sees
- * no request from a page of another site, none without the token, and no body above the limit.
+ * no request from a page of another site, none without the token, and no body above the limit. A
+ * server that requires neither a certificate nor a token serves only the {@link Accounts} of this
+ * process.
  *
  * <pre>{@code
  * GuardedServer.loopback(0).on("GET", "/", exchange -> exchange.send(200, "hello")).listen(vertx);
@@ -46,7 +49,10 @@ public final class GuardedServer {
   private final HttpServerOptions options = new HttpServerOptions().setHttp2ClearTextEnabled(false);
   private final Map<String, Map<String, Handler<Exchange>>> routes = new LinkedHashMap<>();
   private Token token; // null if none is required
+  private Token pageToken; // null if none is required
   private ReverseProxy proxy; // null if there is none
+  private Token acceptedToken; // null if there is none
+  private Supplier<Accounts> accounts = Accounts::ofThisProcess;
   private int mostBytes = 64 << 10;
 
   private GuardedServer(String host, int port) {
@@ -77,6 +83,27 @@ public final class GuardedServer {
   /** Answers 401 to requests without this token. */
   public GuardedServer requiring(Token required) {
     token = required;
+    return this;
+  }
+
+  /**
+   * Answers 403 to a browser that has not opened an address with the parameter {@code token}. A
+   * cookie then stands for that parameter.
+   */
+  public GuardedServer requiringInAddress(Token required) {
+    pageToken = required;
+    return this;
+  }
+
+  /** Also serves any other account that shows this token. */
+  public GuardedServer accepting(Token accepted) {
+    acceptedToken = accepted;
+    return this;
+  }
+
+  /** Serves these accounts instead of those of this process. */
+  GuardedServer serving(Accounts served) {
+    accounts = () -> served;
     return this;
   }
 
@@ -129,7 +156,20 @@ public final class GuardedServer {
   /** Listens until the result or the Vertx is closed. Handlers run on the caller's context. */
   public Future<HttpServer> listen(Vertx vertx) {
     options.setMaxWebSocketFrameSize(mostBytes).setMaxWebSocketMessageSize(mostBytes);
-    return vertx.createHttpServer(options).requestHandler(this::onRequest).listen();
+    boolean needsCredential =
+        options.isSsl() || token != null || pageToken != null || proxy != null;
+    Handler<HttpServerRequest> handler = needsCredential
+        ? this::onRequest
+        : new AccountGuard(accounts.get(), Optional.ofNullable(acceptedToken), this::onRequest);
+    return vertx
+        .createHttpServer(options)
+        .requestHandler(request -> {
+          request.response().putHeader("Cache-Control", "no-store");
+          request.response().putHeader("X-Content-Type-Options", "nosniff");
+          request.response().putHeader("Date", DATE.format(Instant.now()));
+          handler.handle(request);
+        })
+        .listen();
   }
 
   /** Waits for {@link #listen} and returns the port, or throws an {@link UncheckedIOException}. */
@@ -147,12 +187,10 @@ public final class GuardedServer {
     Exchange exchange = new Exchange(request, Buffer.buffer());
     Map<String, Handler<Exchange>> methods = methodsAt(request.path());
     Handler<Exchange> handler = methods.get(request.method().name());
-    request.response().putHeader("Cache-Control", "no-store");
-    request.response().putHeader("X-Content-Type-Options", "nosniff");
-    request.response().putHeader("Date", DATE.format(Instant.now()));
     if ((proxy == null && !hasOurHost(request)) || !hasOurOrigin(exchange)) {
       turnAway(exchange, 403, "Host or Origin names another site: use the address of this server");
-    } else if (proxy != null && !proxy.admits(request)) {
+    } else if ((proxy != null && !proxy.admits(request))
+        || (pageToken != null && !pageToken.isShownByBrowser(request, "token", false))) {
       turnAway(
           exchange, 403, "the token is missing or wrong: open the whole address that lab printed");
     } else if (token != null && !token.isIn(request)) {
@@ -240,7 +278,7 @@ public final class GuardedServer {
   }
 
   /** Discards the rest of the body, and with it the connection. */
-  private static void turnAway(Exchange exchange, int status, String reason) {
+  static void turnAway(Exchange exchange, int status, String reason) {
     exchange.request().handler(null).endHandler(null).response().putHeader("Connection", "close");
     exchange.refuse(status, reason);
   }

@@ -1,13 +1,10 @@
 package dev.understudy.http;
 
-import io.vertx.core.http.Cookie;
-import io.vertx.core.http.CookieSameSite;
 import io.vertx.core.http.HttpServerRequest;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * A proxy or a forwarded port through which a browser reaches a {@link GuardedServer}. The browser
@@ -58,21 +55,7 @@ public record ReverseProxy(String address, Token token) {
 
   /** True if the request has the token. If it is in the address, the response sets the cookie. */
   boolean admits(HttpServerRequest request) {
-    String name = NAME + "-" + request.localAddress().port(); // all ports of a host share cookies
-    if (Stream.of(String.valueOf(request.query()).split("&", -1))
-        .anyMatch(
-            pair -> pair.startsWith(NAME + "=") && token.is(pair.substring(NAME.length() + 1)))) {
-      // Without a path of its own, the cookie applies below the address that the browser opened.
-      request
-          .response()
-          .addCookie(Cookie.cookie(name, token.text())
-              .setHttpOnly(true)
-              .setSameSite(CookieSameSite.LAX)
-              .setSecure(address.startsWith("https:")));
-      return true;
-    }
-    return token.isIn(request)
-        || request.cookies(name).stream().map(Cookie::getValue).anyMatch(token::is);
+    return token.isShownByBrowser(request, NAME, address.startsWith("https:"));
   }
 
   /** True if this origin is the proxy's. A proxy may end TLS, and may replace Host or Origin. */

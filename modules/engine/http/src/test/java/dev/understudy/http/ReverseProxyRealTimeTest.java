@@ -38,19 +38,22 @@ class ReverseProxyRealTimeTest {
   @DisplayName(
       "Behind a proxy a request needs the token, and a page of another site is refused with it")
   @CsvSource({
-    "localhost:PORT, https://pPORT.test,    Cookie: a=b; lab-token-PORT=TOKEN, 200",
+    "localhost:PORT, https://pPORT.test,    Cookie: a=b; lab-token-PORT=COOKIE, 200",
     "hub.test,       https://hub.test,      Authorization: Bearer TOKEN,       200",
     "hub.test,       https://hub.test,      Cookie: lab-token-PORT=wrong,      403",
     "localhost:PORT, http://localhost:PORT, X-Forwarded-Host: pPORT.test,      403",
-    "pPORT.test,     https://other.test,    Cookie: lab-token-PORT=TOKEN,      403",
-    "pPORT.test,     https://pPORT.te,      Cookie: lab-token-PORT=TOKEN,      403",
+    "pPORT.test,     https://other.test,    Cookie: lab-token-PORT=COOKIE,      403",
+    "pPORT.test,     https://pPORT.te,      Cookie: lab-token-PORT=COOKIE,      403",
     "pPORT.test,     https://localhost:PORT, Authorization: Bearer TOKEN,      200",
     "pPORT.test,     http://localhost:PORT, Authorization: Bearer TOKEN,       200",
     "pPORT.test,     http://localhost:1,    Authorization: Bearer TOKEN,       403",
     "pPORT.test,     null,                  Authorization: Bearer TOKEN,       403"
   })
   void guards(String host, String origin, String header, int status) throws IOException {
-    assertThat(answer("/", "Host: " + host + "|Origin: " + origin + "|" + header))
+    String cookie = answer("/?lab-token=TOKEN", "Host: hub.test")
+        .replaceFirst("(?s).*lab-token-\\d+=(\\w+).*", "$1");
+    String headers = "Host: " + host + "|Origin: " + origin + "|" + header;
+    assertThat(answer("/", headers.replace("COOKIE", cookie)))
         .startsWith("HTTP/1.1 " + status)
         .doesNotContain(TOKEN.text());
   }
@@ -59,7 +62,8 @@ class ReverseProxyRealTimeTest {
   @DisplayName("Only the right token in the address earns the cookie")
   void cookie() throws IOException {
     assertThat(answer("/?lab-token=TOKEN", "Host: hub.test"))
-        .contains("played", "lab-token-" + port + "=" + TOKEN.text(), "Secure", "SameSite=Lax");
+        .contains("played", "lab-token-" + port + "=", "Secure", "SameSite=Lax")
+        .doesNotContain(TOKEN.text());
     assertThat(answer("/?lab-token=", "Host: hub.test"))
         .startsWith("HTTP/1.1 403")
         .doesNotContain(TOKEN.text());

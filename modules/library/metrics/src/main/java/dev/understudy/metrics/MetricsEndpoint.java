@@ -21,7 +21,8 @@ import java.util.function.Supplier;
 
 /**
  * The endpoint for Prometheus: {@code GET /metrics}, over HTTP on the loopback address, on its own
- * event loop. It needs no password, because only this machine can reach the address.
+ * event loop. It needs no password, and serves only the {@link dev.understudy.http.Accounts} of
+ * this process.
  */
 public final class MetricsEndpoint implements AutoCloseable {
   /** How long a replica may take to answer before it counts as down. */

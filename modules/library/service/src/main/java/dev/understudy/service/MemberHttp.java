@@ -108,7 +108,7 @@ public final class MemberHttp {
         .tls()
         .flatMap(tls -> Certificates.read(tls.folder().resolve(Certificates.CERTIFICATE)));
     int port = listen(wanted -> {
-      GuardedServer server = server(wanted).closingIdleAfter(LONGEST_SILENCE);
+      GuardedServer server = server(wanted).accepting(token).closingIdleAfter(LONGEST_SILENCE);
       new KeyValueRoutes(
               (command, wish) -> onThisLoop(member.vertx(), client.execute(command, wish))
                   .onSuccess(metrics::count),
