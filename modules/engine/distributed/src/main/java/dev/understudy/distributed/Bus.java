@@ -68,6 +68,11 @@ final class Bus {
 
   /** Opens the port of this process, and waits until it listens. */
   static Bus open(JoinOptions options, Directory directory, Troubles troubles) {
+    return open(options, directory, troubles, CallerCheck.of(options, troubles));
+  }
+
+  static Bus open(
+      JoinOptions options, Directory directory, Troubles troubles, CallerCheck callers) {
     NOISY.stream()
         .filter(one -> one.getFilter() == null)
         .forEach(one -> one.setFilter(Bus::isOfApplication));
@@ -79,7 +84,8 @@ final class Bus {
     }
     ClusterManager manager =
         options.manager().orElse(new FixedManager(options, directory, troubles));
-    FrameLimit transport = new FrameLimit(MOST_FRAME_BYTES, troubles::onBroken, troubles::onClosed);
+    FrameLimit transport =
+        new FrameLimit(MOST_FRAME_BYTES, callers, troubles::onBroken, troubles::onClosed);
     try {
       return apart(() -> {
         Vertx vertx = await(withoutDns(sizes, transport, manager));

@@ -4,6 +4,7 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.StoredJournal;
 import dev.understudy.cluster.internal.CallingVerticle;
 import dev.understudy.cluster.trace.Recorder;
+import dev.understudy.http.Accounts;
 import dev.understudy.sim.World;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -126,12 +127,16 @@ public final class DistributedCluster {
     }
   }
 
-  /** Prefers the listed addresses, because a firewall may let members connect only to those. */
+  /**
+   * Prefers the listed addresses, because a firewall may let members connect only to those. At such
+   * an address it would refuse the answers of another account's members.
+   */
   private static Joined openClient(Path data, Class<?>... protocol) {
     ClusterFile cluster = ClusterFile.read(data);
+    boolean mayBeListed = Tls.in(data).isPresent() || Accounts.ofThisProcess().includeOwnerOf(data);
     for (String name : cluster.clients().keySet()) {
       try {
-        if (cluster.address(name).isOfThisMachine()) {
+        if (mayBeListed && cluster.address(name).isOfThisMachine()) {
           return open(JoinOptions.client(name, cluster, protocol).with(Tls.in(data)));
         }
       } catch (AddressTakenException taken) {

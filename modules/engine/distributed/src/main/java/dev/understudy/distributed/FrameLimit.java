@@ -22,7 +22,8 @@ import java.util.function.Consumer;
  * Vert.x's ordinary transport with a limit for the event bus: a connection that announces a longer
  * frame is closed. The event bus has no limit of its own; it would buffer a frame until it is
  * complete or memory is exhausted. This transport also reports why TLS failed, and when a
- * connection to another process has closed, which the event bus does not.
+ * connection to another process has closed, which the event bus does not. And it hands a connection
+ * to the event bus only after its caller was admitted.
  */
 final class FrameLimit implements Transport, io.vertx.core.transport.Transport {
   private static final int LENGTH_BYTES = 4;
@@ -30,6 +31,7 @@ final class FrameLimit implements Transport, io.vertx.core.transport.Transport {
   private final Transport sockets = io.vertx.core.transport.Transport.NIO.implementation();
   private final AtomicBoolean hasServer = new AtomicBoolean();
   private final int mostBytes;
+  private final CallerCheck callers;
   private final BiConsumer<InetSocketAddress, Throwable> onBroken;
   private final Consumer<InetSocketAddress> onClosed;
 
@@ -39,8 +41,10 @@ final class FrameLimit implements Transport, io.vertx.core.transport.Transport {
    */
   FrameLimit(
       int mostBytes,
+      CallerCheck callers,
       BiConsumer<InetSocketAddress, Throwable> onBroken,
       Consumer<InetSocketAddress> onClosed) {
+    this.callers = callers;
     this.onBroken = onBroken;
     this.onClosed = onClosed;
     this.mostBytes = mostBytes;
@@ -56,10 +60,33 @@ final class FrameLimit implements Transport, io.vertx.core.transport.Transport {
         Channel connection = (Channel) accepted;
         if (isFirst) {
           connection.pipeline().addLast(new BeforeTheFirstByte(true));
+          handOverIfAdmitted(context, connection);
+        } else {
+          context.fireChannelRead(accepted);
         }
-        context.fireChannelRead(accepted);
       }
     });
+  }
+
+  /** Nothing is read from a connection until the server has it. The server may close meanwhile. */
+  private void handOverIfAdmitted(ChannelHandlerContext server, Channel connection) {
+    Runnable close = connection.unsafe()::closeForcibly; // close() needs an event loop
+    callers
+        .admits((InetSocketAddress) connection.remoteAddress(), (InetSocketAddress)
+            connection.localAddress())
+        .thenAcceptAsync(
+            isAdmitted -> {
+              if (isAdmitted && server.channel().isActive()) {
+                server.fireChannelRead(connection);
+              } else {
+                close.run();
+              }
+            },
+            server.executor())
+        .exceptionally(loopHasEnded -> {
+          close.run();
+          return null;
+        });
   }
 
   /**

@@ -113,9 +113,13 @@ public record JoinOptions(
     return new JoinOptions(name, cluster, data, bind, tls, families, open, manager);
   }
 
+  boolean isGuest() {
+    return name.startsWith(GUEST);
+  }
+
   /** Where this process listens; port 0 is any free one. */
   Address listensAt() {
-    if (name.startsWith(GUEST)) {
+    if (isGuest()) {
       return new Address(bind.orElseGet(this::hostTowardsMembers), 0);
     }
     Address listed = cluster.address(name);
