@@ -1,7 +1,5 @@
 package dev.understudy.editor;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.understudy.http.Exchange;
 import dev.understudy.http.GuardedServer;
 import dev.understudy.http.Token;
@@ -10,9 +8,7 @@ import dev.understudy.notebook.PageServer;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
-import java.net.URI;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
@@ -30,7 +26,6 @@ import java.util.function.BiConsumer;
 public final class NotebookEditor implements PageServer.Extension {
   private static final int MOST_BYTES = 32 << 20;
 
-  private final Token token = Token.random();
   private final Page page = new Page();
   private final List<NotebookFile> notebooks;
   private final JavaCommand java;
@@ -39,11 +34,6 @@ public final class NotebookEditor implements PageServer.Extension {
   public NotebookEditor(List<Path> notebooks, JavaCommand java) {
     this.notebooks = notebooks.stream().map(NotebookFile::new).toList();
     this.java = java;
-  }
-
-  /** This address of a page with the token, which the browser then keeps for all other pages. */
-  public URI withToken(URI address) {
-    return URI.create(address + "#token=" + token.text());
   }
 
   @Override
@@ -56,32 +46,39 @@ public final class NotebookEditor implements PageServer.Extension {
   }
 
   @Override
-  public void addRoutes(GuardedServer server, Vertx vertx) {
+  public void addRoutes(GuardedServer server, Token token, Vertx vertx) {
     page.files()
         .forEach((path, file) ->
             server.on("GET", path, exchange -> exchange.send(200, file.type(), file.content())));
     server
         .limitedTo(MOST_BYTES)
-        .on("GET", "/api/file", guarded((exchange, file) -> answer(vertx, exchange, file::open)))
-        .on("PUT", "/api/file", guarded((exchange, file) -> {
+        .on(
+            "GET",
+            "/api/file",
+            guarded(token, (exchange, file) -> answer(vertx, exchange, file::open)))
+        .on("PUT", "/api/file", guarded(token, (exchange, file) -> {
           String version = exchange.request().getParam("version");
           answer(vertx, exchange, () -> file.save(exchange.body().toString(), version));
         }))
         .on(
             "GET",
             "/api/cells",
-            guarded((exchange, file) -> exchange
-                .request()
-                .toWebSocket()
-                .onSuccess(socket -> CellSocket.connect(vertx, socket, java, file.folder()))
-                .onFailure(plain -> exchange.refuse(400, "ask for a WebSocket"))));
+            guarded(
+                token,
+                (exchange, file) -> exchange
+                    .request()
+                    .toWebSocket()
+                    .onSuccess(socket -> CellSocket.connect(vertx, socket, java, file.folder()))
+                    .onFailure(plain -> exchange.refuse(400, "ask for a WebSocket"))));
   }
 
-  /** The token is a parameter, because a browser cannot add a header to a WebSocket. */
-  private Handler<Exchange> guarded(BiConsumer<Exchange, NotebookFile> handler) {
+  /**
+   * The cookie of the pages is not enough here. The token is a parameter, because a browser cannot add
+   * a header to a WebSocket.
+   */
+  private Handler<Exchange> guarded(Token token, BiConsumer<Exchange, NotebookFile> handler) {
     return exchange -> {
-      String given = exchange.request().getParam("token", "");
-      if (!MessageDigest.isEqual(given.getBytes(UTF_8), token.text().getBytes(UTF_8))) {
+      if (!token.is(exchange.request().getParam("token", ""))) {
         exchange.refuse(
             401, "To edit and run cells, open the address that ./lab printed, with its token.");
         return;

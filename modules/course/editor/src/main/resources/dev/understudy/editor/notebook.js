@@ -241,12 +241,12 @@ async function open() {
 }
 
 function keepToken() {
-  if (location.hash.startsWith('#token=')) {
-    localStorage.setItem('token', location.hash.slice('#token='.length));
-    history.replaceState(null, '', location.pathname); // a class should not read it from the projector
+  const token = new URLSearchParams(location.search).get('token');
+  if (token) {
+    localStorage.setItem('token', token);
+    history.replaceState(null, '', location.pathname + location.hash); // a class should not read it from the projector
   }
 }
 
 keepToken();
-addEventListener('hashchange', keepToken);
 if (main) open().catch((refusal) => main.before(element('p', { className: 'problem' }, refusal.message)));

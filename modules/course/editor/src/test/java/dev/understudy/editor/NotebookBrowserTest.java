@@ -272,4 +272,18 @@ class NotebookBrowserTest {
     await("body", "token:");
     assertThat(browser.evaluate("document.body.innerText")).isEqualTo("token: none");
   }
+
+  @Test
+  @DisplayName("A document shows its pictures from other folders, which need the token too")
+  void picturesOfDocuments() throws Exception {
+    Path docs = Files.createDirectory(served.file().resolveSibling("docs"));
+    Files.writeString(docs.resolve("page.md"), "![far](../far.svg)");
+    Files.writeString(
+        docs.resolveSibling("far.svg"),
+        "<svg xmlns='http://www.w3.org/2000/svg' width='7' height='7'/>");
+    browser.open(served.server().address().resolve("docs/page.md"));
+    browser.until("document.querySelector('[alt=far]')?.complete");
+    assertThat(browser.evaluate("'' + document.querySelector('[alt=far]').naturalWidth"))
+        .isEqualTo("7");
+  }
 }

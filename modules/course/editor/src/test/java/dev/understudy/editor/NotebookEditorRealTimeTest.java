@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.CookieManager;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -22,7 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 class NotebookEditorRealTimeTest {
   private static final String EDITED = ServedNotebook.TEXT.replace("= 3", "= 5");
 
-  private final HttpClient client = HttpClient.newHttpClient();
+  private final CookieManager cookies = new CookieManager();
+  private final HttpClient client =
+      HttpClient.newBuilder().cookieHandler(cookies).build();
 
   @AutoClose
   private ServedNotebook served;
@@ -32,7 +35,8 @@ class NotebookEditorRealTimeTest {
   @BeforeEach
   void serve(@TempDir Path folder) throws Exception {
     served = ServedNotebook.in(folder);
-    query = "?notebook=votes.ipynb&" + served.page().getFragment();
+    ask("GET", served.page().toString(), "");
+    query = "?notebook=votes.ipynb&" + served.page().getQuery();
     query += "&version="
         + new JsonObject(ask("GET", "/api/file" + query, "").body()).getString("version");
   }
@@ -51,6 +55,10 @@ class NotebookEditorRealTimeTest {
   void guards() throws Exception {
     String wrongToken = query.replace("token=", "token=0");
     assertThat(ask("PUT", "/api/file" + wrongToken, EDITED).statusCode()).isEqualTo(401);
+    String cookie = cookies.getCookieStore().getCookies().get(0).getValue();
+    assertThat(ask("GET", "/api/file?notebook=votes.ipynb&token=" + cookie, "").statusCode())
+        .as("any port of this host may have seen the cookie")
+        .isEqualTo(401);
     assertThat(ask("GET", "/api/cells?notebook=votes.ipynb", "").statusCode()).isEqualTo(401);
     assertThat(ask("PUT", "/api/file" + query, EDITED, "Origin", "null").statusCode())
         .isEqualTo(403);
@@ -59,7 +67,7 @@ class NotebookEditorRealTimeTest {
     assertThat(served.file()).hasContent(ServedNotebook.TEXT);
     assertThat(ask("GET", "/votes.html", "").body())
         .contains("Votes")
-        .doesNotContain(served.page().getFragment().replace("token=", ""));
+        .doesNotContain(served.page().getQuery().replace("token=", ""));
   }
 
   @Test

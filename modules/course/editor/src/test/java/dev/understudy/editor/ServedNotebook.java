@@ -24,8 +24,7 @@ record ServedNotebook(Path file, PageServer server, URI page) implements AutoClo
     Path file = Files.writeString(folder.resolve("votes.ipynb"), TEXT);
     NotebookEditor editor = new NotebookEditor(List.of(file), JavaCommand.ofThisJvm());
     PageServer server = PageServer.start(List.of(file), 0, folder, editor);
-    return new ServedNotebook(
-        file, server, editor.withToken(server.address().resolve("votes.html")));
+    return new ServedNotebook(file, server, server.withToken("votes.html"));
   }
 
   @Override

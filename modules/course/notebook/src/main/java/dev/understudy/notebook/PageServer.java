@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /**
  * Serves notebooks as web pages on this machine, for users without Jupyter. Each request creates
- * the page from the current file.
+ * the page from the current file. Every page and file requires the token of {@link #withToken}.
  */
 public final class PageServer implements AutoCloseable {
   /** Adds scripts to the index and to the pages of notebooks, and the routes that they call. */
@@ -25,13 +25,14 @@ public final class PageServer implements AutoCloseable {
     /** The elements to add to the head of a page. Scripts must have this nonce. */
     String head(String nonce);
 
-    /** Adds routes, which take precedence over pages. */
-    void addRoutes(GuardedServer server, Vertx vertx);
+    /** Adds routes, which take precedence over pages. The token is that of the server. */
+    void addRoutes(GuardedServer server, Token token, Vertx vertx);
   }
 
   private static final String HTML = "text/html; charset=utf-8";
 
   private final Vertx vertx = GuardedServer.smallVertx();
+  private final Token token = Token.random();
   private final Map<String, Path> notebooks;
   private final NearbyFiles files;
   private final Optional<Extension> extension;
@@ -67,8 +68,8 @@ public final class PageServer implements AutoCloseable {
     notebooks.forEach(
         path -> byName.put("/" + path.getFileName().toString().replace(".ipynb", ".html"), path));
     PageServer pages = new PageServer(byName, new NearbyFiles(project), extension);
-    GuardedServer server = GuardedServer.loopback(port);
-    extension.ifPresent(more -> more.addRoutes(server, pages.vertx));
+    GuardedServer server = GuardedServer.loopback(port).requiringInAddress(pages.token);
+    extension.ifPresent(more -> more.addRoutes(server, pages.token, pages.vertx));
     try {
       pages.port = server.on("GET", "/*", pages::answer).open(pages.vertx);
       return pages;
@@ -93,11 +94,18 @@ public final class PageServer implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + port + "/");
   }
 
+  /** The address of this page with the token, which the browser then keeps for all other pages. */
+  public URI withToken(String page) {
+    return URI.create(address().resolve(page) + "?token=" + token.text());
+  }
+
   private void answer(Exchange exchange) {
     String target = URI.create(exchange.request().path()).getPath();
     // In a sandbox, a script in some file of the project cannot read what an extension has stored.
     boolean isOurs = target.equals("/") || notebooks.containsKey(pageOf(target));
-    String policy = isOurs ? "frame-ancestors 'none'" : "sandbox allow-scripts allow-downloads";
+    // A document keeps its origin instead of its scripts, or its pictures would lack the cookie.
+    String allowed = target.endsWith(".md") ? "allow-same-origin" : "allow-scripts";
+    String policy = isOurs ? "frame-ancestors 'none'" : "sandbox allow-downloads " + allowed;
     exchange.request().response().putHeader("Content-Security-Policy", policy);
     vertx
         .executeBlocking(() -> find(target))

@@ -3,6 +3,7 @@ package dev.understudy.notebook;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.net.CookieManager;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -20,9 +21,12 @@ class PageServerTest {
   @TempDir
   private Path folder;
 
-  private static HttpResponse<String> get(URI address) throws Exception {
-    return HttpClient.newHttpClient()
-        .send(HttpRequest.newBuilder(address).build(), HttpResponse.BodyHandlers.ofString());
+  private final HttpClient browser =
+      HttpClient.newBuilder().cookieHandler(new CookieManager()).build();
+
+  private HttpResponse<String> get(URI address) throws Exception {
+    return browser.send(
+        HttpRequest.newBuilder(address).build(), HttpResponse.BodyHandlers.ofString());
   }
 
   @Test
@@ -65,7 +69,7 @@ class PageServerTest {
     Path good = Notebooks.copy("healthy-expected.ipynb", folder);
     Path bad = Notebooks.copy("throws.ipynb", folder);
     try (PageServer server = PageServer.start(List.of(good, bad), 0, folder)) {
-      URI home = server.address();
+      URI home = server.withToken("/");
       assertThat(home.getHost()).isEqualTo("127.0.0.1");
       assertThat(get(home).body()).contains("<a href=\"/healthy-expected.html\">Copies</a>");
       assertThat(get(home.resolve("healthy-expected.html")).body()).contains("<b>primary</b>");
@@ -89,7 +93,7 @@ class PageServerTest {
     write("one.class", "no text");
     try (PageServer server = PageServer.start(List.of(first, second), 0, folder)) {
       URI home = server.address();
-      URI page = home.resolve("healthy-expected.html");
+      URI page = server.withToken("healthy-expected.html");
       assertThat(get(page).body())
           .contains("<nav> <a href=\"/\">All notebooks</a> <a href=\"/throws");
       assertThat(get(page.resolve("throws.ipynb")).body()).contains("\u2190 Copies</a>");
@@ -106,6 +110,22 @@ class PageServerTest {
         assertThat(get(home.resolve(hidden)).statusCode()).as(hidden).isEqualTo(404);
       }
       assertThat(statusFor("example.org", home)).isEqualTo(403);
+    }
+  }
+
+  @Test
+  @DisplayName("No page and no file is served before the browser has shown the token")
+  void token() throws Exception {
+    Path notebook = Notebooks.copy("healthy-expected.ipynb", folder);
+    write("yours/Homework.java", "class Homework {}");
+    try (PageServer server = PageServer.start(List.of(notebook), 0, folder)) {
+      for (String page :
+          List.of("/", "healthy-expected.html", "yours/Homework.java", "none", "/?token=wrong")) {
+        assertThat(get(server.address().resolve(page)).statusCode()).as(page).isEqualTo(403);
+      }
+      get(server.withToken("/"));
+      assertThat(get(server.address().resolve("yours/Homework.java")).body())
+          .isEqualTo("class Homework {}");
     }
   }
 

@@ -296,7 +296,7 @@ class AccessibilityBrowserTest {
     List<Path> notebook = List.of(folder.resolve("course/notebooks/votes.ipynb"));
     NotebookEditor editor = new NotebookEditor(notebook, JavaCommand.ofThisJvm());
     try (PageServer server = PageServer.start(notebook, 0, folder, editor)) {
-      browser.open(editor.withToken(server.address().resolve("votes.html")));
+      browser.open(server.withToken("votes.html"));
       browser.until("document.querySelector('.toolbar')");
       assertAccessible();
     }

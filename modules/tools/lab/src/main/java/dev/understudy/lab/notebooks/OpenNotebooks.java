@@ -67,8 +67,7 @@ public final class OpenNotebooks {
     try (PageServer server = PageServer.start(notebooks, port, project.root(), editor)) {
       console.tell(
           "showing the notebooks as pages, to edit and run without Jupyter; Ctrl-C ends it");
-      URI address = server.address().resolve(page.isEmpty() ? "/" : page + ".html");
-      show(editor.withToken(address), options);
+      show(server.withToken(page.isEmpty() ? "/" : page + ".html"), options);
       ended.await();
       return Exit.INTERRUPTED;
     } finally {

@@ -30,8 +30,9 @@ class EmbeddedPagesRealTimeTest extends InEmptyProject {
     URI address = awaitAddress(call);
     assertThat(address.getHost()).isEqualTo("127.0.0.1");
     assertThat(get(address)).contains("01-sum.html");
-    assertThat(get(address.resolve("01-sum.html"))).contains("1234567", "notebook.js");
-    assertThat(get(address.resolve("api/file?notebook=01-sum.ipynb&" + address.getFragment())))
+    assertThat(get(address.resolve("01-sum.html?" + address.getQuery())))
+        .contains("1234567", "notebook.js");
+    assertThat(get(address.resolve("api/file?notebook=01-sum.ipynb&" + address.getQuery())))
         .contains("1234567 * 8");
     lab.interrupt();
     assertThat(call.get().status()).isEqualTo(Exit.INTERRUPTED);
@@ -48,7 +49,8 @@ class EmbeddedPagesRealTimeTest extends InEmptyProject {
     URI address = awaitAddress(call);
 
     assertThat(get(address)).contains("1234567");
-    assertThat(get(address.resolve("/"))).containsSubsequence("tour.html", "00-sum.html");
+    assertThat(get(address.resolve("/?" + address.getQuery())))
+        .containsSubsequence("tour.html", "00-sum.html");
     lab.interrupt();
     assertThat(call.get().status()).isEqualTo(Exit.INTERRUPTED);
   }
@@ -61,9 +63,9 @@ class EmbeddedPagesRealTimeTest extends InEmptyProject {
     var call = CompletableFuture.supplyAsync(
         () -> lab.call("notebooks", "9b", "--embedded", "--no-browser"));
     URI address = awaitAddress(call);
-    assertThat(address.getFragment()).startsWith("token=");
+    assertThat(address.getQuery()).startsWith("token=");
     assertThat(get(address)).contains("1234567", "notebook.js");
-    assertThat(get(address.resolve("/"))).contains("09-sum.html");
+    assertThat(get(address.resolve("/?" + address.getQuery()))).contains("09-sum.html");
     lab.interrupt();
     assertThat(call.get().status()).isEqualTo(Exit.INTERRUPTED);
   }
