@@ -97,6 +97,11 @@ final class Troubles {
         .map(failure -> named(member) + ": " + words(failure));
   }
 
+  /** False if the port of some member is known to be closed. */
+  boolean mayAllListen() {
+    return failures.values().stream().noneMatch(Troubles::isNobodyListening);
+  }
+
   String named(String member) {
     return member + directory.addressOf(member).map(at -> " at " + at).orElse("");
   }

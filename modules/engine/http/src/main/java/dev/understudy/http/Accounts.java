@@ -51,6 +51,16 @@ public final class Accounts {
     }
   }
 
+  /** {@code UNDERSTUDY_ALLOW_USERS} has a name that no account has. */
+  public static final class UnknownAccountException extends IllegalArgumentException {
+    private static final long serialVersionUID = 1;
+
+    UnknownAccountException(String name) {
+      super(OPTION + " names '" + name
+          + "', which is no account of this machine: give names or uids, separated by commas");
+    }
+  }
+
   private record Question(Socket socket, CompletableFuture<Caller> answer) {}
 
   private final LongPredicate allowed;
@@ -76,7 +86,7 @@ public final class Accounts {
    * The user of this process, root, and those that the variable {@code UNDERSTUDY_ALLOW_USERS} lists
    * by name or uid, with commas between them. {@code *} stands for all.
    *
-   * @throws IllegalArgumentException if a name is that of no account
+   * @throws UnknownAccountException if a name is that of no account
    */
   public static Accounts ofThisProcess() {
     return allowing(System.getenv().getOrDefault(OPTION, ""), SocketTable.ofThisMachine());
@@ -90,12 +100,7 @@ public final class Accounts {
     }
     Set<UserPrincipal> further = new HashSet<>();
     for (String name : names) {
-      further.add(
-          account(name)
-              .orElseThrow(
-                  () -> new IllegalArgumentException(
-                      OPTION + " names '" + name
-                          + "', which is no account of this machine: give names or uids, separated by commas")));
+      further.add(account(name).orElseThrow(() -> new UnknownAccountException(name)));
     }
     long own = ownUid();
     return new Accounts(

@@ -1,6 +1,7 @@
 package dev.understudy.lab.cli;
 
 import dev.understudy.coach.ExerciseException;
+import dev.understudy.http.Accounts.UnknownAccountException;
 import dev.understudy.launch.internal.LogLine;
 import dev.understudy.notebook.NotebookException;
 import java.util.List;
@@ -47,7 +48,9 @@ public final class Complaints implements IParameterExceptionHandler, IExecutionE
       complain(known.get().getMessage());
       return known.get() instanceof WrongInput ? Exit.WRONG_INPUT : Exit.DOES_NOT_HOLD;
     }
-    if (problem instanceof NotebookException || problem instanceof ExerciseException) {
+    if (problem instanceof NotebookException
+        || problem instanceof ExerciseException
+        || problem instanceof UnknownAccountException) {
       return complain(problem.getMessage());
     }
     if (problem instanceof InterruptedException) {
