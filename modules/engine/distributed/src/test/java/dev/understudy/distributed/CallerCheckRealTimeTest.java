@@ -1,12 +1,15 @@
 package dev.understudy.distributed;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.understudy.http.Accounts;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 @EnabledOnOs(OS.LINUX)
 @Tag("real-time")
@@ -69,6 +73,26 @@ class CallerCheckRealTimeTest {
   void whoChecks() {
     assertThat(admitsUnknown(listed)).isFalse();
     assertThat(admitsUnknown(JoinOptions.guest(list))).isTrue();
+  }
+
+  @Test
+  @DisplayName("Root calls the cluster of another account as a guest, and so hears its answers")
+  void clientOfAnotherAccount(@TempDir Path data) throws IOException {
+    assumeThat(Files.getAttribute(data, "unix:uid")).as("only root gives away").isEqualTo(0);
+    list.write(data);
+    assertThat(takesListedAddress(data)).isTrue();
+    Files.setAttribute(data, "unix:uid", 65_534);
+    assertThat(takesListedAddress(data)).isFalse();
+  }
+
+  private boolean takesListedAddress(Path data) {
+    DistributedCluster.Client client = DistributedCluster.joinAsClient(data);
+    try (client) {
+      Bus.open(listed, directory, troubles).close();
+      return false;
+    } catch (DistributedCluster.AddressTakenException taken) {
+      return true;
+    }
   }
 
   private boolean admitsUnknown(JoinOptions options) {
