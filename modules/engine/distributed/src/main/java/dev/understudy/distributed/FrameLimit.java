@@ -71,9 +71,9 @@ final class FrameLimit implements Transport, io.vertx.core.transport.Transport {
   /** Nothing is read from a connection until the server has it. The server may close meanwhile. */
   private void handOverIfAdmitted(ChannelHandlerContext server, Channel connection) {
     Runnable close = connection.unsafe()::closeForcibly; // close() needs an event loop
+    InetSocketAddress remote = (InetSocketAddress) connection.remoteAddress();
     callers
-        .admits((InetSocketAddress) connection.remoteAddress(), (InetSocketAddress)
-            connection.localAddress())
+        .admits(remote, (InetSocketAddress) connection.localAddress())
         .thenAcceptAsync(
             isAdmitted -> {
               if (isAdmitted && server.channel().isActive()) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import dev.understudy.http.Accounts;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -98,7 +99,7 @@ class CallerCheckRealTimeTest {
   private boolean admitsUnknown(JoinOptions options) {
     Bus bus = Bus.open(JoinOptions.guest(list), directory, troubles); // so that sockets are listed
     try {
-      InetSocketAddress nowhere = new InetSocketAddress("127.0.0.1", 0);
+      InetSocketAddress nowhere = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
       return CallerCheck.of(options, troubles)
           .admits(nowhere, nowhere)
           .toCompletableFuture()

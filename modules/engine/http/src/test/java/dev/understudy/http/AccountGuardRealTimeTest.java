@@ -92,7 +92,7 @@ class AccountGuardRealTimeTest {
   @CsvSource({"INET, 127.0.0.1", "INET, 127.0.0.2", "INET6, 127.0.0.1", "INET6, ::1"})
   void families(StandardProtocolFamily family, String host) throws IOException {
     if (family == StandardProtocolFamily.INET6) {
-      assumeThat(NetworkInterface.getByInetAddress(InetAddress.getByName("::1")))
+      assumeThat(NetworkInterface.getByInetAddress(InetAddress.getAllByName("::1")[0]))
           .isNotNull();
     }
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName(host));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.http.Accounts.Caller;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,8 +22,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Who is allowed, by a table of sockets that the test writes. */
 @EnabledOnOs(OS.LINUX)
 class AccountsTest {
-  private static final InetSocketAddress CALLER = new InetSocketAddress("127.0.0.1", 40_000);
-  private static final InetSocketAddress SERVER = new InetSocketAddress("127.0.0.1", 8001);
+  private static final InetSocketAddress CALLER =
+      new InetSocketAddress(InetAddress.getLoopbackAddress(), 40_000);
+  private static final InetSocketAddress SERVER =
+      new InetSocketAddress(InetAddress.getLoopbackAddress(), 8001);
   private static final String HEADINGS = "  sl  local_address rem_address   st\n";
 
   @TempDir
@@ -68,7 +71,7 @@ class AccountsTest {
   @DisplayName("Neither the server's end nor another connection of that port stands for the caller")
   void otherRows() throws IOException {
     String others = row(SERVER, CALLER, "01", 0)
-        + row(CALLER, new InetSocketAddress("127.0.0.1", 8002), "01", 0)
+        + row(CALLER, new InetSocketAddress(InetAddress.getLoopbackAddress(), 8002), "01", 0)
         + row(new InetSocketAddress("127.0.0.2", CALLER.getPort()), SERVER, "01", 0);
     assertThat(caller("", table(others)).isAllowed()).isFalse();
     assertThat(caller("", table(others + row(CALLER, SERVER, "01", 54_321))).refusal())
