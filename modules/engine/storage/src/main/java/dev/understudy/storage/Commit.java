@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 /**
  * A command with its client and time, as a {@link DurableStore} writes it to its journal.
  *
- * @param epochMillis when it was written, in milliseconds since 1970 (UTC); never less than in the
- *     previous commit
+ * @param epochMillis when it was written, in milliseconds since 1970 (UTC); less than in the
+ *     previous commit if the clock was set back
  * @param client the name of the client
  * @param sequence the client's number for the command
  * @param command what to do

@@ -58,7 +58,6 @@ public final class DurableStore {
   private final BackupMark mark; // durable
   private final Commits commits; // volatile: snapshot and journal give them again
   private final FieldWriter fields = new FieldWriter();
-  private long writtenMillis; // volatile: it is in the last commit, too
   private Future<Void> flush; // volatile, like all below: only relevant for this incarnation
   private Throwable failure;
   private Future<SnapshotFile> snapshotUnderWay;
@@ -79,14 +78,13 @@ public final class DurableStore {
     this.snapshots = snapshots;
     this.mark = mark;
     this.commits = commits;
-    this.writtenMillis = commits.lastMillis();
   }
 
   /**
    * Opens or creates the store on a disk, from the newest intact snapshot and the journal after it.
    * Opening twice gives the same state as opening once, even if a crash came in between.
    *
-   * @param clock gives the time of each commit; if it goes back, the time of commits stands still
+   * @param clock gives the time of each commit, also if it goes back, so that a restore notices that
    * @param system the id for a new store, 32 random hex digits; an existing store keeps its own
    * @return the store, whose whole state is durable. Fails with {@link CorruptStoreException} or
    *     {@link CorruptJournalException} if data is damaged and there is no intact copy of it;
@@ -307,8 +305,7 @@ public final class DurableStore {
   }
 
   private Future<Answer> write(String client, long sequence, Command command) {
-    writtenMillis = Math.max(writtenMillis, clock.millis());
-    Commit commit = new Commit(writtenMillis, client, sequence, command);
+    Commit commit = new Commit(clock.millis(), client, sequence, command);
     commit.writeTo(fields.clear());
     long lsn = log.append(fields.written());
     Future<Answer> answer = commits.add(lsn, log.lastChecksum(), commit);

@@ -185,25 +185,40 @@ public final class Backups {
    * Deletes the links that a retention does not keep. Whenever this is interrupted, the remaining
    * links can be restored.
    *
-   * @return the deleted links
+   * @return the deleted links. Fails with {@link RefusedBackupException}, and deletes none, if a
+   *     link that would stay is damaged
    */
   public Future<List<Link>> prune(Retention retention) {
     return leased(target, "prune", names -> {
       Contents contents = list();
-      List<Link> order = rules.inOrderOfDeletion(retention.dropped(contents), contents.links());
-      // The link that replaces these may be unsynced, and a crash could keep only the deletes.
-      Future<Void> durable = order.isEmpty()
-          ? Future.succeededFuture()
-          : target.sync().compose(synced -> Reach.beforeDeleting(order, contents, target, job));
-      return durable
-          .compose(synced -> Steps.each(order, link -> {
-            target.delete(FileNames.verified(link.id()));
-            target.delete(FileNames.manifest(link.id()));
-            return target.sync();
-          }))
-          .compose(deleted -> Contents.sweep(target))
-          .map(order);
+      return dropped(retention, contents).compose(order -> delete(order, contents));
     });
+  }
+
+  /** What {@link #prune} would delete, or its refusal. Changes nothing. */
+  public Future<List<Link>> wouldPrune(Retention retention) {
+    return Future.<Void>succeededFuture().compose(now -> dropped(retention, list()));
+  }
+
+  private Future<List<Link>> dropped(Retention retention, Contents contents) {
+    List<Link> dropped = retention.dropped(contents);
+    return Retention.checkRest(dropped, contents, target, job).map(dropped);
+  }
+
+  private Future<List<Link>> delete(List<Link> dropped, Contents contents) {
+    List<Link> order = rules.inOrderOfDeletion(dropped, contents.links());
+    // The link that replaces these may be unsynced, and a crash could keep only the deletes.
+    Future<Void> durable = order.isEmpty()
+        ? Future.succeededFuture()
+        : target.sync().compose(synced -> Reach.beforeDeleting(order, contents, target, job));
+    return durable
+        .compose(synced -> Steps.each(order, link -> {
+          target.delete(FileNames.verified(link.id()));
+          target.delete(FileNames.manifest(link.id()));
+          return target.sync();
+        }))
+        .compose(deleted -> Contents.sweep(target))
+        .map(order);
   }
 
   /**

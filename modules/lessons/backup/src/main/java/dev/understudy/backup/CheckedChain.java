@@ -67,6 +67,11 @@ final class CheckedChain {
     return chain.root().manifest().system();
   }
 
+  /** The last commit that the goal includes, after {@link #check}. */
+  Point reached() {
+    return reached;
+  }
+
   /** Checks every piece, and that their records continue up to the end of the chain. */
   Future<Void> check() {
     return Steps.each(parts(), part -> {

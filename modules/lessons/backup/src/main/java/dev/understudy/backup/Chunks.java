@@ -22,6 +22,11 @@ final class Chunks {
     this.bytesTotal = bytesTotal;
   }
 
+  /** For reading that does not count as the progress of the job. */
+  static Chunks silent(Job job) {
+    return new Chunks(job.withProgress((done, total) -> {}), 0);
+  }
+
   /**
    * Reads a part of a file. The buffer of a chunk is used again for the next one.
    *

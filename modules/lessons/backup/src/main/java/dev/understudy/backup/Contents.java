@@ -129,6 +129,13 @@ public record Contents(
     });
   }
 
+  /** A copy in which a link counts as incomplete, because its bytes have turned out wrong. */
+  Contents withAltered(String id, String damage) {
+    Map<String, String> more = new TreeMap<>(incomplete);
+    more.put(id, damage);
+    return new Contents(links, damaged, restored, unfinished, more);
+  }
+
   /** The link with this id. */
   public Optional<Link> link(String id) {
     int low = 0;

@@ -53,8 +53,13 @@ public sealed interface Goal {
     }
   }
 
-  /** The last of these links that ends within this goal; this goal if there is none. */
+  /**
+   * The last of these links that ends within this goal; this goal if there is none.
+   *
+   * @throws RefusedBackupException if this is a time that a wrong clock has left in doubt
+   */
   default Goal lastWholeOf(List<Link> links) {
+    ClockCheck.byManifests(this, links);
     Goal last = this;
     for (Link link : links) {
       Point end = link.manifest().to();

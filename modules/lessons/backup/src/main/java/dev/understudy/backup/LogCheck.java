@@ -1,6 +1,7 @@
 package dev.understudy.backup;
 
 import dev.understudy.storage.RecordWalk;
+import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -29,6 +30,16 @@ final class LogCheck {
     this.from = from;
     this.visitor = visitor;
     this.refusal = refusal;
+  }
+
+  /** Reads and checks the log of one link. The visitor sees records before the check has ended. */
+  static Future<Void> read(Link link, BackupTarget target, Job job, RecordWalk.Visitor visitor) {
+    Chunks chunks = Chunks.silent(job);
+    LogCheck log = new LogCheck(
+        link.manifest().from(), visitor, why -> RefusedBackupException.altered(link, why));
+    return Steps.each(
+        link.manifest().logPieces(),
+        piece -> chunks.read(target, link, piece, log.of(piece.file(), piece.offset())));
   }
 
   /** Returns the check for the chunks of the next file from this offset. It ignores snapshots. */

@@ -42,10 +42,11 @@ public record Manifest(
 
   /** The last piece of the log, or null if there is none. */
   Piece lastLogPiece() {
-    return pieces.stream()
-        .filter(piece -> FileNames.isSegment(piece.file()))
-        .reduce((older, newer) -> newer)
-        .orElse(null);
+    return logPieces().stream().reduce((older, newer) -> newer).orElse(null);
+  }
+
+  List<Piece> logPieces() {
+    return pieces.stream().filter(piece -> FileNames.isSegment(piece.file())).toList();
   }
 
   Buffer write() {

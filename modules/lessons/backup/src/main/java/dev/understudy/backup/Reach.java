@@ -41,6 +41,7 @@ final class Reach {
 
   /** The chain to an index or a time, from the manifests alone. */
   static Chain byManifests(Goal goal, Contents contents, BackupRules rules) {
+    ClockCheck.byManifests(goal, contents.links());
     Reach reach = new Reach(contents, rules, List.of());
     for (Link link : reach.intact(link -> true)) {
       reach.new Walk(link, link.manifest().from()).finish();
@@ -48,17 +49,47 @@ final class Reach {
     return reach.best(goal).orElseThrow(() -> reach.refusal(goal));
   }
 
+  /** The chain to a goal, with all its bytes checked. An index or a time avoids altered links. */
+  static Future<CheckedChain> checkedChainTo(
+      Goal goal, Contents contents, BackupTarget target, Job job, BackupRules rules) {
+    return chainTo(goal, contents, target, job, rules)
+        .compose(chain -> {
+          CheckedChain checked = new CheckedChain(target, chain, goal, job, rules);
+          return checked
+              .check()
+              .compose(intact -> goal instanceof Goal.ToIndex
+                  ? ForkCheck.of(chain, checked.reached(), contents, target, job)
+                  : Future.<Void>succeededFuture())
+              .map(checked);
+        })
+        .recover(cause -> alteredLink(goal, cause)
+            .filter(id -> !contents.incomplete().containsKey(id))
+            .map(id -> contents.withAltered(id, cause.getMessage()))
+            .map(rest -> checkedChainTo(goal, rest, target, job, rules))
+            .orElseGet(() -> Future.failedFuture(cause)));
+  }
+
+  private static Optional<String> alteredLink(Goal goal, Throwable cause) {
+    return isIndexOrTime(goal) && cause instanceof RefusedBackupException refused
+        ? refused.alteredLink()
+        : Optional.empty();
+  }
+
+  private static boolean isIndexOrTime(Goal goal) {
+    return goal instanceof Goal.ToTime || goal instanceof Goal.ToIndex;
+  }
+
   /** The chain to any goal. For a time it is of the history that ran then. */
-  static Future<Chain> chainTo(Goal goal, BackupTarget target, Job job, BackupRules rules) {
-    Contents contents = Contents.of(target);
-    if (!(goal instanceof Goal.ToTime || goal instanceof Goal.ToIndex)) {
+  private static Future<Chain> chainTo(
+      Goal goal, Contents contents, BackupTarget target, Job job, BackupRules rules) {
+    if (!isIndexOrTime(goal)) {
       return Future.succeededFuture(Chain.to(goal, contents, rules));
     }
     Chain.checkNewestIsKnown(goal, contents);
     boolean isTime = goal instanceof Goal.ToTime;
     Reach reach = new Reach(contents, rules, isTime ? Sightings.savedIn(target) : List.of());
-    return reach
-        .survey(link -> Span.of(link).contains(goal), goal, target, job)
+    return ClockCheck.byLogs(goal, contents, target, job)
+        .compose(sound -> reach.survey(link -> Span.of(link).contains(goal), goal, target, job))
         .compose(done -> reach
             .best(goal)
             .map(Future::succeededFuture)
@@ -104,7 +135,6 @@ final class Reach {
 
   /** Adds the spans of these links. */
   private Future<Void> survey(Predicate<Link> which, Goal goal, BackupTarget target, Job job) {
-    Job silent = job.withProgress((done, total) -> {});
     return Steps.each(intact(which.and(link -> !surveyed.contains(link.id()))), link -> {
       surveyed.add(link.id());
       Point from = link.manifest().from();
@@ -117,21 +147,15 @@ final class Reach {
       } else if (read.lsn() <= from.lsn() && passed.contains(Sighting.of(to))) {
         new Walk(link, to).finish(); // a newer link has the same log
       } else {
-        return read(link, target, new Chunks(silent, 0));
+        return read(link, target, job);
       }
       return Future.succeededFuture();
     });
   }
 
-  private Future<Void> read(Link link, BackupTarget target, Chunks chunks) {
+  private Future<Void> read(Link link, BackupTarget target, Job job) {
     Walk walk = new Walk(link, link.manifest().from());
-    LogCheck log = new LogCheck(walk.first, walk, why -> RefusedBackupException.altered(link, why));
-    List<Piece> segments = link.manifest().pieces().stream()
-        .filter(piece -> FileNames.isSegment(piece.file()))
-        .toList();
-    return Steps.each(
-            segments,
-            piece -> chunks.read(target, link, piece, log.of(piece.file(), piece.offset())))
+    return LogCheck.read(link, target, job, walk)
         .onSuccess(done -> {
           walk.finish();
           read = link.manifest().from();

@@ -1,5 +1,7 @@
 package dev.understudy.backup;
 
+import java.util.Optional;
+
 /**
  * A backup is damaged or incomplete, or a restore is not possible at the given place. Nothing was
  * written. The message names the link or file, and says what was expected and what to do.
@@ -8,32 +10,54 @@ public final class RefusedBackupException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final boolean isDamage;
+  private final String alteredLink; // its id, or null
+  private final String clockDoubt; // or null
 
   /** Says what is wrong; see {@link String#formatted}. */
   public RefusedBackupException(String message, Object... details) {
-    this(false, message, details);
+    this(false, null, null, message.formatted(details));
   }
 
-  private RefusedBackupException(boolean isDamage, String message, Object... details) {
-    super(message.formatted(details));
+  private RefusedBackupException(
+      boolean isDamage, String alteredLink, String clockDoubt, String message) {
+    super(message);
     this.isDamage = isDamage;
+    this.alteredLink = alteredLink;
+    this.clockDoubt = clockDoubt;
   }
 
   static RefusedBackupException damaged(String message, Object... details) {
-    return new RefusedBackupException(true, message, details);
+    return new RefusedBackupException(true, null, null, message.formatted(details));
   }
 
   static RefusedBackupException altered(Link link, String why) {
-    return damaged(
-        "%s is altered: %s; copy it from another region, or restore to a point before it",
-        link.id(), why);
+    String message =
+        "%s is altered: %s; copy it from another region, or restore to a point before it";
+    return new RefusedBackupException(true, link.id(), null, message.formatted(link.id(), why));
+  }
+
+  static RefusedBackupException wrongClock(String message, Object... details) {
+    String doubt = message.formatted(details);
+    String advice = ". Name the write instead: toIndex(N) or --to-index N restores the first N"
+        + " records, and ./lab backup list shows the records of each backup";
+    return new RefusedBackupException(false, null, doubt, doubt + advice);
   }
 
   /** The same refusal with a further clause, unless that is empty. */
   RefusedBackupException followedBy(String more) {
     return more.isEmpty()
         ? this
-        : new RefusedBackupException(isDamage, "%s; %s", getMessage(), more);
+        : new RefusedBackupException(isDamage, null, clockDoubt, getMessage() + "; " + more);
+  }
+
+  /** The id of the link whose bytes do not match its manifest, if that is the reason. */
+  Optional<String> alteredLink() {
+    return Optional.ofNullable(alteredLink);
+  }
+
+  /** If a wrong clock has left a time in doubt: the evidence, without the advice. */
+  public Optional<String> clockDoubt() {
+    return Optional.ofNullable(clockDoubt);
   }
 
   /** True if the backup is damaged or incomplete, false if the request was wrong. */

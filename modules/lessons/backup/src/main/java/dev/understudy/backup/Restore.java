@@ -39,12 +39,15 @@ public final class Restore {
     return new Restore(target, new Goal.Latest(), Job.plain(), rules);
   }
 
-  /** Restores only the first {@code lsn} commits, from the newest link that has the last one. */
+  /** Restores only the first {@code lsn} commits, from the newest intact link that has the last one. */
   public Restore toIndex(long lsn) {
     return to(new Goal.ToIndex(lsn));
   }
 
-  /** Restores the commits up to and including this millisecond, of the history that ran then. */
+  /**
+   * Restores the commits up to and including this millisecond, of the history that ran then. A time
+   * that a wrong clock has left in doubt is refused.
+   */
   public Restore toTime(Instant time) {
     return to(new Goal.ToTime(time));
   }
@@ -109,9 +112,7 @@ public final class Restore {
   }
 
   private Future<CheckedChain> checked() {
-    return Reach.chainTo(goal, target, job, rules)
-        .map(chain -> new CheckedChain(target, chain, goal, job, rules))
-        .compose(chain -> chain.check().map(chain));
+    return Reach.checkedChainTo(goal, Contents.of(target), target, job, rules);
   }
 
   private static Future<Restored> write(CheckedChain chain, Disk disk) {

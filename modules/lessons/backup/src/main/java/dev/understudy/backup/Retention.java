@@ -1,5 +1,6 @@
 package dev.understudy.backup;
 
+import io.vertx.core.Future;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -9,8 +10,8 @@ import java.util.TreeSet;
 
 /**
  * Decides which backups are kept: the newest full ones with everything that builds on them, and
- * also the newest chain that was ever restored. It does not touch broken chains and unreadable
- * manifests, because a person should look at them.
+ * also the newest chain that was ever restored. It never drops broken chains and unreadable
+ * manifests, because a person should look at them. Until then, nothing is pruned.
  */
 public final class Retention {
   private final int fulls;
@@ -51,6 +52,39 @@ public final class Retention {
         .findFirst()
         .ifPresent(chain -> kept.add(chain.root().id()));
     return intact.stream().filter(link -> !kept.contains(roots.get(link.id()))).toList();
+  }
+
+  /** Fails unless all that stays after these links are deleted passes its checksums. */
+  static Future<Void> checkRest(
+      List<Link> dropped, Contents contents, BackupTarget target, Job job) {
+    if (dropped.isEmpty()) {
+      return Future.succeededFuture();
+    }
+    for (String damage : contents.damaged().values()) {
+      throw refusal(damage);
+    }
+    for (RefusedBackupException broken :
+        Chain.broken(contents, BackupRules.KEPT).values()) {
+      throw refusal(broken.getMessage());
+    }
+    Set<String> ids = new TreeSet<>(dropped.stream().map(Link::id).toList());
+    List<Link> rest =
+        contents.links().stream().filter(link -> !ids.contains(link.id())).toList();
+    Chunks chunks =
+        new Chunks(job, rest.stream().mapToLong(link -> link.manifest().bytes()).sum());
+    return Steps.each(
+            rest,
+            link -> Steps.each(
+                link.manifest().pieces(), piece -> chunks.read(target, link, piece, chunk -> {})))
+        .recover(cause -> Future.failedFuture(
+            cause instanceof RefusedBackupException ? refusal(cause.getMessage()) : cause));
+  }
+
+  private static RefusedBackupException refusal(String damage) {
+    return RefusedBackupException.damaged(
+        "nothing was pruned, because a backup that would stay is damaged: %s. To prune, repair it,"
+            + " or move its files and those of the backups that build on it to another folder",
+        damage);
   }
 
   /** For each link the id of the full link of its chain, unless that chain is broken. */

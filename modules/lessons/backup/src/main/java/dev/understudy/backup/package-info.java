@@ -28,9 +28,10 @@
  *   <li>B2 A missing, reordered, foreign or altered link is refused by name, before any write.
  *   <li>B3 A restore to a time contains exactly the commits up to that time, of the history that
  *       ran then. Otherwise it is refused with the ranges that the backups reach, and the nearest
- *       points.
+ *       points; or because the times of commits and backups show that a clock was wrong.
  *   <li>B4 A backup that is taken under load is a prefix of the commits, in their order.
  *   <li>B5 Retention never deletes what a remaining backup needs, wherever it is interrupted.
+ *       It deletes nothing unless all that remains passes its checksums.
  *   <li>B6 Only a restore that was executed makes a backup a verified one.
  *   <li>B7 A restore writes only inside its target, and only if that is empty.
  * </ul>
@@ -39,7 +40,7 @@
  *
  * <p><b>Forks.</b> A store that is restored to an earlier point and written to begins another
  * history, which PostgreSQL calls a timeline. {@code Reach} finds out which one ran at a time. An
- * index that several histories have means that of the newest link with such a commit.
+ * index that several histories have means that of the newest intact link with such a commit.
  *
  * <p><b>Extensions.</b> {@link Verification} restores a backup to prove it. {@link Retention}
  * deletes old backups, and {@link Backups#copyTo} copies them to another region. {@link TableDump}
@@ -55,6 +56,7 @@
  * the newest links of a chain disappear together with their manifests, the chain looks like a
  * shorter one, and only a copy in another region can tell. A restore to the current millisecond may
  * miss commits of that very millisecond that no backup has seen yet. Commits that no backup ever
- * saw leave no trace if their store is replaced by a restore of its last backup.
+ * saw leave no trace if their store is replaced by a restore of its last backup. A wrong
+ * clock goes unnoticed if no other time in the target contradicts it.
  */
 package dev.understudy.backup;

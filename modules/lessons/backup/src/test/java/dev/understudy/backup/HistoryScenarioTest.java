@@ -161,6 +161,24 @@ class HistoryScenarioTest {
   }
 
   @Test
+  @DisplayName("A point before a damaged full backup comes from the intact one, whatever byte rots")
+  void beforeDamage() {
+    Instant wanted = write("a");
+    result(backups.full(store));
+    write("bc");
+    Piece piece = result(backups.full(store)).manifest().pieces().get(0);
+    String file = FileNames.piece("000002-full", piece.file());
+    for (int offset = 0; offset < piece.bytes(); offset++) {
+      elsewhere.corrupt(file, offset, 1);
+      assertThat(valueOf(restore.toIndex(1))).as("offset %d", offset).isEqualTo("a");
+      assertThat(valueOf(restore.toTime(wanted))).as("offset %d", offset).isEqualTo("a");
+      assertThatThrownBy(() -> valueOf(restore.toIndex(2)))
+          .hasMessageContaining("000002-full is altered");
+      elsewhere.corrupt(file, offset, 1);
+    }
+  }
+
+  @Test
   @DisplayName("The latest state is that of the newest link, although an abandoned log is longer")
   void abandonedLog() {
     write("a");
@@ -204,7 +222,9 @@ class HistoryScenarioTest {
     write("e");
     result(ahead.log(store));
     assertThatThrownBy(() -> valueOf(restore.toTime(inHole))).hasMessageContaining("out of reach");
-    assertThat(valueOf(restore.toTime(wanted))).isEqualTo("abcd");
+    assertThatThrownBy(() -> valueOf(restore.toTime(wanted)))
+        .hasMessageContaining("the dates of the backups disagree");
+    assertThat(valueOf(restore.toIndex(4))).isEqualTo("abcd");
   }
 
   @Test

@@ -76,11 +76,36 @@ class RetentionTest {
   void brokenStays() {
     chains(3);
     vault.delete("000002-incremental.json");
+    assertThatThrownBy(() -> result(backups.prune(Retention.keepFull(1))))
+        .hasMessageContainingAll("nothing was pruned", "000002-incremental, which is missing");
     vault.disk.corrupt("000004-full.json", 50, 1);
-    result(backups.prune(Retention.keepFull(1)));
+    assertThatThrownBy(() -> result(backups.prune(Retention.keepFull(1))))
+        .hasMessageContainingAll("nothing was pruned", "000004-full.json is altered");
     assertThat(ids()).contains("000003-log", "000005-incremental", "000006-log", "000007-full");
     assertThat(backups.list().damaged()).containsKey("000004-full.json");
     assertThat(vault.list()).anyMatch(name -> name.startsWith("000004-full.wal"));
+  }
+
+  @Test
+  @DisplayName("B5: nothing is deleted if a byte has changed in any file that would stay")
+  void rotInWhatStays() {
+    chains(1);
+    source.snapshot();
+    chains(1);
+    Retention retention = Retention.keepFull(1);
+    List<String> all = ids();
+    for (Link link : backups.list().links().subList(3, 6)) {
+      for (Piece piece : link.manifest().pieces()) {
+        String file = FileNames.piece(link.id(), piece.file());
+        vault.disk.corrupt(file, piece.bytes() - 3, 1);
+        assertThatThrownBy(() -> result(backups.wouldPrune(retention))).hasMessageContaining(file);
+        assertThatThrownBy(() -> result(backups.prune(retention)))
+            .hasMessageContainingAll("nothing was pruned", file);
+        assertThat(ids()).isEqualTo(all);
+        vault.disk.corrupt(file, piece.bytes() - 3, 1);
+      }
+    }
+    assertThat(result(backups.prune(retention))).hasSize(3);
   }
 
   @Test

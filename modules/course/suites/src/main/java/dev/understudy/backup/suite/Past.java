@@ -33,6 +33,7 @@ final class Past {
   private final List<SortedMap<String, String>> states = new ArrayList<>(); // after each of them
   private Instant first; // time that can be restored; null before the first full backup
   private Instant last;
+  private long behindMillis;
 
   Past(TracedDisk trace) {
     this.trace = trace;
@@ -43,12 +44,13 @@ final class Past {
     states.add(store.content());
   }
 
-  /** Moves the clock; backwards if negative. */
+  /** Moves the clock; backwards if negative. Times then stand still until it has caught up. */
   Past after(long millis) {
     if (millis < 0) {
       trace.note("the clock is set back by " + -millis + " ms");
     }
-    clock.forward(Duration.ofMillis(millis));
+    clock.forward(Duration.ofMillis(Math.max(0, millis - behindMillis)));
+    behindMillis = Math.max(0, behindMillis - millis);
     return this;
   }
 

@@ -82,7 +82,6 @@ public final class StoreChaos {
   private ExactlyOnceStore model = new ExactlyOnceStore();
   private long modelled;
   private long acknowledged;
-  private Instant time = Instant.EPOCH;
   private boolean isStopped;
   private Hold hold;
 
@@ -228,10 +227,6 @@ public final class StoreChaos {
     catchUp(last);
     require(
         store.stateHash() == model.stateHash(), "W7", "the state is not that of %d commits", last);
-    if (store.lastTime().isBefore(time)) {
-      throw new AssertionError("the time goes back to " + store.lastTime() + " from " + time);
-    }
-    time = store.lastTime();
     for (SnapshotFile snapshot : store.snapshotFiles()) {
       require(
           snapshot.lsn() <= last, "S4", "a snapshot at %d, %d is durable", snapshot.lsn(), last);

@@ -3,7 +3,6 @@ package dev.understudy.lab.store;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.backup.Backups;
-import dev.understudy.backup.Contents;
 import dev.understudy.backup.Link;
 import dev.understudy.backup.Retention;
 import dev.understudy.lab.cli.Console;
@@ -13,7 +12,6 @@ import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.Progress;
 import dev.understudy.lab.cli.WrongInput;
 import dev.understudy.store.LinkJson;
-import io.vertx.core.Future;
 import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -25,7 +23,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "prune",
     description = "Deletes old backups. Keeps the newest full backups with everything that builds"
-        + " on them, and the newest one that was ever restored. No chain is broken.")
+        + " on them, and the newest one that was ever restored. Deletes nothing unless all that"
+        + " stays passes its checksums.")
 final class BackupPrune implements Callable<Integer> {
   private static final String SCHEMA = "understudy-backup-prune-1";
 
@@ -56,9 +55,10 @@ final class BackupPrune implements Callable<Integer> {
       throw new WrongInput("--keep " + keep + ": give 1 or more; to keep none, delete the folder");
     }
     Retention retention = Retention.keepFull(keep);
-    List<Link> gone = work.run((vertx, target, job) -> isDry
-        ? Future.succeededFuture(retention.dropped(Contents.of(target)))
-        : Backups.of(target, Clock.systemUTC()).as(job).prune(retention));
+    List<Link> gone = work.run((vertx, target, job) -> {
+      Backups backups = Backups.of(target, Clock.systemUTC()).as(job);
+      return isDry ? backups.wouldPrune(retention) : backups.prune(retention);
+    });
     output.answer(() -> json(gone), () -> text(gone));
     return Exit.HOLDS;
   }

@@ -172,10 +172,13 @@ final class BackupRestore implements Callable<Integer> {
     if (!joinsFiles) {
       Restore.checkFolder(into);
     }
+    Goal asked = goal();
+    Goal goal = until == null
+        ? asked
+        : work.run((vertx, target, job) -> Future.succeededFuture(asked.lastWholeOf(links)));
     Path room = joinsFiles ? data : data.getParent();
     return calls.withCluster(Files.createTempDirectory(room, ".restoring"), scratch -> {
-      Restored restored =
-          restore(until == null ? goal() : goal().lastWholeOf(links), scratch.resolve("store"));
+      Restored restored = restore(goal, scratch.resolve("store"));
       String next = ClusterBackup.found(
           scratch.resolve("store"),
           scratch,
