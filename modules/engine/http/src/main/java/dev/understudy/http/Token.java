@@ -2,12 +2,11 @@ package dev.understudy.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.understudy.launch.TemporaryFiles;
+import dev.understudy.launch.PrivateFiles;
 import io.vertx.core.http.Cookie;
 import io.vertx.core.http.CookieSameSite;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -70,11 +69,6 @@ public record Token(String text) {
 
   /** Replaces a file in one step. Only its owner can read it. */
   public static void writeSecretFile(Path file, String content) throws IOException {
-    Path part = TemporaryFiles.secretNextTo(file);
-    try {
-      TemporaryFiles.rename(Files.writeString(part, content), file);
-    } finally {
-      Files.deleteIfExists(part);
-    }
+    PrivateFiles.replaceSecret(file, content);
   }
 }

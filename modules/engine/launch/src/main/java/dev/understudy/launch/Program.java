@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -151,7 +152,7 @@ public final class Program {
     return this;
   }
 
-  /** Appends the output to a file. */
+  /** Appends the output to a file. A new one is {@linkplain PrivateFiles private}. */
   public Program outputTo(Path log) {
     builder.redirectOutput(Redirect.appendTo(log.toFile()));
     return this;
@@ -182,6 +183,12 @@ public final class Program {
 
   /** Starts the program. It runs until it ends by itself, or by {@link #end} or {@link #kill}. */
   public Process start() throws IOException {
+    for (Redirect log : List.of(builder.redirectOutput(), builder.redirectError())) {
+      if (log.type() == Redirect.Type.APPEND) {
+        PrivateFiles.open(log.file().toPath(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)
+            .close();
+      }
+    }
     return builder.start();
   }
 

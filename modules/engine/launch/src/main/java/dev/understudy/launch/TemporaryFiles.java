@@ -10,10 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.AclEntry;
-import java.nio.file.attribute.AclEntryPermission;
-import java.nio.file.attribute.AclEntryType;
-import java.nio.file.attribute.AclFileAttributeView;
+import java.nio.file.attribute.FileAttribute;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -72,39 +69,59 @@ public final class TemporaryFiles {
   public static void renameDurably(Path from, Path to) throws IOException {
     sync(from, StandardOpenOption.WRITE);
     rename(from, to);
-    if (to.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-      sync(to.toAbsolutePath().getParent(), StandardOpenOption.READ);
+    syncName(to);
+  }
+
+  /** Gives a file or a folder the mode and the group of the one that it will replace, if any. */
+  public static void keepMode(Path old, Path successor) throws IOException {
+    if (Files.exists(old)) {
+      FileModes.copy(old, successor);
+    }
+  }
+
+  /** Fills a file that exists and is empty. */
+  @FunctionalInterface
+  public interface Content {
+    /** Writes to it, and keeps it under this name. */
+    void writeTo(Path file) throws IOException;
+  }
+
+  /**
+   * Writes or replaces a file of the user's in one step: a reader finds all of the old text or all of
+   * the new. A file that exists keeps its mode. Data and secrets go through {@link PrivateFiles}.
+   */
+  public static void replace(Path file, String text) throws IOException {
+    String mode = Files.exists(file) ? "rw-------" : "rw-rw-rw-";
+    replace(file, FileModes.initial(file, mode), part -> {
+      Files.writeString(part, text);
+      keepMode(file, part);
+    });
+  }
+
+  /** Writes, syncs and renames. The channel is opened first, since the file may become read-only. */
+  static void replace(Path file, FileAttribute<?>[] mode, Content content) throws IOException {
+    Path part = Files.createTempFile(file.toAbsolutePath().getParent(), ".part", ".tmp", mode);
+    try {
+      try (FileChannel channel = whenFree(() -> FileChannel.open(part, StandardOpenOption.WRITE))) {
+        content.writeTo(part);
+        channel.force(true);
+      }
+      rename(part, file);
+    } finally {
+      Files.deleteIfExists(part);
+    }
+  }
+
+  /** Makes the name of a file durable. Windows cannot sync a folder. */
+  static void syncName(Path file) throws IOException {
+    if (FileModes.existOn(file)) {
+      sync(file.toAbsolutePath().getParent(), StandardOpenOption.READ);
     }
   }
 
   private static void sync(Path path, StandardOpenOption access) throws IOException {
     try (FileChannel channel = whenFree(() -> FileChannel.open(path, access))) {
       channel.force(true);
-    }
-  }
-
-  /** Creates an empty file, in the folder of the given one, that only its owner can read. */
-  public static Path secretNextTo(Path file) throws IOException {
-    Path part = Files.createTempFile(file.toAbsolutePath().getParent(), ".secret", ".tmp");
-    AclFileAttributeView rights = Files.getFileAttributeView(part, AclFileAttributeView.class);
-    if (rights != null && Files.getFileStore(part).supportsFileAttributeView("acl")) {
-      // On Windows a new file inherits the rights of its folder.
-      rights.setAcl(List.of(AclEntry.newBuilder()
-          .setType(AclEntryType.ALLOW)
-          .setPrincipal(rights.getOwner())
-          .setPermissions(AclEntryPermission.values())
-          .build()));
-    }
-    return part;
-  }
-
-  /** Writes or replaces a file in one step: a reader finds all of the old text or all of the new. */
-  public static void replace(Path file, String text) throws IOException {
-    Path part = nextTo(file);
-    try {
-      rename(Files.writeString(part, text), file);
-    } finally {
-      Files.deleteIfExists(part);
     }
   }
 
