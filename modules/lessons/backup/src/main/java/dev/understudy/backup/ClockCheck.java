@@ -4,59 +4,55 @@ import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Refuses a restore to a time that a wrong clock has left in doubt.
  *
  * <p>The log and the numbers of the links give the true order of commits and backups. If their
  * times step back, the clock was ahead before the step or behind after it, and nothing tells which.
- * So the times that the step spans are in doubt. A commit with a wrong time may really belong
- * anywhere up to the next reading outside the step, so the doubt reaches that far.
+ * So the times that the step spans are in doubt. The other end of the wrong period is a jump forward
+ * at least as long, which looks like a pause. So the doubt reaches to every such pause. Without one
+ * before the step it reaches to the beginning of the archive, and without any to its end.
  */
 final class ClockCheck {
-  /** A backup may be dated by another clock, and while commits are in flight. */
+  /** Clocks are adjusted, and a backup may be dated by another one while commits are in flight. */
   private static final Duration MAX_SKEW = Duration.ofSeconds(1);
 
   /** The time of the commit with this number, or else the date of this backup. */
   private record Reading(Instant time, long lsn, String backup) {
-    static final Reading NONE = new Reading(Instant.MIN, 0, null);
-
-    static Reading of(Point commit) {
-      return commit.lsn() == 0 ? NONE : new Reading(commit.time(), commit.lsn(), null);
-    }
-
-    boolean isCommit() {
-      return backup == null;
-    }
-
-    Reading orLater(Reading other) {
-      return other.time.isAfter(time) ? other : this;
-    }
-
     @Override
     public String toString() {
-      return (isCommit() ? "record " + lsn : "the backup " + backup) + " of " + time;
+      return (backup == null ? "record " + lsn : "the backup " + backup) + " of " + time;
     }
   }
 
-  /** Two readings in their true order, of which the second has the earlier time. */
-  private record StepBack(Reading high, Reading low) {}
+  /** Two readings, one directly after the other. */
+  private record Step(Reading first, Reading second) {
+    Duration length() {
+      return Duration.between(first.time, second.time).abs();
+    }
+
+    boolean isInLog() {
+      return first.backup == null && second.backup == null;
+    }
+  }
 
   private final Instant goal;
-  private Instant before = Instant.MIN; // the nearest reading up to the goal
-  private Instant after = Instant.MAX; // the nearest one after it
-  private StepBack across; // a step that spans the goal
-  private StepBack below; // the nearest step below it whose commit may be dated too early
-  private StepBack above; // the nearest step above it whose commit may be dated too late
+  private final List<Step> stepsBack = new ArrayList<>();
+  private Duration pauseBefore = Duration.ZERO; // the longest that begins before the goal
+  private Duration pauseAfter = Duration.ZERO; // the longest that ends after it
 
   private Point previousEnd = Point.START; // of the link before the one that is being read
   private long highestLsn; // of all earlier links
-  private Reading latestDate = Reading.NONE; // of all earlier links
+  private Reading previousDate; // null once the reading after it has been seen
 
   private long lastLsn = -1; // in the link that is being read
-  private Reading latestCommit = Reading.NONE; // in that link
-  private boolean followsEarlierLinks; // true if the next reading is known to come after them
+  private Reading lastCommit; // likewise; null before the first
+  private boolean followsEarlierLinks; // true if the next commit is known to come after them
 
   private ClockCheck(Goal.ToTime goal) {
     this.goal = goal.time().truncatedTo(ChronoUnit.MILLIS);
@@ -89,6 +85,20 @@ final class ClockCheck {
         });
   }
 
+  /**
+   * The full link that is one moment with exactly this time, as those of a blueprint are. It needs
+   * no log, so only the manifests can put it in doubt.
+   */
+  static Optional<Link> momentAt(Goal goal, List<Link> links) {
+    return links.stream()
+        .filter(link -> link.manifest().kind() == Kind.FULL
+            && goal instanceof Goal.ToTime time
+            && Stream.of(link.manifest().from().time(), link.manifest().created(), time.time())
+                .allMatch(
+                    other -> other.toEpochMilli() == link.manifest().to().time().toEpochMilli()))
+        .reduce((older, newer) -> newer);
+  }
+
   private Future<Void> read(Link link, BackupTarget target, Job job) {
     Point from = link.manifest().from();
     return LogCheck.read(link, target, job, (lsn, checksum, end, epochMillis) -> {
@@ -108,8 +118,13 @@ final class ClockCheck {
       followsEarlierLinks |= lastLsn < 0 && commit.lsn() > highestLsn;
       lastLsn = commit.lsn();
       if (commit.lsn() > 0) {
-        onReading(Reading.of(commit));
-        latestCommit = latestCommit.orLater(Reading.of(commit));
+        Reading reading = new Reading(commit.time(), commit.lsn(), null);
+        onStep(lastCommit, reading);
+        lastCommit = reading;
+        if (followsEarlierLinks) {
+          onStep(previousDate, reading);
+          previousDate = null;
+        }
       }
       followsEarlierLinks |= commit.isSame(previousEnd);
     }
@@ -119,67 +134,70 @@ final class ClockCheck {
     Manifest manifest = link.manifest();
     onCommit(manifest.from());
     onCommit(manifest.to());
-    followsEarlierLinks = true;
     Reading date = new Reading(manifest.created().truncatedTo(ChronoUnit.MILLIS), 0, link.id());
-    onReading(date);
+    onStep(lastCommit, date);
+    onStep(previousDate, date);
     previousEnd = manifest.to();
     highestLsn = Math.max(highestLsn, previousEnd.lsn());
-    latestDate = latestDate.orLater(date);
+    previousDate = date;
     lastLsn = -1;
-    latestCommit = Reading.NONE;
+    lastCommit = null;
     followsEarlierLinks = false;
   }
 
-  private void onReading(Reading reading) {
-    Instant time = reading.time();
-    if (time.isAfter(goal)) {
-      after = time.isBefore(after) ? time : after;
-    } else if (time.isAfter(before)) {
-      before = time;
+  private void onStep(Reading first, Reading second) {
+    if (first == null) {
+      return;
     }
-    compare(latestCommit, reading, reading.isCommit() ? Duration.ZERO : MAX_SKEW);
-    if (followsEarlierLinks) {
-      compare(Reading.of(previousEnd), reading, MAX_SKEW);
-      compare(latestDate, reading, MAX_SKEW);
-    }
-  }
-
-  private void compare(Reading first, Reading second, Duration skew) {
-    if (first.time.isAfter(second.time.plus(skew))) {
-      onStepBack(new StepBack(first, second));
-    }
-  }
-
-  private void onStepBack(StepBack step) {
-    if (step.low.time.isAfter(goal)) {
-      if (step.high.isCommit() && (above == null || step.low.time.isBefore(above.low.time))) {
-        above = step;
+    Step step = new Step(first, second);
+    if (!second.time.isBefore(first.time)) {
+      if (first.time.isBefore(goal) && isShorter(pauseBefore, step)) {
+        pauseBefore = step.length();
       }
-    } else if (step.high.time.isAfter(goal)) {
-      across = across == null ? step : across;
-    } else if (step.low.isCommit() && (below == null || step.high.time.isAfter(below.high.time))) {
-      below = step;
+      if (second.time.isAfter(goal) && isShorter(pauseAfter, step)) {
+        pauseAfter = step.length();
+      }
+    } else if (isShorter(MAX_SKEW, step)
+        ? !beganAfterGoal(step)
+        : step.isInLog() && spansGoal(step)) {
+      stepsBack.add(step);
     }
+  }
+
+  /** True if the pauses so far show that the wrong period began after the goal. */
+  private boolean beganAfterGoal(Step back) {
+    return back.second.time.isAfter(goal)
+        && isShorter(pauseBefore, back)
+        && !isShorter(pauseAfter, back);
+  }
+
+  /** True if all pauses show that the wrong period had ended by the goal. */
+  private boolean endedBeforeGoal(Step back) {
+    return !back.first.time.isAfter(goal)
+        && isShorter(pauseAfter, back)
+        && !isShorter(pauseBefore, back);
   }
 
   private void refuseDoubt() {
-    if (across != null) {
-      throw refusal(across);
-    }
-    if (below != null && below.high.time.equals(before)) {
-      throw refusal(below);
-    }
-    if (above != null && above.low.time.equals(after) && before.isBefore(goal)) {
-      throw refusal(above);
+    for (Step step : stepsBack) {
+      if (!endedBeforeGoal(step)) {
+        throw RefusedBackupException.wrongClock(
+            "the state at %s is in doubt, because a clock was wrong and %s: %s comes after %s",
+            goal,
+            step.isInLog()
+                ? "the times in the log go backwards"
+                : "the dates of the backups disagree with the order of events",
+            step.second,
+            step.first);
+      }
     }
   }
 
-  private RefusedBackupException refusal(StepBack step) {
-    String what = step.high.isCommit() && step.low.isCommit()
-        ? "the times in the log go backwards"
-        : "the dates of the backups disagree with the order of events";
-    return RefusedBackupException.wrongClock(
-        "the state at %s is in doubt, because a clock was wrong and %s: %s comes after %s",
-        goal, what, step.low, step.high);
+  private boolean spansGoal(Step back) {
+    return back.first.time.isAfter(goal) && !back.second.time.isAfter(goal);
+  }
+
+  private static boolean isShorter(Duration time, Step step) {
+    return time.compareTo(step.length()) < 0;
   }
 }

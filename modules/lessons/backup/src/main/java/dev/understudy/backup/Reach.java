@@ -62,17 +62,23 @@ final class Reach {
                   : Future.<Void>succeededFuture())
               .map(checked);
         })
-        .recover(cause -> alteredLink(goal, cause)
-            .filter(id -> !contents.incomplete().containsKey(id))
-            .map(id -> contents.withAltered(id, cause.getMessage()))
-            .map(rest -> checkedChainTo(goal, rest, target, job, rules))
-            .orElseGet(() -> Future.failedFuture(cause)));
-  }
-
-  private static Optional<String> alteredLink(Goal goal, Throwable cause) {
-    return isIndexOrTime(goal) && cause instanceof RefusedBackupException refused
-        ? refused.alteredLink()
-        : Optional.empty();
+        .recover(cause -> {
+          if (isIndexOrTime(goal) && cause instanceof RefusedBackupException refused) {
+            Optional<String> altered =
+                refused.alteredLink().filter(id -> !contents.incomplete().containsKey(id));
+            if (altered.isPresent()) {
+              Contents rest = contents.withAltered(altered.get(), refused.getMessage());
+              return checkedChainTo(goal, rest, target, job, rules);
+            }
+            Optional<Link> moment = ClockCheck.momentAt(goal, contents.links());
+            if (refused.clockDoubt().isPresent() && moment.isPresent()) {
+              ClockCheck.byManifests(goal, contents.links());
+              return checkedChainTo(
+                  new Goal.ToLink(moment.get().id()), contents, target, job, rules);
+            }
+          }
+          return Future.failedFuture(cause);
+        });
   }
 
   private static boolean isIndexOrTime(Goal goal) {

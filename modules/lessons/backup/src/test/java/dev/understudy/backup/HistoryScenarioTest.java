@@ -221,7 +221,7 @@ class HistoryScenarioTest {
     Instant wanted = write("d");
     write("e");
     result(ahead.log(store));
-    assertThatThrownBy(() -> valueOf(restore.toTime(inHole))).hasMessageContaining("out of reach");
+    assertThatThrownBy(() -> valueOf(restore.toTime(inHole))).hasMessageContaining("in doubt");
     assertThatThrownBy(() -> valueOf(restore.toTime(wanted)))
         .hasMessageContaining("the dates of the backups disagree");
     assertThat(valueOf(restore.toIndex(4))).isEqualTo("abcd");

@@ -65,11 +65,13 @@ class WrongClockLawsTest {
   @DisplayName("B3: after a wrong clock a restore to a time is right or refused")
   void rightOrRefused() {
     int doubts = 0;
+    int given = 0;
     for (int seed = 1; seed <= SEEDS; seed++) {
       Random random = new Random(seed * 7919L);
-      int first = 2 + random.nextInt(EVENTS - 7);
-      int last = first + random.nextInt(3);
-      int error = (random.nextBoolean() ? 1 : -1) * (random.nextBoolean() ? 5 : 1500);
+      int first = random.nextInt(EVENTS - 8);
+      int last = first + random.nextInt(8);
+      int error =
+          first == 0 ? 1500 : (random.nextBoolean() ? 1 : -1) * (random.nextBoolean() ? 3 : 1500);
       Shop shop = new Shop();
       for (int hour = 0; hour <= EVENTS; hour++) {
         shop.showing(hour(hour >= first && hour <= last ? hour + error : hour));
@@ -80,23 +82,26 @@ class WrongClockLawsTest {
         String what = "seed %d, hour %s".formatted(seed, hour);
         Future<Restored> restored = shop.restore(time);
         if (restored.succeeded()) {
+          given++;
           assertThat(restored.result().reached().lsn())
               .as(what)
               .isEqualTo(shop.trueTimes.stream().filter(t -> !t.isAfter(time)).count());
         } else {
-          assertThat(restored.cause()).as(what).hasMessageContaining("a clock was wrong");
-          assertThat(hour)
-              .as(what)
-              .isBetween(Math.min(first, first + error) - 1.5, Math.max(last, last + error) + 1.5);
-          doubts++;
+          assertThat(restored.cause()).as(what).isInstanceOf(RefusedBackupException.class);
+          doubts += restored.cause().getMessage().contains("a clock was wrong") ? 1 : 0;
         }
       }
     }
     assertThat(doubts).isGreaterThan(SEEDS);
+    assertThat(given).isGreaterThan(SEEDS);
   }
 
   /** Each event leaves a time in the vault. */
   private static void act(Shop shop, int hour, Random random) {
+    if (random.nextInt(8) == 0) {
+      shop.backUp(Kind.LOG);
+      result(shop.store.snapshot());
+    }
     int links = shop.backups.list().links().size();
     if (hour == EVENTS || random.nextInt(3) == 0) {
       shop.backUp(Kind.values()[random.nextInt(3)]);
@@ -112,7 +117,7 @@ class WrongClockLawsTest {
   @DisplayName("B3: the refusal names both commits, and an index still works")
   void refusal() {
     Shop shop = new Shop();
-    for (int shown : new int[] {1, 2, 9, 4, 10, 11}) {
+    for (int shown : new int[] {1, 2, 9, 4, 7, 10, 11}) {
       shop.showing(hour(shown)).write(hour(shown));
     }
     shop.backUp(Kind.FULL);
@@ -121,7 +126,7 @@ class WrongClockLawsTest {
             + " comes after record 3 of " + hour(9))
         .hasMessageContaining("toIndex(N) or --to-index N");
     assertThat(result(shop.restore(hour(2))).reached().lsn()).isEqualTo(2);
-    assertThat(result(shop.restore(hour(10))).reached().lsn()).isEqualTo(5);
+    assertThat(result(shop.restore(hour(10))).reached().lsn()).isEqualTo(6);
     assertThat(
             result(Restore.from(shop.vault).toIndex(4).into(disk())).reached().lsn())
         .isEqualTo(4);
@@ -135,6 +140,21 @@ class WrongClockLawsTest {
     shop.showing(hour(1)).write(hour(1));
     shop.showing(hour(2)).backUp(Kind.LOG);
     assertThat(result(shop.restore(hour(1))).reached().lsn()).isEqualTo(1);
+  }
+
+  @Test
+  @DisplayName(
+      "A backup of one moment is restored by its own time, whatever the log after it shows")
+  void exactMoment() {
+    Shop shop = new Shop();
+    shop.showing(hour(5)).write(hour(5));
+    result(shop.store.snapshot());
+    shop.backUp(Kind.FULL);
+    shop.showing(hour(1)).write(hour(6));
+    shop.showing(hour(7)).write(hour(7));
+    shop.backUp(Kind.LOG);
+    assertThat(result(shop.restore(hour(5))).reached().lsn()).isEqualTo(1);
+    assertThat(shop.restore(hour(5.5)).cause()).hasMessageContaining("a clock was wrong");
   }
 
   @Test
