@@ -4,6 +4,7 @@ import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.ValueCodec;
 import dev.understudy.cluster.internal.CallingVerticle;
+import dev.understudy.cluster.internal.control.EngineAccess;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Timer;
@@ -28,7 +29,9 @@ import java.util.logging.Logger;
  * job outlasts its lease, a warning is logged.
  *
  * <p>A paused holder notices too late. So each holder gets a higher fencing token, and whatever the
- * job writes to must refuse a token that is lower than one it has seen.
+ * job writes to must refuse a token that is lower than one it has seen. A token is at least the last
+ * one plus one, and at least the node's clock in milliseconds. So it rises after a restore too, if the
+ * new holder's clock is not behind the last token that the restore has lost.
  */
 public final class SingletonJob extends VerticleBase {
   /** The value of the key. It has the holder's lease time, as instances may differ in that. */
@@ -89,10 +92,16 @@ public final class SingletonJob extends VerticleBase {
     if (job != null && job.hasLease()) {
       claim(new Lease(lease.token(), lease.renewal() + 1, millis));
     } else if (expiry.isComplete() && mayStartJob()) {
-      claim(new Lease(lease.token() + 1, 0, millis));
+      claim(new Lease(nextToken(), 0, millis));
     } else {
       ask(client.get(key), this::observe);
     }
+  }
+
+  /** A restore takes the lease back, but not the clock. */
+  private long nextToken() {
+    return Math.max(
+        lease.token() + 1, EngineAccess.of(client).machine().wallClock().millis());
   }
 
   private void claim(Lease wanted) {

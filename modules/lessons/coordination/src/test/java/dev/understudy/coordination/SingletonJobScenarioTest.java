@@ -6,6 +6,7 @@ import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Node;
+import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.fault.Fault.Traffic;
 import dev.understudy.raft.KeyValueMachine;
@@ -34,6 +35,7 @@ class SingletonJobScenarioTest {
           "cyrene");
 
   private final List<String> events = new ArrayList<>();
+  private final List<Long> tokens = new ArrayList<>();
 
   /** An instance of an application. */
   private final class Instance extends Node {
@@ -50,7 +52,8 @@ class SingletonJobScenarioTest {
       vertx.deployVerticle(new SingletonJob(client, "report", lease, token -> new VerticleBase() {
         @Override
         public Future<?> start() {
-          events.add(self() + " starts " + token);
+          tokens.add(token);
+          events.add(self() + " starts");
           return self().equals("broken")
               ? Future.failedFuture("no printer")
               : Future.succeededFuture();
@@ -58,7 +61,7 @@ class SingletonJobScenarioTest {
 
         @Override
         public Future<?> stop() {
-          events.add(self() + " stops " + token);
+          events.add(self() + " stops");
           return Future.succeededFuture();
         }
       }));
@@ -87,12 +90,12 @@ class SingletonJobScenarioTest {
     start("alice", LEASE);
     start("bob", LEASE.dividedBy(4));
     cluster.runFor(LEASE.multipliedBy(2));
-    assertThat(events).containsExactly("alice starts 1");
+    assertThat(events).containsExactly("alice starts");
     cluster.isolate("alice-client");
     cluster.runFor(LEASE.multipliedBy(2));
     cluster.heal();
     cluster.runFor(LEASE.multipliedBy(2));
-    assertThat(events).containsExactly("alice starts 1", "alice stops 1", "bob starts 2");
+    assertThat(events).containsExactly("alice starts", "alice stops", "bob starts");
   }
 
   @Test
@@ -105,7 +108,7 @@ class SingletonJobScenarioTest {
     cluster.runFor(LEASE);
     cluster.heal();
     cluster.runFor(LEASE.multipliedBy(2));
-    assertThat(events).containsExactly("bob starts 2");
+    assertThat(events).containsExactly("bob starts");
   }
 
   @Test
@@ -114,6 +117,33 @@ class SingletonJobScenarioTest {
     start("broken", LEASE);
     start("bob", LEASE);
     cluster.runFor(LEASE.multipliedBy(3));
-    assertThat(events).containsExactly("broken starts 1", "bob starts 2");
+    assertThat(events).containsExactly("broken starts", "bob starts");
+  }
+
+  @Test
+  @DisplayName("The token rises although a restore has taken the lease back")
+  void afterRestore() {
+    Client operator = cluster.client("operator");
+    start("alice", LEASE);
+    String backup = ((Outcome.Ok<String>) cluster.await(operator.get("report"))).value();
+    cluster.isolate("alice-client");
+    start("bob", LEASE);
+    cluster.runFor(LEASE.multipliedBy(2));
+    cluster.isolate("bob-client");
+    cluster.await(operator.put("report", backup));
+    start("carol", LEASE);
+    cluster.runFor(LEASE.multipliedBy(2));
+    assertThat(tokens).hasSize(3).isSorted().doesNotHaveDuplicates();
+  }
+
+  @Test
+  @DisplayName("The token rises although the clock is behind the last one")
+  void clockBehind() {
+    long future = Long.MAX_VALUE / 2;
+    String lease = "{\"token\":" + future + ",\"renewal\":0,\"millis\":100}";
+    cluster.await(cluster.client("operator").put("report", lease));
+    start("alice", LEASE);
+    cluster.runFor(LEASE);
+    assertThat(tokens).containsExactly(future + 1);
   }
 }
