@@ -9,6 +9,7 @@ import dev.understudy.coach.Report;
 import dev.understudy.coach.Verdict;
 import dev.understudy.coach.instructor.Grades.Grade;
 import dev.understudy.coach.internal.FailureText;
+import dev.understudy.launch.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -48,7 +49,7 @@ public final class Feedback {
 
   /** Creates the folder. Call it before grading, so that a wrong path costs no time. */
   public static Feedback in(Path folder) {
-    try (Stream<Path> inside = Files.list(Files.createDirectories(folder))) {
+    try (Stream<Path> inside = Files.list(PrivateFiles.createFolders(folder))) {
       if (inside.findAny().isPresent()) {
         throw new ExerciseException(folder + " is not empty: give a new folder for the feedback");
       }
@@ -66,9 +67,9 @@ public final class Feedback {
         String name = all.names().get(i);
         Grades grades = all.grades().get(i);
         Path own = createFolder(name);
-        Files.write(
+        PrivateFiles.write(
             own.resolve("feedback.html"), page(name, grades).getBytes(StandardCharsets.UTF_8));
-        Files.write(
+        PrivateFiles.write(
             own.resolve("results.json"), gradescope(grades).getBytes(StandardCharsets.UTF_8));
       }
     } catch (IOException failure) {
@@ -86,7 +87,7 @@ public final class Feedback {
       for (int number = 2; Files.exists(own); number++) {
         own = folder.resolve(name + "-" + number);
       }
-      return Files.createDirectory(own);
+      return PrivateFiles.createFolder(own);
     } catch (InvalidPathException notInThisLocale) {
       return createFolder(name.replaceAll("\\W", "_"));
     }
