@@ -3,6 +3,7 @@ package dev.understudy.distributed;
 import dev.understudy.cluster.RecordCodec;
 import dev.understudy.distributed.ClusterIdentity.Seat;
 import dev.understudy.distributed.internal.ProtocolName;
+import dev.understudy.launch.PrivateFiles;
 import dev.understudy.launch.TemporaryFiles;
 import dev.understudy.storage.internal.JsonSeal;
 import io.vertx.core.json.JsonObject;
@@ -226,7 +227,7 @@ public record ClusterFile(
   /** Writes this list to the folder of the cluster. */
   public void write(Path data) {
     try {
-      Files.createDirectories(data);
+      PrivateFiles.createFolders(data);
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }

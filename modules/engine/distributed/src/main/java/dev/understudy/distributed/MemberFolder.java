@@ -1,5 +1,6 @@
 package dev.understudy.distributed;
 
+import dev.understudy.launch.PrivateFiles;
 import dev.understudy.storage.HeldFile;
 import java.io.File;
 import java.io.IOException;
@@ -41,7 +42,7 @@ final class MemberFolder implements AutoCloseable {
       List<Path> created = Stream.iterate(
               folder.resolve(STARTS).toAbsolutePath(), Files::notExists, Path::getParent)
           .toList();
-      Files.createDirectories(folder);
+      PrivateFiles.createFolders(folder);
       HeldFile starts = HeldFile.take(behindLinks(folder.resolve(STARTS)))
           .orElseThrow(
               () -> new IllegalArgumentException("another process uses the folder " + folder
@@ -100,7 +101,7 @@ final class MemberFolder implements AutoCloseable {
    */
   int nextStart() {
     try {
-      Files.createDirectories(journal()); // or a start that fails would look like a lost journal
+      PrivateFiles.createFolders(journal()); // or a start that fails would look like a lost journal
       ByteBuffer copies = ByteBuffer.allocate(3 * Long.BYTES); // two outvote a damaged one
       starts.channel().read(copies, 0);
       long second = copies.getLong(Long.BYTES); // 0 in the file of an earlier release

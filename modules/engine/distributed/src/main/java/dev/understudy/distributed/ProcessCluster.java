@@ -1,11 +1,11 @@
 package dev.understudy.distributed;
 
+import dev.understudy.launch.PrivateFiles;
 import dev.understudy.launch.Program;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -70,7 +70,7 @@ public final class ProcessCluster implements AutoCloseable {
 
   private Process launch(String name) {
     try {
-      Path folder = Files.createDirectories(data.resolve(name));
+      Path folder = PrivateFiles.createFolders(data.resolve(name));
       Process process =
           Program.of(command.apply(name)).errorsTo(folder.resolve("log")).start();
       started.add(process);

@@ -116,6 +116,7 @@ final class Restoration {
         on(part.resolve(MemberFolder.JOURNAL), journal::writeTo);
         IdentityFile.claimJournal(part, identity);
         IdentityFile.write(part, identity);
+        TemporaryFiles.keepMode(folder, part);
         Files.deleteIfExists(folder); // fails unless it is empty
         TemporaryFiles.rename(part, folder);
         on(folder.getParent(), Disk::syncDirectory);

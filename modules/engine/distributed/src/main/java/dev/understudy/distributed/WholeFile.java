@@ -1,10 +1,9 @@
 package dev.understudy.distributed;
 
-import dev.understudy.launch.TemporaryFiles;
+import dev.understudy.launch.PrivateFiles;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
@@ -13,10 +12,8 @@ final class WholeFile {
   private WholeFile() {}
 
   static void write(Path file, Buffer content) {
-    Path part = file.resolveSibling(file.getFileName() + ".part");
     try {
-      Files.write(part, content.getBytes());
-      TemporaryFiles.renameDurably(part, file);
+      PrivateFiles.replace(file, content.getBytes());
     } catch (IOException failed) {
       String cause =
           failed instanceof NoSuchFileException ? "its folder is gone" : failed.toString();

@@ -1,5 +1,6 @@
 package dev.understudy.backup;
 
+import dev.understudy.launch.PrivateFiles;
 import dev.understudy.launch.TemporaryFiles;
 import dev.understudy.storage.DurableStore;
 import dev.understudy.storage.HeldFile;
@@ -97,7 +98,7 @@ final class RestoreFolder {
       if (Files.isSymbolicLink(hidden)) {
         throw refused(hidden, "is a symbolic link");
       }
-      Files.createDirectories(hidden);
+      PrivateFiles.createFolders(hidden);
       Path lockFile = hidden.resolve(DirectoryTarget.LOCK);
       lock = HeldFile.take(lockFile)
           .orElseThrow(() -> new RefusedBackupException(
@@ -117,6 +118,7 @@ final class RestoreFolder {
   void finish() {
     try {
       Files.delete(hidden.resolve(DirectoryTarget.LOCK));
+      TemporaryFiles.keepMode(folder, hidden);
       Files.deleteIfExists(folder); // fails if somebody has put files there
       lock.close(); // Windows renames no folder in which a file is open
       TemporaryFiles.rename(hidden, folder);

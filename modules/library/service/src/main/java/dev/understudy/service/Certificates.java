@@ -4,7 +4,7 @@ import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.Tls;
 import dev.understudy.http.GuardedServer;
 import dev.understudy.http.Token;
-import dev.understudy.launch.TemporaryFiles;
+import dev.understudy.launch.PrivateFiles;
 import dev.understudy.sim.internal.Blocking;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -15,7 +15,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
@@ -31,7 +30,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -87,7 +85,8 @@ public final class Certificates {
         Files.copy(generate("cluster", shared), shared.resolve(AUTHORITY));
       }
       Files.copy(generate("operator", data.resolve(OPERATOR)), shared.resolve(OF_OPERATOR));
-      Files.copy(shared.resolve(AUTHORITY), data.resolve(OPERATOR).resolve(AUTHORITY));
+      replace(
+          data.resolve(OPERATOR).resolve(AUTHORITY), Files.readString(shared.resolve(AUTHORITY)));
       if (isNew) {
         signMembers(data, hosts, end());
       }
@@ -283,9 +282,10 @@ public final class Certificates {
     Signer own =
         new Signer(new X500Principal("CN=understudy-" + name), generator.generateKeyPair());
     Token.writeSecretFile(
-        Files.createDirectories(folder).resolve(KEY),
+        PrivateFiles.createFolders(folder).resolve(KEY),
         pem("PRIVATE KEY", own.keys().getPrivate().getEncoded()));
-    return Files.writeString(folder.resolve(CERTIFICATE), pem(own.sign(own, end(), LOOPBACK)));
+    replace(folder.resolve(CERTIFICATE), pem(own.sign(own, end(), LOOPBACK)));
+    return folder.resolve(CERTIFICATE);
   }
 
   /** Replaces a file of the folder tls, and its copy in the handout of a class. */
@@ -299,13 +299,7 @@ public final class Certificates {
 
   /** In one step, because members and clients read the file meanwhile. */
   private static void replace(Path file, String content) throws IOException {
-    Path part = file.resolveSibling("." + UUID.randomUUID());
-    try {
-      Files.writeString(part, content, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
-      TemporaryFiles.rename(part, file);
-    } finally {
-      Files.deleteIfExists(part);
-    }
+    PrivateFiles.replace(file, content.getBytes(StandardCharsets.UTF_8));
   }
 
   private static Instant end() {

@@ -1,6 +1,7 @@
 package dev.understudy.service;
 
 import dev.understudy.distributed.ClusterFile;
+import dev.understudy.launch.PrivateFiles;
 import dev.understudy.launch.Program;
 import dev.understudy.service.internal.BlueprintProtocol;
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -122,16 +122,14 @@ public record Classroom(String teacher, List<String> students, Path handout) {
 
   private void copyCertificates(Path data) {
     try {
-      Path copy = Files.createDirectories(handout.resolve(Certificates.SHARED));
+      Path copy = PrivateFiles.createFolders(handout.resolve(Certificates.SHARED));
       for (String file : List.of(
           Certificates.CERTIFICATE,
           Certificates.KEY,
           Certificates.AUTHORITY,
           Certificates.OF_OPERATOR)) {
-        Files.copy(
-            data.resolve(Certificates.SHARED).resolve(file),
-            copy.resolve(file),
-            StandardCopyOption.REPLACE_EXISTING);
+        byte[] content = Files.readAllBytes(data.resolve(Certificates.SHARED).resolve(file));
+        PrivateFiles.replace(copy.resolve(file), content);
       }
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);

@@ -266,6 +266,7 @@ public final class ClusterBackup {
       if (members.isEmpty()) {
         ClusterFile.end(folder);
       }
+      TemporaryFiles.keepMode(data, folder);
       Files.deleteIfExists(data); // fails unless it is empty
       TemporaryFiles.rename(folder, data);
     }
@@ -309,7 +310,8 @@ public final class ClusterBackup {
       throws IOException {
     SortedMap<String, String> values = source.content();
     if (source.sessions().containsKey(LINES)) {
-      return RaftBackup.read(Files.write(scratch.resolve(LINES), values.values()))
+      return RaftBackup.read(
+              Files.write(Files.createTempFile(scratch, LINES, null), values.values()))
           .journalFor(list.members().keySet());
     }
     if (ProcessProtocol.named(list.protocol()) == ProcessProtocol.RAFT) {

@@ -3,7 +3,7 @@ package dev.understudy.service;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.RecordCodec;
 import dev.understudy.distributed.internal.ProtocolName;
-import dev.understudy.launch.TemporaryFiles;
+import dev.understudy.launch.PrivateFiles;
 import dev.understudy.storage.internal.JsonSeal;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
@@ -113,9 +113,9 @@ public final class OwnNode {
   /** Saves the classes in the folder of a cluster. */
   public void saveIn(Path data) {
     try {
-      Path part = Files.createDirectories(data).resolve(FILE + ".part");
-      Files.write(part, JsonSeal.sealed(new RecordCodec().encode(compiled)).getBytes());
-      TemporaryFiles.rename(part, data.resolve(FILE));
+      PrivateFiles.replace(
+          PrivateFiles.createFolders(data).resolve(FILE),
+          JsonSeal.sealed(new RecordCodec().encode(compiled)).getBytes());
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }

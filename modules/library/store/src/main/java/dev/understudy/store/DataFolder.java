@@ -1,5 +1,6 @@
 package dev.understudy.store;
 
+import dev.understudy.launch.PrivateFiles;
 import dev.understudy.storage.HeldFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -45,7 +46,7 @@ final class DataFolder implements AutoCloseable {
   /** The same, but accepts a missing or empty folder for a new store. */
   static Optional<DataFolder> takeOrMake(Path folder, String what) {
     try {
-      Files.createDirectories(folder);
+      PrivateFiles.createFolders(folder);
     } catch (FileAlreadyExistsException isFile) {
       throw StoreException.refused("--data " + folder + ": it is a file; give a folder");
     } catch (IOException failure) {

@@ -1,11 +1,13 @@
 package dev.understudy.postgres;
 
+import dev.understudy.launch.PrivateFiles;
 import dev.understudy.launch.TemporaryFiles;
 import dev.understudy.replication.Mode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -60,7 +62,8 @@ final class PostgresServer implements AutoCloseable {
 
   /** Starts a primary with an empty database. */
   void create() throws IOException, InterruptedException, SQLException {
-    Path secret = Files.writeString(data.resolveSibling("password"), password);
+    Path secret = PrivateFiles.write(
+        data.resolveSibling("password"), password.getBytes(StandardCharsets.UTF_8));
     installation.own(secret);
     run(
         "initdb",

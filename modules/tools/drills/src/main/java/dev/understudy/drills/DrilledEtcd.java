@@ -3,6 +3,7 @@ package dev.understudy.drills;
 import dev.understudy.cluster.Client;
 import dev.understudy.distributed.ClusterFile;
 import dev.understudy.drills.EtcdComparison.Putter;
+import dev.understudy.launch.PrivateFiles;
 import dev.understudy.launch.Program;
 import dev.understudy.service.LocalCluster;
 import dev.understudy.service.ProcessProtocol;
@@ -83,7 +84,7 @@ final class DrilledEtcd implements Subject {
         "--election-timeout=" + timeout.toMillis(),
         "--heartbeat-interval=" + timeout.toMillis() / ProcessProtocol.HEARTBEATS));
     try {
-      Files.createDirectories(folder);
+      PrivateFiles.createFolders(folder);
       running.put(
           name, Program.of(command).outputTo(folder.resolve(name + ".log")).start());
     } catch (IOException failed) {

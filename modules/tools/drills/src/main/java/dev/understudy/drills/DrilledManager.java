@@ -2,6 +2,7 @@ package dev.understudy.drills;
 
 import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.OtherManagers;
+import dev.understudy.launch.PrivateFiles;
 import dev.understudy.launch.Program;
 import dev.understudy.launch.internal.UserOptions;
 import io.vertx.core.spi.cluster.ClusterManager;
@@ -9,7 +10,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,7 +64,7 @@ public final class DrilledManager {
 
     Server(Path folder, Workspace workspace) {
       try {
-        Files.createDirectories(folder);
+        PrivateFiles.createFolders(folder);
         process = Program.java(
                 OtherManagers.load().zooKeeperServer(), UserOptions.unlessSet("-Xmx128m"))
             .with(folder.toAbsolutePath().toString())

@@ -30,16 +30,16 @@ public final class SiteFolder {
       Files.createDirectories(path.getParent());
       Files.write(path, file.getValue());
     }
-    list(files.keySet(), folder, listName);
+    Files.writeString(folder.resolve(listName), list(files.keySet(), folder));
   }
 
-  /** Writes only the list, for files that are already in the folder. */
-  public static void list(Iterable<String> names, Path folder, String listName) throws IOException {
+  /** The text of the list, for files that are already in the folder. */
+  public static String list(Iterable<String> names, Path folder) throws IOException {
     StringBuilder list = new StringBuilder();
     for (String name : names) {
       list.append(line(name, Files.readAllBytes(folder.resolve(name))));
     }
-    Files.writeString(folder.resolve(listName), list);
+    return list.toString();
   }
 
   /** Refuses a folder with files that were not written by an earlier run, or were changed since. */

@@ -1,7 +1,9 @@
 package dev.understudy.lab.cli;
 
+import dev.understudy.launch.PrivateFiles;
 import dev.understudy.launch.TemporaryFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -37,6 +39,15 @@ public final class AtomicFile {
       } else {
         TemporaryFiles.replace(target, content);
       }
+    } catch (IOException failure) {
+      throw refused(file, failure);
+    }
+  }
+
+  /** Writes or replaces a file that only this user may read. */
+  public static void writePrivate(Path file, String content) {
+    try {
+      PrivateFiles.replace(target(file), content.getBytes(StandardCharsets.UTF_8));
     } catch (IOException failure) {
       throw refused(file, failure);
     }

@@ -1,5 +1,6 @@
 package dev.understudy.lab.cli;
 
+import dev.understudy.launch.PrivateFiles;
 import dev.understudy.launch.TemporaryFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,7 +34,7 @@ public final class Folders {
 
   /**
    * Writes or replaces a folder either completely or not at all, and returns its absolute path. Of a
-   * symbolic link it replaces the target.
+   * symbolic link it replaces the target. A folder that exists keeps its mode.
    *
    * @param guard is asked before the work, and again after it, because a user may save a file meanwhile
    */
@@ -46,9 +47,13 @@ public final class Folders {
       try {
         TemporaryFiles.delete(part);
         guard.check(target);
+        if (Files.exists(target)) {
+          PrivateFiles.createFolder(part); // the target may be private
+        }
         content.writeTo(part);
         guard.check(target);
         if (Files.exists(target)) {
+          TemporaryFiles.keepMode(target, part);
           TemporaryFiles.rename(target, old);
         }
         return TemporaryFiles.rename(part, target);

@@ -1,7 +1,7 @@
 package dev.understudy.lab.cli;
 
+import dev.understudy.launch.PrivateFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -50,7 +50,7 @@ public record Project(Path root) {
   public Path privateFolder(String name) {
     Path folder = privateFolder().resolve(name);
     try {
-      return Files.createDirectories(folder);
+      return PrivateFiles.createFolders(folder);
     } catch (IOException failure) {
       throw new WrongInput("cannot write to " + folder + ": the project folder must be writable");
     }

@@ -172,7 +172,7 @@ public record ExerciseDesk(
         answer.append("\n  debug    paste that line into ").append(shown(test));
       }
       if (!failure.picture().isEmpty()) {
-        AtomicFile.write(picture, failure.picture());
+        AtomicFile.writePrivate(picture, failure.picture());
         answer.append("\n  picture  ").append(shown(picture));
         if (exercise.isProject()) {
           answer.append(play(exercise, verdict.firstFailure().orElseThrow()));

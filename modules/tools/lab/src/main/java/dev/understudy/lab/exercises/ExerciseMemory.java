@@ -23,7 +23,7 @@ record ExerciseMemory(Path folder, Exercise exercise) {
   }
 
   void rememberPassed(String text) {
-    AtomicFile.write(passedFile(), text);
+    AtomicFile.writePrivate(passedFile(), text);
   }
 
   /** Whose parts the last pass has run, and what was wrong with those of the learner. */
@@ -32,7 +32,7 @@ record ExerciseMemory(Path folder, Exercise exercise) {
   }
 
   void rememberParts(String report) {
-    AtomicFile.write(folder.resolve("parts"), report);
+    AtomicFile.writePrivate(folder.resolve("parts"), report);
   }
 
   /** What failed when a later exercise tested this text: "" if nothing; empty if none has. */
@@ -45,7 +45,7 @@ record ExerciseMemory(Path folder, Exercise exercise) {
 
   /** The fault is one line. */
   void rememberFaultAsPart(String text, String fault) {
-    AtomicFile.write(folder.resolve("as-a-part"), fault + "\n" + text);
+    AtomicFile.writePrivate(folder.resolve("as-a-part"), fault + "\n" + text);
   }
 
   /** The level of a project at which the learner works; beyond the last if all have passed. */
@@ -60,7 +60,7 @@ record ExerciseMemory(Path folder, Exercise exercise) {
         .mapToInt(test -> levelOf(test) + 1)
         .reduce(level(), Math::max);
     int level = verdict.firstFailure().map(ExerciseMemory::levelOf).orElse(reached);
-    AtomicFile.write(folder.resolve("level"), level + "\n");
+    AtomicFile.writePrivate(folder.resolve("level"), level + "\n");
   }
 
   private static int levelOf(Verdict.Test test) {
@@ -73,7 +73,7 @@ record ExerciseMemory(Path folder, Exercise exercise) {
   }
 
   void rememberHints(int given) {
-    AtomicFile.write(hintsFile(), given + "\n");
+    AtomicFile.writePrivate(hintsFile(), given + "\n");
   }
 
   /** The file for the picture of the last verdict; it is missing if that had none. */
@@ -89,7 +89,7 @@ record ExerciseMemory(Path folder, Exercise exercise) {
     List<Path> files = new ArrayList<>();
     for (String picture : pictures) {
       Path file = storyFile(files.size() + 1);
-      AtomicFile.write(file, picture);
+      AtomicFile.writePrivate(file, picture);
       files.add(file);
     }
     return files;
@@ -104,7 +104,7 @@ record ExerciseMemory(Path folder, Exercise exercise) {
     for (int number = 1; ; number++) {
       Path file = folder.resolve(exercise.className() + "." + number + ".java");
       if (!Files.exists(file)) {
-        AtomicFile.write(file, text);
+        AtomicFile.writePrivate(file, text);
         return file;
       }
     }

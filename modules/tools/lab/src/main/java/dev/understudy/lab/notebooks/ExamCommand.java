@@ -13,9 +13,12 @@ import dev.understudy.lab.cli.Progress;
 import dev.understudy.lab.cli.Project;
 import dev.understudy.lab.cli.SeedConverter;
 import dev.understudy.lab.cli.WrongInput;
+import dev.understudy.launch.PrivateFiles;
 import dev.understudy.notebook.site.SiteFolder;
 import java.io.IOException;
+import java.io.OutputStreamWriter;
 import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -133,14 +136,20 @@ public final class ExamCommand implements Callable<Integer> {
 
   private static void write(Map<String, Stream<String>> files, Path folder) throws IOException {
     for (String name : files.keySet()) {
-      Files.createDirectories(folder.resolve(name).getParent());
-      try (Writer file = Files.newBufferedWriter(folder.resolve(name))) {
+      PrivateFiles.createFolders(folder.resolve(name).getParent());
+      try (Writer file = newWriter(folder.resolve(name))) {
         for (String piece : (Iterable<String>) files.get(name)::iterator) {
           file.write(piece);
         }
       }
     }
-    SiteFolder.list(files.keySet(), folder, LIST);
+    try (Writer list = newWriter(folder.resolve(LIST))) {
+      list.write(SiteFolder.list(files.keySet(), folder));
+    }
+  }
+
+  private static Writer newWriter(Path file) throws IOException {
+    return new OutputStreamWriter(PrivateFiles.newOutputStream(file), StandardCharsets.UTF_8);
   }
 
   /** The keys of an exam that is already printed must not be lost. So papers can only be added. */

@@ -82,7 +82,7 @@ class ExamCommandTest {
               file -> Files.isRegularFile(file) && !file.endsWith(ExamCommand.LIST))
           .map(file -> out("").relativize(file).toString().replace('\\', '/'))
           .collect(Collectors.toSet());
-      SiteFolder.list(names, out(""), ExamCommand.LIST);
+      Files.writeString(out("").resolve(ExamCommand.LIST), SiteFolder.list(names, out("")));
     }
     assertThat(exam("--seed=1", "--kinds=history", "--papers=2").status()).isEqualTo(Exit.HOLDS);
   }

@@ -1,11 +1,13 @@
 package dev.understudy.cluster.internal.world;
 
+import dev.understudy.launch.PrivateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -19,12 +21,14 @@ public final class LocalFolders {
   /** Claims a folder for one cluster, and creates it if necessary. */
   public static Path ofCluster(Path folder) {
     try {
-      Files.createDirectories(folder);
+      PrivateFiles.createFolders(folder);
       List<Path> there = filesIn(folder);
       if (!there.isEmpty()) {
         throw notEmpty(folder, there.get(0));
       }
-      Files.createFile(folder.resolve(CLAIM));
+      PrivateFiles.open(
+              folder.resolve(CLAIM), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)
+          .close();
       return folder;
     } catch (FileAlreadyExistsException taken) {
       throw Files.isDirectory(folder)
