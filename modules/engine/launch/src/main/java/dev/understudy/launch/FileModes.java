@@ -27,22 +27,26 @@ final class FileModes {
         : new FileAttribute<?>[0];
   }
 
-  /** Sets only what differs, because a volume with fixed modes, such as FAT, refuses any change. */
+  /** Copies the mode, and the group and the owner as far as this user may. */
   static void copy(Path from, Path to) throws IOException {
     if (existOn(from)) {
-      int mode = number(from, "unix:mode") & ALL_BITS;
-      try {
-        set(to, "unix:gid", number(from, "unix:gid"), -1);
-      } catch (FileSystemException notOurGroup) {
-        mode &= ~GROUP_BITS; // or another group would get the rights of the old one
+      // The rights of the old group must not go to another one.
+      int bits = copyId(from, to, "unix:gid") ? ALL_BITS : ALL_BITS & ~GROUP_BITS;
+      copyId(from, to, "unix:uid"); // or root would lock the owner out of a private file
+      int mode = number(from, "unix:mode") & bits;
+      if ((number(to, "unix:mode") & ALL_BITS) != mode) { // FAT refuses any change of its modes
+        Files.setAttribute(to, "unix:mode", mode);
       }
-      set(to, "unix:mode", mode, ALL_BITS);
     }
   }
 
-  private static void set(Path path, String attribute, int value, int mask) throws IOException {
-    if ((number(path, attribute) & mask) != value) {
-      Files.setAttribute(path, attribute, value);
+  private static boolean copyId(Path from, Path to, String attribute) throws IOException {
+    int id = number(from, attribute);
+    try {
+      Files.setAttribute(to, attribute, id);
+      return true;
+    } catch (FileSystemException notAllowed) {
+      return number(to, attribute) == id;
     }
   }
 

@@ -72,7 +72,7 @@ public final class TemporaryFiles {
     syncName(to);
   }
 
-  /** Gives a file or a folder the mode and the group of the one that it will replace, if any. */
+  /** Gives a file or a folder the mode, group and owner of the one that it will replace, if any. */
   public static void keepMode(Path old, Path successor) throws IOException {
     if (Files.exists(old)) {
       FileModes.copy(old, successor);

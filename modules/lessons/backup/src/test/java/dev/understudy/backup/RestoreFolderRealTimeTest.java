@@ -13,7 +13,9 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +26,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** B7 on a real disk, which has symbolic links, nested folders and other processes. */
@@ -192,5 +196,31 @@ class RestoreFolderRealTimeTest {
     lease.giveBack();
     lease.giveBack();
     target().lease("make a backup").giveBack();
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  @DisplayName(
+      "A store, its backups and its restore are private; a folder of the user's keeps its mode")
+  void modes() throws Exception {
+    Path fresh = folder.resolve("fresh");
+    Path shared = Files.createDirectory(folder.resolve("shared"));
+    Files.setPosixFilePermissions(shared, PosixFilePermissions.fromString("rwxr-x---"));
+    await(() -> Restore.from(target()).into(vertx, fresh));
+    await(() -> Restore.from(target()).into(vertx, shared));
+    for (Path place : List.of(data, vault, fresh)) {
+      assertThat(modesIn(place)).containsOnly("rwx------", "rw-------");
+    }
+    assertThat(modesIn(shared)).containsOnly("rwxr-x---", "rw-------");
+  }
+
+  private static List<String> modesIn(Path place) throws IOException {
+    List<String> modes = new ArrayList<>();
+    try (Stream<Path> all = Files.walk(place)) {
+      for (Path path : all.toList()) {
+        modes.add(PosixFilePermissions.toString(Files.getPosixFilePermissions(path)));
+      }
+    }
+    return modes;
   }
 }

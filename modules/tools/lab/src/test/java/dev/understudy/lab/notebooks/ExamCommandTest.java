@@ -11,11 +11,16 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -169,5 +174,28 @@ class ExamCommandTest {
     String help = exam("--help").out().replaceAll("\\s+", " ");
     Exam.allNotebooks()
         .forEach((kind, notebook) -> assertThat(help).contains(kind + " " + notebook));
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  @DisplayName("An exam is private, and its folder keeps the mode that the teacher has given it")
+  void modes() throws IOException {
+    exam("--seed=1", "--kinds=restore", "--papers=2");
+    assertThat(modesIn(out(""))).containsOnly("rwx------", "rw-------");
+    Files.setPosixFilePermissions(out(""), PosixFilePermissions.fromString("rwxr-x---"));
+    assertThat(exam("--seed=1", "--kinds=restore", "--papers=3").status()).isEqualTo(Exit.HOLDS);
+    assertThat(modesIn(out("")))
+        .startsWith("rwxr-x---")
+        .isSubsetOf("rwxr-x---", "rwx------", "rw-------");
+  }
+
+  private static List<String> modesIn(Path place) throws IOException {
+    List<String> modes = new ArrayList<>();
+    try (Stream<Path> all = Files.walk(place)) {
+      for (Path path : all.toList()) {
+        modes.add(PosixFilePermissions.toString(Files.getPosixFilePermissions(path)));
+      }
+    }
+    return modes;
   }
 }

@@ -11,11 +11,16 @@ import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.Stalls;
 import dev.understudy.launch.TemporaryFiles;
 import dev.understudy.storage.Command;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -99,6 +104,9 @@ class ClusterBackupRealTimeTest extends InEmptyProject {
     assertThat(founded.protocol()).isEqualTo(protocol);
     assertThat(founded.identity().isForeignTo(old.identity())).isTrue();
     assertThat(lab("backup create --data /new --to /vault").err()).contains("a target of its own");
+    if (!OS.WINDOWS.isCurrentOs()) {
+      List.of("old", "vault", "abroad").forEach(name -> assertPrivate(folder.resolve(name)));
+    }
 
     forAllKeys("new", key -> new Command.Append(key, "!"));
     assertThat(lab("backup create --data /new/athens --to /last").err()).contains("in use");
@@ -116,5 +124,16 @@ class ClusterBackupRealTimeTest extends InEmptyProject {
     must(restore + "ithaca");
     must("cluster start --data /third");
     assertThat(forAllKeys("third", Command.Get::new)).containsOnly(Outcome.ok(VALUE + "!"));
+  }
+
+  private static void assertPrivate(Path place) {
+    try (Stream<Path> all = Files.walk(place)) {
+      assertThat(all.toList())
+          .allSatisfy(path -> assertThat(Files.getPosixFilePermissions(path))
+              .as("%s", path)
+              .allMatch(right -> right.name().startsWith("OWNER")));
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
   }
 }
