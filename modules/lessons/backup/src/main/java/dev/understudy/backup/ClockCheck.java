@@ -19,8 +19,11 @@ import java.util.stream.Stream;
  * before the step it reaches to the beginning of the archive, and without any to its end.
  */
 final class ClockCheck {
-  /** Clocks are adjusted, and a backup may be dated by another one while commits are in flight. */
+  /** Clocks are adjusted, and a backup may be dated by another one than the commits. */
   private static final Duration MAX_SKEW = Duration.ofSeconds(1);
+
+  /** A commit is dated before its sync, and a backup that begins meanwhile lacks it. */
+  private static final Duration MAX_SYNC = Duration.ofMinutes(1);
 
   /** The time of the commit with this number, or else the date of this backup. */
   private record Reading(Instant time, long lsn, String backup) {
@@ -34,6 +37,11 @@ final class ClockCheck {
   private record Step(Reading first, Reading second) {
     Duration length() {
       return Duration.between(first.time, second.time).abs();
+    }
+
+    /** True if a sound clock may step back this far. Then only the times between are in doubt. */
+    boolean isSmall() {
+      return !isShorter(first.backup != null && second.backup == null ? MAX_SYNC : MAX_SKEW, this);
     }
 
     boolean isInLog() {
@@ -157,10 +165,10 @@ final class ClockCheck {
       if (second.time.isAfter(goal) && isShorter(pauseAfter, step)) {
         pauseAfter = step.length();
       }
-    } else if (isShorter(MAX_SKEW, step)
-        ? !beganAfterGoal(step)
-        : step.isInLog() && spansGoal(step)) {
-      stepsBack.add(step);
+    } else if (step.isInLog() || isShorter(MAX_SKEW, step)) {
+      if (step.isSmall() ? spansGoal(step) : !beganAfterGoal(step)) {
+        stepsBack.add(step);
+      }
     }
   }
 

@@ -139,7 +139,11 @@ class WrongClockLawsTest {
     shop.showing(hour(1).plusMillis(300)).backUp(Kind.FULL);
     shop.showing(hour(1)).write(hour(1));
     shop.showing(hour(2)).backUp(Kind.LOG);
+    shop.showing(hour(3).plusSeconds(20)).backUp(Kind.FULL);
+    shop.showing(hour(3)).write(hour(3));
+    shop.showing(hour(4)).backUp(Kind.LOG);
     assertThat(result(shop.restore(hour(1))).reached().lsn()).isEqualTo(1);
+    assertThat(result(shop.restore(hour(3.5))).reached().lsn()).isEqualTo(2);
   }
 
   @Test
