@@ -66,9 +66,4 @@ public record Token(String text) {
       throw new IllegalStateException("every JDK has SHA-256", impossible);
     }
   }
-
-  /** Replaces a file in one step. Only its owner can read it. */
-  public static void writeSecretFile(Path file, String content) throws IOException {
-    PrivateFiles.replaceSecret(file, content);
-  }
 }

@@ -281,7 +281,7 @@ public final class Certificates {
     generator.initialize(new ECGenParameterSpec("secp256r1"));
     Signer own =
         new Signer(new X500Principal("CN=understudy-" + name), generator.generateKeyPair());
-    Token.writeSecretFile(
+    PrivateFiles.replaceSecret(
         PrivateFiles.createFolders(folder).resolve(KEY),
         pem("PRIVATE KEY", own.keys().getPrivate().getEncoded()));
     replace(folder.resolve(CERTIFICATE), pem(own.sign(own, end(), LOOPBACK)));

@@ -2,6 +2,7 @@ package dev.understudy.service;
 
 import dev.understudy.cluster.RecordCodec;
 import dev.understudy.http.Token;
+import dev.understudy.launch.PrivateFiles;
 import dev.understudy.storage.internal.JsonSeal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,7 +22,7 @@ record HttpFile(String url, String token) {
 
   void write(Path folder) {
     try {
-      Token.writeSecretFile(folder.resolve(NAME), JsonSeal.sealed(CODEC.encode(this)) + "\n");
+      PrivateFiles.replaceSecret(folder.resolve(NAME), JsonSeal.sealed(CODEC.encode(this)) + "\n");
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }

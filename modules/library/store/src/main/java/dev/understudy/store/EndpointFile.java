@@ -1,6 +1,7 @@
 package dev.understudy.store;
 
 import dev.understudy.http.Token;
+import dev.understudy.launch.PrivateFiles;
 import dev.understudy.launch.TemporaryFiles;
 import dev.understudy.storage.internal.JsonSeal;
 import io.vertx.core.json.JsonObject;
@@ -29,7 +30,7 @@ record EndpointFile(int port, String token) {
    */
   void write(Path folder) throws IOException {
     JsonObject json = JsonObject.of("port", port, "token", token);
-    Token.writeSecretFile(folder.resolve(NAME), JsonSeal.sealed(json.toBuffer()) + "\n");
+    PrivateFiles.replaceSecret(folder.resolve(NAME), JsonSeal.sealed(json.toBuffer()) + "\n");
   }
 
   /** Reads the endpoint from a folder; empty if there is none. Refuses a damaged one. */

@@ -1,6 +1,7 @@
 package dev.understudy.lab.cli;
 
 import dev.understudy.http.Token;
+import dev.understudy.launch.PrivateFiles;
 import dev.understudy.launch.Program;
 import java.io.IOException;
 import java.net.URI;
@@ -41,7 +42,7 @@ public final class Browser {
       return address.toString();
     }
     Path file = Files.createTempFile("open-", ".html");
-    Token.writeSecretFile(
+    PrivateFiles.replaceSecret(
         file, REDIRECT.replace("ADDRESS", address.toASCIIString().replace("&", "&amp;")));
     return file.toUri().toString();
   }
