@@ -59,6 +59,13 @@ public record Commit(long epochMillis, String client, long sequence, Command com
     };
   }
 
+  /** The payload of a record with this commit. */
+  public ByteBuffer encode() {
+    FieldWriter fields = new FieldWriter();
+    writeTo(fields);
+    return fields.written();
+  }
+
   /** Appends the commit to the writer's bytes. */
   void writeTo(FieldWriter fields) {
     fields.octet(kind()).number(epochMillis).number(sequence).text(client).text(command.key());
