@@ -9,6 +9,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -51,6 +52,16 @@ public final class Backups {
   /** The content of the target. */
   public Contents list() {
     return Contents.of(target);
+  }
+
+  /**
+   * The link that was made last, without reading the others; empty if there is none.
+   *
+   * @throws RefusedBackupException if its manifest is damaged
+   */
+  public Optional<Link> lastLink() {
+    return Optional.ofNullable(FileNames.newest(target.list(), true))
+        .map(id -> Contents.read(target, id));
   }
 
   /** Copies the newest snapshot and the log after it: {@link Kind#FULL}. */
