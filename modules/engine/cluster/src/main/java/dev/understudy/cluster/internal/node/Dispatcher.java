@@ -39,7 +39,10 @@ public final class Dispatcher {
     }
     sender = from;
     messageId = id;
-    handlers.handle(node.self(), from, message);
+    Object passed = node.interceptor.inbound(from, message);
+    if (passed != null) {
+      handlers.handle(node.self(), from, passed);
+    }
     sender = null;
   }
 

@@ -29,6 +29,7 @@ import java.util.function.Supplier;
 public final class NodeInstance {
   final NodeHooks hooks;
   final NodeFailures failures = new NodeFailures(this);
+  Interceptor interceptor = Interceptor.NONE;
 
   private final Node verticle;
   private final Entrance entrance = new Entrance(this);
@@ -138,7 +139,16 @@ public final class NodeInstance {
   // What a protocol does
 
   public void send(String to, Record message) {
-    entrance.runWith(message, sent -> runtime.outbox().send(self(), to, sent));
+    entrance.runWith(message, sent -> {
+      if (interceptor.maySend(to, sent)) {
+        runtime.outbox().send(self(), to, sent);
+      }
+    });
+  }
+
+  /** Call it in a turn of the node. */
+  public void intercept(Interceptor other) {
+    interceptor = other;
   }
 
   public void sendInSession(String to, Record message) {
