@@ -5,7 +5,6 @@ import dev.understudy.activeactive.ActiveActiveMessage.Update;
 import dev.understudy.activeactive.ConflictStrategy;
 import dev.understudy.activeactive.Version;
 import dev.understudy.activeactive.VersionVector;
-import dev.understudy.blueprint.BlueprintBackups.Content;
 import dev.understudy.blueprint.BlueprintBackups.Origin;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Handlers;
@@ -80,7 +79,7 @@ final class BackupJob extends Node {
   }
 
   /** What a member would have after these answers of {@link #askAll}. */
-  Content merge(List<String> members, List<Update> answers) {
+  BackupContent merge(List<String> members, List<Update> answers) {
     SortedMap<String, Session> notes = new TreeMap<>();
     SortedMap<String, List<Version>> versions = new TreeMap<>();
     VersionVector known = VersionVector.EMPTY;
@@ -105,8 +104,9 @@ final class BackupJob extends Node {
         .numbers()
         .forEach((replica, count) ->
             counts.merge(ActiveReplica.withoutAlias(replica), count, Long::sum));
+    counts.keySet().removeIf(ActiveGuard::isLineage);
     counts.forEach((replica, count) -> notes.put(WRITES + replica, note(count)));
-    notes.remove(WRITES + ActiveReplica.RESTORED);
+    notes.remove(WRITES + ActiveGuard.RESTORED);
     SortedMap<String, String> data = new TreeMap<>();
     versions.forEach((key, all) -> {
       List<String> values = conflicts.read(conflicts.keep(all));
@@ -117,12 +117,13 @@ final class BackupJob extends Node {
         data.put(key, values.get(0));
       }
     });
-    long writes = known.numbers().values().stream().mapToLong(Long::longValue).sum();
-    return new Content(writes + 1, data, notes); // a store needs one commit, also without writes
+    long writes = counts.values().stream().mapToLong(Long::longValue).sum();
+    return new BackupContent(
+        writes + 1, data, notes); // a store needs one commit, also without writes
   }
 
   /** True if the backup has a {@link SiblingText} for this key, and not a plain value. */
-  static boolean hasSiblings(Content backup, String key) {
+  static boolean hasSiblings(BackupContent backup, String key) {
     return backup.notes().containsKey(SIBLINGS + key);
   }
 

@@ -1,6 +1,5 @@
 package dev.understudy.blueprint;
 
-import dev.understudy.blueprint.BlueprintBackups.Content;
 import dev.understudy.blueprint.OwnState.MachineTypes;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Cluster;
@@ -19,7 +18,7 @@ import java.util.stream.Stream;
 final class BackupNews {
   private BackupNews() {}
 
-  static void announceBackup(Cluster cluster, Content content) {
+  static void announceBackup(Cluster cluster, BackupContent content) {
     int keys = content.data().size();
     String text = "backup of "
         + content
@@ -32,6 +31,7 @@ final class BackupNews {
   /** Says nothing if the design begins empty. */
   static void announceRestore(Cluster cluster, Design design) {
     long keys = requestsIn(design.restored().stream())
+        .filter(it -> !it.command().isReadOnly())
         .map(it -> it.command().key())
         .distinct()
         .count();

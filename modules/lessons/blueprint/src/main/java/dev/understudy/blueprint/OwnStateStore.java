@@ -20,7 +20,7 @@ import java.util.SortedMap;
  * opens without the backup: its pieces are appends, and a put with its types ends them.
  */
 final class OwnStateStore implements ReplicatedStore {
-  private static final String RESTORER = "(state restored from a backup)";
+  static final String RESTORER = "(state restored from a backup)";
 
   final Machines.Store machine;
   private StringBuilder pieces = new StringBuilder();
@@ -29,27 +29,28 @@ final class OwnStateStore implements ReplicatedStore {
     this.machine = machine;
   }
 
-  /** The log that begins with this state. */
-  static List<Entry> entriesOf(MachineTypes types, List<String> pieces) {
-    List<Command> commands = new ArrayList<>();
-    pieces.forEach(piece -> commands.add(new Command.Append("", piece)));
-    commands.add(new Command.Put(types.forms(), types.name()));
-    List<Entry> entries = new ArrayList<>();
-    for (Command command : commands) {
-      Request request = new Request(RESTORER, entries.size() + 1L, command);
-      entries.add(new Entry(BlueprintBackups.EPOCH, request));
+  /** The requests with which a log begins with this state. */
+  static List<Request> requestsOf(MachineTypes types, List<String> pieces) {
+    List<Request> requests = new ArrayList<>();
+    for (String piece : pieces) {
+      requests.add(new Request(RESTORER, requests.size() + 1L, new Command.Append("", piece)));
     }
-    return List.copyOf(entries);
+    Command end = new Command.Put(types.forms(), types.name());
+    requests.add(new Request(RESTORER, requests.size() + 1L, end));
+    return requests;
   }
 
   /** The types in such a log; empty for any other. */
   static Optional<MachineTypes> typesIn(List<Entry> entries) {
-    Request last = entries.isEmpty() ? null : entries.get(entries.size() - 1).request();
-    return last != null
-            && last.client().equals(RESTORER)
-            && last.command() instanceof Command.Put put
-        ? Optional.of(new MachineTypes(put.value(), put.key()))
-        : Optional.empty();
+    for (Entry entry : entries) {
+      Request request = entry.request();
+      if (request != null
+          && request.client().equals(RESTORER)
+          && request.command() instanceof Command.Put put) {
+        return Optional.of(new MachineTypes(put.value(), put.key()));
+      }
+    }
+    return Optional.empty();
   }
 
   @Override

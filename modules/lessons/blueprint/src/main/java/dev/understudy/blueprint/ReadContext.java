@@ -36,7 +36,7 @@ record ReadContext(VersionVector seen, boolean isShort) {
     SortedMap<String, Long> numbers = new TreeMap<>(whole.seen.numbers());
     numbers
         .keySet()
-        .removeIf(replica -> !replica.startsWith(ActiveReplica.RESTORED)
+        .removeIf(replica -> !replica.startsWith(ActiveGuard.RESTORED)
             && read.versions().stream().noneMatch(it -> it.dot().replica().equals(replica)));
     return new ReadContext(new VersionVector(numbers), true);
   }
@@ -52,9 +52,9 @@ record ReadContext(VersionVector seen, boolean isShort) {
   Optional<VersionVector> replaces(KeyVersions here, VersionVector known) {
     KeyVersions covered = here.coveredBy(seen);
     boolean lacksHistory = isShort && !known.contains(seen);
-    boolean isOfOtherBackup = seen.last(ActiveReplica.RESTORED) > known.last(ActiveReplica.RESTORED)
+    boolean isOfOtherBackup = seen.last(ActiveGuard.RESTORED) > known.last(ActiveGuard.RESTORED)
         || covered.versions().stream()
-            .filter(version -> version.dot().replica().equals(ActiveReplica.RESTORED))
+            .filter(version -> version.dot().replica().equals(ActiveGuard.RESTORED))
             .anyMatch(restored -> !seen.contains(restored.seen()));
     return lacksHistory || isOfOtherBackup
         ? Optional.empty()

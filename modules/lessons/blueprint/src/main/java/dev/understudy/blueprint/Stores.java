@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 final class Stores implements Supplier<ReplicatedStore> {
   private final Optional<OwnState> own;
   private Optional<OwnStateStore> latest = Optional.empty();
+  private RecordingStore recording;
 
   Stores(Optional<OwnState> own) {
     this.own = own;
@@ -18,7 +19,13 @@ final class Stores implements Supplier<ReplicatedStore> {
   @Override
   public ReplicatedStore get() {
     latest = own.map(OwnState::newStore);
-    return latest.isPresent() ? latest.get() : ReplicatedStore.ofKeys();
+    recording = new RecordingStore(latest.isPresent() ? latest.get() : ReplicatedStore.ofKeys());
+    return recording;
+  }
+
+  /** The member's store now. */
+  RecordingStore recording() {
+    return recording;
   }
 
   /** The member's own state now; empty if it has keys and values. */

@@ -1,0 +1,100 @@
+package dev.understudy.blueprint;
+
+import dev.understudy.cluster.ClientMessage.Request;
+import dev.understudy.cluster.Log;
+import dev.understudy.cluster.internal.control.EngineAccess;
+import dev.understudy.replication.Entry;
+import dev.understudy.replication.ReplicationMessage.Standing;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
+
+/**
+ * The {@link LineageGuard} of a member with a log. If that began with a backup, the member is cut off
+ * from each peer until the peer has named the same one. It also dates the requests, for the archive.
+ */
+final class LogGuard extends LineageGuard {
+  /** The lineage of a log that is still empty. */
+  record Adopted(Lineage lineage) {}
+
+  private final LongSupplier commitIndex;
+
+  // Durable.
+  private Log<Entry> log;
+  private Lineage adopted;
+
+  // Volatile: after a restart it asks again.
+  private final Set<String> agreeing = new TreeSet<>();
+
+  LogGuard(ElectedReplica member, LongSupplier commitIndex) {
+    super(EngineAccess.of(member));
+    this.commitIndex = commitIndex;
+  }
+
+  void start(Log<Entry> opened, List<Entry> restored, Runnable store) {
+    log = opened;
+    adopted = node.storage().load(Adopted.class).map(Adopted::lineage).orElse(Lineage.NONE);
+    start(restored, log.lastIndex() > 0 || adopted.isBackup(), store);
+    if (own().isBackup()) {
+      node.peers().forEach(this::ask);
+    }
+  }
+
+  @Override
+  Lineage own() {
+    return log.lastIndex() == 0 ? adopted : Lineage.of(List.of(log.get(1)));
+  }
+
+  @Override
+  boolean isServing() {
+    return commitIndex.getAsLong() > 0;
+  }
+
+  @Override
+  void onPeer(String peer, Lineage theirs) {
+    if (log.lastIndex() == 0 && !adopted.isBackup() && theirs.isBackup()) {
+      adopted = theirs;
+      node.storage().save(new Adopted(theirs));
+    }
+    if (theirs.equals(own())) {
+      agreeing.add(peer);
+    } else {
+      agreeing.remove(peer);
+    }
+  }
+
+  /**
+   * False if this member is still copying its backup, and none of these peers is known to have all
+   * of it. A leader with only a part would make the others delete the rest.
+   */
+  boolean reachesWholeBackup(Collection<Standing> peers) {
+    return peers.stream().mapToLong(Standing::lastIndex).reduce(log.lastIndex(), Math::max)
+        >= own().entries();
+  }
+
+  @Override
+  public Object inbound(String from, Object message) {
+    if (message instanceof Request request) {
+      return RecordingStore.dated(request, node.machine().wallClock().millis());
+    }
+    return passes(from, message) ? message : null;
+  }
+
+  @Override
+  public boolean maySend(String to, Record message) {
+    return passes(to, message);
+  }
+
+  private boolean passes(String other, Object message) {
+    boolean isCutOff = own().isBackup()
+        && !agreeing.contains(other)
+        && node.peers().contains(other)
+        && !(message instanceof Began);
+    if (isCutOff) {
+      ask(other);
+    }
+    return !isCutOff;
+  }
+}

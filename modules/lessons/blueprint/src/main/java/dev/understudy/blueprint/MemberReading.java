@@ -1,0 +1,122 @@
+package dev.understudy.blueprint;
+
+import dev.understudy.blueprint.RecordingStore.Position;
+import dev.understudy.cluster.Client;
+import dev.understudy.cluster.ClientMessage.Request;
+import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.internal.BackupClient;
+import dev.understudy.cluster.internal.ListedProcess;
+import dev.understudy.cluster.internal.control.EngineAccess;
+import dev.understudy.replication.Entry;
+import dev.understudy.replication.lesson.LogReplica;
+import dev.understudy.storage.Command;
+import dev.understudy.storage.Commit;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * What one member of a cluster with a leader had at one moment, for a backup.
+ *
+ * @param content null unless it was asked for
+ * @param end empty if the member is not that of a blueprint
+ * @param writes those after the position that was asked for; empty if its log does not have that
+ */
+record MemberReading(
+    BackupContent content,
+    Optional<LinkEnd> end,
+    Optional<List<Commit>> writes,
+    boolean isMachine) {
+
+  /**
+   * A member that calls itself leader may have been replaced, or may not have applied its log yet.
+   * So this sends a read through the log, and takes the state of a member that has applied it.
+   */
+  static MemberReading of(
+      Cluster cluster, Clock clock, Optional<Position> archived, boolean withContent) {
+    long asked = clock.millis();
+    Request mark = mark(cluster);
+    if (cluster.placement().isPresent()) { // the only member here may be a follower
+      cluster.waitFor(
+          () -> cluster.read(LogReplica.class, it -> hasApplied(it, mark)).containsValue(true),
+          Client.DEADLINE);
+    }
+    return cluster.read(LogReplica.class, member -> hasApplied(member, mark)).entrySet().stream()
+        .filter(Map.Entry::getValue)
+        .flatMap(member -> cluster
+            .read(
+                member.getKey(),
+                LogReplica.class,
+                it -> Optional.of(it)
+                    .filter(same -> hasApplied(same, mark))
+                    .map(same -> take(same, archived, withContent, asked, clock.millis())))
+            .stream())
+        .findFirst()
+        .orElseThrow(() -> new IllegalStateException(
+            "no backup was made, because the leader has just failed: try again"));
+  }
+
+  private static MemberReading take(
+      LogReplica member,
+      Optional<Position> archived,
+      boolean withContent,
+      long asked,
+      long answered) {
+    BackupContent content = withContent ? BackupContent.of(member) : null;
+    if (!(member instanceof ElectedReplica elected)) {
+      return new MemberReading(content, Optional.empty(), Optional.empty(), false);
+    }
+    RecordingStore store = elected.stores.recording();
+    return new MemberReading(
+        content,
+        Optional.of(LinkEnd.of(store.position(), store.lastMillis(), asked, answered)),
+        archived.flatMap(store::writesAfter),
+        elected.stores.latest().isPresent());
+  }
+
+  /** The client that reads this cluster for backups. It joins on the first call. */
+  static Client clientIn(Cluster cluster) {
+    return cluster.client(nameIn(cluster));
+  }
+
+  private static String nameIn(Cluster cluster) {
+    if (!(cluster.placement().orElse(null) instanceof ListedProcess here)) {
+      return BackupClient.NAME;
+    }
+    if (!cluster.members().contains(here.process())) {
+      throw new IllegalStateException("no backup was made, because " + here.process()
+          + " has no data: make it in the process of one of " + cluster.members());
+    }
+    return here.process() + "/" + BackupClient.NAME;
+  }
+
+  private static Request mark(Cluster cluster) {
+    Client client = clientIn(cluster);
+    Outcome<String> read = cluster.await(client.get(BackupClient.NAME));
+    if (!read.isOk()) {
+      throw new IllegalStateException(
+          "no backup was made, because the cluster answered a read with " + read
+              + ": repair it, and try again");
+    }
+    return new Request(
+        EngineAccess.of(client).sessionName(),
+        cluster.state(nameIn(cluster), Client.State.class).sequence(),
+        new Command.Get(BackupClient.NAME));
+  }
+
+  private static boolean hasApplied(LogReplica member, Request mark) {
+    if (member instanceof ElectedReplica elected) {
+      return elected.stores.recording().hasApplied(mark);
+    }
+    LogReplica.State state = member.state();
+    return state.log().stream()
+        .limit(state.commitIndex())
+        .map(Entry::request)
+        .filter(Objects::nonNull)
+        .anyMatch(request ->
+            request.client().equals(mark.client()) && request.sequence() == mark.sequence());
+  }
+}
