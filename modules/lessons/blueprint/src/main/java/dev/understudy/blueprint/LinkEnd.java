@@ -19,24 +19,23 @@ import java.util.regex.Pattern;
  * The last record in each link of a design with a leader. It tells the next link where to go on.
  *
  * <p>A write has the time of its leader's clock, and a link that of the backups' clock. No time decides
- * what is archived. But if the clocks disagree, the times in the link go backwards, and so a restore
- * to a time is refused.
+ * what is archived. But if the times of a link do not fit together, a restore to any of them is refused.
  *
  * @param millis the date of the link
- * @param skewMillis how far the leader's clock was ahead of that; 0 within {@link #MAX_SKEW_MILLIS}
+ * @param clocksAgree true if the leader's clock showed that date too
  */
-record LinkEnd(Position position, long millis, long skewMillis) {
+record LinkEnd(Position position, long millis, boolean clocksAgree) {
   /** Clocks that differ by no more count as the same. */
-  static final long MAX_SKEW_MILLIS = 100;
+  private static final long MAX_SKEW_MILLIS = 100;
 
   private static final String CLIENT = "(log)";
   private static final Pattern TEXT =
-      Pattern.compile("(\\d+) writes, hash (-?\\d+), skew (-?\\d+)");
+      Pattern.compile("(\\d+) writes, hash (-?\\d+), clocks (\\w+)");
 
   /** The end after a request that the leader dated while the backups' clock went from one time to another. */
   static LinkEnd of(Position position, long leader, long asked, long answered) {
     long date = Math.min(Math.max(leader, asked), answered);
-    return new LinkEnd(position, date, isNear(leader, date) ? 0 : leader - date);
+    return new LinkEnd(position, date, isNear(leader, date));
   }
 
   /** Empty for a link of release 1.6.0, or of a design without a leader. */
@@ -52,12 +51,12 @@ record LinkEnd(Position position, long millis, long skewMillis) {
       return Optional.empty();
     }
     var position = new Position(Integer.parseInt(text.group(1)), Long.parseLong(text.group(2)));
-    return Optional.of(new LinkEnd(position, last.epochMillis(), Long.parseLong(text.group(3))));
+    return Optional.of(new LinkEnd(position, last.epochMillis(), text.group(3).equals("agree")));
   }
 
   Commit commit() {
-    return note(
-        millis, position.writes() + " writes, hash " + position.hash() + ", skew " + skewMillis);
+    String clocks = clocksAgree ? "agree" : "differ";
+    return note(millis, position.writes() + " writes, hash " + position.hash() + ", clocks " + clocks);
   }
 
   Clock clock() {
@@ -67,19 +66,32 @@ record LinkEnd(Position position, long millis, long skewMillis) {
   /** The records between the end of the link before and this one. */
   List<Commit> journalSince(LinkEnd start, List<Commit> writes) {
     List<Commit> journal = new ArrayList<>();
+    boolean isSound = start.clocksAgree && clocksAgree;
+    long time = start.millis;
     for (Commit write : writes) {
-      long dated = write.epochMillis();
-      long inside = Math.min(Math.max(dated, start.millis), millis);
-      long time = isNear(dated, inside) ? inside : dated;
-      journal.add(new Commit(time, write.client(), write.sequence(), write.command()));
+      time = Math.min(Math.max(write.epochMillis(), time), millis);
+      isSound &= isNear(write.epochMillis(), time);
+      journal.add(dated(write, time));
     }
-    for (long skew : List.of(start.skewMillis, skewMillis)) {
-      if (skew != 0) {
-        journal.add(note(millis, "the clock of the backups"));
-        journal.add(note(millis + skew, "the clock of the leader"));
-      }
+    return isSound ? journal : inDoubtSince(start, writes);
+  }
+
+  /**
+   * A restore refuses the times that a step back spans. This one spans all between the two dates, and
+   * leaves those of other links alone, however wrong the leader's clock was.
+   */
+  private List<Commit> inDoubtSince(LinkEnd start, List<Commit> writes) {
+    List<Commit> journal = new ArrayList<>();
+    if (millis - 1 > start.millis + 1) {
+      journal.add(note(millis - 1, "a clock was wrong until here"));
+      journal.add(note(start.millis + 1, "a clock was wrong from here"));
     }
+    writes.forEach(write -> journal.add(dated(write, millis)));
     return journal;
+  }
+
+  private static Commit dated(Commit write, long time) {
+    return new Commit(time, write.client(), write.sequence(), write.command());
   }
 
   private static boolean isNear(long one, long other) {

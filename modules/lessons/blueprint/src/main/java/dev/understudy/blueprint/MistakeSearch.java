@@ -48,8 +48,12 @@ final class MistakeSearch {
 
   Restore run() {
     contents.links().forEach(this::visit);
+    contents.damaged().forEach((manifest, what) -> {
+      if (matches.isEmpty() || manifest.compareTo(matches.get(0).link().id()) < 0) {
+        damage.add(what);
+      }
+    });
     if (matches.isEmpty()) {
-      damage.addAll(contents.damaged().values());
       throw new RefusedBackupException(
           "no such write is archived%s%s: call log(cluster) after the mistake, while the cluster runs",
           gaps.isEmpty() ? "" : ", and the archive lacks the writes just before " + gaps,

@@ -18,6 +18,7 @@ import dev.understudy.storage.ExactlyOnceStore;
 import dev.understudy.storage.ExactlyOnceStore.Session;
 import dev.understudy.storage.WriteAheadLog;
 import dev.understudy.storage.internal.format.SegmentNames;
+import io.vertx.core.Future;
 import java.security.MessageDigest;
 import java.time.Clock;
 import java.time.Instant;
@@ -43,7 +44,7 @@ record RestoredLog(Link link, long record, BackupContent content, List<Commit> c
 
   static RestoredLog read(Restore backup) {
     Disk disk = LinkFiles.scratch();
-    Restored restored = Blocking.await(() -> backup.into(disk));
+    Restored restored = Blocking.await(() -> backup.into(disk).recover(RestoredLog::advise));
     List<Commit> journal = takeJournal(disk, restored.links().get(0).manifest().from());
     Clock unused = Clock.fixed(Instant.EPOCH, ZoneOffset.UTC); // the store is only read
     DurableStore base = Blocking.await(
@@ -58,6 +59,16 @@ record RestoredLog(Link link, long record, BackupContent content, List<Commit> c
     journal.forEach(write -> keys.apply(write.client(), write.sequence(), write.command()));
     return new RestoredLog(
         link, record, new BackupContent(record, keys.snapshot(), keys.sessions()), List.of());
+  }
+
+  private static Future<Restored> advise(Throwable failure) {
+    if (failure instanceof RefusedBackupException refused && refused.clockDoubt().isPresent()) {
+      return Future.failedFuture(new RefusedBackupException(
+          "%s. Name the write instead, with backups.before(write -> ...), or a backup with toLink."
+              + " The backups of a simulated cluster need BlueprintBackups.clockOf(cluster)",
+          refused.clockDoubt().get()));
+    }
+    return Future.failedFuture(failure);
   }
 
   /** Reads the writes after the snapshot, and leaves only that on the disk. */
