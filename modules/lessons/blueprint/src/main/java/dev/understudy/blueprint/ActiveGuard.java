@@ -111,9 +111,15 @@ final class ActiveGuard extends LineageGuard {
       }
       hasMetPeer = true;
     }
-    boolean isLate =
-        message instanceof Update update && !lineageIn(update.since()).equals(own());
-    return isLate ? null : message; // it answers a request from before this member had its lineage
+    if (message instanceof Update update) {
+      if (!lineageIn(update.since()).equals(own())) {
+        return null; // it answers a request from before this member had its lineage
+      } else if (!lineageIn(update.known()).equals(own())) {
+        onConflict(from, lineageIn(update.known()), false); // release 1.6.0 answers anybody
+        return null;
+      }
+    }
+    return message;
   }
 
   /**

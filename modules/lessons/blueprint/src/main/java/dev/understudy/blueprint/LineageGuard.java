@@ -78,10 +78,16 @@ abstract class LineageGuard implements Interceptor {
     if (theirs.isQuestion()) {
       node.send(peer, new Began(own(), isServing(), false));
     }
-    if (!theirs.lineage().equals(own()) && (!isServing() || theirs.isServing())) {
-      stop("'" + node.self() + "' began with " + own() + ", and '" + peer + "' with "
-          + theirs.lineage() + ", so they cannot be one cluster: give the member that is wrong an"
-          + " empty folder, and start it with the backup of the others or without restoring");
+    if (!theirs.lineage().equals(own())) {
+      onConflict(peer, theirs.lineage(), theirs.isServing());
+    }
+  }
+
+  final void onConflict(String peer, Lineage theirs, boolean isPeerServing) {
+    if (!isServing() || isPeerServing) {
+      stop("'" + node.self() + "' began with " + own() + ", and '" + peer + "' with " + theirs
+          + ", so they cannot be one cluster: give the member that is wrong an empty folder, and"
+          + " start it with the backup of the others or without restoring");
     }
   }
 

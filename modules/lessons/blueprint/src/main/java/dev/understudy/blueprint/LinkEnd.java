@@ -56,7 +56,8 @@ record LinkEnd(Position position, long millis, boolean clocksAgree) {
 
   Commit commit() {
     String clocks = clocksAgree ? "agree" : "differ";
-    return note(millis, position.writes() + " writes, hash " + position.hash() + ", clocks " + clocks);
+    return note(
+        millis, position.writes() + " writes, hash " + position.hash() + ", clocks " + clocks);
   }
 
   Clock clock() {

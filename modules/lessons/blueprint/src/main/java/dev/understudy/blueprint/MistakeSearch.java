@@ -54,6 +54,7 @@ final class MistakeSearch {
       }
     });
     if (matches.isEmpty()) {
+      checkHasLeader();
       throw new RefusedBackupException(
           "no such write is archived%s%s: call log(cluster) after the mistake, while the cluster runs",
           gaps.isEmpty() ? "" : ", and the archive lacks the writes just before " + gaps,
@@ -70,6 +71,15 @@ final class MistakeSearch {
           "%s, and may have an earlier such write. If it has none, %s", damage.get(0), ways);
     }
     return pointBefore(matches.get(0));
+  }
+
+  private void checkHasLeader() {
+    if (previous != null && damage.isEmpty() && positionOf(previous).isEmpty()) {
+      throw new RefusedBackupException(
+          "no such write is archived, because %s is of release 1.6.0 or of active-active, which has no"
+              + " single order of writes: restore a full backup, with Restore.from(vault).toLink(id)",
+          previous.id());
+    }
   }
 
   private void visit(Link link) {

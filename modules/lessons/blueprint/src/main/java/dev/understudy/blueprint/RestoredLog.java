@@ -62,7 +62,8 @@ record RestoredLog(Link link, long record, BackupContent content, List<Commit> c
   }
 
   private static Future<Restored> advise(Throwable failure) {
-    if (failure instanceof RefusedBackupException refused && refused.clockDoubt().isPresent()) {
+    if (failure instanceof RefusedBackupException refused
+        && refused.clockDoubt().isPresent()) {
       return Future.failedFuture(new RefusedBackupException(
           "%s. Name the write instead, with backups.before(write -> ...), or a backup with toLink."
               + " The backups of a simulated cluster need BlueprintBackups.clockOf(cluster)",

@@ -96,7 +96,8 @@ class BackupScenarioTest {
   }
 
   @Test
-  @DisplayName("The time of a backup is restored, and a time between two names the earlier one")
+  @DisplayName(
+      "The time of a backup is restored, but none between two that a foreign clock has dated")
   void toATime() {
     SettableClock clock = new SettableClock();
     Instant first = clock.instant();
@@ -109,9 +110,8 @@ class BackupScenarioTest {
     assertHas(Restore.from(vault).toTime(first.plus(Duration.ofHours(1))), "owl");
     Restore between = Restore.from(vault).toTime(first.plus(Duration.ofMinutes(90)));
     assertThatThrownBy(() -> Stage.design(Mode.SYNC).restoring(between))
-        .hasMessageContaining("toLink(\"000002-full\")")
-        .hasMessageNotContaining("reach from");
-    assertHas(Restore.from(vault).toLink("000002-full"), "owl");
+        .hasMessageContainingAll("backups.before(", "clockOf");
+    assertHas(Restore.from(vault).toLink("000003-full"), "owl");
   }
 
   @Test
