@@ -82,7 +82,8 @@ record MemberReading(
     return cluster.client(nameIn(cluster));
   }
 
-  private static String nameIn(Cluster cluster) {
+  /** The name of the node that reads this cluster for backups. */
+  static String nameIn(Cluster cluster) {
     if (!(cluster.placement().orElse(null) instanceof ListedProcess here)) {
       return BackupClient.NAME;
     }

@@ -44,8 +44,10 @@ final class RecordingStore implements ReplicatedStore {
   private long hash;
   private long lastMillis;
 
-  RecordingStore(ReplicatedStore store) {
+  /** The types are those of a machine, or "". They tell two empty stores apart. */
+  RecordingStore(ReplicatedStore store, String types) {
     this.store = store;
+    hash = types.hashCode();
   }
 
   /**

@@ -19,7 +19,9 @@ final class Stores implements Supplier<ReplicatedStore> {
   @Override
   public ReplicatedStore get() {
     latest = own.map(OwnState::newStore);
-    recording = new RecordingStore(latest.isPresent() ? latest.get() : ReplicatedStore.ofKeys());
+    recording = new RecordingStore(
+        latest.isPresent() ? latest.get() : ReplicatedStore.ofKeys(),
+        own.map(it -> it.types().forms()).orElse(""));
     return recording;
   }
 

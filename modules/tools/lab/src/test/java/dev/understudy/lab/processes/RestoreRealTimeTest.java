@@ -11,7 +11,13 @@ import dev.understudy.backup.Restore;
 import dev.understudy.blueprint.Blueprint;
 import dev.understudy.blueprint.BlueprintBackups;
 import dev.understudy.cluster.Client;
+import dev.understudy.cluster.ClientMessage.Done;
+import dev.understudy.cluster.ClientMessage.NotLeader;
+import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.ConnectionRefused;
+import dev.understudy.cluster.Handlers;
+import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.DistributedCluster;
@@ -20,11 +26,14 @@ import dev.understudy.election.BullyNode;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.ReplicationMessage;
 import dev.understudy.replication.lesson.LogReplica;
+import dev.understudy.storage.Command;
 import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -122,28 +131,60 @@ class RestoreRealTimeTest {
     }
   }
 
+  /** Repeats one write, as a client does that gets no answer. */
+  private static final class Retrier extends Node {
+    final Queue<String> results = new ConcurrentLinkedQueue<>();
+
+    @Override
+    protected Handlers handlers() {
+      return Handlers.of()
+          .on(Done.class, (member, done) -> results.add(done.result()))
+          .answers(NotLeader.class, ConnectionRefused.class);
+    }
+
+    @Override
+    protected void onStart() {
+      sendInSession("athens", new Request(sessionName(), 1, new Command.Append("text", "2")));
+      setTimer("retry", Duration.ofMillis(100), this::onStart);
+    }
+  }
+
   @Test
   @DisplayName(
       "A client in another process retries across a restore, and its write is applied once")
   void retry() {
     ClusterFile list = listOf("athens");
     try (Cluster shop = DistributedCluster.join(JoinOptions.client("client-1", list, protocol))) {
-      Future<Outcome<String>> answer;
+      Retrier client = new Retrier();
       try (Cluster athens = LED.start(join("athens", list, "lost"), "athens")) {
         assertThat(append(athens, "1").isOk()).isTrue();
         backups.full(athens);
-        athens.cut("athens", "client-1");
-        answer = shop.join("client-1", Client.concurrent(LIMIT, 0)).append("text", "2");
-        athens.runUntil(
-            () -> athens.state("athens", LogReplica.State.class).data().containsValue("12"), LIMIT);
+        shop.join("client-1", client);
+        athens.runUntil(() -> !client.results.isEmpty(), LIMIT);
         backups.log(athens);
-        assertThat(answer.isComplete()).isFalse();
       }
       Blueprint restored = LED.restoring(Restore.from(vault));
       try (Cluster athens = restored.start(join("athens", list, "new"), "athens")) {
-        assertThat(await(shop, answer)).isEqualTo(Outcome.ok("1"));
+        athens.runUntil(
+            () -> athens.state("athens", LogReplica.State.class).log().stream()
+                .anyMatch(
+                    it -> it.request() != null && it.request().client().startsWith("client-1")),
+            LIMIT);
         assertThat(append(athens, "3")).isEqualTo(Outcome.ok("12"));
+        assertThat(client.results).containsOnly("1");
       }
+    }
+  }
+
+  @Test
+  @DisplayName("A process without a leader makes a full backup, and says why it archives no log")
+  void withoutLeader() {
+    protocol = ActiveActiveMessage.class;
+    try (Cluster athens = ACTIVE.start(join("athens", listOf("athens"), "one"), "athens")) {
+      assertThat(append(athens, "1").isOk()).isTrue();
+      assertThatThrownBy(() -> backups.log(athens)).hasMessageContaining("no single order");
+      assertThat(backups.origin(backups.full(athens)).orElseThrow().members())
+          .containsExactly("athens");
     }
   }
 }
