@@ -20,7 +20,7 @@ import java.util.SortedMap;
  * opens without the backup: its pieces are appends, and a put with its types ends them.
  */
 final class OwnStateStore implements ReplicatedStore {
-  static final String RESTORER = "(state restored from a backup)";
+  private static final String RESTORER = "(state restored from a backup)";
 
   final Machines.Store machine;
   private StringBuilder pieces = new StringBuilder();
@@ -38,6 +38,10 @@ final class OwnStateStore implements ReplicatedStore {
     Command end = new Command.Put(types.forms(), types.name());
     requests.add(new Request(RESTORER, requests.size() + 1L, end));
     return requests;
+  }
+
+  static boolean isRestorer(String client) {
+    return client.equals(RESTORER);
   }
 
   /** The types in such a log; empty for any other. */

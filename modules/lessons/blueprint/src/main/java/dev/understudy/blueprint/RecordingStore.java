@@ -99,8 +99,8 @@ final class RecordingStore implements ReplicatedStore {
 
   private static boolean isRestored(String client) {
     return client.equals(Lineage.CLIENT)
-        || client.equals(RestoredLog.RESTORER)
-        || client.equals(OwnStateStore.RESTORER)
+        || RestoredLog.isRestorer(client)
+        || OwnStateStore.isRestorer(client)
         || client.startsWith(SESSION);
   }
 

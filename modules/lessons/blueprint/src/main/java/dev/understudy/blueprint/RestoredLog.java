@@ -38,9 +38,13 @@ import java.util.stream.Stream;
  */
 record RestoredLog(Link link, long record, BackupContent content, List<Commit> commands) {
   static final int MAX_PIECE = 1_000_000; // characters
-  static final String RESTORER = "(restored from a backup)";
+  private static final String RESTORER = "(restored from a backup)";
 
   private static final int HASH_BYTES = 8;
+
+  static boolean isRestorer(String client) {
+    return client.equals(RESTORER);
+  }
 
   static RestoredLog read(Restore backup) {
     Disk disk = LinkFiles.scratch();

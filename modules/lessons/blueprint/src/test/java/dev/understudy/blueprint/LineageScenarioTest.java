@@ -12,6 +12,7 @@ import dev.understudy.cluster.ClientMessage.Done;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.ReplicationMessage.Standing;
+import dev.understudy.replication.lesson.LogReplica;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -172,6 +173,20 @@ class LineageScenarioTest {
       cluster.runFor(SECONDS);
     }
     assertRefusesNewcomer("ab");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"KEYS", "MACHINE"})
+  @DisplayName("Members exchange no entries until they have compared their backups")
+  void cutOff(Diary kind) {
+    backUp(kind);
+    start(older, older, older);
+    diary.write(cluster, "3");
+    cluster.members().forEach(member -> cluster.hold(member, LineageGuard.Began.class));
+    replace("c", newer);
+    cluster.runFor(SECONDS);
+    assertThat(cluster.state("c", LogReplica.State.class).log())
+        .allMatch(entry -> entry.epoch() == BlueprintBackups.EPOCH);
   }
 
   private void assertRefusesNewcomer(String text) {

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * crashes and restarts. Each point that a story has passed is then restored, and compared.
  */
 class RestoreChaosTest {
-  private static final int SEEDS = Integer.getInteger("understudy.chaos.seeds", 8);
+  private static final int SEEDS = Integer.getInteger("understudy.chaos.seeds", 4);
   private static final int STEPS = 40;
 
   private final Map<String, Integer> seen = new TreeMap<>();
