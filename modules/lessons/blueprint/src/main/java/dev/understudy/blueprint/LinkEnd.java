@@ -78,8 +78,8 @@ record LinkEnd(Position position, long millis, boolean clocksAgree) {
   }
 
   /**
-   * A restore refuses the times that a step back spans. This one spans all between the two dates, and
-   * leaves those of other links alone, however wrong the leader's clock was.
+   * A restore refuses the times that a step back spans. This one spans all between the two dates,
+   * however little or much the leader's clock was wrong.
    */
   private List<Commit> inDoubtSince(LinkEnd start, List<Commit> writes) {
     List<Commit> journal = new ArrayList<>();
