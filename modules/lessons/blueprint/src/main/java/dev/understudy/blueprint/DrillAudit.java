@@ -25,6 +25,8 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -51,7 +53,7 @@ record DrillAudit(
   }
 
   /** Also notes each client's lost writes in the cluster's trace, so that a picture agrees. */
-  Impact impact(Cluster cluster, int overwritten, Remedy remedy) {
+  Impact impact(Cluster cluster, int overwritten, Remedy remedy, Optional<Inventory> foundWithLog) {
     Trace trace = new Trace(
         0,
         events.stream()
@@ -83,12 +85,19 @@ record DrillAudit(
         twoLeaders(),
         Linearizability.check(history),
         found.hasConverged());
-    return new Impact(cost, latency(writes), waits, remedy);
+    OptionalInt lostWithLog = foundWithLog.stream()
+        .mapToInt(all -> (int) writes.stream().filter(it -> !isKept(it, all)).count())
+        .findAny();
+    return new Impact(cost, latency(writes), waits, remedy, lostWithLog);
+  }
+
+  private boolean isKept(Operation<Command, String> write) {
+    return isKept(write, found);
   }
 
   /** The cart has numbers between commas, or siblings of such. */
-  private boolean isKept(Operation<Command, String> write) {
-    String value = found.data().getOrDefault(write.command().key(), "");
+  private static boolean isKept(Operation<Command, String> write, Inventory inventory) {
+    String value = inventory.data().getOrDefault(write.command().key(), "");
     if (write.command() instanceof Command.Append item) {
       return List.of(value.split("\\D+")).contains(item.suffix().replace(",", ""));
     }

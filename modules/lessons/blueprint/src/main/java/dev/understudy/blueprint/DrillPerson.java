@@ -28,13 +28,19 @@ final class DrillPerson {
   }
 
   void backUp() {
-    BlueprintBackups.of("drill", vault, Clock.fixed(Instant.EPOCH, ZoneOffset.UTC))
-        .full(cluster);
+    backups().full(cluster);
   }
 
   /** Starts again from the backup, and reads these keys. */
   Inventory restore(List<String> keys) {
     return rebuild(blueprint.restoring(Restore.from(vault)), keys);
+  }
+
+  /** Archives the log, starts again from just before the operator's first write, and reads the keys. */
+  Inventory restoreToMistake(List<String> keys) {
+    backups().log(cluster);
+    Restore point = backups().before(write -> write.client().equals(DrillAudit.OPERATOR));
+    return rebuild(blueprint.restoring(point), keys);
   }
 
   /** Starts again from the most recent log of the members that still run, and reads these keys. */
@@ -47,6 +53,10 @@ final class DrillPerson {
         .map(entry -> new Entry(BlueprintBackups.EPOCH, entry.request()))
         .toList();
     return rebuild(blueprint.beginningWith(entries), keys);
+  }
+
+  private BlueprintBackups backups() {
+    return BlueprintBackups.of("drill", vault, Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
   }
 
   private Inventory rebuild(Blueprint filled, List<String> keys) {

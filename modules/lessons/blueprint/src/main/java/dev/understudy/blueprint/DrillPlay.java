@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** One run of a {@link BlueprintDrill}: the clients write, something fails, and the service returns. */
 final class DrillPlay {
@@ -65,11 +66,15 @@ final class DrillPlay {
       case PROMOTION -> person.promote(load.keys());
       case RESTORE -> person.restore(load.keys());
     };
+    Optional<Inventory> foundWithLog =
+        drill.failure == Catastrophe.BAD_DELETE && drill.blueprint.hasLeader()
+            ? Optional.of(person.restoreToMistake(load.keys()))
+            : Optional.empty();
     int overwritten = drill.blueprint.hasLeader()
         ? cluster.state(Blueprint.STORAGE, FencedStorage.State.class).overwritten()
         : 0;
     return new DrillAudit(List.copyOf(events), fault, began, began.plus(drill.faultTime()), found)
-        .impact(cluster, overwritten, remedy);
+        .impact(cluster, overwritten, remedy, foundWithLog);
   }
 
   private void warmUp() {

@@ -11,6 +11,7 @@ import dev.understudy.blueprint.BlueprintDrill.Remedy;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import java.time.Duration;
+import java.util.OptionalInt;
 import java.util.function.Function;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -58,12 +59,14 @@ class DrillImpactScenarioTest {
   }
 
   @Test
-  @DisplayName("After a bad delete, the restore brings back exactly the writes before the backup")
+  @DisplayName(
+      "After a bad delete, the full backup has exactly the writes before it, and the log all")
   void badDelete() {
     Impact impact = measure(BlueprintDrill.of(design("quorum", "none"), Catastrophe.BAD_DELETE));
     assertThat(impact.remedy()).isEqualTo(Remedy.RESTORE);
     assertThat(impact.cost().rpo().toMillis()).isBetween(2900L, 3100L);
     assertThat(impact.cost().keptAt()).isNotEmpty().allMatch(at -> at.toMillis() <= -3000);
+    assertThat(impact.lostWithLog()).hasValue(0);
   }
 
   @Test
@@ -94,6 +97,8 @@ class DrillImpactScenarioTest {
       assertThat(impact.cost().lost() > 0)
           .as("%s loses", catastrophe)
           .isEqualTo(isDelete || hasOneCopy);
+      assertThat(impact.lostWithLog())
+          .isEqualTo(isDelete && design.hasLeader() ? OptionalInt.of(0) : OptionalInt.empty());
       assertThat(impact.cost().needsPerson())
           .as("%s needs a person", catastrophe)
           .isEqualTo(isDelete || name.startsWith("sync"));

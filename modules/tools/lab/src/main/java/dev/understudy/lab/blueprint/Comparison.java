@@ -142,6 +142,12 @@ record Comparison(List<Row> rows, Duration timeout, boolean isLocal) implements 
       lines.add(
           "The drill does that, and does not time it. 'linearizable' is about the time before.");
     }
+    rows.stream()
+        .flatMapToInt(row -> row.lostWithLog().stream())
+        .max()
+        .ifPresent(
+            lost -> lines.add("bad-delete: a leader's log, restored up to the mistake, loses "
+                + lost + " writes. Later writes are not restored."));
     if (any(row -> !row.drill().sites().isEmpty())) {
       lines.add(
           "Sites: nearby is 10 ms from home, and distant 40 ms. A partition cuts home off from the fences too.");

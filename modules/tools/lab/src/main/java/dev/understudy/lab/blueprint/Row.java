@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -43,6 +44,12 @@ record Row(Choice choice, FailureKind failure, BlueprintDrill drill, SortedMap<L
 
   Duration writeLatency() {
     return highest(Impact::writeLatency);
+  }
+
+  OptionalInt lostWithLog() {
+    return runs.values().stream()
+        .flatMapToInt(run -> run.lostWithLog().stream())
+        .max();
   }
 
   Remedy remedy() {

@@ -46,6 +46,7 @@ final class RowJson {
         .put("writeMillis", row.writeLatency().toMillis())
         .put("needsPerson", row.needsPerson())
         .put("remedy", EnumNames.word(row.remedy()));
+    row.lostWithLog().ifPresent(lost -> object.put("lostWithLog", lost));
     for (String side : Row.SIDES) {
       object.put(side + "WaitMillis", row.waitOf(side).map(Duration::toMillis).orElse(null));
     }

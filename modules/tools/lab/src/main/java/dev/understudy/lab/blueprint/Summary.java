@@ -14,8 +14,8 @@ record Summary(List<SummaryLine> lines) implements CostReport {
 
   private static final String HEADER = """
                                                 machine lost     site cut off      site lost    bad delete
-                                   write linear-                wait   wait
-      design                       takes izable    wait lost    home   away lost    wait lost    wait lost
+                                   write linear-                wait   wait                     lost with
+      design                       takes izable    wait lost    home   away lost    wait lost  backup  log
       ─────────────────────────── ────── ─────── ───────────  ──────────────────  ───────────  ───────────
       """;
   static final String LEGEND = """
@@ -26,8 +26,8 @@ record Summary(List<SummaryLine> lines) implements CostReport {
       Linearizable means that a single copy could have given every answer, before any manual repair.
       The home site has the leader and one client. It loses that machine, is cut off or is destroyed, or
       every key is deleted. The other client and the second site are 10 ms away, and the third site 40 ms.
-      Just before the failure, remote copies fall 200 ms behind. A lease soon stops a leader that is cut
-      off. Every copy repeats a bad delete, so all designs then need their backup, which is 3 s old.
+      Before a failure, remote copies fall 200 ms behind. A lease soon stops a leader that is cut off.
+      The full backup is 3 s old, and only a leader has a log. Writes after a bad delete are not restored.
       """;
 
   @Override
@@ -57,8 +57,8 @@ record Summary(List<SummaryLine> lines) implements CostReport {
         SummaryCell.lost(line.cutOff()).text(),
         SummaryCell.longerWait(line.siteLost()).text(),
         SummaryCell.lost(line.siteLost()).text(),
-        SummaryCell.longerWait(line.badDelete()).text(),
-        SummaryCell.lost(line.badDelete()).text());
+        SummaryCell.lost(line.badDelete()).text(),
+        SummaryCell.lostWithLog(line.badDelete()).text());
   }
 
   @Override

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
@@ -20,8 +21,12 @@ record SummaryCell(String text, OptionalLong size) {
   }
 
   static SummaryCell lost(Row row) {
-    int lost = row.worst(Cost::lost);
-    return new SummaryCell(String.valueOf(lost), OptionalLong.of(lost));
+    return writes(row.worst(Cost::lost));
+  }
+
+  static SummaryCell lostWithLog(Row row) {
+    OptionalInt lost = row.lostWithLog();
+    return lost.isPresent() ? writes(lost.getAsInt()) : new SummaryCell("n/a", OptionalLong.of(0));
   }
 
   static SummaryCell longerWait(Row row) {
@@ -30,6 +35,10 @@ record SummaryCell(String text, OptionalLong size) {
 
   static SummaryCell waitOf(Row row, String side) {
     return longestWait(row, List.of(side));
+  }
+
+  private static SummaryCell writes(int count) {
+    return new SummaryCell(String.valueOf(count), OptionalLong.of(count));
   }
 
   private static SummaryCell longestWait(Row row, List<String> sides) {

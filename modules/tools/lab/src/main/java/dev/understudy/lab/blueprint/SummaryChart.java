@@ -56,7 +56,10 @@ final class SummaryChart {
         new Column("wait at home", waits, line -> SummaryCell.waitOf(line.cutOff(), "near")),
         new Column("wait away", waits, line -> SummaryCell.waitOf(line.cutOff(), "far")));
     catastrophe("The home site is lost", SummaryLine::siteLost);
-    catastrophe("All keys are deleted", SummaryLine::badDelete);
+    panel(
+        "All keys are deleted: lost with",
+        new Column("full backup", losses, line -> SummaryCell.lost(line.badDelete())),
+        new Column("log", losses, line -> SummaryCell.lostWithLog(line.badDelete())));
     text(8, "normal", "down: until the network is repaired. manual: until a person acts.");
     return String.format(Locale.ROOT, """
         <svg xmlns="http://www.w3.org/2000/svg" width="%1$d" height="%2$d" viewBox="0 0 %1$d %2$d" role="img"

@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -227,7 +228,15 @@ class BlueprintCommandTest {
     Cost cost = new Cost(
         List.of(), List.of(), List.of(), none, 0, none, new Verdict.Unknown("limit"), false);
     Row row = new Row(choice, FailureKind.CRASH, drill);
-    row.runs().put(1L, new Impact(cost, none, Map.of("near", none, "far", none), Remedy.AUTOMATIC));
+    row.runs()
+        .put(
+            1L,
+            new Impact(
+                cost,
+                none,
+                Map.of("near", none, "far", none),
+                Remedy.AUTOMATIC,
+                OptionalInt.empty()));
     Summary summary = new Summary(List.of(new SummaryLine("toy", row, row, row, row)));
     for (CostReport report :
         List.of(summary, new Comparison(List.of(row), DesignOptions.TIMEOUT, false))) {
