@@ -1,7 +1,6 @@
 package dev.understudy.distributed;
 
 import dev.understudy.cluster.RecordCodec;
-import dev.understudy.http.Token;
 import dev.understudy.launch.PrivateFiles;
 import dev.understudy.storage.internal.JsonSeal;
 import java.io.IOException;
@@ -82,7 +81,8 @@ record Endpoint(long pid, String started, long parent, int port, String token, S
   void write(Path folder) {
     try {
       Endpoint placed = new Endpoint(pid, started, parent, port, token, realPath(folder));
-      PrivateFiles.replaceSecret(folder.resolve(NAME), JsonSeal.sealed(CODEC.encode(placed)) + "\n");
+      PrivateFiles.replaceSecret(
+          folder.resolve(NAME), JsonSeal.sealed(CODEC.encode(placed)) + "\n");
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }

@@ -2,12 +2,9 @@ package dev.understudy.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.understudy.launch.PrivateFiles;
 import io.vertx.core.http.Cookie;
 import io.vertx.core.http.CookieSameSite;
 import io.vertx.core.http.HttpServerRequest;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;

@@ -3,7 +3,6 @@ package dev.understudy.service;
 import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.Tls;
 import dev.understudy.http.GuardedServer;
-import dev.understudy.http.Token;
 import dev.understudy.launch.PrivateFiles;
 import dev.understudy.sim.internal.Blocking;
 import io.vertx.core.Vertx;

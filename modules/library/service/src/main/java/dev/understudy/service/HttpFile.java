@@ -1,7 +1,6 @@
 package dev.understudy.service;
 
 import dev.understudy.cluster.RecordCodec;
-import dev.understudy.http.Token;
 import dev.understudy.launch.PrivateFiles;
 import dev.understudy.storage.internal.JsonSeal;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package dev.understudy.store;
 
-import dev.understudy.http.Token;
 import dev.understudy.launch.PrivateFiles;
 import dev.understudy.launch.TemporaryFiles;
 import dev.understudy.storage.internal.JsonSeal;

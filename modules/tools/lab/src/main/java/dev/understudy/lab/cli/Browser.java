@@ -1,6 +1,5 @@
 package dev.understudy.lab.cli;
 
-import dev.understudy.http.Token;
 import dev.understudy.launch.PrivateFiles;
 import dev.understudy.launch.Program;
 import java.io.IOException;
