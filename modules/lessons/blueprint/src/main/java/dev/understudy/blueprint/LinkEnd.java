@@ -21,27 +21,29 @@ import java.util.regex.Pattern;
  * <p>A write has the time of its leader's clock, and a link that of the backups' clock. No time decides
  * what is archived. But if the times of a link do not fit together, a restore to any of them is refused.
  *
+ * @param hasChanged false if the cluster had no write since it began
  * @param millis the date of the link
  * @param clocksAgree true if the leader's clock showed that date too
  */
-record LinkEnd(Position position, long millis, boolean clocksAgree) {
+record LinkEnd(Position position, boolean hasChanged, long millis, boolean clocksAgree) {
   /** Clocks that differ by no more count as the same. */
   private static final long MAX_SKEW_MILLIS = 100;
 
   private static final String CLIENT = "(log)";
   private static final Pattern TEXT =
-      Pattern.compile("(\\d+) writes, hash (-?\\d+), clocks (\\w+)");
+      Pattern.compile("(\\d+) writes, hash (-?\\d+), clocks (\\w+)(, unchanged)?");
 
   /** The end after a request that the leader dated while the backups' clock went from one time to another. */
-  static LinkEnd of(Position position, long leader, long asked, long answered) {
+  static LinkEnd of(RecordingStore store, long asked, long answered) {
+    long leader = store.lastMillis();
     long date = Math.min(Math.max(leader, asked), answered);
-    return new LinkEnd(position, date, isNear(leader, date));
+    return new LinkEnd(store.position(), store.hasChanged(), date, isNear(leader, date));
   }
 
   /** Empty for a link of release 1.6.0, or of a design without a leader. */
   static Optional<LinkEnd> of(Link link, BackupTarget vault) {
     List<Piece> pieces = link.manifest().pieces();
-    if (link.manifest().to().isSame(link.manifest().from())) {
+    if (isMissingIn(link)) {
       return Optional.empty();
     }
     List<Commit> commits = LinkFiles.commitsIn(vault, link, pieces.get(pieces.size() - 1));
@@ -51,13 +53,19 @@ record LinkEnd(Position position, long millis, boolean clocksAgree) {
       return Optional.empty();
     }
     var position = new Position(Integer.parseInt(text.group(1)), Long.parseLong(text.group(2)));
-    return Optional.of(new LinkEnd(position, last.epochMillis(), text.group(3).equals("agree")));
+    return Optional.of(new LinkEnd(
+        position, text.group(4) == null, last.epochMillis(), text.group(3).equals("agree")));
+  }
+
+  /** True for a link that is a snapshot without any record. */
+  static boolean isMissingIn(Link link) {
+    return link.manifest().to().isSame(link.manifest().from());
   }
 
   Commit commit() {
     String clocks = clocksAgree ? "agree" : "differ";
-    return note(
-        millis, position.writes() + " writes, hash " + position.hash() + ", clocks " + clocks);
+    String text = position.writes() + " writes, hash " + position.hash() + ", clocks " + clocks;
+    return note(millis, hasChanged ? text : text + ", unchanged");
   }
 
   Clock clock() {

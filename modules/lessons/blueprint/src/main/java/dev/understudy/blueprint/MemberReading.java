@@ -72,7 +72,7 @@ record MemberReading(
     RecordingStore store = elected.stores.recording();
     return new MemberReading(
         content,
-        Optional.of(LinkEnd.of(store.position(), store.lastMillis(), asked, answered)),
+        Optional.of(LinkEnd.of(store, asked, answered)),
         archived.flatMap(store::writesAfter),
         elected.stores.latest().isPresent());
   }

@@ -35,8 +35,7 @@ final class MistakeSearch {
   private final Predicate<Commit> isMistake;
   private final Contents contents;
   private final List<Match> matches = new ArrayList<>();
-  private final List<String> gaps = new ArrayList<>(); // the full links that continue no other
-  private final List<String> damage = new ArrayList<>(); // where an earlier match may be
+  private final List<String> holes = new ArrayList<>(); // where an earlier match may be
   private Link previous; // null at first
   private boolean isFound; // in this history
 
@@ -50,15 +49,11 @@ final class MistakeSearch {
     contents.links().forEach(this::visit);
     contents.damaged().forEach((manifest, what) -> {
       if (matches.isEmpty() || manifest.compareTo(matches.get(0).link().id()) < 0) {
-        damage.add(what);
+        holes.add(what);
       }
     });
     if (matches.isEmpty()) {
-      checkHasLeader();
-      throw new RefusedBackupException(
-          "no such write is archived%s%s: call log(cluster) after the mistake, while the cluster runs",
-          gaps.isEmpty() ? "" : ", and the archive lacks the writes just before " + gaps,
-          damage.isEmpty() ? "" : ", and " + String.join("; ", damage));
+      throw notFound();
     }
     String ways = matches.stream().map(Match::toString).collect(Collectors.joining("; "));
     if (matches.size() > 1) {
@@ -66,20 +61,30 @@ final class MistakeSearch {
           "such a write is in several histories of this vault, as after a restore. Choose one: %s",
           ways);
     }
-    if (!damage.isEmpty()) {
+    if (!holes.isEmpty()) {
       throw new RefusedBackupException(
-          "%s, and may have an earlier such write. If it has none, %s", damage.get(0), ways);
+          "%s, so an earlier such write may be missing. If there was none, %s", holes.get(0), ways);
     }
     return pointBefore(matches.get(0));
   }
 
-  private void checkHasLeader() {
-    if (previous != null && damage.isEmpty() && positionOf(previous).isEmpty()) {
-      throw new RefusedBackupException(
+  private RefusedBackupException notFound() {
+    if (previous != null && LinkEnd.isMissingIn(previous)) {
+      return new RefusedBackupException(
           "no such write is archived, because %s is of release 1.6.0 or of active-active, which has no"
               + " single order of writes: restore a full backup, with Restore.from(vault).toLink(id)",
           previous.id());
     }
+    if (!contents.unfinished().isEmpty()) {
+      holes.add("the files " + contents.unfinished() + " have no manifest");
+    }
+    String advice = "call log(cluster) after the mistake, while the cluster runs";
+    return holes.isEmpty()
+        ? new RefusedBackupException("no such write is archived: %s", advice)
+        : new RefusedBackupException(
+            "no such write is archived, but %s. If it was there, get the link from a copy of the vault,"
+                + " or restore an earlier one with toLink. Otherwise %s",
+            String.join("; ", holes), advice);
   }
 
   private void visit(Link link) {
@@ -90,9 +95,7 @@ final class MistakeSearch {
         search(link);
       }
     } catch (RefusedBackupException damaged) {
-      if (matches.isEmpty() && link.manifest().kind() != Kind.FULL) {
-        damage.add(damaged.getMessage());
-      }
+      addHole(damaged.getMessage());
     }
     previous = link;
   }
@@ -103,11 +106,18 @@ final class MistakeSearch {
     }
     boolean wasFound = isFound;
     isFound = false; // also if one of the two is damaged
-    Optional<Position> position = positionOf(link);
-    if (position.isPresent() && position.equals(positionOf(previous))) {
+    Optional<LinkEnd> end = LinkEnd.of(link, vault);
+    Optional<Position> archived = positionOf(previous); // empty before the archive begins
+    if (archived.isPresent() && archived.equals(end.map(LinkEnd::position))) {
       isFound = wasFound;
-    } else {
-      gaps.add(link.id());
+    } else if (archived.isPresent() && end.map(LinkEnd::hasChanged).orElse(true)) {
+      addHole("the archive lacks the writes just before " + link.id());
+    }
+  }
+
+  private void addHole(String what) {
+    if (matches.isEmpty()) {
+      holes.add(what);
     }
   }
 
@@ -116,6 +126,9 @@ final class MistakeSearch {
   }
 
   private void search(Link link) {
+    if (contents.link(link.manifest().parent()).isEmpty()) {
+      addHole(link.manifest().parent() + " is missing");
+    }
     long record = link.manifest().from().lsn();
     for (Piece piece : link.manifest().pieces()) {
       for (Commit commit : LinkFiles.commitsIn(vault, link, piece)) {

@@ -131,6 +131,11 @@ final class RecordingStore implements ReplicatedStore {
     return new Position(writes.size(), hash);
   }
 
+  /** False if the data are as the log began: empty, or those of a backup. */
+  boolean hasChanged() {
+    return writes.stream().map(Write::request).anyMatch(store::isWrite);
+  }
+
   /** The time at which a leader logged the last request that was applied. */
   long lastMillis() {
     return lastMillis;
