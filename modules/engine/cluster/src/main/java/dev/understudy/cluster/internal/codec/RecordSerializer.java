@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import dev.understudy.cluster.RecordCodec;
@@ -173,12 +174,21 @@ public final class RecordSerializer {
       return json;
     } catch (JsonProcessingException unwritable) {
       throw new IllegalArgumentException(
-          "cannot write "
-              + value.getClass().getSimpleName()
-              + " as JSON: "
-              + unwritable.getOriginalMessage(),
+          "cannot write " + value.getClass().getSimpleName() + " as JSON: " + whyNot(unwritable),
           unwritable);
     }
+  }
+
+  /** For a type that it cannot write, Jackson advises settings that a node cannot change. */
+  private static String whyNot(JsonProcessingException unwritable) {
+    if (unwritable instanceof InvalidDefinitionException wrong
+        && wrong.getType() != null
+        && !wrong.getPath().isEmpty()) {
+      String field = wrong.getPath().get(0).getFieldName();
+      return "its field " + field + " holds a " + wrong.getType().getRawClass().getName()
+          + ": use a type that a record may contain, as docs/NODES.md lists them";
+    }
+    return unwritable.getOriginalMessage();
   }
 
   public <R> R decode(Buffer json, Class<R> type) {

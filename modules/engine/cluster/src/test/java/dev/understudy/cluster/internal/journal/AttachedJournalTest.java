@@ -21,7 +21,8 @@ class AttachedJournalTest {
     journal.open();
     journal.save(open);
     journal.append(open);
-    assertThatThrownBy(() -> journal.save(paid)).hasMessageContaining("cannot write Payment");
+    assertThatThrownBy(() -> journal.save(paid))
+        .hasMessageContaining("its field at holds a java.time.LocalDateTime");
     assertThatThrownBy(() -> journal.append(paid)).hasMessageContaining("cannot write Payment");
     journal.flush();
 
