@@ -11,6 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 final class FileModes {
   private static final int ALL_BITS = 07777;
   private static final int GROUP_BITS = 0070;
+  private static final int READ_BY_OTHERS = 0044;
 
   private FileModes() {}
 
@@ -25,6 +26,11 @@ final class FileModes {
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode))
         }
         : new FileAttribute<?>[0];
+  }
+
+  /** True if its group or others may read it. */
+  static boolean isShared(Path path) throws IOException {
+    return !existOn(path) || (number(path, "unix:mode") & READ_BY_OTHERS) != 0;
   }
 
   /** Copies the mode, and the group and the owner as far as this user may. */

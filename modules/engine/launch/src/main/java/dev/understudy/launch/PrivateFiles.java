@@ -17,6 +17,7 @@ import java.nio.file.attribute.AclEntryType;
 import java.nio.file.attribute.AclFileAttributeView;
 import java.nio.file.attribute.FileAttribute;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -83,6 +84,26 @@ public final class PrivateFiles {
   /** The same for a text, in UTF-8. */
   public static void replaceSecret(Path file, String text) throws IOException {
     replaceSecret(file, part -> Files.writeString(part, text));
+  }
+
+  /**
+   * Why a file of a course must not be handed out: it or its folder is private, and the course's
+   * README is not. Empty if it may be.
+   */
+  public static Optional<String> objectionToPublishing(Path course, Path file) throws IOException {
+    Path readme = course.resolve("README.md");
+    if (!Files.exists(readme) || !FileModes.isShared(readme)) {
+      return Optional.empty();
+    }
+    Path path = course;
+    for (Path name : course.relativize(file)) {
+      path = path.resolve(name);
+      if (Files.exists(path) && !FileModes.isShared(path)) {
+        return Optional.of("only its owner may read " + course.relativize(path) + ", so nothing was"
+            + " written: move it out of the course, or publish it with chmod -R go+rX");
+      }
+    }
+    return Optional.empty();
   }
 
   private static FileAttribute<?>[] ofFile(Path file) {

@@ -1,6 +1,8 @@
 package dev.understudy.coach.instructor;
 
 import dev.understudy.coach.Exercise;
+import dev.understudy.coach.ExerciseException;
+import dev.understudy.launch.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
@@ -122,6 +124,9 @@ public final class StudentEdition {
     @Override
     public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
       if (!isLeftOut(file)) {
+        PrivateFiles.objectionToPublishing(root, file).ifPresent(objection -> {
+          throw new ExerciseException(objection);
+        });
         Path copy = target.resolve(root.relativize(file));
         Files.copy(file, copy, StandardCopyOption.COPY_ATTRIBUTES, LinkOption.NOFOLLOW_LINKS);
         if (attributes.isRegularFile() && file.toString().endsWith(".md")) {

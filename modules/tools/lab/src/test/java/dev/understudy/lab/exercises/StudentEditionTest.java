@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.understudy.coach.instructor.StudentEdition;
 import dev.understudy.lab.CommandLineOnTrial;
 import dev.understudy.lab.cli.Exit;
+import dev.understudy.launch.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -15,6 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -55,6 +59,22 @@ class StudentEditionTest {
 
   private CommandLineOnTrial.Result write(Path place) {
     return lab.call("exercises", "student-edition", place.toString());
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  @DisplayName("Neither an edition nor a site hands out what is private inside a public course")
+  void privateFiles() throws IOException {
+    Path exam = PrivateFiles.createFolders(project.resolve("docs/midterm"));
+    Files.writeString(exam.resolve("key.md"), "# Key");
+    Files.setPosixFilePermissions(
+        project.resolve("README.md"), PosixFilePermissions.fromString("rw-r--r--"));
+    Files.delete(project.resolve("notebooks/00-toy.ipynb"));
+    for (var result : List.of(write(course), lab.call("site", "--no-javadoc", "" + course))) {
+      assertThat(result.err()).contains("only its owner may read");
+      assertThat(result.status()).isEqualTo(Exit.WRONG_INPUT);
+    }
+    assertThat(course).doesNotExist();
   }
 
   @Test
