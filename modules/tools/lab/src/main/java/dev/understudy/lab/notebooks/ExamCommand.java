@@ -57,8 +57,14 @@ public final class ExamCommand implements Callable<Integer> {
       names = "--seed",
       paramLabel = "S",
       converter = SeedConverter.class,
-      description = "decides the questions, so keep it secret; a random one unless given")
+      description = "decides the questions; a random one unless given. Other users can see it")
   private Long seed;
+
+  @Option(
+      names = "--seed-file",
+      paramLabel = "FILE",
+      description = "takes the seed from the seed.txt of an earlier exam, and so keeps it secret")
+  private Path seedFile;
 
   @Option(
       names = "--papers",
@@ -89,7 +95,7 @@ public final class ExamCommand implements Callable<Integer> {
   @Option(
       names = "--out",
       paramLabel = "DIR",
-      description = "a new or an empty folder; .lab/exams/SEED unless given")
+      description = "a new or an empty folder; one in .lab/exams unless given")
   private Path out;
 
   private final Project project;
@@ -104,9 +110,9 @@ public final class ExamCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    Exam exam = new Exam(seed == null ? new SecureRandom().nextLong() >>> 1 : seed, kinds());
+    Exam exam = new Exam(seed(), kinds());
     Map<String, String> students = students();
-    Path place = out == null ? project.privateFolder("exams").resolve("" + exam.seed()) : out;
+    Path place = out == null ? project.privateFolder("exams").resolve(folderOf(exam)) : out;
     Progress progress = new Progress(console);
     Map<String, Stream<String>> files = new TreeMap<>(
         exam.pieces(students, done -> progress.count("exam", done, students.size(), "papers")));
@@ -132,6 +138,28 @@ public final class ExamCommand implements Callable<Integer> {
           "students can find a short seed by trying, and with it the keys: for a real exam leave out --seed");
     }
     return Exit.HOLDS;
+  }
+
+  private long seed() {
+    if (seedFile == null) {
+      return seed == null ? new SecureRandom().nextLong() >>> 1 : seed;
+    }
+    if (seed != null) {
+      throw new WrongInput("--seed and --seed-file both name the seed: give one of them");
+    }
+    try {
+      return Long.parseLong(Files.readString(seedFile).strip());
+    } catch (IOException | NumberFormatException unreadable) {
+      throw new WrongInput("cannot read a seed from " + seedFile + ": give an exam's " + SEED_FILE);
+    }
+  }
+
+  /** The name of a folder ends up on command lines, so it shows no secret seed. */
+  private String folderOf(Exam exam) {
+    String text = String.valueOf(exam.seed());
+    return seed != null
+        ? text
+        : UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).toString().substring(0, 8);
   }
 
   private static void write(Map<String, Stream<String>> files, Path folder) throws IOException {
@@ -161,7 +189,7 @@ public final class ExamCommand implements Callable<Integer> {
         && !(Files.exists(file) && Files.readString(file).equals(seed + "\n"))) {
       throw new WrongInput(
           place + " is not empty, and holds no exam of this seed: give a new or an empty folder."
-              + " To continue an exam, give the number in its " + SEED_FILE + " as --seed");
+              + " To continue an exam, give its " + SEED_FILE + " as --seed-file");
     }
     long lost =
         papersIn(place).stream().filter(Predicate.not(papersIn(next)::contains)).count();

@@ -52,11 +52,21 @@ class ExamCommandTest {
   void randomSeed() throws IOException {
     assertThat(exam("--through", "N04b").out()).contains("a paper of 10 points");
     String paper = Files.readString(out("paper.html"));
-    assertThat(
-            exam("--through", "4b", "--seed", Files.readString(out("seed.txt")).strip())
-                .status())
+    assertThat(exam("--through", "4b", "--seed-file", "" + out("seed.txt")).status())
         .isEqualTo(Exit.HOLDS);
     assertThat(Files.readString(out("paper.html"))).isEqualTo(paper);
+  }
+
+  @Test
+  @DisplayName("The folder of an exam does not show a secret seed in its name")
+  void secretSeed() throws IOException {
+    Path file = Files.writeString(folder.resolve("seed.txt"), "1234567890123456\r\n");
+    String said = new CommandLineOnTrial(folder)
+        .call("exam", "--kinds=restore", "--seed-file", "" + file)
+        .out();
+    assertThat(said).containsPattern("with seed 1234567890123456 to .*exams.\\w{8}\\R");
+    assertThat(exam("--seed-file", "" + folder).err()).contains("cannot read a seed");
+    assertThat(exam("--seed=1", "--seed-file", "" + file).err()).contains("give one of them");
   }
 
   @Test
