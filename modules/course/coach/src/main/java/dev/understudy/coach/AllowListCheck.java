@@ -49,10 +49,10 @@ import javax.tools.JavaFileObject;
  */
 final class AllowListCheck extends TreePathScanner<Void, Void> implements TaskListener {
   private static final String ADVICE =
-      "\nA submission may use collections, text, time, mathematics,"
-          + " printing, the test libraries and the simulation. It may not use files, sockets, processes,"
-          + " threads, reflection, properties or the environment: see \"What your file may use\" in"
-          + " exercises/README.md";
+      "\nA submission may use only what is on a list: collections, text, time, mathematics, the test"
+          + " libraries and the simulation, and System.out or printStackTrace to debug. Files,"
+          + " sockets, processes, threads, reflection, properties and the environment are not on it."
+          + " See \"What your file may use\" in exercises/README.md";
 
   /** JUnit calls any static method that these annotations name, as {@code "a.B#c"}. */
   private static final Pattern FOREIGN_SOURCE = Pattern.compile(

@@ -46,8 +46,9 @@ public final class Accounts {
       String who = uid.isPresent()
           ? "the caller has uid " + uid.getAsLong()
           : "the caller has no open socket on this machine";
-      return "this process serves only its own user and root, and " + who + ": to allow more, start"
-          + " it with " + OPTION + "=" + (uid.isPresent() ? "" + uid.getAsLong() : "'*'");
+      return "this process serves only its own user and root, and " + who
+          + ": to give it full access, stop" + " the process and start it with " + OPTION + "="
+          + (uid.isPresent() ? "" + uid.getAsLong() : "'*'");
     }
   }
 
