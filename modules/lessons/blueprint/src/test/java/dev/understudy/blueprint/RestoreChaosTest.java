@@ -80,7 +80,7 @@ class RestoreChaosTest {
     private Cluster cluster;
     private BlueprintBackups backups;
     private Link base;
-    private boolean hadWrongClock; // since the last link
+    private boolean hadWrongClock; // a long pause carries its doubt to the times of other links
     private int words;
 
     Story(Diary diary, int seed) {
@@ -151,14 +151,14 @@ class RestoreChaosTest {
 
     private void writeWithWrongClock() {
       String leader = cluster.awaitLeader();
+      hadWrongClock = true;
+      moments.stream().filter(it -> it.kind.equals("time")).forEach(it -> it.isPromised = false);
       cluster.skew(leader, Duration.ofHours(random.nextBoolean() ? 1 : -1));
       write(() -> {});
       if (random.nextBoolean()) {
-        hadWrongClock = true;
         log();
       }
       cluster.skew(leader, Duration.ZERO);
-      hadWrongClock = true;
     }
 
     private void full() {
@@ -186,7 +186,6 @@ class RestoreChaosTest {
             .forEach(it -> it.isPromised = false);
       }
       unarchived.clear();
-      hadWrongClock = false;
     }
 
     private void prune() {
