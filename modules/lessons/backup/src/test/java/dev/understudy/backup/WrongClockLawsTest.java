@@ -24,14 +24,13 @@ import org.junit.jupiter.api.Test;
 class WrongClockLawsTest {
   private static final int SEEDS = Integer.getInteger("understudy.chaos.seeds", 60);
   private static final int EVENTS = 16;
-  private static final Instant START = new SettableClock().instant();
 
   private static SimulatedDisk disk() {
     return new SimulatedDisk(new Random(1));
   }
 
   private static Instant hour(double hour) {
-    return START.plus(Duration.ofMinutes(Math.round(60 * hour)));
+    return new SettableClock().instant().plus(Duration.ofMinutes(Math.round(60 * hour)));
   }
 
   private static final class Shop {
@@ -104,7 +103,7 @@ class WrongClockLawsTest {
     }
     int links = shop.backups.list().links().size();
     if (hour == EVENTS || random.nextInt(3) == 0) {
-      shop.backUp(Kind.values()[random.nextInt(3)]);
+      shop.backUp(List.of(Kind.values()).get(random.nextInt(3)));
       if (shop.backups.list().links().size() == links) {
         shop.backUp(Kind.FULL);
       }

@@ -86,7 +86,7 @@ class RestoreChaosTest {
     Story(Diary diary, int seed) {
       this.diary = diary;
       random = new Random(seed * 0x9E3779B97F4A7C15L);
-      mode = Mode.values()[seed % Mode.values().length];
+      mode = List.of(Mode.values()).get(seed % Mode.values().length);
       names = seed % 3 == 0 ? new String[] {"a"} : new String[] {"a", "b", "c"};
       start(diary.design(mode), Duration.ZERO);
     }

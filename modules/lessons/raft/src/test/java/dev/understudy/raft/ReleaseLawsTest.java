@@ -49,8 +49,8 @@ class ReleaseLawsTest {
         Run run = new Run(series, classes);
         try (run) {
           run.play();
-        } catch (Excused wrong) {
-          continue; // only numbers show a skipped release
+        } catch (Excused expected) {
+          // only numbers show a skipped release
         } catch (RuntimeException | AssertionError failure) {
           throw new AssertionError(series + run.story.toString() + failure.getMessage(), failure);
         }
