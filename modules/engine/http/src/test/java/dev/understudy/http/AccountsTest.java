@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Who is allowed, by a table of sockets that the test writes. */
+/** Checks which callers are allowed, with a socket table that the test writes. */
 @EnabledOnOs(OS.LINUX)
 class AccountsTest {
   private static final InetSocketAddress CALLER =

@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What one member of a cluster with a leader had at one moment, for a backup.
+ * A consistent copy of one member's data and new writes, for a backup of a design with a leader.
  *
  * @param content null unless it was asked for
  * @param end empty if the member is not that of a blueprint
