@@ -22,7 +22,7 @@ class OurFilesTest {
             "notebooks/tour.ipynb",
             "notebooks/slides/09b-roles.svg",
             "exercises/p1-store/README.md",
-            "modules/lessons/raft/pom.xml"))
+            "modules/concepts/raft/pom.xml"))
         .allMatch(OurFilesTest::isOurs);
     assertThat(List.of(
             "syllabus.md",
@@ -32,7 +32,7 @@ class OurFilesTest {
             "notebooks/05z-chain.ipynb",
             "notebooks/slides/05z-chain.svg",
             "exercises/99-chain/README.md",
-            "modules/lessons/chain/pom.xml"))
+            "modules/concepts/chain/pom.xml"))
         .noneMatch(OurFilesTest::isOurs);
   }
 }

@@ -276,7 +276,7 @@ class TidyTest {
   @DisplayName("The main code of a module uses only modules of its own folder and of those below")
   void folders() {
     List<String> upwards =
-        List.of("engine", "instruments", "lessons", "systems", "library", "course", "tools");
+        List.of("engine", "instruments", "concepts", "extensions", "studies", "library", "course", "tools");
     Map<String, String> poms = only("modules/[^/]+/[^/]+/pom\\.xml");
     Map<String, Integer> heights = new TreeMap<>();
     poms.keySet().stream()
