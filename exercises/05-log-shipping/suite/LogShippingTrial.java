@@ -2,7 +2,7 @@ import dev.understudy.cluster.Node;
 import dev.understudy.coach.TrialOf;
 import dev.understudy.replication.suite.LogShippingSuite;
 
-/** Hands your class to the suite that also judges {@code dev.understudy.replication.Replica}. */
+/** Hands your class to the suite that also judges {@code dev.understudy.replica.Replica}. */
 @TrialOf("05")
 class LogShippingTrial extends LogShippingSuite {
   @Override

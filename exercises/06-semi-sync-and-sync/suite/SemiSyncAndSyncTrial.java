@@ -7,7 +7,7 @@ import dev.understudy.replication.SemiSync;
 import dev.understudy.replication.suite.SemiSyncAndSyncSuite;
 import java.util.List;
 
-/** Hands your class to the suite that also judges {@code dev.understudy.replication.Replica}. */
+/** Hands your class to the suite that also judges {@code dev.understudy.replica.Replica}. */
 @TrialOf("06")
 class SemiSyncAndSyncTrial extends SemiSyncAndSyncSuite {
   @Override

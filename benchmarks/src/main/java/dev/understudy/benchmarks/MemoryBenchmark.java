@@ -3,7 +3,7 @@ package dev.understudy.benchmarks;
 import dev.understudy.benchmarks.harness.Kind;
 import dev.understudy.benchmarks.harness.Load;
 import dev.understudy.benchmarks.harness.Replicas;
-import dev.understudy.replication.Status;
+import dev.understudy.replica.Status;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.openjdk.jmh.annotations.AuxCounters;

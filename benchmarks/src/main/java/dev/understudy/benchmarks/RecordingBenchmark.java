@@ -5,7 +5,7 @@ import dev.understudy.benchmarks.harness.Talker;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.trace.Recorder;
-import dev.understudy.replication.Replica;
+import dev.understudy.replica.Replica;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
 package dev.understudy.benchmarks.harness;
 
+import dev.understudy.replica.Replica;
 import dev.understudy.replication.Mode;
-import dev.understudy.replication.Replica;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package dev.understudy.replication;
 
-/** What happens to the victim of a {@link ReplicationDrill}. */
+/** What happens to the victim of a drill. */
 public enum Failure {
   /** It crashes and keeps its disk. It restarts late, or not before the drill ends. */
   CRASH,

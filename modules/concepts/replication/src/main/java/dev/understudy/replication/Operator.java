@@ -30,7 +30,7 @@ import java.util.TreeMap;
  * <p>It decides the {@link Configuration} with which an epoch begins. With SYNC only a member of
  * the latest configuration may lead, and members that did not promise are removed before a write is
  * acknowledged without them. So the same promotion also helps if a follower does not answer.
- * That needs {@link Replica}s: see {@link Mode#SYNC}.
+ * That needs {@code Replica}s: see {@link Mode#SYNC}.
  *
  * <p>It also asks the leader to change the mode.
  */

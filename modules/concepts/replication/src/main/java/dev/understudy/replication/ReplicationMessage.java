@@ -1,9 +1,9 @@
 package dev.understudy.replication;
 
-import dev.understudy.replication.Membership.Disks;
-import dev.understudy.replication.Snapshot.Chunk;
-import dev.understudy.replication.Snapshot.Stamp;
+import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The messages between replicas and the operator. */
 public sealed interface ReplicationMessage {
@@ -150,6 +150,54 @@ public sealed interface ReplicationMessage {
       Configuration configuration,
       Disks disks)
       implements ReplicationMessage {
+    /**
+     * The number of a replica's disk, and what it knows about the disks of others. Messages about a
+     * lost disk no longer count, even if they are still under way. Durable.
+     *
+     * <p>Without this, a quorum could combine what a replica said before it lost its disk with what
+     * others said after they had told it their position (Michael and others, "Recovering Shared Objects
+     * Without Stable Storage", 2017: their crash vectors).
+     *
+     * @param own the number of its own disk, counted from 1
+     * @param joined whether it is a member with that disk
+     * @param others the numbers of other replicas' disks by name, except for those that still have
+     *     their first one
+     */
+    public record Disks(long own, boolean joined, SortedMap<String, Long> others) {
+      /** A member that has its first disk and knows of none that was lost. */
+      public static final Disks FIRST = new Disks(1, true, new TreeMap<>());
+
+      public Disks {
+        others = Collections.unmodifiableSortedMap(new TreeMap<>(others));
+      }
+
+      /** Whether messages of this replica from this disk still count. */
+      public boolean counts(String name, long disk) {
+        return disk >= others.getOrDefault(name, 1L);
+      }
+
+      /** Adds the number of another replica's disk. */
+      public Disks with(String name, long disk) {
+        if (disk <= others.getOrDefault(name, 1L)) {
+          return this;
+        }
+        SortedMap<String, Long> more = new TreeMap<>(others);
+        more.put(name, disk);
+        return new Disks(own, joined, more);
+      }
+
+      /** The same, as a member. */
+      public Disks asMember() {
+        return new Disks(own, true, others);
+      }
+
+      @Override
+      public String toString() {
+        return "disk=" + own + (joined ? "" : " rejoining")
+            + (others.isEmpty() ? "" : " " + others);
+      }
+    }
+
     /** From a member that knows of no lost disk. */
     public Standing(
         boolean promised, long epoch, long lastEpoch, long lastIndex, Configuration configuration) {
@@ -198,7 +246,7 @@ public sealed interface ReplicationMessage {
    * @param epoch the epoch that it follows
    * @param configuration the latest that it knows
    */
-  record Introduced(long to, Disks disks, long epoch, Configuration configuration)
+  record Introduced(long to, Standing.Disks disks, long epoch, Configuration configuration)
       implements ReplicationMessage {}
 
   /**

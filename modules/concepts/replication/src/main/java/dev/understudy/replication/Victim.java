@@ -1,6 +1,6 @@
 package dev.understudy.replication;
 
-/** The replica that fails in a {@link ReplicationDrill}. */
+/** The replica that fails in a drill. */
 public enum Victim {
   /** The leader. */
   LEADER,

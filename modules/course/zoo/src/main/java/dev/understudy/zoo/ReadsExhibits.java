@@ -1,7 +1,7 @@
 package dev.understudy.zoo;
 
+import dev.understudy.replica.Replica;
 import dev.understudy.replication.Mode;
-import dev.understudy.replication.Replica;
 import dev.understudy.replication.chaos.CutOff;
 import dev.understudy.replication.chaos.ReadsSubject;
 import dev.understudy.replication.zoo.CountsFromTheAnswer;

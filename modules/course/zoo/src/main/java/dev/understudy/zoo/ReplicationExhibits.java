@@ -1,8 +1,8 @@
 package dev.understudy.zoo;
 
+import dev.understudy.replica.Replica;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Operator;
-import dev.understudy.replication.Replica;
 import dev.understudy.replication.chaos.ReplicationSubject;
 import dev.understudy.replication.zoo.AcknowledgesAlone;
 import dev.understudy.replication.zoo.AcknowledgesBeforeFlush;

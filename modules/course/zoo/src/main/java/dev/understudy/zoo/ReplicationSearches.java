@@ -1,16 +1,16 @@
 package dev.understudy.zoo;
 
 import dev.understudy.explorer.Subject;
+import dev.understudy.replica.Replica;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Operator;
-import dev.understudy.replication.Replica;
-import dev.understudy.replication.ReplicationSubject;
 import dev.understudy.replication.lesson.chaos.LogReplicaStory;
-import dev.understudy.replication.standby.TreeSubject;
 import dev.understudy.replication.standby.zoo.FollowsAnybody;
 import dev.understudy.replication.zoo.AcknowledgesAlone;
 import dev.understudy.replication.zoo.AcknowledgesBeforeFlush;
 import dev.understudy.replication.zoo.PromotesStalest;
+import dev.understudy.zoo.replica.ReplicaSearch;
+import dev.understudy.zoo.replica.standby.TreeSearch;
 import java.util.List;
 
 /** What can be explored of replication: our own classes, and broken twins to see them caught. */
@@ -19,25 +19,25 @@ final class ReplicationSearches {
 
   static List<Subject> all() {
     return List.of(
-        ReplicationSubject.quorum(),
-        ReplicationSubject.switching(),
+        ReplicaSearch.quorum(),
+        ReplicaSearch.switching(),
         LogReplicaStory.quorum(),
-        TreeSubject.orphans(),
-        ReplicationSubject.of(
+        TreeSearch.orphans(),
+        ReplicaSearch.of(
             "acknowledges-alone",
             "broken twin: the leader tells the client when its own disk holds the write",
             AcknowledgesAlone::new,
             Operator::new),
-        ReplicationSubject.of(
+        ReplicaSearch.of(
             "acknowledges-before-flush",
             "broken twin Z14: a follower says that its disk holds what it does not hold yet",
             AcknowledgesBeforeFlush::new,
             Operator::new),
-        TreeSubject.of(
+        TreeSearch.of(
             "follows-anybody",
             "broken twin: an orphan follows any node that feeds it",
             FollowsAnybody::new),
-        ReplicationSubject.of(
+        ReplicaSearch.of(
             "promotes-stalest",
             "broken twin Z10: the operator promotes the replica that is farthest behind",
             () -> new Replica(Mode.QUORUM),

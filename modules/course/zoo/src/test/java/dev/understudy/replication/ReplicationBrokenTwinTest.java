@@ -9,6 +9,7 @@ import dev.understudy.cluster.LastEvents;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.trace.Recorder.Keep;
+import dev.understudy.replica.Replica;
 import dev.understudy.replication.zoo.AcknowledgesAlone;
 import dev.understudy.replication.zoo.AdmitsWhoIsBehind;
 import dev.understudy.replication.zoo.CommitsEarlierEpochs;

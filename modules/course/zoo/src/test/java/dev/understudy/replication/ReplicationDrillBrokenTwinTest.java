@@ -3,6 +3,8 @@ package dev.understudy.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.checker.DrillRun;
+import dev.understudy.experiments.replica.ReplicationDrill;
+import dev.understudy.replica.Replica;
 import dev.understudy.replication.zoo.AcknowledgesAlone;
 import dev.understudy.replication.zoo.CutsToCommitted;
 import dev.understudy.replication.zoo.PromotesStalest;

@@ -14,9 +14,12 @@ import dev.understudy.explorer.Report;
 import dev.understudy.explorer.Report.Ending;
 import dev.understudy.explorer.Search;
 import dev.understudy.explorer.Subject;
+import dev.understudy.replica.Leading;
+import dev.understudy.replica.Replica;
 import dev.understudy.replication.zoo.AcknowledgesAlone;
 import dev.understudy.replication.zoo.AcknowledgesBeforeFlush;
 import dev.understudy.replication.zoo.PromotesStalest;
+import dev.understudy.zoo.replica.ReplicaSearch;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
@@ -31,11 +34,11 @@ class ReplicationExplorerTest {
   private static final Bounds A_DROP = new Bounds(60, 1, 0, 0, false);
 
   private static Subject twin(Supplier<Replica> replicas, Supplier<Operator> operators) {
-    return ReplicationSubject.of("twin", "one rule is left out", replicas, operators);
+    return ReplicaSearch.of("twin", "one rule is left out", replicas, operators);
   }
 
   private static Subject quorum() {
-    return ReplicationSubject.quorum();
+    return ReplicaSearch.quorum();
   }
 
   private static Counterexample found(Subject subject, Bounds bounds) {
@@ -107,7 +110,7 @@ class ReplicationExplorerTest {
   @Test
   @DisplayName("During a mode switch every replica that could lead has all acknowledged writes")
   void switching() {
-    Subject switching = ReplicationSubject.switching();
+    Subject switching = ReplicaSearch.switching();
     Report report = new Search(switching, switching.bounds()).run();
     assertThat(report.counterexample()).as(report.claim()).isEmpty();
     assertThat(report.ending()).isEqualTo(Ending.EVERYTHING);

@@ -10,6 +10,7 @@ import dev.understudy.cluster.WithCluster;
 import dev.understudy.cluster.fault.Fault.Loss;
 import dev.understudy.cluster.fault.Fault.Traffic;
 import dev.understudy.cluster.trace.Recorder.Keep;
+import dev.understudy.replica.Replica;
 import dev.understudy.replication.zoo.LeavesThoseInSync;
 import dev.understudy.replication.zoo.SwitchesAtOnce;
 import dev.understudy.sim.RandomStream;

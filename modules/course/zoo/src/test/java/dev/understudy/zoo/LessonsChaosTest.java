@@ -22,7 +22,8 @@ class LessonsChaosTest {
   /** All lessons, or the one that {@code -Dlesson} names. */
   static Stream<Lesson> chosenLessons() {
     String name = System.getProperty("lesson");
-    String entry = "reads".equals(name) ? "replication" : name; // the two share an entry
+    String entry =
+        "reads".equals(name) || "replica".equals(name) ? "replication" : name; // they share it
     return Lessons.all().stream()
         .filter(lesson -> entry == null || lesson.name().equals(entry));
   }

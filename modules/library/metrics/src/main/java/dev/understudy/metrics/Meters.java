@@ -1,6 +1,6 @@
 package dev.understudy.metrics;
 
-import dev.understudy.replication.ReplicaData.Counts;
+import dev.understudy.replica.ReplicaData.Counts;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;

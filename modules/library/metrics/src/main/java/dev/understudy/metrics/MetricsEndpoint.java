@@ -2,7 +2,7 @@ package dev.understudy.metrics;
 
 import dev.understudy.http.Exchange;
 import dev.understudy.http.GuardedServer;
-import dev.understudy.replication.Status;
+import dev.understudy.replica.Status;
 import dev.understudy.replication.standby.Standby;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;

@@ -1,8 +1,8 @@
 package dev.understudy.metrics;
 
+import dev.understudy.replica.Status;
+import dev.understudy.replica.Status.OfFollower;
 import dev.understudy.replication.Mode;
-import dev.understudy.replication.Status;
-import dev.understudy.replication.Status.OfFollower;
 import dev.understudy.replication.standby.Standby;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;

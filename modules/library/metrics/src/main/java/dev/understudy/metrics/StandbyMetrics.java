@@ -1,6 +1,6 @@
 package dev.understudy.metrics;
 
-import dev.understudy.replication.Status;
+import dev.understudy.replica.Status;
 import dev.understudy.replication.standby.Standby;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;

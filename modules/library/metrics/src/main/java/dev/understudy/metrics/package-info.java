@@ -2,7 +2,7 @@
  * Start here: {@link ReplicationMetrics} and {@link MetricsEndpoint}. They publish the state of
  * replicas for Prometheus.
  *
- * <p>The values come from the {@link dev.understudy.replication.Status} of a replica or the {@link
+ * <p>The values come from the {@link dev.understudy.replica.Status} of a replica or the {@link
  * dev.understudy.replication.standby.Standby.Status} of a standby. {@code ReplicationMetrics}
  * converts them to Micrometer meters. {@code MetricsEndpoint} asks the replicas at every request,
  * so the values are always current. {@link ClusterUnderLoad} is an example to observe.

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.cluster.Cluster;
-import dev.understudy.replication.LagAlarm;
+import dev.understudy.replica.LagAlarm;
+import dev.understudy.replica.Replica;
+import dev.understudy.replica.Status;
 import dev.understudy.replication.Mode;
-import dev.understudy.replication.Replica;
-import dev.understudy.replication.Status;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.IOException;

@@ -3,11 +3,11 @@ package dev.understudy.metrics;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.understudy.replica.ReplicaData.Counts;
+import dev.understudy.replica.Status;
+import dev.understudy.replica.Status.OfFollower;
+import dev.understudy.replica.Status.Part;
 import dev.understudy.replication.Mode;
-import dev.understudy.replication.ReplicaData.Counts;
-import dev.understudy.replication.Status;
-import dev.understudy.replication.Status.OfFollower;
-import dev.understudy.replication.Status.Part;
 import dev.understudy.replication.standby.Standby;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;

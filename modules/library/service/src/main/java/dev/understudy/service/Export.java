@@ -7,7 +7,7 @@ import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.MemberProcess;
 import dev.understudy.raft.RaftNode;
 import dev.understudy.raft.RaftServer;
-import dev.understudy.replication.Replica;
+import dev.understudy.replica.Replica;
 import dev.understudy.storage.Command;
 import io.vertx.core.Future;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package dev.understudy.service;
 
 import dev.understudy.cluster.Node;
 import dev.understudy.raft.RaftServer;
-import dev.understudy.replication.Replica;
-import dev.understudy.replication.Status;
+import dev.understudy.replica.Replica;
+import dev.understudy.replica.Status;
 import io.vertx.core.Future;
 import java.util.Optional;
 

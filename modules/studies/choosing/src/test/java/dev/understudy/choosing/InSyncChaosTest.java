@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.understudy.choosing.Design.Loss;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.trace.Recorder;
-import dev.understudy.replication.Replica;
+import dev.understudy.replica.Replica;
 import dev.understudy.sim.RandomStream;
 import java.time.Duration;
 import java.util.List;

@@ -3,9 +3,9 @@ package dev.understudy.museum;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.museum.Incident.Harm;
 import dev.understudy.museum.Incident.Telling;
+import dev.understudy.replica.Replica;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Operator;
-import dev.understudy.replication.Replica;
 import java.time.Duration;
 import java.util.function.Supplier;
 

@@ -1,8 +1,8 @@
 package dev.understudy.standby;
 
+import dev.understudy.replication.Chunk;
 import dev.understudy.replication.Entry;
-import dev.understudy.replication.Snapshot.Chunk;
-import dev.understudy.replication.Snapshot.Stamp;
+import dev.understudy.replication.Stamp;
 import java.util.List;
 
 /** The messages between an archivist and a replica. */

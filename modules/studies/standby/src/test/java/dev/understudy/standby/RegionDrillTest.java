@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.checker.DrillReport.Distribution;
 import dev.understudy.cluster.Cluster;
-import dev.understudy.replication.Replica;
+import dev.understudy.replica.Replica;
 import dev.understudy.replication.standby.Standby;
 import java.time.Duration;
 import java.util.EnumMap;

@@ -9,7 +9,7 @@ import dev.understudy.lab.cli.Stoppable;
 import dev.understudy.lab.cli.WrongInput;
 import dev.understudy.metrics.ClusterUnderLoad;
 import dev.understudy.metrics.MetricsEndpoint;
-import dev.understudy.replication.LagWatch;
+import dev.understudy.replica.LagWatch;
 import dev.understudy.replication.Mode;
 import java.io.UncheckedIOException;
 import java.time.Duration;

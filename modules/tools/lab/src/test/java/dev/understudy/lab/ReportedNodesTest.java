@@ -17,7 +17,7 @@ import dev.understudy.fencing.LeaseServer;
 import dev.understudy.fencing.OpenStorage;
 import dev.understudy.fencing.PowerSwitch;
 import dev.understudy.raft.RaftNode;
-import dev.understudy.replication.HostNode;
+import dev.understudy.replica.HostNode;
 import dev.understudy.replication.lesson.LogReplica;
 import dev.understudy.text.TextNode;
 import java.io.IOException;

@@ -11,8 +11,8 @@ import static java.time.Duration.ofSeconds;
 
 import dev.understudy.cluster.fault.Fault.Broken;
 import dev.understudy.coach.Trial;
+import dev.understudy.replica.Replica;
 import dev.understudy.replication.Mode;
-import dev.understudy.replication.Replica;
 import dev.understudy.replication.standby.Label;
 import dev.understudy.replication.standby.StandbyMessage.Feed;
 import dev.understudy.replication.standby.StandbyMessage.Refused;

@@ -4,8 +4,8 @@ import static dev.understudy.cluster.InvariantBroken.unless;
 
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.trace.TraceEvent;
+import dev.understudy.replica.Replica;
 import dev.understudy.replication.Entry;
-import dev.understudy.replication.Replica;
 import dev.understudy.replication.standby.StandbyMessage.Feed;
 import dev.understudy.replication.standby.StandbyMessage.Subscribe;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.understudy.chaos.Batch;
 import dev.understudy.chaos.Swarm;
 import dev.understudy.cluster.Node;
-import dev.understudy.replication.LogBounds;
+import dev.understudy.replica.LogBounds;
 import dev.understudy.replication.chaos.Sweep;
 import dev.understudy.replication.standby.Standby;
 import dev.understudy.replication.standby.zoo.FollowsAnybody;

@@ -1,8 +1,8 @@
 package dev.understudy.replication.suite;
 
 import dev.understudy.cluster.Node;
+import dev.understudy.replica.Replica;
 import dev.understudy.replication.Mode;
-import dev.understudy.replication.Replica;
 
 /** Runs the suite of the exercise on log shipping with our own replica. */
 class ReplicaLogShippingTest extends LogShippingSuite {

@@ -1,9 +1,9 @@
 package dev.understudy.replication.suite;
 
 import dev.understudy.cluster.Node;
+import dev.understudy.replica.Replica;
 import dev.understudy.replication.Configuration;
 import dev.understudy.replication.Mode;
-import dev.understudy.replication.Replica;
 import dev.understudy.replication.ReplicationMessage.Promote;
 import dev.understudy.replication.ReplicationMessage.Survey;
 import dev.understudy.replication.SemiSync;

@@ -5,7 +5,7 @@ import static dev.understudy.cluster.InvariantBroken.unless;
 import dev.understudy.chaos.Sometimes;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
-import dev.understudy.replication.Durability;
+import dev.understudy.replica.Durability;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,10 +3,10 @@ package dev.understudy.replication.chaos;
 import static dev.understudy.cluster.InvariantBroken.unless;
 
 import dev.understudy.cluster.Cluster;
-import dev.understudy.replication.Durability;
-import dev.understudy.replication.Durability.Point;
+import dev.understudy.replica.Durability;
+import dev.understudy.replica.Durability.Point;
+import dev.understudy.replica.Replica;
 import dev.understudy.replication.Mode;
-import dev.understudy.replication.Replica;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;

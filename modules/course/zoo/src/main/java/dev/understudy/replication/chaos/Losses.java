@@ -3,7 +3,7 @@ package dev.understudy.replication.chaos;
 import static dev.understudy.cluster.InvariantBroken.unless;
 
 import dev.understudy.cluster.Cluster;
-import dev.understudy.replication.Replica;
+import dev.understudy.replica.Replica;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,9 +1,9 @@
 package dev.understudy.replication.chaos;
 
-import dev.understudy.replication.LogBounds;
+import dev.understudy.replica.LogBounds;
+import dev.understudy.replica.Replica;
+import dev.understudy.replica.Rules;
 import dev.understudy.replication.Mode;
-import dev.understudy.replication.Replica;
-import dev.understudy.replication.Rules;
 import dev.understudy.replication.SemiSync;
 
 /** A replica with a very short log, which sends its snapshots in chunks of a few characters. */

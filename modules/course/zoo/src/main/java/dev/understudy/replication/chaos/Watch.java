@@ -4,10 +4,10 @@ import static dev.understudy.cluster.InvariantBroken.unless;
 
 import dev.understudy.chaos.Sometimes;
 import dev.understudy.cluster.Cluster;
+import dev.understudy.replica.Replica;
 import dev.understudy.replication.Configuration;
 import dev.understudy.replication.Entry;
 import dev.understudy.replication.Mode;
-import dev.understudy.replication.Replica;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

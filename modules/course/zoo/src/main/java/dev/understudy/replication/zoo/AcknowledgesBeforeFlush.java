@@ -1,7 +1,7 @@
 package dev.understudy.replication.zoo;
 
+import dev.understudy.replica.Replica;
 import dev.understudy.replication.Mode;
-import dev.understudy.replication.Replica;
 
 /** Z14: followers acknowledge entries before their disk has them. */
 public final class AcknowledgesBeforeFlush extends Replica {

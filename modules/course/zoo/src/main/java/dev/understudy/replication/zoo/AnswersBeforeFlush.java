@@ -1,7 +1,7 @@
 package dev.understudy.replication.zoo;
 
+import dev.understudy.replica.Replica;
 import dev.understudy.replication.Mode;
-import dev.understudy.replication.Replica;
 
 /** R3 with ASYNC: a leader answers before its own disk has the entry. */
 public final class AnswersBeforeFlush extends Replica {

@@ -1,8 +1,8 @@
 package dev.understudy.replication.zoo;
 
+import dev.understudy.replica.Replica;
+import dev.understudy.replica.Rules;
 import dev.understudy.replication.Mode;
-import dev.understudy.replication.Replica;
-import dev.understudy.replication.Rules;
 
 /** Z1: commits entries of earlier epochs by counting their copies. */
 public final class CommitsEarlierEpochs extends Replica {

@@ -1,7 +1,7 @@
 package dev.understudy.replication.zoo;
 
+import dev.understudy.replica.Replica;
 import dev.understudy.replication.Mode;
-import dev.understudy.replication.Replica;
 
 /** Z7: truncates its log to its own commit index in a new epoch, as Kafka once did. */
 public final class CutsToCommitted extends Replica {

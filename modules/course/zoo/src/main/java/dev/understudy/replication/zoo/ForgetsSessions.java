@@ -1,7 +1,7 @@
 package dev.understudy.replication.zoo;
 
+import dev.understudy.replica.Rules;
 import dev.understudy.replication.Mode;
-import dev.understudy.replication.Rules;
 import dev.understudy.replication.chaos.ShortLogged;
 import dev.understudy.storage.ExactlyOnceStore.Session;
 import java.util.SortedMap;

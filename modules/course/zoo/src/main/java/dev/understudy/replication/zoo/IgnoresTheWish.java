@@ -1,9 +1,9 @@
 package dev.understudy.replication.zoo;
 
-import dev.understudy.replication.Durability;
+import dev.understudy.replica.Durability;
+import dev.understudy.replica.Replica;
+import dev.understudy.replica.Rules;
 import dev.understudy.replication.Mode;
-import dev.understudy.replication.Replica;
-import dev.understudy.replication.Rules;
 
 /** R1: acknowledges by its mode, and ignores the durability that a client requests. */
 public final class IgnoresTheWish extends Replica {

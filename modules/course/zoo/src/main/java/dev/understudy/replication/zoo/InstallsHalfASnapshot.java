@@ -1,8 +1,8 @@
 package dev.understudy.replication.zoo;
 
+import dev.understudy.replica.Rules;
+import dev.understudy.replica.Snapshot;
 import dev.understudy.replication.Mode;
-import dev.understudy.replication.Rules;
-import dev.understudy.replication.Snapshot;
 import dev.understudy.replication.chaos.ShortLogged;
 
 /** S3: takes the first chunk of a snapshot for the whole snapshot. */

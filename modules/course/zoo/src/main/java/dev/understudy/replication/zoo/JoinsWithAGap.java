@@ -1,7 +1,7 @@
 package dev.understudy.replication.zoo;
 
+import dev.understudy.replica.Rules;
 import dev.understudy.replication.Mode;
-import dev.understudy.replication.Rules;
 import dev.understudy.replication.chaos.ShortLogged;
 
 /** R4: appends the first entries that arrive after a snapshot, even if some are missing. */

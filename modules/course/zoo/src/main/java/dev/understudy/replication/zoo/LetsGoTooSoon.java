@@ -1,8 +1,8 @@
 package dev.understudy.replication.zoo;
 
+import dev.understudy.replica.Replica;
+import dev.understudy.replica.Rules;
 import dev.understudy.replication.Mode;
-import dev.understudy.replication.Replica;
-import dev.understudy.replication.Rules;
 
 /**
  * R1 with SYNC: switches the mode step by step, but satisfies the old one only until it has saved

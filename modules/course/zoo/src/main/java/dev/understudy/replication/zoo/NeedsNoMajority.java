@@ -1,7 +1,7 @@
 package dev.understudy.replication.zoo;
 
+import dev.understudy.replica.Replica;
 import dev.understudy.replication.Mode;
-import dev.understudy.replication.Replica;
 import dev.understudy.replication.SemiSync;
 import dev.understudy.replication.chaos.ReadsSubject;
 import dev.understudy.replication.reads.ReadRules;

@@ -1,8 +1,8 @@
 package dev.understudy.replication.zoo;
 
+import dev.understudy.replica.Replica;
+import dev.understudy.replica.Rules;
 import dev.understudy.replication.Mode;
-import dev.understudy.replication.Replica;
-import dev.understudy.replication.Rules;
 
 /** O1 removed: promises an epoch to every operator that asks for it. */
 public final class PromisesTwice extends Replica {

@@ -1,6 +1,6 @@
 package dev.understudy.replication.zoo;
 
-import dev.understudy.replication.Rules;
+import dev.understudy.replica.Rules;
 import dev.understudy.replication.reads.ReadRules;
 
 /** The usual rules of a replica, with these rules for reads. */

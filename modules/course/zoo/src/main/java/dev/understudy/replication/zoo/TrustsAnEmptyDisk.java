@@ -1,8 +1,8 @@
 package dev.understudy.replication.zoo;
 
+import dev.understudy.replica.Replica;
+import dev.understudy.replica.Rules;
 import dev.understudy.replication.Mode;
-import dev.understudy.replication.Replica;
-import dev.understudy.replication.Rules;
 
 /**
  * R1 removed: a replica that lost its disk remains a voting member, without the entries for which

@@ -7,6 +7,7 @@ import dev.understudy.explorer.Report.Ending;
 import dev.understudy.explorer.Search;
 import dev.understudy.explorer.Subject;
 import dev.understudy.replication.standby.zoo.FollowsAnybody;
+import dev.understudy.zoo.replica.standby.TreeSearch;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +17,7 @@ class TreeExplorerTest {
   @DisplayName(
       "R7 Standbys that lost their upstream never form a cycle, in whatever order they ask")
   void sound() {
-    Subject orphans = TreeSubject.orphans();
+    Subject orphans = TreeSearch.orphans();
     Report report = new Search(orphans, orphans.bounds()).run();
     assertThat(report.counterexample()).as(report.claim()).isEmpty();
     assertThat(report.ending()).as(report.claim()).isEqualTo(Ending.EVERYTHING);
@@ -26,7 +27,7 @@ class TreeExplorerTest {
   @Test
   @DisplayName("R7 Standbys that follow any replica soon form a cycle")
   void followsAnybody() {
-    Subject twin = TreeSubject.of("twin", "one rule is left out", FollowsAnybody::new);
+    Subject twin = TreeSearch.of("twin", "one rule is left out", FollowsAnybody::new);
     Report report = new Search(twin, twin.bounds()).run();
     assertThat(report.ending()).as(report.claim()).isEqualTo(Ending.BROKEN);
     assertThat(report.counterexample().orElseThrow().broken())

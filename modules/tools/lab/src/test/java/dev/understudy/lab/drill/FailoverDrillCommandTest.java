@@ -3,13 +3,13 @@ package dev.understudy.lab.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.understudy.experiments.replica.ReplicationDrill;
 import dev.understudy.lab.CommandLineOnTrial;
 import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.Screen;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Interruption;
-import dev.understudy.replication.ReplicationDrill;
 import dev.understudy.sim.WakeOrder;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.understudy.replication.standby.chaos;
 
+import dev.understudy.replica.Replica;
+import dev.understudy.replica.ReplicaData;
 import dev.understudy.replication.Entry;
-import dev.understudy.replication.Replica;
-import dev.understudy.replication.ReplicaData;
 import dev.understudy.replication.standby.Standby;
 import java.util.List;
 

@@ -4,8 +4,8 @@ import static dev.understudy.cluster.InvariantBroken.unless;
 
 import dev.understudy.chaos.Sometimes;
 import dev.understudy.cluster.Cluster;
+import dev.understudy.replica.Replica;
 import dev.understudy.replication.Entry;
-import dev.understudy.replication.Replica;
 import dev.understudy.replication.standby.Standby;
 import java.util.List;
 import java.util.SortedMap;

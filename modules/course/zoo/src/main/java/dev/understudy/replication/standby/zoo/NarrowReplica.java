@@ -1,9 +1,9 @@
 package dev.understudy.replication.standby.zoo;
 
-import dev.understudy.replication.LogBounds;
+import dev.understudy.replica.LogBounds;
+import dev.understudy.replica.Replica;
+import dev.understudy.replica.Rules;
 import dev.understudy.replication.Mode;
-import dev.understudy.replication.Replica;
-import dev.understudy.replication.Rules;
 import dev.understudy.replication.standby.TreeRules;
 
 /**

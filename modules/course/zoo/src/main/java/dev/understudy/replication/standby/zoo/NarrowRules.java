@@ -1,6 +1,6 @@
 package dev.understudy.replication.standby.zoo;
 
-import dev.understudy.replication.LogBounds;
+import dev.understudy.replica.LogBounds;
 import dev.understudy.replication.standby.TreeRules;
 
 /** Our rules, with so few entries under way that a short fault makes a standby lag. */

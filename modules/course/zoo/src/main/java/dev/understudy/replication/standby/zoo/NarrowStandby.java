@@ -1,6 +1,6 @@
 package dev.understudy.replication.standby.zoo;
 
-import dev.understudy.replication.LogBounds;
+import dev.understudy.replica.LogBounds;
 import dev.understudy.replication.standby.Standby;
 import dev.understudy.replication.standby.TreeRules;
 

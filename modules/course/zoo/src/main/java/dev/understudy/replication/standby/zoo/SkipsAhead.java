@@ -1,6 +1,6 @@
 package dev.understudy.replication.standby.zoo;
 
-import dev.understudy.replication.ReplicaData;
+import dev.understudy.replica.ReplicaData;
 import dev.understudy.replication.ReplicationMessage.Append;
 
 /** R4: appends what its upstream sends, even if entries are missing in between. */

@@ -25,7 +25,7 @@ public final class Reporters {
       "dev.understudy.fencing.FenceReporter$Provider",
       "dev.understudy.raft.ServerReporter$Provider",
       "dev.understudy.raft.RaftReporter$Provider",
-      "dev.understudy.replication.ReplicaReporter$Provider",
+      "dev.understudy.replica.ReplicaReporter$Provider",
       "dev.understudy.replication.lesson.LogReplicaReporter$Provider",
       "dev.understudy.text.TextReporter$Provider");
 

@@ -1,0 +1,33 @@
+package dev.understudy.replica;
+
+import dev.understudy.cluster.internal.live.Glance;
+import dev.understudy.cluster.internal.live.LogShape;
+import dev.understudy.cluster.internal.live.Peek;
+import dev.understudy.cluster.internal.live.Reporter;
+import dev.understudy.cluster.internal.live.WriteTally;
+import dev.understudy.replication.Entry;
+import java.util.List;
+import java.util.Optional;
+
+/** Shows a live picture the log of a {@link Replica}, a standby or another {@link HostNode}. */
+sealed class ReplicaReporter implements Reporter {
+  /** Public only because a service must be. */
+  public static final class Provider extends ReplicaReporter {}
+
+  @Override
+  public Optional<Glance> describe(Peek peek, List<String> keys) {
+    if (peek.node() instanceof HostNode node && node.host.data() != null) {
+      ReplicaLog log = node.host.data().log();
+      return Optional.of(peek.below(HostNode.class)
+          .glance()
+          .withLog(LogShape.of(log.base(), log.lastIndex(), log::epochAt))
+          .withData(
+              peek.tally().count(log.base(), log.lastIndex(), index -> tallied(log.at(index)))));
+    }
+    return Optional.empty();
+  }
+
+  private static WriteTally.Entry tallied(Entry entry) {
+    return WriteTally.Entry.of(entry.epoch(), entry.request());
+  }
+}
