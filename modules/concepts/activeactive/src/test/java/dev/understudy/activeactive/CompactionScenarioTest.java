@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.understudy.activeactive.ActiveActiveMessage.Context;
 import dev.understudy.activeactive.ActiveActiveMessage.Write;
 import dev.understudy.activeactive.ActiveActiveNode.State;
-import dev.understudy.activeactive.skew.Strategy;
+import dev.understudy.activeactive.scenario.Strategy;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.trace.Recorder;

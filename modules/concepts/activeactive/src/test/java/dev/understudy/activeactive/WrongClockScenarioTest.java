@@ -3,7 +3,7 @@ package dev.understudy.activeactive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.activeactive.scenario.Shopper;
-import dev.understudy.activeactive.skew.Strategy;
+import dev.understudy.activeactive.scenario.Strategy;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.fault.Fault;
 import java.time.Duration;

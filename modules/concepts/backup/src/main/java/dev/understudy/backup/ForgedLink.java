@@ -1,6 +1,6 @@
 package dev.understudy.backup;
 
-import static dev.understudy.backup.RememberedStore.result;
+import static dev.understudy.backup.internal.RememberedStore.result;
 
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,13 +1,14 @@
 package dev.understudy.backup;
 
-import static dev.understudy.backup.RememberedStore.SMALL;
-import static dev.understudy.backup.RememberedStore.SYSTEM;
-import static dev.understudy.backup.RememberedStore.opened;
-import static dev.understudy.backup.RememberedStore.result;
+import static dev.understudy.backup.internal.RememberedStore.SMALL;
+import static dev.understudy.backup.internal.RememberedStore.SYSTEM;
+import static dev.understudy.backup.internal.RememberedStore.opened;
+import static dev.understudy.backup.internal.RememberedStore.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
+import dev.understudy.backup.internal.SettableClock;
 import dev.understudy.storage.Command;
 import dev.understudy.storage.DurableStore;
 import dev.understudy.storage.SimulatedDisk;

@@ -1,10 +1,12 @@
 package dev.understudy.backup;
 
-import static dev.understudy.backup.RememberedStore.opened;
-import static dev.understudy.backup.RememberedStore.result;
+import static dev.understudy.backup.internal.RememberedStore.opened;
+import static dev.understudy.backup.internal.RememberedStore.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.understudy.backup.internal.RememberedStore;
+import dev.understudy.backup.internal.WatchedDisk;
 import dev.understudy.storage.SimulatedDisk;
 import dev.understudy.storage.UnsyncedLoss;
 import java.util.List;

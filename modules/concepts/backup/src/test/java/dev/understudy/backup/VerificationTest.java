@@ -1,9 +1,10 @@
 package dev.understudy.backup;
 
-import static dev.understudy.backup.RememberedStore.result;
+import static dev.understudy.backup.internal.RememberedStore.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.understudy.backup.internal.RememberedStore;
 import dev.understudy.storage.SimulatedDisk;
 import java.util.List;
 import java.util.Optional;

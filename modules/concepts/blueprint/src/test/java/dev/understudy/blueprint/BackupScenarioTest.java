@@ -8,7 +8,7 @@ import dev.understudy.backup.DirectoryTarget;
 import dev.understudy.backup.Link;
 import dev.understudy.backup.RefusedBackupException;
 import dev.understudy.backup.Restore;
-import dev.understudy.backup.SettableClock;
+import dev.understudy.backup.internal.SettableClock;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.replication.Mode;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.backup.DirectoryTarget;
 import dev.understudy.backup.Restore;
-import dev.understudy.backup.SettableClock;
+import dev.understudy.backup.internal.SettableClock;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.fault.Fault;

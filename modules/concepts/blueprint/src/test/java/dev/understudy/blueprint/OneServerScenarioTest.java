@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.understudy.backup.BackupTarget;
 import dev.understudy.backup.DirectoryTarget;
 import dev.understudy.backup.RefusedBackupException;
-import dev.understudy.backup.SettableClock;
+import dev.understudy.backup.internal.SettableClock;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.replication.Mode;

@@ -1,7 +1,8 @@
 package dev.understudy.backup;
 
-import static dev.understudy.backup.RememberedStore.result;
+import static dev.understudy.backup.internal.RememberedStore.result;
 
+import dev.understudy.backup.internal.RememberedStore;
 import dev.understudy.backup.suite.Archive;
 import dev.understudy.backup.suite.PointInTimeSuite;
 import dev.understudy.storage.Command;

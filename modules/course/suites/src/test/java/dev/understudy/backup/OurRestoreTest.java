@@ -1,5 +1,6 @@
 package dev.understudy.backup;
 
+import dev.understudy.backup.internal.SettableClock;
 import dev.understudy.backup.suite.RestoreSuite;
 import dev.understudy.storage.Disk;
 import io.vertx.core.Future;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.activeactive.ConflictStrategy.LastWriterWins;
 import dev.understudy.backup.DirectoryTarget;
-import dev.understudy.backup.SettableClock;
+import dev.understudy.backup.internal.SettableClock;
 import dev.understudy.blueprint.Blueprint;
 import dev.understudy.blueprint.BlueprintBackups;
 import dev.understudy.blueprint.FenceKind;

@@ -1,6 +1,5 @@
 package dev.understudy.zoo;
 
-import dev.understudy.backup.zoo.BackupStep;
 import dev.understudy.chaos.Step;
 import dev.understudy.chaos.Subject;
 import dev.understudy.chaos.Swarm;
@@ -22,8 +21,9 @@ import dev.understudy.cluster.trace.TraceEvent.FaultKind;
 import dev.understudy.museum.Incident;
 import dev.understudy.recovery.RecoveryScenarios;
 import dev.understudy.standby.StandbyScenarios;
-import dev.understudy.storage.zoo.JournalStep;
-import dev.understudy.storage.zoo.StoreStep;
+import dev.understudy.zoo.backup.BackupStep;
+import dev.understudy.zoo.storage.JournalStep;
+import dev.understudy.zoo.storage.StoreStep;
 import java.util.List;
 import java.util.Map;
 

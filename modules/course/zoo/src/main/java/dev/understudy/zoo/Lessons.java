@@ -24,9 +24,9 @@ import dev.understudy.failover.zoo.FailoverExhibits;
 import dev.understudy.fencing.chaos.LeaseSubject;
 import dev.understudy.fencing.scenario.FencingScenarios;
 import dev.understudy.fencing.zoo.FencingExhibits;
-import dev.understudy.quorum.QuorumScenarios;
 import dev.understudy.quorum.chaos.QuorumNodeSubject;
 import dev.understudy.quorum.chaos.QuorumSubject;
+import dev.understudy.quorum.scenario.QuorumScenarios;
 import dev.understudy.raft.ServerSubject;
 import dev.understudy.raft.chaos.RaftProtocol;
 import dev.understudy.raft.chaos.RaftStory;
@@ -108,7 +108,7 @@ public final class Lessons {
           .withSubjects(QuorumSubject::all)
           .withSubjects(() -> List.of(QuorumNodeSubject.majorities()))
           .withTwins(QuorumExhibits::all)
-          .withSearches(() -> List.of(dev.understudy.quorum.QuorumSubject.both())),
+          .withSearches(() -> List.of(dev.understudy.zoo.quorum.KeeperSearch.both())),
       new Lesson("standby").withScenarios(StandbyScenarios::all).withFaults(FaultEvidence::standby),
       new Lesson("detection")
           .withScenarios(DetectionScenarios::all)

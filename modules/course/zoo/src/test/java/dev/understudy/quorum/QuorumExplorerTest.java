@@ -10,6 +10,7 @@ import dev.understudy.explorer.Report.Ending;
 import dev.understudy.explorer.Search;
 import dev.understudy.quorum.zoo.AcknowledgesBeforeFlush;
 import dev.understudy.quorum.zoo.AnswersTooEarly;
+import dev.understudy.zoo.quorum.KeeperSearch;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.DisplayName;
@@ -22,13 +23,13 @@ class QuorumExplorerTest {
   private static final Bounds A_DROP = new Bounds(60, 1, 0, 0, true);
 
   private static Report report(Function<Rules, ? extends Keeper> keepers, Bounds bounds) {
-    return new Search(QuorumSubject.of("quorum", "", keepers), bounds).run();
+    return new Search(KeeperSearch.of("quorum", "", keepers), bounds).run();
   }
 
   @Test
   @DisplayName("With one crash, or one message lost and others overtaking, no promise breaks")
   void ours() {
-    for (Bounds bounds : List.of(QuorumSubject.BOUNDS, A_DROP)) {
+    for (Bounds bounds : List.of(KeeperSearch.BOUNDS, A_DROP)) {
       Report report = report(Keeper::new, bounds);
       assertThat(report.counterexample()).as(report.claim()).isEmpty();
       assertThat(report.ending()).isEqualTo(Ending.EVERYTHING);
@@ -48,7 +49,7 @@ class QuorumExplorerTest {
   @Test
   @DisplayName("Z14 Who says what its disk does not hold yet loses it to one crash")
   void acknowledgesBeforeFlush() {
-    Report report = report(AcknowledgesBeforeFlush::new, QuorumSubject.BOUNDS);
+    Report report = report(AcknowledgesBeforeFlush::new, KeeperSearch.BOUNDS);
     assertThat(report.ending()).as(report.claim()).isEqualTo(Ending.BROKEN);
     Counterexample found = report.counterexample().orElseThrow();
     assertThat(found.broken()).startsWith("K1 an acknowledged write is on the disks of w owners");

@@ -2,6 +2,7 @@ package dev.understudy.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.understudy.storage.internal.SlowSyncs;
 import dev.understudy.storage.internal.format.SegmentNames;
 import io.vertx.core.Future;
 import java.time.Clock;

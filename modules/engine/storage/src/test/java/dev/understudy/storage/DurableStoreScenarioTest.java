@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.storage.ExactlyOnceStore.Answer;
+import dev.understudy.storage.internal.SlowSyncs;
 import dev.understudy.storage.internal.format.SegmentNames;
 import dev.understudy.storage.internal.format.SnapshotNames;
 import io.vertx.core.Future;

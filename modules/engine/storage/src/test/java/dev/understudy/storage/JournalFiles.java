@@ -1,5 +1,6 @@
 package dev.understudy.storage;
 
+import dev.understudy.storage.internal.SlowSyncs;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;

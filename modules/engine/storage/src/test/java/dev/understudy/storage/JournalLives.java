@@ -2,6 +2,7 @@ package dev.understudy.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.understudy.storage.internal.SlowSyncs;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;

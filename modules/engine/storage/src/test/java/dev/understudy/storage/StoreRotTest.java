@@ -2,7 +2,6 @@ package dev.understudy.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.understudy.storage.zoo.SnapshotRot;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

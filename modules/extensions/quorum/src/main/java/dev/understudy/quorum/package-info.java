@@ -32,7 +32,7 @@
  *
  * <p><b>Not promised</b>, and each shown by a scenario: with r + w &lt;= n a read may miss an
  * acknowledged write, and so it may with a sloppy quorum, whatever the sum. With repair NONE or
- * LATER one read may see an unacknowledged write and the next one may not. {@link Staleness} counts
+ * LATER one read may see an unacknowledged write and the next one may not. {@link dev.understudy.quorum.scenario.Staleness} counts
  * such reads.
  *
  * <p>A write takes three rounds. Two would be enough for a single coordinator. But a client without

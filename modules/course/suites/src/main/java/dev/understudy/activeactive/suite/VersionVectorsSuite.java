@@ -11,7 +11,7 @@ import dev.understudy.activeactive.Version;
 import dev.understudy.activeactive.VersionVector;
 import dev.understudy.activeactive.chaos.ActiveActiveSubject;
 import dev.understudy.activeactive.scenario.Shopper;
-import dev.understudy.activeactive.skew.Strategy;
+import dev.understudy.activeactive.scenario.Strategy;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Node;
 import dev.understudy.coach.Trial;

@@ -1,6 +1,6 @@
 package dev.understudy.backup.suite;
 
-import static dev.understudy.backup.RememberedStore.result;
+import static dev.understudy.backup.internal.RememberedStore.result;
 
 import dev.understudy.backup.BackupTarget;
 import dev.understudy.backup.Chain;
@@ -9,8 +9,8 @@ import dev.understudy.backup.Goal;
 import dev.understudy.backup.Kind;
 import dev.understudy.backup.Link;
 import dev.understudy.backup.Piece;
-import dev.understudy.backup.RememberedStore;
 import dev.understudy.backup.Restore;
+import dev.understudy.backup.internal.RememberedStore;
 import dev.understudy.storage.Commit;
 import dev.understudy.storage.SimulatedDisk;
 import java.util.ArrayList;

@@ -1,14 +1,14 @@
 package dev.understudy.backup.suite;
 
-import static dev.understudy.backup.RememberedStore.result;
+import static dev.understudy.backup.internal.RememberedStore.result;
 
 import dev.understudy.backup.BackupTarget;
 import dev.understudy.backup.Backups;
 import dev.understudy.backup.DirectoryTarget;
 import dev.understudy.backup.Kind;
 import dev.understudy.backup.Link;
-import dev.understudy.backup.RememberedStore;
-import dev.understudy.backup.SettableClock;
+import dev.understudy.backup.internal.RememberedStore;
+import dev.understudy.backup.internal.SettableClock;
 import dev.understudy.cluster.TracedDisk;
 import dev.understudy.storage.Command;
 import dev.understudy.storage.Commit;

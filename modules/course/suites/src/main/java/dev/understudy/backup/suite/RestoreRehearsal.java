@@ -8,8 +8,8 @@ import static dev.understudy.backup.suite.Promises.REFUSED;
 import static dev.understudy.backup.suite.Promises.SAME;
 
 import dev.understudy.backup.RefusedBackupException;
-import dev.understudy.backup.RememberedStore;
-import dev.understudy.backup.SettableClock;
+import dev.understudy.backup.internal.RememberedStore;
+import dev.understudy.backup.internal.SettableClock;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.TracedDisk;
 import dev.understudy.cluster.trace.TraceEvent;

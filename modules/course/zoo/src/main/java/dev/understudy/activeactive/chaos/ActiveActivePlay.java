@@ -8,7 +8,7 @@ import dev.understudy.activeactive.Version;
 import dev.understudy.activeactive.chaos.ActiveActiveSubject.Act;
 import dev.understudy.activeactive.scenario.Shopper;
 import dev.understudy.activeactive.scenario.Shopper.Added;
-import dev.understudy.activeactive.skew.Strategy;
+import dev.understudy.activeactive.scenario.Strategy;
 import dev.understudy.chaos.Sometimes;
 import dev.understudy.chaos.Subject.Play;
 import dev.understudy.chaos.Within;

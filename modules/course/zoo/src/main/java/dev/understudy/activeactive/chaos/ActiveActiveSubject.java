@@ -2,7 +2,7 @@ package dev.understudy.activeactive.chaos;
 
 import dev.understudy.activeactive.ActiveActiveMessage;
 import dev.understudy.activeactive.ActiveActiveNode;
-import dev.understudy.activeactive.skew.Strategy;
+import dev.understudy.activeactive.scenario.Strategy;
 import dev.understudy.chaos.Budget;
 import dev.understudy.chaos.Sometimes;
 import dev.understudy.chaos.Subject;

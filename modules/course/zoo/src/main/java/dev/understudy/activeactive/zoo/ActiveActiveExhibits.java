@@ -4,7 +4,7 @@ import dev.understudy.activeactive.ActiveActiveNode;
 import dev.understudy.activeactive.ConflictStrategy;
 import dev.understudy.activeactive.chaos.ActiveActiveSubject;
 import dev.understudy.activeactive.chaos.ActiveActiveSubject.Act;
-import dev.understudy.activeactive.skew.Strategy;
+import dev.understudy.activeactive.scenario.Strategy;
 import dev.understudy.chaos.Schedule;
 import dev.understudy.chaos.Subject;
 import dev.understudy.cluster.fault.Fault.DiskLost;

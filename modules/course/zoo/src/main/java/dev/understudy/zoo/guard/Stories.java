@@ -1,12 +1,12 @@
 package dev.understudy.zoo.guard;
 
-import dev.understudy.backup.Schedule;
-import dev.understudy.backup.ScheduleDrill;
 import dev.understudy.chaos.ChaosRun;
 import dev.understudy.chaos.Subject;
 import dev.understudy.chaos.Swarm;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.trace.Trace;
+import dev.understudy.experiments.backup.BackupSchedule;
+import dev.understudy.experiments.backup.ScheduleDrill;
 import dev.understudy.experiments.replica.ReplicationDrill;
 import dev.understudy.recovery.RestoreDrill;
 import dev.understudy.replication.Failure;
@@ -70,7 +70,7 @@ public final class Stories {
   }
 
   private static Story.Told scheduleDrill(long seed) {
-    Schedule schedule = Schedule.weeklyAndDaily().withLogEvery(Duration.ofHours(1));
+    BackupSchedule schedule = BackupSchedule.weeklyAndDaily().withLogEvery(Duration.ofHours(1));
     return new Story.Told(
         NO_TRACE,
         ScheduleDrill.run(schedule, seed, Duration.ofDays(7), Duration.ofMinutes(30), 6)

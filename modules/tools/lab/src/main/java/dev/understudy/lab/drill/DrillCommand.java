@@ -1,12 +1,12 @@
 package dev.understudy.lab.drill;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.understudy.activeactive.skew.SkewTable;
 import dev.understudy.checker.DrillReport;
 import dev.understudy.checker.DrillRun;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.trace.Trace;
+import dev.understudy.experiments.activeactive.SkewTable;
 import dev.understudy.experiments.replica.ReplicationDrill;
 import dev.understudy.failover.drill.FailoverDrill;
 import dev.understudy.lab.cli.Console;

@@ -2,10 +2,10 @@ package dev.understudy.lab.drill;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.understudy.experiments.failover.FenceCell;
+import dev.understudy.experiments.failover.FenceFault;
+import dev.understudy.experiments.failover.FenceTable;
 import dev.understudy.failover.drill.Fencing;
-import dev.understudy.failover.fences.FenceCell;
-import dev.understudy.failover.fences.FenceFault;
-import dev.understudy.failover.fences.FenceTable;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.FileFormat;
 import dev.understudy.lab.cli.Interruption;

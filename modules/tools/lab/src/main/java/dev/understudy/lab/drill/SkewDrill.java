@@ -2,9 +2,9 @@ package dev.understudy.lab.drill;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.understudy.activeactive.skew.SkewCell;
-import dev.understudy.activeactive.skew.SkewTable;
-import dev.understudy.activeactive.skew.Strategy;
+import dev.understudy.activeactive.scenario.Strategy;
+import dev.understudy.experiments.activeactive.SkewCell;
+import dev.understudy.experiments.activeactive.SkewTable;
 import dev.understudy.lab.cli.Judgement;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.WrongInput;

@@ -2,9 +2,9 @@ package dev.understudy.lab.store;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.understudy.backup.Schedule;
-import dev.understudy.backup.ScheduleDrill;
 import dev.understudy.checker.Median;
+import dev.understudy.experiments.backup.BackupSchedule;
+import dev.understudy.experiments.backup.ScheduleDrill;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.DurationConverter;
 import dev.understudy.lab.cli.Interruption;
@@ -45,16 +45,16 @@ final class BackupDrill implements Callable<Integer> {
 
   /** The named schedules. */
   private enum Named {
-    DAILY("daily", Schedule.weeklyAndDaily(), Duration.ofMinutes(10)),
+    DAILY("daily", BackupSchedule.weeklyAndDaily(), Duration.ofMinutes(10)),
     HOURLY("hourly", DAILY.schedule.withLogEvery(Duration.ofHours(1)), Duration.ofMinutes(2)),
     QUARTERS("15m", DAILY.schedule.withLogEvery(Duration.ofMinutes(15)), Duration.ofSeconds(30)),
     CONTINUOUS("continuous", DAILY.schedule.withLogAtEachCommit(), Duration.ofMinutes(30));
 
     private final String word;
-    private final Schedule schedule;
+    private final BackupSchedule schedule;
     private final Duration pauseBetweenWrites;
 
-    Named(String word, Schedule schedule, Duration pauseBetweenWrites) {
+    Named(String word, BackupSchedule schedule, Duration pauseBetweenWrites) {
       this.word = word;
       this.schedule = schedule;
       this.pauseBetweenWrites = pauseBetweenWrites;

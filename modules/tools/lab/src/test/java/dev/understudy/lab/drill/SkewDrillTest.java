@@ -3,8 +3,8 @@ package dev.understudy.lab.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.understudy.activeactive.skew.SkewTable;
-import dev.understudy.activeactive.skew.Strategy;
+import dev.understudy.activeactive.scenario.Strategy;
+import dev.understudy.experiments.activeactive.SkewTable;
 import dev.understudy.lab.CommandLineOnTrial;
 import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.Screen;

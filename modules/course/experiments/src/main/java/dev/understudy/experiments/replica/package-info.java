@@ -1,0 +1,2 @@
+/** The drill that measures what each mode of replication costs. */
+package dev.understudy.experiments.replica;

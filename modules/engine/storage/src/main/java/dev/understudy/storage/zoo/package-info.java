@@ -1,2 +1,0 @@
-/** Broken twins of the journal, and the checks that must catch each of them. */
-package dev.understudy.storage.zoo;
