@@ -3,10 +3,10 @@ package dev.understudy.activeactive;
 import dev.understudy.activeactive.ActiveActiveMessage.Values;
 import dev.understudy.activeactive.ActiveActiveMessage.Write;
 import dev.understudy.activeactive.ConflictStrategy.Siblings;
-import dev.understudy.activeactive.chaos.ActiveActiveSubject;
 import dev.understudy.activeactive.scenario.Shopper;
 import dev.understudy.activeactive.suite.VersionVectorsSuite;
 import dev.understudy.cluster.Node;
+import dev.understudy.zoo.activeactive.chaos.ActiveActiveSubject;
 
 class ActiveActiveVersionVectorsTest extends VersionVectorsSuite {
   @Override

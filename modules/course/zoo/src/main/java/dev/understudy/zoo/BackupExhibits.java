@@ -2,6 +2,8 @@ package dev.understudy.zoo;
 
 import dev.understudy.backup.BackupTwin;
 import dev.understudy.chaos.Subject;
+import dev.understudy.chaos.hunt.Exhibit;
+import dev.understudy.chaos.hunt.ExhibitEntry;
 import dev.understudy.zoo.backup.BackupChaos;
 import dev.understudy.zoo.backup.BackupStep;
 import dev.understudy.zoo.backup.BackupTwins.AnyName;
@@ -71,8 +73,9 @@ final class BackupExhibits {
     return backup("backup", () -> new BackupTwin() {});
   }
 
-  private static Entry backup(String number, Supplier<BackupTwin> twin, String breaks) {
-    return new Entry(number, twin.get(), breaks).subjects(name -> backup(name, twin), sound());
+  private static ExhibitEntry backup(String number, Supplier<BackupTwin> twin, String breaks) {
+    return new ExhibitEntry(number, twin.get(), breaks)
+        .subjects(name -> backup(name, twin), sound());
   }
 
   private static Lives<BackupStep> backup(String name, Supplier<BackupTwin> twin) {

@@ -2,6 +2,9 @@ package dev.understudy.zoo;
 
 import dev.understudy.chaos.Schedule;
 import dev.understudy.chaos.Subject;
+import dev.understudy.chaos.hunt.Exhibit;
+import dev.understudy.chaos.hunt.ExhibitEntry;
+import dev.understudy.chaos.hunt.Script;
 import dev.understudy.cluster.Probe;
 import dev.understudy.cluster.fault.Fault.Crash;
 import dev.understudy.cluster.fault.Fault.SlowDisk;
@@ -14,7 +17,7 @@ final class HostExhibits {
   private HostExhibits() {}
 
   static List<Exhibit> all() {
-    return List.of(new Entry("Z14.2", new SpeaksBeforeFlush(), "W4")
+    return List.of(new ExhibitEntry("Z14.2", new SpeaksBeforeFlush(), "W4")
         .subjects(name -> new HostSubject(name, SpeaksBeforeFlush::new), sound())
         .drawnBy(HostExhibits::restarts)
         .does("answers before its disk has the record, in the host of all protocols")

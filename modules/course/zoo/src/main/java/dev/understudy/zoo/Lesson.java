@@ -1,6 +1,7 @@
 package dev.understudy.zoo;
 
 import dev.understudy.chaos.Subject;
+import dev.understudy.chaos.hunt.Exhibit;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.zoo.games.Game;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package dev.understudy.zoo;
 
 import dev.understudy.chaos.Schedule;
 import dev.understudy.chaos.Subject;
+import dev.understudy.chaos.hunt.Script;
 import dev.understudy.cluster.fault.Fault.Broken;
 import dev.understudy.cluster.fault.Fault.Crash;
 import dev.understudy.cluster.fault.Fault.Delay;
@@ -10,9 +11,9 @@ import dev.understudy.cluster.fault.Fault.Isolate;
 import dev.understudy.cluster.fault.Fault.OneWay;
 import dev.understudy.cluster.fault.Fault.Partition;
 import dev.understudy.cluster.fault.Fault.Traffic;
-import dev.understudy.replication.chaos.ReplicationAct.Promote;
-import dev.understudy.replication.chaos.ReplicationAct.Write;
 import dev.understudy.sim.RandomStream;
+import dev.understudy.zoo.replica.chaos.ReplicationAct.Promote;
+import dev.understudy.zoo.replica.chaos.ReplicationAct.Write;
 import java.time.Duration;
 import java.util.List;
 

@@ -2,6 +2,9 @@ package dev.understudy.zoo;
 
 import dev.understudy.chaos.Schedule;
 import dev.understudy.chaos.Subject;
+import dev.understudy.chaos.hunt.Exhibit;
+import dev.understudy.chaos.hunt.ExhibitEntry;
+import dev.understudy.chaos.hunt.Script;
 import dev.understudy.cluster.fault.Fault.Crash;
 import dev.understudy.cluster.fault.Fault.Isolate;
 import dev.understudy.cluster.fault.Fault.Loss;
@@ -9,19 +12,19 @@ import dev.understudy.cluster.fault.Fault.SlowDisk;
 import dev.understudy.cluster.fault.Fault.Traffic;
 import dev.understudy.quorum.Keeper;
 import dev.understudy.quorum.Rules;
-import dev.understudy.quorum.chaos.HintsSubject;
-import dev.understudy.quorum.chaos.QuorumAct.Read;
-import dev.understudy.quorum.chaos.QuorumAct.Write;
-import dev.understudy.quorum.chaos.QuorumSubject;
-import dev.understudy.quorum.zoo.AcknowledgesBeforeFlush;
-import dev.understudy.quorum.zoo.AnswersTooEarly;
-import dev.understudy.quorum.zoo.DropsTombstonesEarly;
-import dev.understudy.quorum.zoo.ForgetsHints;
-import dev.understudy.quorum.zoo.HashesKeysOnly;
-import dev.understudy.quorum.zoo.NewVersionForRetry;
-import dev.understudy.quorum.zoo.NewestByArrival;
-import dev.understudy.quorum.zoo.SnapshotsWithoutPromises;
 import dev.understudy.sim.RandomStream;
+import dev.understudy.zoo.quorum.AcknowledgesBeforeFlush;
+import dev.understudy.zoo.quorum.AnswersTooEarly;
+import dev.understudy.zoo.quorum.DropsTombstonesEarly;
+import dev.understudy.zoo.quorum.ForgetsHints;
+import dev.understudy.zoo.quorum.HashesKeysOnly;
+import dev.understudy.zoo.quorum.NewVersionForRetry;
+import dev.understudy.zoo.quorum.NewestByArrival;
+import dev.understudy.zoo.quorum.SnapshotsWithoutPromises;
+import dev.understudy.zoo.quorum.chaos.HintsSubject;
+import dev.understudy.zoo.quorum.chaos.QuorumAct.Read;
+import dev.understudy.zoo.quorum.chaos.QuorumAct.Write;
+import dev.understudy.zoo.quorum.chaos.QuorumSubject;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -48,7 +51,7 @@ final class QuorumExhibits {
         keeper("quorum-3", NewVersionForRetry::new, "K2")
             .does("gives a write a new version when its client asks again")
             .needs("lost answer", ""),
-        new Entry("quorum-4", new ForgetsHints(Rules.of(3, 2, 2)), "K3")
+        new ExhibitEntry("quorum-4", new ForgetsHints(Rules.of(3, 2, 2)), "K3")
             .subjects(name -> new HintsSubject(name, ForgetsHints::new), new HintsSubject())
             .does("forgets a hint when it has sent it, before the owner has it")
             .needs("an owner that is away", ""),
@@ -63,9 +66,9 @@ final class QuorumExhibits {
             .needs("restart behind a snapshot, and a client that asks again", ""));
   }
 
-  private static Entry keeper(
+  private static ExhibitEntry keeper(
       String number, Function<Rules, ? extends Keeper> twin, String breaks) {
-    return new Entry(number, twin.apply(Rules.of(3, 2, 2)), breaks)
+    return new ExhibitEntry(number, twin.apply(Rules.of(3, 2, 2)), breaks)
         .subjects(name -> QuorumSubject.majorities(name, twin), QuorumSubject.majorities());
   }
 

@@ -1,15 +1,17 @@
 package dev.understudy.zoo;
 
+import dev.understudy.chaos.hunt.Exhibit;
+import dev.understudy.chaos.hunt.ExhibitEntry;
 import dev.understudy.replica.Replica;
 import dev.understudy.replication.Mode;
-import dev.understudy.replication.chaos.CutOff;
-import dev.understudy.replication.chaos.ReadsSubject;
-import dev.understudy.replication.zoo.CountsFromTheAnswer;
-import dev.understudy.replication.zoo.ForgetsWhatWasSeen;
-import dev.understudy.replication.zoo.NeedsNoMajority;
-import dev.understudy.replication.zoo.ShowsUncommitted;
-import dev.understudy.replication.zoo.TrustsItsClock;
-import dev.understudy.replication.zoo.TrustsWallClocks;
+import dev.understudy.zoo.replica.CountsFromTheAnswer;
+import dev.understudy.zoo.replica.ForgetsWhatWasSeen;
+import dev.understudy.zoo.replica.NeedsNoMajority;
+import dev.understudy.zoo.replica.ShowsUncommitted;
+import dev.understudy.zoo.replica.TrustsItsClock;
+import dev.understudy.zoo.replica.TrustsWallClocks;
+import dev.understudy.zoo.replica.chaos.CutOff;
+import dev.understudy.zoo.replica.chaos.ReadsSubject;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -40,8 +42,9 @@ final class ReadsExhibits {
             .needs("partition, then a failover", ""));
   }
 
-  private static Entry replica(String number, Supplier<? extends Replica> twin, String breaks) {
-    return new Entry(number, twin.get(), breaks)
+  private static ExhibitEntry replica(
+      String number, Supplier<? extends Replica> twin, String breaks) {
+    return new ExhibitEntry(number, twin.get(), breaks)
         .drawnBy(CutOff::draw)
         .subjects(name -> new ReadsSubject(name, Mode.QUORUM, twin), new ReadsSubject(Mode.QUORUM));
   }

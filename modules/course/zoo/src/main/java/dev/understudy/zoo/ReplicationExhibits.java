@@ -1,36 +1,38 @@
 package dev.understudy.zoo;
 
+import dev.understudy.chaos.hunt.Exhibit;
+import dev.understudy.chaos.hunt.ExhibitEntry;
 import dev.understudy.replica.Replica;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Operator;
-import dev.understudy.replication.chaos.ReplicationSubject;
-import dev.understudy.replication.zoo.AcknowledgesAlone;
-import dev.understudy.replication.zoo.AcknowledgesBeforeFlush;
-import dev.understudy.replication.zoo.AcknowledgesByTheOldMode;
-import dev.understudy.replication.zoo.AdmitsWhoIsBehind;
-import dev.understudy.replication.zoo.AnswersBeforeFlush;
-import dev.understudy.replication.zoo.BelievesTheFirst;
-import dev.understudy.replication.zoo.CommitsEarlierEpochs;
-import dev.understudy.replication.zoo.CountsLostDisks;
-import dev.understudy.replication.zoo.CutsToCommitted;
-import dev.understudy.replication.zoo.DecidesTooSoon;
-import dev.understudy.replication.zoo.ForgetsSessions;
-import dev.understudy.replication.zoo.GoesOnSilently;
-import dev.understudy.replication.zoo.HalfIsEnough;
-import dev.understudy.replication.zoo.IgnoresTheWish;
-import dev.understudy.replication.zoo.InstallsHalfASnapshot;
-import dev.understudy.replication.zoo.JoinsWithAGap;
-import dev.understudy.replication.zoo.KeepsTheSetToItself;
-import dev.understudy.replication.zoo.LeavesThoseInSync;
-import dev.understudy.replication.zoo.LetsGoTooSoon;
-import dev.understudy.replication.zoo.NeverWaitsAgain;
-import dev.understudy.replication.zoo.PromisesTwice;
-import dev.understudy.replication.zoo.PromotesOutOfSync;
-import dev.understudy.replication.zoo.PromotesStalest;
-import dev.understudy.replication.zoo.SnapshotsTheUncommitted;
-import dev.understudy.replication.zoo.SwitchesAtOnce;
-import dev.understudy.replication.zoo.TellsAppliedTooSoon;
-import dev.understudy.replication.zoo.TrustsAnEmptyDisk;
+import dev.understudy.zoo.replica.AcknowledgesAlone;
+import dev.understudy.zoo.replica.AcknowledgesBeforeFlush;
+import dev.understudy.zoo.replica.AcknowledgesByTheOldMode;
+import dev.understudy.zoo.replica.AdmitsWhoIsBehind;
+import dev.understudy.zoo.replica.AnswersBeforeFlush;
+import dev.understudy.zoo.replica.BelievesTheFirst;
+import dev.understudy.zoo.replica.CommitsEarlierEpochs;
+import dev.understudy.zoo.replica.CountsLostDisks;
+import dev.understudy.zoo.replica.CutsToCommitted;
+import dev.understudy.zoo.replica.DecidesTooSoon;
+import dev.understudy.zoo.replica.ForgetsSessions;
+import dev.understudy.zoo.replica.GoesOnSilently;
+import dev.understudy.zoo.replica.HalfIsEnough;
+import dev.understudy.zoo.replica.IgnoresTheWish;
+import dev.understudy.zoo.replica.InstallsHalfASnapshot;
+import dev.understudy.zoo.replica.JoinsWithAGap;
+import dev.understudy.zoo.replica.KeepsTheSetToItself;
+import dev.understudy.zoo.replica.LeavesThoseInSync;
+import dev.understudy.zoo.replica.LetsGoTooSoon;
+import dev.understudy.zoo.replica.NeverWaitsAgain;
+import dev.understudy.zoo.replica.PromisesTwice;
+import dev.understudy.zoo.replica.PromotesOutOfSync;
+import dev.understudy.zoo.replica.PromotesStalest;
+import dev.understudy.zoo.replica.SnapshotsTheUncommitted;
+import dev.understudy.zoo.replica.SwitchesAtOnce;
+import dev.understudy.zoo.replica.TellsAppliedTooSoon;
+import dev.understudy.zoo.replica.TrustsAnEmptyDisk;
+import dev.understudy.zoo.replica.chaos.ReplicationSubject;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -176,17 +178,17 @@ final class ReplicationExhibits {
                 "Michael, Ports, Sharma and Szekeres, 2017, of Viewstamped Replication's recovery"));
   }
 
-  private static Entry replica(
+  private static ExhibitEntry replica(
       String number, Mode mode, Supplier<? extends Replica> twin, String breaks) {
-    return new Entry(number, twin.get(), breaks)
+    return new ExhibitEntry(number, twin.get(), breaks)
         .subjects(
             name -> new ReplicationSubject(name, mode, twin, Operator::new),
             new ReplicationSubject(mode));
   }
 
-  private static Entry operator(
+  private static ExhibitEntry operator(
       String number, Mode mode, Supplier<? extends Operator> twin, String breaks) {
-    return new Entry(number, twin.get(), breaks)
+    return new ExhibitEntry(number, twin.get(), breaks)
         .subjects(
             name -> new ReplicationSubject(name, mode, () -> new Replica(mode), twin),
             new ReplicationSubject(mode));

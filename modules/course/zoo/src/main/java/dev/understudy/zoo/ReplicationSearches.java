@@ -4,13 +4,13 @@ import dev.understudy.explorer.Subject;
 import dev.understudy.replica.Replica;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Operator;
-import dev.understudy.replication.lesson.chaos.LogReplicaStory;
-import dev.understudy.replication.standby.zoo.FollowsAnybody;
-import dev.understudy.replication.zoo.AcknowledgesAlone;
-import dev.understudy.replication.zoo.AcknowledgesBeforeFlush;
-import dev.understudy.replication.zoo.PromotesStalest;
+import dev.understudy.zoo.replica.AcknowledgesAlone;
+import dev.understudy.zoo.replica.AcknowledgesBeforeFlush;
+import dev.understudy.zoo.replica.PromotesStalest;
 import dev.understudy.zoo.replica.ReplicaSearch;
+import dev.understudy.zoo.replica.standby.FollowsAnybody;
 import dev.understudy.zoo.replica.standby.TreeSearch;
+import dev.understudy.zoo.replication.chaos.LogReplicaStory;
 import java.util.List;
 
 /** What can be explored of replication: our own classes, and broken twins to see them caught. */

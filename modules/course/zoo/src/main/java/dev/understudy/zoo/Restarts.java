@@ -2,13 +2,14 @@ package dev.understudy.zoo;
 
 import dev.understudy.chaos.Schedule;
 import dev.understudy.chaos.Subject;
+import dev.understudy.chaos.hunt.Script;
 import dev.understudy.cluster.fault.Fault.Crash;
 import dev.understudy.cluster.fault.Fault.Loss;
 import dev.understudy.cluster.fault.Fault.SlowDisk;
 import dev.understudy.cluster.fault.Fault.Traffic;
 import dev.understudy.sim.RandomStream;
 import dev.understudy.stateless.StatelessStage;
-import dev.understudy.stateless.chaos.StatelessAct.Append;
+import dev.understudy.zoo.stateless.chaos.StatelessAct.Append;
 import java.time.Duration;
 
 /** Schedules in which the only database crashes repeatedly, and some of its answers are lost. */

@@ -1,16 +1,18 @@
 package dev.understudy.zoo;
 
+import dev.understudy.chaos.hunt.Exhibit;
+import dev.understudy.chaos.hunt.ExhibitEntry;
 import dev.understudy.stateless.Database;
 import dev.understudy.stateless.LoadBalancer;
-import dev.understudy.stateless.chaos.PoolSubject;
-import dev.understudy.stateless.chaos.StatelessSubject;
-import dev.understudy.stateless.zoo.AcceptsOlder;
-import dev.understudy.stateless.zoo.AcknowledgesBeforeFlush;
-import dev.understudy.stateless.zoo.ForgetsResult;
-import dev.understudy.stateless.zoo.NeverRetries;
-import dev.understudy.stateless.zoo.NoSessionTable;
-import dev.understudy.stateless.zoo.TableNotSaved;
-import dev.understudy.stateless.zoo.TrustsTheSilent;
+import dev.understudy.zoo.stateless.AcceptsOlder;
+import dev.understudy.zoo.stateless.AcknowledgesBeforeFlush;
+import dev.understudy.zoo.stateless.ForgetsResult;
+import dev.understudy.zoo.stateless.NeverRetries;
+import dev.understudy.zoo.stateless.NoSessionTable;
+import dev.understudy.zoo.stateless.TableNotSaved;
+import dev.understudy.zoo.stateless.TrustsTheSilent;
+import dev.understudy.zoo.stateless.chaos.PoolSubject;
+import dev.understudy.zoo.stateless.chaos.StatelessSubject;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -45,14 +47,15 @@ final class StatelessExhibits {
             .needs("crash of an API node", ""));
   }
 
-  private static Entry database(String number, Supplier<? extends Database> twin, String breaks) {
-    return new Entry(number, twin.get(), breaks)
+  private static ExhibitEntry database(
+      String number, Supplier<? extends Database> twin, String breaks) {
+    return new ExhibitEntry(number, twin.get(), breaks)
         .subjects(name -> new StatelessSubject(name, twin), new StatelessSubject());
   }
 
-  private static Entry balancer(
+  private static ExhibitEntry balancer(
       String number, Supplier<? extends LoadBalancer> twin, String breaks) {
-    return new Entry(number, twin.get(), breaks)
+    return new ExhibitEntry(number, twin.get(), breaks)
         .subjects(name -> new PoolSubject(name, twin), new PoolSubject());
   }
 }

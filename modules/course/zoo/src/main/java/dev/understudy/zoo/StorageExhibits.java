@@ -1,6 +1,8 @@
 package dev.understudy.zoo;
 
 import dev.understudy.chaos.Subject;
+import dev.understudy.chaos.hunt.Exhibit;
+import dev.understudy.chaos.hunt.ExhibitEntry;
 import dev.understudy.storage.Disk;
 import dev.understudy.storage.JournalTwin;
 import dev.understudy.storage.Recovered;
@@ -128,8 +130,8 @@ final class StorageExhibits {
     return store("store", () -> new StoreTwin() {});
   }
 
-  private static Entry journal(String number, Supplier<JournalTwin> twin, String breaks) {
-    return new Entry(number, twin.get(), breaks)
+  private static ExhibitEntry journal(String number, Supplier<JournalTwin> twin, String breaks) {
+    return new ExhibitEntry(number, twin.get(), breaks)
         .subjects(name -> journal(name, twin), soundJournal());
   }
 
@@ -140,8 +142,9 @@ final class StorageExhibits {
     });
   }
 
-  private static Entry store(String number, Supplier<StoreTwin> twin, String breaks) {
-    return new Entry(number, twin.get(), breaks).subjects(name -> store(name, twin), soundStore());
+  private static ExhibitEntry store(String number, Supplier<StoreTwin> twin, String breaks) {
+    return new ExhibitEntry(number, twin.get(), breaks)
+        .subjects(name -> store(name, twin), soundStore());
   }
 
   private static Lives<StoreStep> store(String name, Supplier<StoreTwin> twin) {

@@ -2,21 +2,24 @@ package dev.understudy.zoo;
 
 import dev.understudy.chaos.Schedule;
 import dev.understudy.chaos.Subject;
+import dev.understudy.chaos.hunt.Exhibit;
+import dev.understudy.chaos.hunt.ExhibitEntry;
+import dev.understudy.chaos.hunt.Script;
 import dev.understudy.cluster.fault.Fault.Crash;
 import dev.understudy.cluster.fault.Fault.Partition;
 import dev.understudy.replication.Mode;
-import dev.understudy.replication.chaos.ReplicationAct.Promote;
-import dev.understudy.replication.chaos.ReplicationAct.Write;
 import dev.understudy.replication.standby.Standby;
-import dev.understudy.replication.standby.chaos.TreeSubject;
-import dev.understudy.replication.standby.zoo.FeedsUncommitted;
-import dev.understudy.replication.standby.zoo.FollowsAnybody;
-import dev.understudy.replication.standby.zoo.ForgetsItsLabel;
-import dev.understudy.replication.standby.zoo.ForgetsTheEpoch;
-import dev.understudy.replication.standby.zoo.NarrowReplica;
-import dev.understudy.replication.standby.zoo.NarrowRules;
-import dev.understudy.replication.standby.zoo.NarrowStandby;
-import dev.understudy.replication.standby.zoo.SkipsAhead;
+import dev.understudy.zoo.replica.chaos.ReplicationAct.Promote;
+import dev.understudy.zoo.replica.chaos.ReplicationAct.Write;
+import dev.understudy.zoo.replica.standby.FeedsUncommitted;
+import dev.understudy.zoo.replica.standby.FollowsAnybody;
+import dev.understudy.zoo.replica.standby.ForgetsItsLabel;
+import dev.understudy.zoo.replica.standby.ForgetsTheEpoch;
+import dev.understudy.zoo.replica.standby.NarrowReplica;
+import dev.understudy.zoo.replica.standby.NarrowRules;
+import dev.understudy.zoo.replica.standby.NarrowStandby;
+import dev.understudy.zoo.replica.standby.SkipsAhead;
+import dev.understudy.zoo.replica.standby.chaos.TreeSubject;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -59,7 +62,7 @@ final class TreeExhibits {
             .needs("failover", ""));
   }
 
-  private static Entry standby(
+  private static ExhibitEntry standby(
       String number,
       Mode mode,
       Standby twin,
@@ -68,14 +71,14 @@ final class TreeExhibits {
     return entry(number, mode, new NarrowRules(), standbys, twin, breaks);
   }
 
-  private static Entry entry(
+  private static ExhibitEntry entry(
       String number,
       Mode mode,
       NarrowRules ofMembers,
       Function<String[], ? extends Standby> standbys,
       Object twin,
       String breaks) {
-    return new Entry(number, twin, breaks)
+    return new ExhibitEntry(number, twin, breaks)
         .subjects(
             name -> new TreeSubject(name, mode, () -> new NarrowReplica(mode, ofMembers), standbys),
             new TreeSubject(mode));

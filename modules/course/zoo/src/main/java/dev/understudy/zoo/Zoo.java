@@ -1,6 +1,7 @@
 package dev.understudy.zoo;
 
 import dev.understudy.chaos.Subject;
+import dev.understudy.chaos.hunt.Exhibit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -7,11 +7,10 @@
  *
  * <p><b>Idea.</b> A twin is a copy of one of our classes with exactly one rule removed. It runs
  * under the same chaos as the correct class, with the same seeds. The twin must break the promise
- * that the rule protects, and the correct class must break none. {@link Hunt} counts how many seeds
- * that takes, from several first seeds, and shrinks the run. A twin is a few lines of code in the
- * package {@code zoo} of its lesson, and an entry in the catalogue. {@code Hunt} is part of the
- * module {@code chaos}, so that any project can hunt twins of its own. Both jars have the package
- * {@code dev.understudy.zoo}, which the module path forbids, so {@code zoo} needs the class path.
+ * that the rule protects, and the correct class must break none. {@link
+ * dev.understudy.chaos.hunt.Hunt} counts how many seeds that takes, from several first seeds, and
+ * shrinks the run. A twin is a few lines of code in the package below this one that is named for its
+ * lesson, and an entry in the catalogue.
  *
  * <p><b>Promises.</b>
  *

@@ -3,8 +3,8 @@ package dev.understudy.crdt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.RecordCodec;
-import dev.understudy.crdt.chaos.Kind;
 import dev.understudy.sim.RandomStream;
+import dev.understudy.zoo.crdt.chaos.Kind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.understudy.detection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.understudy.detection.zoo.KnowsNoPause;
+import dev.understudy.zoo.detection.KnowsNoPause;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.chaos.Batch;
 import dev.understudy.chaos.Subject;
-import dev.understudy.failover.chaos.FailoverProtocol;
 import dev.understudy.failover.drill.FailoverRun;
 import dev.understudy.failover.drill.FailoverRun.Result;
 import dev.understudy.failover.drill.Fencing;
 import dev.understudy.failover.drill.Trouble;
 import dev.understudy.replication.Mode;
+import dev.understudy.zoo.failover.chaos.FailoverProtocol;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.chaos.Batch;
 import dev.understudy.chaos.Subject;
-import dev.understudy.quorum.chaos.QuorumSubject;
+import dev.understudy.zoo.quorum.chaos.QuorumSubject;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

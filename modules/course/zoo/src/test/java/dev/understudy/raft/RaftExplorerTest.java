@@ -6,7 +6,7 @@ import dev.understudy.explorer.Always;
 import dev.understudy.explorer.Report;
 import dev.understudy.explorer.Search;
 import dev.understudy.explorer.Subject;
-import dev.understudy.raft.chaos.RaftStory;
+import dev.understudy.zoo.raft.chaos.RaftStory;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;

@@ -7,7 +7,7 @@ import dev.understudy.chaos.ChaosRun;
 import dev.understudy.chaos.Swarm;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent.Noted;
-import dev.understudy.stateless.chaos.StatelessSubject;
+import dev.understudy.zoo.stateless.chaos.StatelessSubject;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;

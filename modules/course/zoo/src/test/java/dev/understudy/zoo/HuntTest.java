@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.chaos.Subject;
+import dev.understudy.chaos.hunt.Exhibit;
+import dev.understudy.chaos.hunt.Hunt;
+import dev.understudy.chaos.hunt.Quarry;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;

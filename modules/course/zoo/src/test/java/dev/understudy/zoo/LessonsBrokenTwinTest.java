@@ -2,6 +2,9 @@ package dev.understudy.zoo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.understudy.chaos.hunt.Exhibit;
+import dev.understudy.chaos.hunt.Hunt;
+import dev.understudy.chaos.hunt.Quarry;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;

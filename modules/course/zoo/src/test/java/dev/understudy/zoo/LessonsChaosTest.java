@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.chaos.Batch;
 import dev.understudy.chaos.Subject;
-import dev.understudy.raft.chaos.RaftProtocol;
-import dev.understudy.replication.lesson.chaos.LogReplicaProtocol;
+import dev.understudy.zoo.raft.chaos.RaftProtocol;
+import dev.understudy.zoo.replication.chaos.LogReplicaProtocol;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;

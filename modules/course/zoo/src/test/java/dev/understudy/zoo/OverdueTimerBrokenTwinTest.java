@@ -9,6 +9,7 @@ import dev.understudy.chaos.Shrinking;
 import dev.understudy.chaos.Subject;
 import dev.understudy.chaos.Swarm;
 import dev.understudy.chaos.Violation;
+import dev.understudy.chaos.hunt.Exhibit;
 import dev.understudy.cluster.OffloadTime;
 import dev.understudy.sim.WakeOrder;
 import java.util.List;

@@ -12,7 +12,7 @@ import dev.understudy.election.TermMessage;
 import dev.understudy.election.TermMessage.Answer;
 import dev.understudy.election.TermMessage.Coordinator;
 import dev.understudy.election.TermMessage.Election;
-import dev.understudy.election.chaos.ElectionSubject;
+import dev.understudy.zoo.election.chaos.ElectionSubject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -16,7 +16,7 @@ import dev.understudy.raft.RaftMessage.RequestVote;
 import dev.understudy.raft.RaftMessage.RequestVoteReply;
 import dev.understudy.raft.RaftNode.Role;
 import dev.understudy.raft.RaftNode.State;
-import dev.understudy.raft.chaos.RaftProtocol;
+import dev.understudy.zoo.raft.chaos.RaftProtocol;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;

@@ -12,10 +12,10 @@ import dev.understudy.cluster.fault.Fault.BitRot;
 import dev.understudy.cluster.fault.Fault.DiskLost;
 import dev.understudy.replica.Replica;
 import dev.understudy.replication.Entry;
-import dev.understudy.replication.chaos.ReplicationAct;
-import dev.understudy.replication.chaos.ReplicationAct.Write;
 import dev.understudy.replication.standby.StandbyMessage;
 import dev.understudy.sim.RandomStream;
+import dev.understudy.zoo.replica.chaos.ReplicationAct;
+import dev.understudy.zoo.replica.chaos.ReplicationAct.Write;
 import java.time.Duration;
 import java.util.List;
 

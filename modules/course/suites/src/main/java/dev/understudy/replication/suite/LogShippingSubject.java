@@ -9,9 +9,9 @@ import dev.understudy.cluster.fault.Fault.BitRot;
 import dev.understudy.cluster.fault.Fault.DiskLost;
 import dev.understudy.cluster.fault.Fault.MajoritiesRing;
 import dev.understudy.replication.ReplicationMessage;
-import dev.understudy.replication.chaos.ReplicationAct;
-import dev.understudy.replication.chaos.ReplicationAct.Write;
 import dev.understudy.sim.RandomStream;
+import dev.understudy.zoo.replica.chaos.ReplicationAct;
+import dev.understudy.zoo.replica.chaos.ReplicationAct.Write;
 import java.util.List;
 
 /**

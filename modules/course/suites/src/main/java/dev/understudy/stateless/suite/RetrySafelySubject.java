@@ -2,7 +2,7 @@ package dev.understudy.stateless.suite;
 
 import dev.understudy.chaos.Sometimes;
 import dev.understudy.cluster.Cluster;
-import dev.understudy.stateless.chaos.AppendingSubject;
+import dev.understudy.zoo.stateless.chaos.AppendingSubject;
 import java.util.List;
 
 /** Three clients append to one value of a single store. */

@@ -9,7 +9,7 @@ import dev.understudy.coach.Trial;
 import dev.understudy.coach.TrialFailure;
 import dev.understudy.replica.Replica;
 import dev.understudy.replication.Mode;
-import dev.understudy.replication.zoo.AcknowledgesBeforeFlush;
+import dev.understudy.zoo.replica.AcknowledgesBeforeFlush;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

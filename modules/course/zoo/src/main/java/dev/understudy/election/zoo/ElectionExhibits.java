@@ -1,10 +1,10 @@
 package dev.understudy.election.zoo;
 
+import dev.understudy.chaos.hunt.Exhibit;
+import dev.understudy.chaos.hunt.ExhibitEntry;
 import dev.understudy.cluster.Node;
 import dev.understudy.election.BullyNode;
-import dev.understudy.election.chaos.ElectionSubject;
-import dev.understudy.zoo.Entry;
-import dev.understudy.zoo.Exhibit;
+import dev.understudy.zoo.election.chaos.ElectionSubject;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -24,8 +24,8 @@ public final class ElectionExhibits {
             .needs("a partition", ""));
   }
 
-  private static Entry twin(String number, Function<Duration, ? extends Node> twin) {
-    return new Entry(number, twin.apply(Duration.ofSeconds(1)), "E3")
+  private static ExhibitEntry twin(String number, Function<Duration, ? extends Node> twin) {
+    return new ExhibitEntry(number, twin.apply(Duration.ofSeconds(1)), "E3")
         .subjects(name -> new ElectionSubject(name, twin), new ElectionSubject());
   }
 }

@@ -6,8 +6,8 @@ import dev.understudy.explorer.Bounds;
 import dev.understudy.explorer.Report;
 import dev.understudy.explorer.Report.Ending;
 import dev.understudy.explorer.Search;
-import dev.understudy.replication.lesson.chaos.LogReplicaStory;
-import dev.understudy.replication.zoo.PromotesStalest;
+import dev.understudy.zoo.replica.PromotesStalest;
+import dev.understudy.zoo.replication.chaos.LogReplicaStory;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

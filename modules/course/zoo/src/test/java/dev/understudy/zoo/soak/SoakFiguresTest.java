@@ -7,7 +7,7 @@ import dev.understudy.chaos.Subject;
 import dev.understudy.chaos.Swarm;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.replication.Mode;
-import dev.understudy.replication.chaos.ReplicationSubject;
+import dev.understudy.zoo.replica.chaos.ReplicationSubject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package dev.understudy.lab.runs;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.understudy.chaos.hunt.Exhibit;
+import dev.understudy.chaos.hunt.Quarry;
 import dev.understudy.lab.cli.Output;
-import dev.understudy.zoo.Exhibit;
-import dev.understudy.zoo.Quarry;
 import java.util.List;
 import java.util.Locale;
 

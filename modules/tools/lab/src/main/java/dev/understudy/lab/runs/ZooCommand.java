@@ -1,5 +1,9 @@
 package dev.understudy.lab.runs;
 
+import dev.understudy.chaos.hunt.Exhibit;
+import dev.understudy.chaos.hunt.Finding;
+import dev.understudy.chaos.hunt.Hunt;
+import dev.understudy.chaos.hunt.Quarry;
 import dev.understudy.lab.cli.AtomicFile;
 import dev.understudy.lab.cli.BrokenPromise;
 import dev.understudy.lab.cli.Console;
@@ -10,11 +14,7 @@ import dev.understudy.lab.cli.NearMisses;
 import dev.understudy.lab.cli.Stoppable;
 import dev.understudy.lab.cli.WrongInput;
 import dev.understudy.zoo.Canary;
-import dev.understudy.zoo.Exhibit;
-import dev.understudy.zoo.Finding;
-import dev.understudy.zoo.Hunt;
 import dev.understudy.zoo.Lessons;
-import dev.understudy.zoo.Quarry;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

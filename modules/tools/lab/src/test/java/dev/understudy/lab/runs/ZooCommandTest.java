@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.understudy.chaos.hunt.Exhibit;
 import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.Screen;
 import dev.understudy.lab.cli.Complaints;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Interruption;
 import dev.understudy.zoo.Canary;
-import dev.understudy.zoo.Exhibit;
 import dev.understudy.zoo.Lessons;
 import dev.understudy.zoo.soak.Soak;
 import java.io.IOException;

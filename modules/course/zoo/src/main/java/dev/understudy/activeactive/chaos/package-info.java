@@ -1,2 +1,0 @@
-/** Shopping carts under chaos. */
-package dev.understudy.activeactive.chaos;

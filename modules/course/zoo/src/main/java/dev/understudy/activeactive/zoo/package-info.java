@@ -1,2 +1,0 @@
-/** The broken twins. */
-package dev.understudy.activeactive.zoo;

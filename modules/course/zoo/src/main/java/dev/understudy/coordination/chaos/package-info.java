@@ -1,2 +1,0 @@
-/** What is put under chaos here: a lock, three sessions that want it, and the storage that it guards. */
-package dev.understudy.coordination.chaos;

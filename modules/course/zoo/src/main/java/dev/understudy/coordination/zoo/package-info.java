@@ -1,2 +1,0 @@
-/** The broken twins of this lesson. */
-package dev.understudy.coordination.zoo;

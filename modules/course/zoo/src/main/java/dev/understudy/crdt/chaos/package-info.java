@@ -1,2 +1,0 @@
-/** Subjects for chaos runs: nodes that replicate values of every type. */
-package dev.understudy.crdt.chaos;

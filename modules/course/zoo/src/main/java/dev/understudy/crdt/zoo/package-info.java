@@ -1,2 +1,0 @@
-/** Broken twins: each lacks one rule. */
-package dev.understudy.crdt.zoo;

@@ -1,2 +1,0 @@
-/** Observers of a server under chaos, and the judge of every answer that a detector gives. */
-package dev.understudy.detection.chaos;

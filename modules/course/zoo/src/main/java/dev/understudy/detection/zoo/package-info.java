@@ -1,2 +1,0 @@
-/** Failure detectors without one of their rules. */
-package dev.understudy.detection.zoo;

@@ -1,2 +1,0 @@
-/** Automatic failover under chaos. */
-package dev.understudy.failover.chaos;

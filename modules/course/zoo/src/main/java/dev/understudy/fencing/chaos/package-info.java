@@ -1,2 +1,0 @@
-/** What is put under chaos here: a lease, two leaders and the storage that they share. */
-package dev.understudy.fencing.chaos;

@@ -1,2 +1,0 @@
-/** Nodes with one rule removed; the chaos of this module must catch each. */
-package dev.understudy.quorum.zoo;

@@ -1,2 +1,0 @@
-/** {@link dev.understudy.replication.lesson.LogReplica} under chaos. */
-package dev.understudy.replication.lesson.chaos;

@@ -1,2 +1,0 @@
-/** API nodes and their database as subjects of chaos: what happens to them, and what they are held to. */
-package dev.understudy.stateless.chaos;

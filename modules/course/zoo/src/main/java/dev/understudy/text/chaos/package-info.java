@@ -1,2 +1,0 @@
-/** What is put under chaos here: nodes that replicate a text, and people who edit it. */
-package dev.understudy.text.chaos;

@@ -1,0 +1,2 @@
+/** Shopping carts under chaos. */
+package dev.understudy.zoo.activeactive.chaos;

@@ -1,0 +1,2 @@
+/** The broken twins. */
+package dev.understudy.zoo.activeactive;

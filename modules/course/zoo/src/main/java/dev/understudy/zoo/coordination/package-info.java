@@ -1,0 +1,2 @@
+/** The broken twins of this lesson. */
+package dev.understudy.zoo.coordination;

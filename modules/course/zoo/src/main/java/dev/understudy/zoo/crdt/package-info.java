@@ -1,0 +1,2 @@
+/** Broken twins: each lacks one rule. */
+package dev.understudy.zoo.crdt;

@@ -1,0 +1,2 @@
+/** Failure detectors without one of their rules. */
+package dev.understudy.zoo.detection;

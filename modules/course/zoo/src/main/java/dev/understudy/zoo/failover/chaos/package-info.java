@@ -1,0 +1,2 @@
+/** Automatic failover under chaos. */
+package dev.understudy.zoo.failover.chaos;

@@ -1,0 +1,18 @@
+package dev.understudy.zoo.replica;
+
+import dev.understudy.replica.Rules;
+import dev.understudy.replication.reads.ReadRules;
+
+/** The usual rules of a replica, with these rules for reads. */
+public final class RulesOfReads extends Rules {
+  private final ReadRules reads;
+
+  public RulesOfReads(ReadRules reads) {
+    this.reads = reads;
+  }
+
+  @Override
+  protected ReadRules reads() {
+    return reads;
+  }
+}

@@ -1,0 +1,17 @@
+package dev.understudy.zoo.replica;
+
+import dev.understudy.replica.Replica;
+import dev.understudy.replica.Rules;
+import dev.understudy.replication.Mode;
+
+/** R2: says that it has applied what it has only flushed. */
+public final class TellsAppliedTooSoon extends Replica {
+  public TellsAppliedTooSoon() {
+    super(Mode.QUORUM, new Rules() {
+      @Override
+      protected long toldApplied(long applied, long flushed) {
+        return flushed;
+      }
+    });
+  }
+}

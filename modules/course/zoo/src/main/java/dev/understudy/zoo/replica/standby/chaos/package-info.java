@@ -1,0 +1,2 @@
+/** A tree of standbys as a subject of chaos: what happens to it, and what it is held to. */
+package dev.understudy.zoo.replica.standby.chaos;

@@ -1,6 +1,0 @@
-/**
- * Lets a module hunt its own broken twins. An {@link dev.understudy.zoo.Exhibit} is a twin with the
- * promise that it breaks, and a {@link dev.understudy.zoo.Hunt} searches for a seed that shows it.
- * The class {@code Zoo}, in the module of that name, lists the exhibits of all lessons.
- */
-package dev.understudy.zoo;
