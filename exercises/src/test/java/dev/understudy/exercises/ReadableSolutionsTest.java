@@ -78,9 +78,12 @@ class ReadableSolutionsTest {
   /** One set for each class. */
   private static List<Set<String>> linesOfLessons() throws IOException {
     List<Set<String>> lessons = new ArrayList<>();
-    try (Stream<Path> modules = Files.list(Path.of("../modules/lessons"))) {
-      for (Path main :
-          modules.map(it -> it.resolve("src/main")).filter(Files::exists).toList()) {
+    try (Stream<Path> modules = Files.walk(Path.of("../modules"), 2)) {
+      for (Path main : modules
+          .filter(it -> it.getParent().toString().matches(".*(concepts|extensions|studies)"))
+          .map(it -> it.resolve("src/main"))
+          .filter(Files::exists)
+          .toList()) {
         try (Stream<Path> files = Files.walk(main)) {
           for (Path file : files.filter(it -> it.toString().endsWith(".java")).toList()) {
             lessons.add(linesOfCode(Files.readString(file)).collect(Collectors.toSet()));

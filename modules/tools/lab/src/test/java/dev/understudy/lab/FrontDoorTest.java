@@ -24,7 +24,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import testlog.OurFiles;
 
 /**
  * A lesson has a front door: the files that its package documentation names after {@code Start
@@ -33,8 +32,6 @@ import testlog.OurFiles;
 @Tag("checks")
 class FrontDoorTest {
   private static final int MOST_LINES = 500; // without imports
-
-  private static final Path LESSONS = Path.of("../../lessons");
 
   private static final Pattern DOOR =
       Pattern.compile("(?s)^\\s*\\/\\*\\*\\s+(?:\\* )?Start here:(.*?)\\.\\s");
@@ -87,10 +84,10 @@ class FrontDoorTest {
   @DisplayName("The lesson of Raft can be read without its server: it compiles alone")
   void raftStandsAlone() throws IOException {
     String others = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-        .filter(entry -> !entry.matches(".*(understudy-|lessons.|instruments.)(raft|chaos).*"))
+        .filter(entry -> !entry.matches(".*(understudy-|concepts.|instruments.)(raft|chaos).*"))
         .collect(Collectors.joining(File.pathSeparator));
-    Path server = LESSONS.resolve("raft/src/main/server");
-    assertThat(complaints(LESSONS.resolve("raft/src/main/java"), others)).isEmpty();
+    Path server = LessonFolders.named("raft").resolve("src/main/server");
+    assertThat(complaints(server.resolveSibling("java"), others)).isEmpty();
     assertThat(complaints(server, others)).as("the class path has no lesson").contains("RaftNode");
   }
 
@@ -121,14 +118,7 @@ class FrontDoorTest {
 
   /** The root package of each lesson that has to have a front door. */
   private static List<Path> lessons() throws IOException {
-    try (Stream<Path> folders = Files.list(LESSONS)) {
-      return folders
-          .filter(folder -> Files.exists(folder.resolve("pom.xml")))
-          .filter(OurFiles::has)
-          .map(FrontDoorTest::root)
-          .sorted()
-          .toList();
-    }
+    return LessonFolders.all().stream().map(FrontDoorTest::root).toList();
   }
 
   /** The package of this name: mostly dev.understudy.NAME, but reads is one of replication. */

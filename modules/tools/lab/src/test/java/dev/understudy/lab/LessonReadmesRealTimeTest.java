@@ -55,8 +55,7 @@ class LessonReadmesRealTimeTest {
   private Path folder;
 
   static List<String> lessons() throws IOException {
-    return modules().stream()
-        .filter(module -> module.getParent().endsWith("lessons"))
+    return LessonFolders.all().stream()
         .map(module -> module.getFileName().toString())
         .toList();
   }
@@ -70,7 +69,9 @@ class LessonReadmesRealTimeTest {
     assertThat(readme.lines()).hasSizeLessThanOrEqualTo(60);
     assertThat(readme)
         .containsPattern(PROGRAM_AND_OUTPUT)
-        .contains("package-info.java)", "-pl :" + OURS + lesson);
+        .contains("package-info.java)", "-pl :" + OURS + lesson)
+        .as("a page says what the parts are, and not which to leave out")
+        .doesNotContainPattern("\\b[Ss]kip\\b");
     assertThat(Pattern.compile("lab sim ([\\w-]+)").matcher(readme).results())
         .map(command -> command.group(1))
         .isSubsetOf(Lessons.scenarios().stream().map(Scenario::name).toList());
@@ -81,7 +82,7 @@ class LessonReadmesRealTimeTest {
   @DisplayName("The map links to the README of each lesson, and names every other module")
   void map() throws IOException {
     String map = Files.readString(MODULES.resolve("README.md"));
-    assertThat(lessons()).allMatch(name -> map.contains("(lessons/" + name + "/README.md)"));
+    assertThat(lessons()).allMatch(name -> map.contains("/" + name + "/README.md)"));
     assertThat(modules()).allMatch(module -> map.contains("`" + module.getFileName() + "`"));
   }
 
@@ -264,7 +265,6 @@ class LessonReadmesRealTimeTest {
   }
 
   private static String readme(String lesson) throws IOException {
-    return Files.readString(MODULES.resolve("lessons/" + lesson + "/README.md"))
-        .replace("\r\n", "\n");
+    return Files.readString(LessonFolders.named(lesson).resolve("README.md")).replace("\r\n", "\n");
   }
 }

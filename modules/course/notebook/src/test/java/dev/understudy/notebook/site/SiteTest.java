@@ -155,9 +155,11 @@ class SiteTest {
   @DisplayName("Each lesson module has a page, to which the map of the modules leads")
   void modules() throws IOException {
     List<String> map = pages.get("modules/index.html").select("main a").eachAttr("href");
-    assertThat(expected("modules/lessons", "(?!target)(\\w+)", "../modules/lessons/$1/index.html"))
-        .hasSizeGreaterThan(10)
-        .isSubsetOf(map);
+    for (String folder : List.of("modules/concepts", "modules/extensions")) {
+      assertThat(expected(folder, "(?!target)(\\w+)", "../" + folder + "/$1/index.html"))
+          .hasSizeGreaterThan(5)
+          .isSubsetOf(map);
+    }
   }
 
   @Test
