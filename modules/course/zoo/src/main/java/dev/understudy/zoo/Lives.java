@@ -11,7 +11,7 @@ import dev.understudy.cluster.fault.Fault.DiskFull;
 import dev.understudy.cluster.fault.Fault.DiskLost;
 import dev.understudy.cluster.fault.Fault.SyncFails;
 import dev.understudy.sim.RandomStream;
-import dev.understudy.storage.internal.BrokenCheck;
+import dev.understudy.storage.internal.ViolatedPromise;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
@@ -31,7 +31,7 @@ record Lives<S>(String name, Kind<S> kind, Supplier<Life<S>> begin) implements S
   private static final Duration APART = Duration.ofMillis(1);
 
   /**
-   * One run. A broken promise is thrown as an {@link AssertionError} that begins with its number.
+   * One run. A broken promise is thrown as a {@link ViolatedPromise}.
    *
    * @param step takes one step
    * @param end is called after the last step
@@ -132,11 +132,10 @@ record Lives<S>(String name, Kind<S> kind, Supplier<Life<S>> begin) implements S
   private void judged(Runnable moment) {
     try {
       moment.run();
-    } catch (AssertionError broken) {
-      BrokenCheck check = BrokenCheck.in(broken).orElseThrow(() -> broken);
-      String number = check.label();
+    } catch (ViolatedPromise broken) {
+      String number = broken.label();
       throw new InvariantBroken(
-          number + " " + kind.promises().getOrDefault(number, "holds"), check.found());
+          number + " " + kind.promises().getOrDefault(number, "holds"), broken.found());
     }
   }
 }

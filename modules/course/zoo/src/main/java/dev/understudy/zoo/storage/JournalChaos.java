@@ -1,6 +1,6 @@
 package dev.understudy.zoo.storage;
 
-import static dev.understudy.storage.internal.BrokenCheck.require;
+import static dev.understudy.storage.internal.ViolatedPromise.require;
 
 import dev.understudy.storage.CorruptJournalException;
 import dev.understudy.storage.DiskFile;

@@ -1,6 +1,6 @@
 package dev.understudy.zoo.storage;
 
-import static dev.understudy.storage.internal.BrokenCheck.require;
+import static dev.understudy.storage.internal.ViolatedPromise.require;
 
 import dev.understudy.storage.Command;
 import dev.understudy.storage.CorruptJournalException;
@@ -190,7 +190,7 @@ public final class StoreChaos {
           count(Seen.SNAPSHOT);
           require(
               snapshot.stateHash() == model((int) snapshot.lsn()).stateHash(),
-              "S1, S4",
+              "S1",
               "%s is not the state after this many commits",
               snapshot);
           if (store.lastLsn() > before) {
@@ -288,7 +288,7 @@ public final class StoreChaos {
     } else {
       require(
           !opening.failed() || opening.cause() instanceof SyncFailedException,
-          "S2, S4",
+          "S2",
           "the store does not open: %s",
           opening.cause());
       count(Seen.INTERRUPTED_OPENING);
