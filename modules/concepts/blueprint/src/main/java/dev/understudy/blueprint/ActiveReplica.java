@@ -1,6 +1,6 @@
 package dev.understudy.blueprint;
 
-import static dev.understudy.cluster.internal.CausalText.READ_AGAIN;
+import static dev.understudy.cluster.internal.CausalText.readAgain;
 
 import dev.understudy.activeactive.ActiveActiveMessage.Context;
 import dev.understudy.activeactive.ActiveActiveMessage.Write;
@@ -23,7 +23,7 @@ import dev.understudy.cluster.SessionMessage.Stamped;
 import dev.understudy.cluster.internal.CausalText;
 import dev.understudy.cluster.internal.CausalText.Reading;
 import dev.understudy.cluster.internal.Leaderless;
-import dev.understudy.cluster.internal.NoRoom;
+import dev.understudy.cluster.internal.RefusalTag;
 import dev.understudy.cluster.internal.TypedKey;
 import dev.understudy.cluster.internal.control.EngineAccess;
 import dev.understudy.cluster.internal.control.RequestFilter;
@@ -213,7 +213,7 @@ final class ActiveReplica extends ActiveActiveNode implements Leaderless, WriteP
     } else if (context.isPresent()) {
       return write(here, value, replacedBy(context.get(), here));
     } else if (value == null) {
-      throw new Refusal("a delete without a context might remove unseen values" + READ_AGAIN);
+      throw new Refusal(readAgain("a delete without a context might remove unseen values"));
     }
     return conflicts instanceof Merge ? mergedInto(here, value) : nextTo(here, value);
   }
@@ -222,8 +222,8 @@ final class ActiveReplica extends ActiveActiveNode implements Leaderless, WriteP
     return ReadContext.parse(context)
         .flatMap(read -> read.replaces(here, known()))
         .filter(seen -> seen.last(replica()) <= known().last(replica()))
-        .orElseThrow(() -> new Refusal("this context names values that " + self()
-            + " has not got yet, or that are not from this cluster" + READ_AGAIN));
+        .orElseThrow(() -> new Refusal(readAgain("this context names values that " + self()
+            + " has not got yet, or that are not from this cluster")));
   }
 
   private static Write mergedInto(KeyVersions here, String value) throws Refusal {
@@ -231,11 +231,12 @@ final class ActiveReplica extends ActiveActiveNode implements Leaderless, WriteP
     try {
       merged = here.valuesWith(value).get(0);
     } catch (KeyVersions.RuleFailed failed) {
-      throw new Refusal(failed.getMessage() + ". To replace the value" + READ_AGAIN);
+      throw new Refusal(readAgain(failed.getMessage() + ". To replace the value"));
     }
     if (!fits(here.key(), merged)) {
-      throw new Refusal("a put without a context is merged in, and a key and its value may have "
-          + MAX_LENGTH + " characters" + READ_AGAIN);
+      throw new Refusal(
+          readAgain("a put without a context is merged in, and a key and its value may have "
+              + MAX_LENGTH + " characters"));
     }
     return write(here, merged, here.history());
   }
@@ -247,8 +248,8 @@ final class ActiveReplica extends ActiveActiveNode implements Leaderless, WriteP
     }
     long length = value.length() + siblings.stream().mapToLong(String::length).sum();
     if (siblings.size() >= MAX_SIBLINGS || length > MAX_LENGTH) {
-      throw new Refusal("a put without a context adds a sibling, and a key takes " + MAX_SIBLINGS
-          + " of them, with " + MAX_LENGTH + " characters in all" + READ_AGAIN);
+      throw new Refusal(readAgain("a put without a context adds a sibling, and a key takes "
+          + MAX_SIBLINGS + " of them, with " + MAX_LENGTH + " characters in all"));
     }
     return write(here, value, VersionVector.EMPTY);
   }
@@ -310,11 +311,13 @@ final class ActiveReplica extends ActiveActiveNode implements Leaderless, WriteP
     KeyVersions replaced = here.coveredBy(write.context().seen());
     long freed = replaced.siblings().stream().mapToLong(String::length).sum();
     if (replaced.versions().isEmpty() || (!isDelete && write.value().length() > freed)) {
-      throw new Refusal(NoRoom.reason("the data of " + self() + " has reached its limit of "
-          + MemoryLimit.text(maxBytes)
-          + ": delete or shorten values, or "
-          + MemoryLimit.howToRaise(EngineAccess.of(this))
-          + ". A deleted key keeps a small record, until you restore a backup into a new cluster"));
+      throw new Refusal(
+          RefusalTag.NO_ROOM.before(
+              "no room: the data of " + self() + " has reached its limit of "
+                  + MemoryLimit.text(maxBytes)
+                  + ": delete or shorten values, or "
+                  + MemoryLimit.howToRaise(EngineAccess.of(this))
+                  + ". A deleted key keeps a small record, until you restore a backup into a new cluster"));
     }
   }
 

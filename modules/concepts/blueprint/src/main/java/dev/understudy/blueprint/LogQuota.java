@@ -5,7 +5,7 @@ import dev.understudy.cluster.ClientMessage.Rejected;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Log;
 import dev.understudy.cluster.NodeView;
-import dev.understudy.cluster.internal.NoRoom;
+import dev.understudy.cluster.internal.RefusalTag;
 import dev.understudy.cluster.internal.node.NodeInstance;
 import dev.understudy.cluster.trace.TraceEvent.RoleChanged;
 import dev.understudy.replication.Entry;
@@ -122,6 +122,6 @@ final class LogQuota {
       node.trace(text);
       System.getLogger(Blueprint.class.getName()).log(System.Logger.Level.WARNING, text);
     }
-    return new Rejected(request.sequence(), NoRoom.reason(text));
+    return new Rejected(request.sequence(), RefusalTag.NO_ROOM.before("no room: " + text));
   }
 }

@@ -2,7 +2,7 @@ package dev.understudy.raft;
 
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Outcome;
-import dev.understudy.cluster.internal.ClientReason;
+import dev.understudy.cluster.Outcome.Cause;
 import dev.understudy.cluster.internal.control.EngineAccess;
 import dev.understudy.raft.internal.Machines;
 import dev.understudy.storage.Command;
@@ -102,7 +102,7 @@ public final class RaftClient<C, R> {
       }
       throw ApplyFailure.thrownIn(reason)
           .<RefusedException>map(thrown -> new MachineRefusedException(thrown, classes))
-          .orElseGet(() -> ClientReason.isShed(fail)
+          .orElseGet(() -> fail.cause() == Cause.OVERLOADED
               ? new OverloadedException(reason)
               : new RefusedException(reason));
     }

@@ -187,7 +187,9 @@ class BugInApplyScenarioTest extends WithCluster {
     "dev.understudy.raft.BugInApplyScenarioTest$Disguised: harmless, OutcomeUnknownException",
     "java.lang.IllegalStateException: java.lang.NullPointerException, MachineRefusedException",
     "java.lang.StackOverflowError, MachineRefusedException",
-    "shop.SoldOut: no bears, MachineRefusedException"
+    "shop.SoldOut: no bears, MachineRefusedException",
+    "not sent: no answer within 10 s, MachineRefusedException",
+    "understudy:no-room no room: for bears, MachineRefusedException"
   })
   void oldLeader(String thrown, String told) {
     cluster.start(() -> new OldLeader(thrown), "athens");

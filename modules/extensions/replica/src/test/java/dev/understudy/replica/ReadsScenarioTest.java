@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.Outcome.Cause;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.ScenarioContract;
 import dev.understudy.replica.scenario.ReadsScenarios;
@@ -112,7 +113,9 @@ class ReadsScenarioTest extends ScenarioContract {
     write(alice, reader, "lost");
     cluster.await(operator.promoteAfter(ofMillis(100)));
     cluster.runFor(ofMillis(200));
-    assertThat(reason(cluster.await(reader.read("toy"))))
+    Outcome<Reading> lost = cluster.await(reader.read("toy"));
+    assertThat(lost.hasCause(Cause.LOST)).isTrue();
+    assertThat(reason(lost))
         .isEqualTo("lost: what was seen at 1:3 is gone, since byzantium holds 2:3");
     assertThat(value(cluster.await(reader.read("toy")))).isEqualTo("first");
   }

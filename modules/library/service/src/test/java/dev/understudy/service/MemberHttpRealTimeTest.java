@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.Outcome.Cause;
 import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.JoinOptions;
 import dev.understudy.distributed.MemberProcess;
@@ -221,18 +222,24 @@ class MemberHttpRealTimeTest {
   }
 
   @Test
-  @DisplayName("An unknown outcome has another status than a refusal")
+  @DisplayName("The kind and the cause of an outcome decide its status, and its text does not")
   void unknown() throws Exception {
     GuardedServer server = GuardedServer.loopback(0);
     new KeyValueRoutes(
             (command, wish) -> Future.succeededFuture(
-                command.key().equals("lost") ? Outcome.unknown("silence") : Outcome.fail("busy")),
+                switch (command.key()) {
+                  case "lost" -> Outcome.<String>unknown("silence");
+                  case "full" -> Outcome.<String>fail(Cause.NO_ROOM, "full");
+                  default -> Outcome.<String>fail("no room: busy");
+                }),
             Optional::empty,
             new ContextHeader(() -> "cluster"))
         .addTo(server);
     String url = "http://127.0.0.1:" + server.open(vertx);
     assertThat(ask("PUT", url + "/kv/lost", "v")).isEqualTo("504 {\"unknown\":\"silence\"}\n");
-    assertThat(ask("PUT", url + "/kv/other", "v")).isEqualTo("503 {\"refused\":\"busy\"}\n");
+    assertThat(ask("PUT", url + "/kv/other", "v"))
+        .isEqualTo("503 {\"refused\":\"no room: busy\"}\n");
+    assertThat(ask("PUT", url + "/kv/full", "v")).isEqualTo("507 {\"refused\":\"full\"}\n");
   }
 
   @Test

@@ -8,7 +8,7 @@ import dev.understudy.checker.internal.Objection;
 import dev.understudy.checker.internal.Objections;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Outcome;
-import dev.understudy.cluster.internal.ClientReason;
+import dev.understudy.cluster.Outcome.Cause;
 import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.DistributedCluster;
 import dev.understudy.distributed.JoinOptions;
@@ -292,7 +292,7 @@ final class DrilledCluster implements Subject {
       Outcome<String> outcome = call(reader, new Command.Get(key));
       if (outcome instanceof Outcome.Ok<String> ok) {
         return ok.value();
-      } else if (attempt == MAX_READS || !ClientReason.isTimeout(outcome)) {
+      } else if (attempt == MAX_READS || !outcome.hasCause(Cause.TIMEOUT)) {
         throw new IllegalStateException("nobody answers a read: " + outcome);
       }
       repeats.add("read of " + key + ": " + outcome);

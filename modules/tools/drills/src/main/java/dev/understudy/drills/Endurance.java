@@ -2,7 +2,7 @@ package dev.understudy.drills;
 
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Outcome;
-import dev.understudy.cluster.internal.ClientReason;
+import dev.understudy.cluster.Outcome.Cause;
 import dev.understudy.launch.Program;
 import dev.understudy.service.ProcessProtocol;
 import io.vertx.core.Future;
@@ -126,7 +126,7 @@ public final class Endurance {
         return Future.succeededFuture();
       }
       progress.accept("attempt " + (ATTEMPTS - attempts + 1) + " of an operation: " + outcome);
-      return attempts > 1 && ClientReason.isTimeout(outcome)
+      return attempts > 1 && outcome.hasCause(Cause.TIMEOUT)
           ? answered(operation, attempts - 1)
           : Future.failedFuture("the cluster no longer serves: " + outcome);
     });

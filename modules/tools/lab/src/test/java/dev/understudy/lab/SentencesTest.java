@@ -28,7 +28,7 @@ class SentencesTest {
           + "|toString\\(\\)\\s*\\.contains)\\(");
 
   /** These write the text that they read. */
-  private static final List<String> WRITERS = List.of("ClientReason", "Traces");
+  private static final List<String> WRITERS = List.of("Traces");
 
   /** These read the text of the JDK, Vert.x, the operating system or another program. */
   private static final List<String> OF_OTHERS =

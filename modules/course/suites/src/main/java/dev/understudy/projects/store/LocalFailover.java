@@ -6,7 +6,7 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Outcome;
-import dev.understudy.cluster.internal.ClientReason;
+import dev.understudy.cluster.Outcome.Cause;
 import dev.understudy.storage.Command;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -54,7 +54,7 @@ final class LocalFailover {
       Outcome<String> outcome = cluster.await(client.execute(command));
       if (outcome instanceof Outcome.Ok<String> ok) {
         return ok.value();
-      } else if (attempt == MAX_ATTEMPTS || !ClientReason.isTimeout(outcome)) {
+      } else if (attempt == MAX_ATTEMPTS || !outcome.hasCause(Cause.TIMEOUT)) {
         throw new InvariantBroken(StoreLevel.LIVENESS, "in real time " + command + ": " + outcome);
       }
       repeats.append("\n  She had to repeat " + command + " after " + outcome + ".");

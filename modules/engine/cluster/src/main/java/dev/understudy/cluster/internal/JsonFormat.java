@@ -27,6 +27,7 @@ import com.fasterxml.jackson.databind.jsontype.NamedType;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import dev.understudy.cluster.Outcome;
 import dev.understudy.launch.internal.EditedText;
 import java.io.IOException;
 import java.time.Duration;
@@ -53,6 +54,8 @@ public final class JsonFormat {
             .build())
         .annotationIntrospector(new SealedTypes())
         .accessorNaming(new ComponentsOnly())
+        .addMixIn(Outcome.Fail.class, StoredComponents.WithoutCause.class)
+        .addMixIn(Outcome.Unknown.class, StoredComponents.WithoutCause.class)
         .addModule(new SimpleModule()
             .addKeySerializer(String.class, new WholeKeys())
             .addSerializer(Duration.class, ToStringSerializer.instance)

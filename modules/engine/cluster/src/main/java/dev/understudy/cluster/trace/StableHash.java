@@ -2,6 +2,7 @@ package dev.understudy.cluster.trace;
 
 import dev.understudy.cluster.internal.MachineCall;
 import dev.understudy.cluster.internal.Persistent;
+import dev.understudy.cluster.internal.StoredComponents;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -176,7 +177,7 @@ final class StableHash {
       inside.add(type);
       MethodHandle hash = MethodHandles.dropArguments(
           MethodHandles.constant(long.class, (long) type.getSimpleName().hashCode()), 0, type);
-      for (RecordComponent part : type.getRecordComponents()) {
+      for (RecordComponent part : StoredComponents.of(type)) {
         MethodHandle next =
             MethodHandles.filterReturnValue(reader(part), ofType(part.getType(), inside));
         hash = MethodHandles.foldArguments(MethodHandles.filterArguments(MIX, 1, next), hash);

@@ -4,9 +4,9 @@ import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.Outcome.Cause;
 import dev.understudy.cluster.Position;
 import dev.understudy.cluster.Require;
-import dev.understudy.cluster.internal.ClientReason;
 import dev.understudy.cluster.internal.NodeDownException;
 import dev.understudy.replication.reads.ReadMessage.Age;
 import dev.understudy.replication.reads.ReadMessage.AskAge;
@@ -18,7 +18,6 @@ import dev.understudy.replication.reads.ReadMessage.Full;
 import dev.understudy.replication.reads.ReadMessage.Lost;
 import dev.understudy.replication.reads.ReadMessage.Read;
 import dev.understudy.replication.reads.ReadMessage.TooStale;
-import dev.understudy.replication.reads.internal.ReadRefusal;
 import dev.understudy.storage.Command;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -119,8 +118,8 @@ public final class Reader extends Node {
   /** A read that is open when this reader stops has failed, like one that gets no answer. */
   private Future<Outcome<Reading>> call(String key, boolean isAny, Duration mostAge) {
     Future<Outcome<Reading>> read = begin(promise -> enqueue(key, isAny, mostAge, promise));
-    return read.recover(
-        cause -> NodeDownException.ifOpen(cause, Outcome.fail(ClientReason.stopped())));
+    return read.recover(cause ->
+        NodeDownException.ifOpen(cause, Outcome.fail(Cause.STOPPED, "the client has stopped")));
   }
 
   private void enqueue(
@@ -136,7 +135,7 @@ public final class Reader extends Node {
     traceCall(question.number, new Command.Get(question.key));
     tooStale.clear();
     mustHold = question.isAny ? List.of() : seen();
-    setTimer("give up", Client.DEADLINE, () -> finish(Outcome.fail(silence())));
+    setTimer("give up", Client.DEADLINE, () -> finish(Outcome.fail(Cause.TIMEOUT, silence())));
     ask();
   }
 
@@ -175,7 +174,7 @@ public final class Reader extends Node {
     tooStale.put(
         from, answer.age() == null ? "of no known age" : answer.age().toMillis() + " ms old");
     if (tooStale.keySet().containsAll(targets())) {
-      finish(Outcome.fail(ReadRefusal.tooStale(tooStale)));
+      finish(Outcome.fail(Cause.TOO_STALE, "too stale: " + tooStale));
     } else if (from.equals(targets().get(target))) {
       int leader = targets().indexOf(answer.leader());
       if (leader >= 0 && !tooStale.containsKey(answer.leader())) {
@@ -203,7 +202,9 @@ public final class Reader extends Node {
     if (isCurrent(lost.number())) {
       forget(lost.lost());
       boolean isSure = lost.instead().index() <= lost.lost().index();
-      finish(Outcome.fail(ReadRefusal.lost(lost.lost(), isSure, from, lost.instead())));
+      String reason = "lost: what was seen at " + lost.lost()
+          + (isSure ? " is gone" : " may be gone") + ", since " + from + " holds " + lost.instead();
+      finish(Outcome.fail(isSure ? Cause.LOST : Cause.MAYBE_LOST, reason));
     }
   }
 

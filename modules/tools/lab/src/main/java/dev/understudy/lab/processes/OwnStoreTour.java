@@ -1,6 +1,5 @@
 package dev.understudy.lab.processes;
 
-import dev.understudy.cluster.internal.ClientReason;
 import dev.understudy.distributed.ClusterFolder;
 import dev.understudy.distributed.RunningMember;
 import dev.understudy.lab.cli.BrokenPromise;
@@ -74,6 +73,7 @@ public final class OwnStoreTour {
     return plan;
   }
 
+  /** Repeats after the status of a timeout: 503 for a read, and 504 for a write. */
   private String request(String member, String method, String body) throws InterruptedException {
     URI address = URI.create(Curl.url(data, member).orElseThrow() + "/kv/greeting");
     HttpRequest request = HttpRequest.newBuilder(address)
@@ -87,7 +87,7 @@ public final class OwnStoreTour {
             + " answers " + answer.statusCode() + " " + answer.body().strip());
         if (answer.statusCode() < 500) {
           return answer.body();
-        } else if (!ClientReason.quotesTimeout(answer.body())) {
+        } else if (answer.statusCode() != (method.equals("GET") ? 503 : 504)) {
           break;
         }
       }

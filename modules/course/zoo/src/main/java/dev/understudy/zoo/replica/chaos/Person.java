@@ -6,10 +6,10 @@ import dev.understudy.checker.Operation;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.Outcome.Cause;
 import dev.understudy.cluster.Position;
 import dev.understudy.replication.reads.Reader;
 import dev.understudy.replication.reads.Reading;
-import dev.understudy.replication.reads.internal.ReadRefusal;
 import dev.understudy.storage.Command;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -72,7 +72,7 @@ final class Person {
   private final Reader reader;
   private final List<Operation<Command, String>> operations = new ArrayList<>();
   private final List<Look> looks = new ArrayList<>();
-  private final List<String> refusals = new ArrayList<>();
+  private final List<Outcome.Fail<Reading>> refusals = new ArrayList<>();
   private final List<Future<?>> underWay = new ArrayList<>();
   private final List<String> own = new ArrayList<>(); // what the reader was told of
   private String last = ""; // what was read last
@@ -112,8 +112,17 @@ final class Person {
   }
 
   /** Why reads failed. */
-  List<String> refusals() {
+  List<Outcome.Fail<Reading>> refusals() {
     return refusals;
+  }
+
+  List<String> reasons() {
+    return refusals.stream().map(Outcome.Fail::reason).toList();
+  }
+
+  /** True for a loss, whether it is certain or not. */
+  static boolean isLoss(Outcome<?> refusal) {
+    return refusal.hasCause(Cause.LOST) || refusal.hasCause(Cause.MAYBE_LOST);
   }
 
   /** Asks for a fresh answer until there is one. */
@@ -165,15 +174,15 @@ final class Person {
             looks.add(new Look(called, reading, before, known));
             add(new Command.Get(KEY), lastToken(last), called);
           } else {
-            refuse(((Outcome.Fail<Reading>) outcome).reason());
+            refuse((Outcome.Fail<Reading>) outcome);
           }
         }));
   }
 
   /** After a reported loss the person starts again without expectations. */
-  private void refuse(String reason) {
-    refusals.add(reason);
-    if (ReadRefusal.of(reason).isLoss()) {
+  private void refuse(Outcome.Fail<Reading> refusal) {
+    refusals.add(refusal);
+    if (isLoss(refusal)) {
       own.clear();
       last = "";
     }

@@ -9,7 +9,13 @@ import dev.understudy.checker.History;
 import dev.understudy.checker.Operation;
 import dev.understudy.checker.Sessions;
 import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.Outcome.Cause;
 import dev.understudy.replication.Operator;
+import dev.understudy.replication.chaos.Person.Look;
+import dev.understudy.replication.chaos.ReadsAct.Append;
+import dev.understudy.replication.chaos.ReadsAct.Promote;
+import dev.understudy.replication.chaos.ReadsAct.ReadHere;
 import dev.understudy.replication.reads.internal.ReadRefusal;
 import dev.understudy.storage.Command;
 import dev.understudy.zoo.replica.chaos.Person.Look;
@@ -98,10 +104,9 @@ final class ReadsPlay implements Subject.Play {
       }
       if (isPromise) {
         unless(
-            person.refusals().stream()
-                .noneMatch(reason -> ReadRefusal.of(reason).isLoss()),
+            person.refusals().stream().noneMatch(Person::isLoss),
             COMMITTED,
-            () -> person.name + " was told " + person.refusals());
+            () -> person.name + " was told " + person.reasons());
       }
     }
   }
@@ -153,10 +158,9 @@ final class ReadsPlay implements Subject.Play {
                 one.getValue().compareTo(look.asked()) < 0 && !look.value().contains(one.getKey()));
         sometimes.saw(ReadsSubject.STALE, isStale ? 1 : 0);
       }
-      for (String reason : person.refusals()) {
-        sometimes.saw(
-            ReadsSubject.REFUSED, ReadRefusal.of(reason) == ReadRefusal.TOO_STALE ? 1 : 0);
-        sometimes.saw(ReadsSubject.LOST, ReadRefusal.of(reason).isLoss() ? 1 : 0);
+      for (Outcome<?> refusal : person.refusals()) {
+        sometimes.saw(ReadsSubject.REFUSED, refusal.hasCause(Cause.TOO_STALE) ? 1 : 0);
+        sometimes.saw(ReadsSubject.LOST, Person.isLoss(refusal) ? 1 : 0);
       }
     }
   }

@@ -4,7 +4,11 @@ import static dev.understudy.cluster.InvariantBroken.unless;
 
 import dev.understudy.chaos.Sometimes;
 import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.Outcome.Cause;
+import dev.understudy.cluster.Outcome;
 import dev.understudy.replica.Replica;
+import dev.understudy.replication.Replica;
+import dev.understudy.replication.chaos.Person.Look;
 import dev.understudy.replication.reads.internal.ReadRefusal;
 import dev.understudy.replication.standby.Standby;
 import dev.understudy.zoo.replica.chaos.Person.Look;
@@ -57,7 +61,7 @@ final class Sights {
         unless(
             person.refusals().stream().noneMatch(Sights::isSurelyLost),
             COMMITTED,
-            () -> person.name + " was told " + person.refusals());
+            () -> person.name + " was told " + person.reasons());
       }
     }
   }
@@ -85,8 +89,8 @@ final class Sights {
    * If only a snapshot covers a position, a replica cannot tell whether it is lost. That does not
    * count as a loss.
    */
-  private static boolean isSurelyLost(String reason) {
-    return ReadRefusal.of(reason) == ReadRefusal.LOST;
+  private static boolean isSurelyLost(Outcome<?> refusal) {
+    return refusal.hasCause(Cause.LOST);
   }
 
   private void count(Look look) {

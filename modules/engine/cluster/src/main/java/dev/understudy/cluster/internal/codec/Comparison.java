@@ -1,5 +1,6 @@
 package dev.understudy.cluster.internal.codec;
 
+import dev.understudy.cluster.internal.StoredComponents;
 import dev.understudy.cluster.internal.codec.Shape.Slot;
 import java.math.BigDecimal;
 import java.util.AbstractMap.SimpleEntry;
@@ -101,7 +102,8 @@ final class Comparison {
   private Difference compareFields(Object value, Object copy) {
     for (Slot field : Shape.of(value).slots()) {
       Difference found = new Comparison(field, false).compare(field.in(value), field.in(copy));
-      if (found != null) {
+      if (found != null
+          && StoredComponents.include(value.getClass(), field.field().getType())) {
         return found;
       }
     }

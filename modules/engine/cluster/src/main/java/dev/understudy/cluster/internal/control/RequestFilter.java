@@ -6,6 +6,7 @@ import dev.understudy.cluster.Node;
 import dev.understudy.cluster.internal.CausalText;
 import dev.understudy.cluster.internal.KeyCommands;
 import dev.understudy.cluster.internal.Leaderless;
+import dev.understudy.cluster.internal.RefusalTag;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -27,7 +28,7 @@ public final class RequestFilter {
       BiConsumer<String, Request> handler) {
     return (from, request) -> {
       Optional<String> reason = CausalText.isIn(request.wish()) && !hasContexts(node)
-          ? Optional.of(CausalText.NO_CONTEXTS)
+          ? Optional.of(RefusalTag.CONTEXT.before(CausalText.NO_CONTEXTS))
           : objection.apply(request);
       if (reason.isEmpty()) {
         handler.accept(from, request);

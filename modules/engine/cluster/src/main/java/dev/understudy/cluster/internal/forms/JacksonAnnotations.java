@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
+import dev.understudy.cluster.internal.StoredComponents;
 import java.io.IOException;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
@@ -182,7 +183,7 @@ final class JacksonAnnotations {
     AnnotatedClass owner = withInherited(type);
     JsonIncludeProperties only = owner.getAnnotation(JsonIncludeProperties.class);
     List<StoredField> stored = new ArrayList<>();
-    for (RecordComponent field : type.getRecordComponents()) {
+    for (RecordComponent field : StoredComponents.of(type)) {
       String name = TypeForm.nameOf(field);
       Annotated accessor = owner.findMethod(field.getName(), new Class<?>[0]);
       JsonIgnoreType onType = withInherited(field.getType()).getAnnotation(JsonIgnoreType.class);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.util.ClassUtil;
+import dev.understudy.cluster.internal.StoredComponents;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -351,7 +352,7 @@ final class TypeForm {
         checkContainer(type, place);
       }
       case RECORD, ANNOTATED -> {
-        for (RecordComponent field : sorted(raw.getRecordComponents(), RecordComponent::getName)) {
+        for (RecordComponent field : sorted(StoredComponents.of(raw), RecordComponent::getName)) {
           JavaType fieldType = ValueJson.PLAIN
               .getTypeFactory()
               .resolveMemberType(field.getGenericType(), type.getBindings());

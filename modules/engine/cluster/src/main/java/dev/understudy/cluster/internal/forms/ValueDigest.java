@@ -1,5 +1,6 @@
 package dev.understudy.cluster.internal.forms;
 
+import dev.understudy.cluster.internal.StoredComponents;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.lang.reflect.Array;
@@ -92,7 +93,7 @@ final class ValueDigest {
   /** By the stored names, which are all that two releases with the same form have in common. */
   private static Map<String, Method> accessorsOf(Class<?> type, RuleList rules) {
     Map<String, Method> methods = new LinkedHashMap<>();
-    for (RecordComponent field : type.getRecordComponents()) {
+    for (RecordComponent field : StoredComponents.of(type)) {
       if (!rules.mayDiffer(type, field.getName())) {
         methods.put(TypeForm.nameOf(field), field.getAccessor());
       }

@@ -2,6 +2,7 @@ package dev.understudy.cluster.internal.node;
 
 import dev.understudy.cluster.Envelope;
 import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.Outcome.Cause;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,10 @@ public final class Questions {
     Envelope question = outbox.question(to, message);
     long id = question.id();
     open.put(id, new Question(question, then));
-    timers.set(timerOf(id), timeout, () -> end(id, Outcome.unknown("no answer from " + to)));
+    timers.set(
+        timerOf(id),
+        timeout,
+        () -> end(id, Outcome.unknown(Cause.TIMEOUT, "no answer from " + to)));
   }
 
   boolean isOpen(long id) {

@@ -7,10 +7,11 @@ import dev.understudy.cluster.ClientMessage.NotLeader;
 import dev.understudy.cluster.ClientMessage.Rejected;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.Outcome.Cause;
 import dev.understudy.cluster.Resident;
 import dev.understudy.cluster.SessionMessage.Forgotten;
-import dev.understudy.cluster.internal.ClientReason;
 import dev.understudy.cluster.internal.NodeDownException;
+import dev.understudy.cluster.internal.RefusalTag;
 import dev.understudy.storage.Command;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -35,7 +36,8 @@ public final class ResidentClient {
   public Future<Outcome<String>> execute(Command command) {
     return node.entrance()
         .call(
-            down -> NodeDownException.ifOpen(down, Outcome.unknown(ClientReason.stopped())),
+            down -> NodeDownException.ifOpen(
+                down, Outcome.unknown(Cause.STOPPED, "the client has stopped")),
             promise -> ask(command, promise));
   }
 
@@ -51,16 +53,20 @@ public final class ResidentClient {
     } else if (message instanceof NotLeader other) {
       finish(
           other.sequence(),
-          Outcome.fail(node.self() + " does not lead"
-              + (other.leader().isEmpty() ? "" : ": ask " + other.leader())));
+          Outcome.fail(
+              Cause.NOT_LEADER,
+              node.self() + " does not lead"
+                  + (other.leader().isEmpty() ? "" : ": ask " + other.leader())));
     } else if (message instanceof Rejected rejected) {
-      finish(rejected.sequence(), Outcome.fail(rejected.reason()));
+      finish(rejected.sequence(), RefusalTag.outcomeOf(rejected));
     } else if (message instanceof Forgotten forgotten) {
       finish(forgotten.sequence(), Outcome.unknown(forgotten.reason()));
     } else if (message instanceof Busy busy) {
       finish(
           busy.sequence(),
-          Outcome.fail(node.self() + " is busy, " + busy.waiting() + " wait: ask again later"));
+          Outcome.fail(
+              Cause.OVERLOADED,
+              node.self() + " is busy, " + busy.waiting() + " wait: ask again later"));
     }
   }
 
@@ -85,9 +91,12 @@ public final class ResidentClient {
   private void giveUp() {
     while (!asked.isEmpty() && asked.peek().number() <= overdue) {
       Asked call = asked.poll();
-      String silence = ClientReason.timeout(Client.DEADLINE.toSeconds() + " s");
+      String silence = "no answer within " + Client.DEADLINE.toSeconds() + " s";
       complete(
-          call, call.command().isReadOnly() ? Outcome.fail(silence) : Outcome.unknown(silence));
+          call,
+          call.command().isReadOnly()
+              ? Outcome.fail(Cause.TIMEOUT, silence)
+              : Outcome.unknown(Cause.TIMEOUT, silence));
     }
     overdue = 0;
     if (!asked.isEmpty()) {
