@@ -72,7 +72,6 @@ final class EncodedMachine<C, R, S> {
 
   private static final RecordCodec MESSAGES = new RecordCodec();
   private static final int ALWAYS_FITS = RecordCodec.MOST_BYTES / 8; // characters, even if escaped
-  private static final int MAX_PARSED = 256 << 10; // characters of a state, on the event loop
   private static final int QUOTED = 200; // characters of a command in a message
   private static final int MAX_REASON = 4000; // characters
   private static final String REPAIR =
@@ -262,7 +261,7 @@ final class EncodedMachine<C, R, S> {
 
   /** Encodes the present state. Throws an {@link IllegalStateException} if it cannot be stored. */
   List<String> snapshot(int partLength) {
-    return encode(machine::snapshot, partLength, MAX_PARSED);
+    return encode(machine::snapshot, partLength);
   }
 
   /** The same on any thread, whatever is applied until {@link #thaw}. Needs {@link #canFreeze}. */
@@ -270,7 +269,7 @@ final class EncodedMachine<C, R, S> {
   Supplier<List<String>> freeze(int partLength) {
     try {
       S state = machine instanceof KeyValueMachine store ? (S) store.freeze() : machine.snapshot();
-      return () -> encode(() -> state, partLength, Long.MAX_VALUE);
+      return () -> encode(() -> state, partLength);
     } catch (Throwable thrown) {
       return () -> {
         throw snapshotFailure(thrown);
@@ -285,7 +284,7 @@ final class EncodedMachine<C, R, S> {
   }
 
   /** The text will replace the log, so an application's state must read back from it as it is. */
-  private List<String> encode(Supplier<S> source, int partLength, long maxParsed) {
+  private List<String> encode(Supplier<S> source, int partLength) {
     List<String> parts;
     List<Difference> differences;
     try {
@@ -294,10 +293,7 @@ final class EncodedMachine<C, R, S> {
       if (readings == null) {
         return parts;
       }
-      FormCodec<S> codec = FormCodec.of(states);
-      differences = parts.stream().mapToLong(String::length).sum() > maxParsed
-          ? codec.differencesWithoutParsing(state, parts)
-          : codec.differences(state, parts);
+      differences = FormCodec.of(states).differences(state, parts);
     } catch (Throwable thrown) {
       throw snapshotFailure(thrown);
     }

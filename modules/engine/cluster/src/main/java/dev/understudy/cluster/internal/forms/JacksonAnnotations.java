@@ -3,7 +3,6 @@ package dev.understudy.cluster.internal.forms;
 import com.fasterxml.jackson.annotation.JacksonAnnotation;
 import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
 import com.fasterxml.jackson.annotation.JsonAlias;
-import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonIgnoreType;
@@ -62,10 +61,10 @@ final class JacksonAnnotations {
   private static final List<Class<?>> HARMLESS =
       List.of(JsonAlias.class, JsonIgnore.class, JsonInclude.class, JsonPropertyOrder.class);
 
-  private static final ClassValue<List<Annotation>> NOT_HARMLESS = new ClassValue<>() {
+  private static final ClassValue<Boolean> MAY_ALTER = new ClassValue<>() {
     @Override
-    protected List<Annotation> computeValue(Class<?> type) {
-      return notHarmless(type);
+    protected Boolean computeValue(Class<?> type) {
+      return !notHarmless(type).isEmpty();
     }
   };
 
@@ -82,17 +81,7 @@ final class JacksonAnnotations {
 
   /** True if an annotation of this type may be why one of its values reads back as another. */
   static boolean mayAlter(Class<?> type) {
-    return !NOT_HARMLESS.get(type).isEmpty();
-  }
-
-  /** True if its annotations at most choose a constructor and the fields that are written for it. */
-  static boolean convertNothing(Class<?> type) {
-    return NOT_HARMLESS.get(type).stream()
-        .allMatch(note -> note instanceof JsonCreator || isWriteOnly(note));
-  }
-
-  static boolean isWriteOnly(Annotation note) {
-    return note instanceof JsonProperty field && field.access() == JsonProperty.Access.WRITE_ONLY;
+    return MAY_ALTER.get(type);
   }
 
   private static List<Annotation> notHarmless(Class<?> type) {
