@@ -2,9 +2,9 @@ package dev.understudy.benchmarks.crdt;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.launch.Program;
+import dev.understudy.launch.internal.Resources;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -39,13 +39,10 @@ public final class DiamondTypes implements AutoCloseable {
     if (!Files.isDirectory(modules.resolve("diamond-types-node"))) {
       throw new IOException("its package is missing; --fetch gets it");
     }
-    try (InputStream script = DiamondTypes.class.getResourceAsStream(SCRIPT)) {
-      String text = new String(script.readAllBytes(), StandardCharsets.UTF_8);
-      node = Program.of("node", "-e", text, trace.toString())
-          .withVariables(Map.of("NODE_PATH", modules.toString()))
-          .showingErrors()
-          .start();
-    }
+    node = Program.of("node", "-e", Resources.text(DiamondTypes.class, SCRIPT), trace.toString())
+        .withVariables(Map.of("NODE_PATH", modules.toString()))
+        .showingErrors()
+        .start();
     requests = node.outputWriter(StandardCharsets.UTF_8);
     answers = node.inputReader(StandardCharsets.UTF_8);
   }

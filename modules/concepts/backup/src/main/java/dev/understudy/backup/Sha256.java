@@ -1,22 +1,14 @@
 package dev.understudy.backup;
 
+import dev.understudy.launch.internal.Hashes;
 import io.vertx.core.buffer.Buffer;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** Calculates a SHA-256 (FIPS 180-4) from one buffer after the other. */
 final class Sha256 {
-  private final MessageDigest digest;
-
-  Sha256() {
-    try {
-      digest = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException everyJavaHasIt) {
-      throw new IllegalStateException(everyJavaHasIt);
-    }
-  }
+  private final MessageDigest digest = Hashes.sha256();
 
   static String of(Buffer bytes) {
     Sha256 sha256 = new Sha256();

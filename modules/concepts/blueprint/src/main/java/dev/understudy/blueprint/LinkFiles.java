@@ -5,6 +5,7 @@ import dev.understudy.backup.Link;
 import dev.understudy.backup.Piece;
 import dev.understudy.backup.Point;
 import dev.understudy.backup.RefusedBackupException;
+import dev.understudy.launch.internal.Hashes;
 import dev.understudy.sim.internal.Blocking;
 import dev.understudy.storage.Commit;
 import dev.understudy.storage.Disk;
@@ -20,8 +21,6 @@ import dev.understudy.storage.WriteAheadLog;
 import dev.understudy.storage.WriteAheadLog.Base;
 import dev.understudy.storage.internal.format.RecordHeader;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -87,7 +86,7 @@ record LinkFiles(
     } finally {
       file.close();
     }
-    if (!HexFormat.of().formatHex(sha256().digest(bytes)).equals(piece.sha256())) {
+    if (!HexFormat.of().formatHex(Hashes.sha256().digest(bytes)).equals(piece.sha256())) {
       throw new RefusedBackupException(
           "%s is damaged: %s does not have the hash in its manifest", link.id(), piece.file());
     }
@@ -103,14 +102,6 @@ record LinkFiles(
       start = end;
     }
     return commits;
-  }
-
-  static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every JDK has SHA-256", impossible);
-    }
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.understudy.backup.Restore;
 import dev.understudy.backup.Restored;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Envelope;
+import dev.understudy.launch.internal.Hashes;
 import dev.understudy.replication.Entry;
 import dev.understudy.sim.internal.Blocking;
 import dev.understudy.storage.Command;
@@ -119,7 +120,7 @@ record RestoredLog(Link link, long record, BackupContent content, List<Commit> c
   }
 
   private List<Entry> named(List<Request> requests) {
-    MessageDigest digest = LinkFiles.sha256();
+    MessageDigest digest = Hashes.sha256();
     requests.forEach(request -> digest.update(RecordingStore.commitOf(request).encode()));
     String hash = HexFormat.of().formatHex(digest.digest(), 0, HASH_BYTES);
     String name = link.id() + " (record " + record + ", content " + hash + ")";

@@ -1,9 +1,6 @@
 package dev.understudy.coach;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.understudy.launch.internal.Resources;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -99,16 +96,12 @@ final class AllowList {
   }
 
   private static List<Rule> read() {
-    try (InputStream file = AllowList.class.getResourceAsStream("allowed.txt")) {
-      return new String(file.readAllBytes(), StandardCharsets.UTF_8)
-          .replaceAll("#.*", "")
-          .replaceAll("\\R +", " ")
-          .lines()
-          .filter(line -> !line.isBlank())
-          .map(line -> Rule.parse(line.strip()))
-          .toList();
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
+    return Resources.text(AllowList.class, "allowed.txt")
+        .replaceAll("#.*", "")
+        .replaceAll("\\R +", " ")
+        .lines()
+        .filter(line -> !line.isBlank())
+        .map(line -> Rule.parse(line.strip()))
+        .toList();
   }
 }

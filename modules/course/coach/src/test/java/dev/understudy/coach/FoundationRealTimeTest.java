@@ -63,11 +63,10 @@ class FoundationRealTimeTest {
   @Test
   @Timeout(600)
   void savingTheEarlierFileCountsAsASave() throws InterruptedException {
-    try (Saves saves = Saves.of(more)) {
-      saves.next();
-      write(tiny.learnersFile(), tiny.solution().text());
-      assertThat(saves.next()).isEqualTo(MORE);
-    }
+    Saves saves = Saves.of(more);
+    saves.next();
+    write(tiny.learnersFile(), tiny.solution().text());
+    assertThat(saves.next()).isEqualTo(MORE);
   }
 
   @Test

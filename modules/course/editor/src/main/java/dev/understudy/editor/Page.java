@@ -1,10 +1,7 @@
 package dev.understudy.editor;
 
+import dev.understudy.launch.internal.Resources;
 import io.vertx.core.buffer.Buffer;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,14 +65,10 @@ final class Page {
   }
 
   private static Buffer read(String resource) {
-    try (InputStream in = Page.class.getResourceAsStream(resource)) {
-      if (in == null) {
-        throw new IllegalStateException(resource + " is not on the class path: does the import map"
-            + " of page.html name the versions of the pom?");
-      }
-      return Buffer.buffer(new String(in.readAllBytes(), StandardCharsets.UTF_8));
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
+    return Resources.find(Page.class, resource)
+        .map(Buffer::buffer)
+        .orElseThrow(() ->
+            new IllegalStateException(resource + " is not on the class path: does the import map"
+                + " of page.html name the versions of the pom?"));
   }
 }

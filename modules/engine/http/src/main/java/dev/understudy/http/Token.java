@@ -2,11 +2,11 @@ package dev.understudy.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.understudy.launch.internal.Hashes;
 import io.vertx.core.http.Cookie;
 import io.vertx.core.http.CookieSameSite;
 import io.vertx.core.http.HttpServerRequest;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.stream.Stream;
@@ -56,11 +56,6 @@ public record Token(String text) {
   }
 
   private Token hash() {
-    try {
-      byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8));
-      return new Token(HexFormat.of().formatHex(hash));
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every JDK has SHA-256", impossible);
-    }
+    return new Token(HexFormat.of().formatHex(Hashes.sha256(text)));
   }
 }

@@ -1,8 +1,6 @@
 package dev.understudy.choosing;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import dev.understudy.launch.internal.Resources;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 
@@ -24,12 +22,8 @@ public enum Example {
 
   /** The description, with tests of failover and restore a week before {@code today}. */
   public String json(LocalDate today) {
-    try (InputStream file = Example.class.getResourceAsStream(word() + ".json")) {
-      return new String(file.readAllBytes(), StandardCharsets.UTF_8)
-          .replace("LAST WEEK", today.minusWeeks(1).toString());
-    } catch (IOException problem) {
-      throw new UncheckedIOException(problem);
-    }
+    return Resources.text(Example.class, word() + ".json")
+        .replace("LAST WEEK", today.minusWeeks(1).toString());
   }
 
   /** The same description, parsed. */

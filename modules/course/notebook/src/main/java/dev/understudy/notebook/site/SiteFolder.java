@@ -1,5 +1,6 @@
 package dev.understudy.notebook.site;
 
+import dev.understudy.launch.internal.Hashes;
 import dev.understudy.notebook.NotebookException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -81,6 +82,6 @@ public final class SiteFolder {
   }
 
   private static String line(String name, byte[] content) {
-    return HexFormat.of().formatHex(Site.sha256(content)) + "  " + name + "\n";
+    return HexFormat.of().formatHex(Hashes.sha256().digest(content)) + "  " + name + "\n";
   }
 }

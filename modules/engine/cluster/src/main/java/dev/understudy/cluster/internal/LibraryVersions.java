@@ -1,12 +1,9 @@
 package dev.understudy.cluster.internal;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.core.Version;
 import com.fasterxml.jackson.core.util.VersionUtil;
+import dev.understudy.launch.internal.Resources;
 import io.vertx.core.Vertx;
-import java.io.IOException;
-import java.io.InputStream;
 import java.util.Optional;
 
 /** The Vert.x and Jackson that an application's build has chosen, which may be older than ours. */
@@ -53,12 +50,8 @@ public record LibraryVersions(Version vertx, Version jacksonCore, Version jackso
 
   /** A repackaged jar may lack the file. */
   private static Version vertxInUse() {
-    try (InputStream file = Vertx.class.getResourceAsStream("/META-INF/vertx/vertx-version.txt")) {
-      return file == null
-          ? Version.unknownVersion()
-          : VersionUtil.parseVersion(new String(file.readAllBytes(), UTF_8), null, null);
-    } catch (IOException unreadable) {
-      return Version.unknownVersion();
-    }
+    return Resources.find(Vertx.class, "/META-INF/vertx/vertx-version.txt")
+        .map(version -> VersionUtil.parseVersion(version, null, null))
+        .orElse(Version.unknownVersion());
   }
 }

@@ -84,7 +84,8 @@ final class WatchExercise implements Callable<Integer> {
       watching.interrupt();
       stop.run();
     });
-    try (Saves saves = Saves.of(exercise)) {
+    try {
+      Saves saves = Saves.of(exercise);
       desk.console().tell("watching " + desk.shown(exercise.learnersFile()) + "; Ctrl-C ends that");
       Future<Judged> running = null;
       for (long tick = 0; true; tick++) {

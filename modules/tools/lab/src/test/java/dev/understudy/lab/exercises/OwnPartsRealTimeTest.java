@@ -112,11 +112,10 @@ class OwnPartsRealTimeTest extends InEmptyProject {
   @DisplayName("Saving a part counts as a save")
   void saves() throws IOException, InterruptedException {
     Exercise copy = new Catalogue(folder.resolve("exercises")).find("23").orElseThrow();
-    try (Saves saves = Saves.of(copy)) {
-      saves.next();
-      solve("16", text -> text);
-      assertThat(saves.hasChanged()).isTrue();
-    }
+    Saves saves = Saves.of(copy);
+    saves.next();
+    solve("16", text -> text);
+    assertThat(saves.hasChanged()).isTrue();
   }
 
   private void solve(String number, UnaryOperator<String> edit) throws IOException {
