@@ -223,7 +223,7 @@ public record Catalogue(Path folder) {
   private static Facts facts(Path folder) {
     Path file = folder.resolve("exercise.json");
     try {
-      return JSON.readValue(file.toFile(), Facts.class);
+      return JSON.readValue(EditedText.read(file, ExerciseException::new), Facts.class);
     } catch (JsonProcessingException problem) {
       throw new ExerciseException(
           file + ": " + EditedText.jsonProblem(problem.getOriginalMessage()), problem);

@@ -1,6 +1,11 @@
 package dev.understudy.notebook;
 
 import dev.understudy.launch.TemporaryFiles;
+import dev.understudy.launch.internal.EditedText;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.CharsetEncoder;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -63,9 +68,23 @@ public final class CourseShell {
     Path feedback = folder.resolve("feedback.jsh");
     TemporaryFiles.replace(feedback, FEEDBACK);
     arguments.addAll(List.of("--feedback", "course", feedback.toString()));
-    files.forEach(file -> arguments.add(file.toString()));
+    for (Path file : files) {
+      arguments.add(readableCopy(file, folder).toString());
+    }
     return JavaShellToolBuilder.builder()
         .persistence(new HashMap<>()) // leaves the settings of the user's own jshell alone
         .start(arguments.toArray(String[]::new));
+  }
+
+  /** JShell reads a script in the system's encoding, and takes a byte order mark for code. */
+  private static Path readableCopy(Path script, Path folder) throws IOException {
+    CharsetEncoder system = Charset.defaultCharset().newEncoder();
+    StringBuilder text = new StringBuilder();
+    for (char next : EditedText.read(script, NotebookException::new).toCharArray()) {
+      text.append(system.canEncode(next) ? String.valueOf(next) : "\\u%04x".formatted((int) next));
+    }
+    Path copy = Files.createTempFile(folder, "script", ".jsh");
+    copy.toFile().deleteOnExit();
+    return Files.writeString(copy, text, system.charset());
   }
 }

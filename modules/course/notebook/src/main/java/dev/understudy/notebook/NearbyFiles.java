@@ -1,5 +1,6 @@
 package dev.understudy.notebook;
 
+import dev.understudy.launch.internal.EditedText;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -66,7 +67,7 @@ final class NearbyFiles {
 
   private static Sent sent(Path file, Map<String, String> links) throws IOException {
     if (isMarkdown(file)) {
-      String page = HtmlPage.ofMarkdown(file, Files.readString(file), links);
+      String page = HtmlPage.ofMarkdown(file, EditedText.read(file, NotebookException::new), links);
       return new Sent(TYPES.get("html"), page.getBytes(StandardCharsets.UTF_8));
     }
     return new Sent(TYPES.get(end(file)), Files.readAllBytes(file));

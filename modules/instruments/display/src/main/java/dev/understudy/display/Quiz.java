@@ -90,7 +90,7 @@ public final class Quiz {
           + file.getFileName());
     }
     try {
-      return new ObjectMapper().readTree(file.toFile());
+      return new ObjectMapper().readTree(EditedText.read(file, IllegalArgumentException::new));
     } catch (IOException failure) {
       throw new IllegalArgumentException(
           "the folder questions next to the notebook must contain " + file.getFileName()

@@ -10,6 +10,7 @@ import dev.understudy.launch.internal.EditedText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
+import java.nio.charset.CharacterCodingException;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
@@ -51,10 +52,9 @@ final class Fields {
     this.line = line;
   }
 
-  /** Reads an object, in any encoding that editors save. */
+  /** Reads an object from a file in UTF-8. */
   static Fields read(byte[] json) {
-    try (JsonParser parser =
-        JSON.createParser(EditedText.decode(json).replaceFirst("^\uFEFF", ""))) {
+    try (JsonParser parser = JSON.createParser(EditedText.decode(json))) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
         throw new WrongDesignException(1, "a design is a JSON object and begins with {");
       }
@@ -67,6 +67,8 @@ final class Fields {
       int at = problem.getLocation() == null ? 1 : problem.getLocation().getLineNr();
       String reason = EditedText.jsonProblem(problem.getOriginalMessage());
       throw new WrongDesignException(Math.max(1, at), "this is no JSON: " + reason);
+    } catch (CharacterCodingException other) {
+      throw new WrongDesignException(1, "this " + EditedText.NOT_UTF_8);
     } catch (IOException problem) {
       throw new UncheckedIOException(problem); // cannot happen: the bytes are in memory
     }

@@ -74,17 +74,17 @@ class DesignTest {
   }
 
   @Test
-  @DisplayName("A file may come from any editor: with a byte-order mark, in UTF-16, with CRLF")
+  @DisplayName("A file may have a byte-order mark and CRLF, and another encoding is refused")
   void anyEditor() {
     String json = Example.PAYMENTS.json(Changed.TODAY);
     Design plain = Design.read(json.getBytes(StandardCharsets.UTF_8));
     String windows = "\uFEFF" + json.replace("\n", "\r\n");
-    for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
-      assertThat(Design.read(windows.getBytes(charset))).isEqualTo(plain);
-    }
+    assertThat(Design.read(windows.getBytes(StandardCharsets.UTF_8))).isEqualTo(plain);
     String french = json.replaceFirst("\"name\": \"", "$0é");
-    assertThat(french).contains("é");
-    assertThat(Design.read(french.getBytes(Charset.forName("windows-1252"))))
-        .isEqualTo(Design.read(french.getBytes(StandardCharsets.UTF_8)));
+    for (String other : List.of("UTF-16", "UTF-16LE", "windows-1252")) {
+      assertThatThrownBy(() -> Design.read(french.getBytes(Charset.forName(other))))
+          .isInstanceOf(WrongDesignException.class)
+          .hasMessageContaining("save it with the encoding UTF-8");
+    }
   }
 }

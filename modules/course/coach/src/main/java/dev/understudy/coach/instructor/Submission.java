@@ -68,7 +68,8 @@ public final class Submission {
   private Grade gradeOnFoundation(Exercise exercise, Upload file, List<Long> secretSeeds)
       throws InterruptedException {
     Exercise earlier = exercise.foundation().orElseThrow().exercise();
-    String flaw = earlier.className() + ".java was not handed in";
+    String flaw = earlier.className() + ".java "
+        + (hasHandedIn(earlier) ? "cannot be read" : "was not handed in");
     Grade own = Grade.none(exercise, "it builds on " + earlier.name() + ", and " + flaw);
     List<Upload> found = candidates(earlier);
     if (!found.isEmpty()) {
@@ -96,7 +97,7 @@ public final class Submission {
 
   Stream<String> leftOut() {
     Stream<String> absent = exercises.stream()
-        .filter(exercise -> candidates(exercise).isEmpty())
+        .filter(exercise -> !hasHandedIn(exercise))
         .map(exercise -> name + ": " + missing(exercise));
     return Stream.of(unread(), exercises.stream().flatMap(this::passedOver), absent)
         .flatMap(lines -> lines);
@@ -105,9 +106,8 @@ public final class Submission {
   /** The files for an exercise, beginning with the one that counts. */
   List<Upload> candidates(Exercise exercise) {
     Optional<String> stub = Optional.of(exercise.stub());
-    return files.stream()
-        .filter(file -> file.text().isPresent() && file.isFor(exercise))
-        .filter(file -> !NOT_THEIRS.matcher(file.shown()).find())
+    return filesFor(exercise)
+        .filter(file -> file.text().isPresent())
         .sorted(Comparator.comparing((Upload file) -> !file.text().equals(stub))
             .thenComparing(
                 file -> file.shown().endsWith("/yours/" + exercise.className() + ".java"))
@@ -141,7 +141,21 @@ public final class Submission {
             Stream.of(name + ": " + (all.size() - MAX_REMARKS) + " more such files"));
   }
 
+  private boolean hasHandedIn(Exercise exercise) {
+    return filesFor(exercise).findAny().isPresent();
+  }
+
+  private Stream<Upload> filesFor(Exercise exercise) {
+    return files.stream()
+        .filter(
+            file -> file.isFor(exercise) && !NOT_THEIRS.matcher(file.shown()).find());
+  }
+
   private String missing(Exercise exercise) {
+    Optional<Upload> unread = filesFor(exercise).findFirst();
+    if (unread.isPresent()) {
+      return unread.get().shown() + " was not graded: " + unread.get().problem();
+    }
     String found =
         files.stream().limit(MOST_NAMED).map(Upload::shown).collect(Collectors.joining(", "));
     String more = files.size() > MOST_NAMED ? " and " + (files.size() - MOST_NAMED) + " more" : "";

@@ -1,6 +1,5 @@
 package dev.understudy.coach.instructor;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -53,7 +52,7 @@ class TeachersReadingTest {
   @Test
   @DisplayName("A page shows its own student's prose as text, and names what it cannot show")
   void prose() throws IOException {
-    Files.writeString(handIn("al/E01 &.md", ""), "</pre><script>é\r\npackage loss;", UTF_16);
+    handIn("al/E01 &.md", "\uFEFF</pre><script>é\r\npackage loss;");
     handIn("al/Tiny.java.txt", "class Tiny {}");
     handIn("al/essay.PDF", "%PDF");
     handIn("bo/Tiny.java", STUB);

@@ -45,6 +45,11 @@ final class OwnFolder {
     PrivateFiles.objectionToPublishing(folder, List.copyOf(files.values())).ifPresent(objection -> {
       throw new NotebookException(objection);
     });
+    for (Map.Entry<String, Path> file : files.entrySet()) {
+      if (!file.getKey().startsWith("notebooks/data/")) {
+        PageText.checkEncoding(file.getValue());
+      }
+    }
   }
 
   /** By their paths in the course. */

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.launch.internal.EditedText;
 import dev.understudy.notebook.Notebook;
 import dev.understudy.notebook.NotebookCell;
+import dev.understudy.notebook.NotebookException;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -32,10 +33,16 @@ final class PageText {
 
   private PageText() {}
 
-  /** The text of a file, however it was saved. */
+  /** The text of a file, with the same line breaks on every system. */
   static String of(Path file) throws IOException {
-    String text = EditedText.decode(Files.readAllBytes(file));
-    return text.replaceFirst("^\uFEFF", "").replace("\r\n", "\n");
+    return EditedText.read(file, NotebookException::new).replace("\r\n", "\n");
+  }
+
+  /** Refuses a text that is not in UTF-8 before it is copied, so that the error names the original. */
+  static void checkEncoding(Path file) throws IOException {
+    if (file.toString().matches(".*\\.(md|ipynb|json|java)")) {
+      EditedText.read(file, NotebookException::new);
+    }
   }
 
   /** Changes the Markdown of a file, and writes it only if it differs. */

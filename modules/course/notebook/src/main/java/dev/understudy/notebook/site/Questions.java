@@ -41,7 +41,9 @@ final class Questions {
   private static JsonNode read(Path file, String number, Page notebook) {
     String asks = notebook.file() + " asks question " + number + " of " + file.getFileName();
     try {
-      JsonNode question = new ObjectMapper().readTree(file.toFile()).path(number);
+      JsonNode question = new ObjectMapper()
+          .readTree(EditedText.read(file, NotebookException::new))
+          .path(number);
       if (!question.hasNonNull("right")) {
         throw new NotebookException(asks + ", which has no \"right\" for it: add the answer there");
       }

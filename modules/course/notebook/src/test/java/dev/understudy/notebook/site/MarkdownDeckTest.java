@@ -363,7 +363,7 @@ class MarkdownDeckTest {
     String plain = slides(source).outerHtml();
     assertThat(slides("\uFEFF" + source.replace("\n", "\r\n")).outerHtml()).isEqualTo(plain);
     Files.writeString(folder.resolve("07.md"), source, UTF_16);
-    assertThatThrownBy(this::slides).hasMessageContaining("slides/07.md is not in UTF-8");
+    assertThatThrownBy(this::slides).hasMessageContaining("slides/07.md is not text in UTF-8");
   }
 
   @Test

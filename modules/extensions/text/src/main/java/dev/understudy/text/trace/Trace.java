@@ -7,6 +7,7 @@ import dev.understudy.text.SharedText.Operation;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.CharacterCodingException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
@@ -82,8 +83,10 @@ public record Trace(List<Transaction> transactions, String endContent) {
     boolean isCompressed = bytes.read() == 0x1F && bytes.read() == 0x8B;
     bytes.reset();
     try (InputStream json = isCompressed ? new GZIPInputStream(bytes, 1 << 16) : bytes;
-        TraceReader reader = new TraceReader(json)) {
+        TraceReader reader = new TraceReader(EditedText.reader(json))) {
       return reader.read();
+    } catch (CharacterCodingException other) {
+      throw new IOException("this " + EditedText.NOT_UTF_8, other);
     } catch (JsonProcessingException problem) {
       String where =
           problem.getLocation() == null ? "" : "line " + problem.getLocation().getLineNr() + ": ";

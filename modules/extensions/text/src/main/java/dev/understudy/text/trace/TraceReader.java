@@ -7,7 +7,7 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import dev.understudy.text.trace.Trace.Patch;
 import dev.understudy.text.trace.Trace.Transaction;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.Reader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -28,7 +28,7 @@ final class TraceReader implements AutoCloseable {
   private final JsonParser parser;
   private int patches;
 
-  TraceReader(InputStream json) throws IOException {
+  TraceReader(Reader json) throws IOException {
     parser = JSON.createParser(json);
   }
 

@@ -4,7 +4,9 @@ import dev.understudy.checker.History;
 import dev.understudy.checker.Operation;
 import dev.understudy.checker.Shown;
 import dev.understudy.cluster.Outcome;
+import dev.understudy.launch.internal.EditedText;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
@@ -47,10 +49,10 @@ public final class HistoryFile<S, C, R> {
    */
   public static <S, C, R> HistoryFile<S, C, R> read(Path file, Dialect<S, C, R> dialect)
       throws IOException, UnreadableHistoryException {
-    try (Reader reader = Files.newBufferedReader(file)) {
-      return read(reader, dialect);
+    try (InputStream bytes = Files.newInputStream(file)) {
+      return read(EditedText.reader(bytes), dialect);
     } catch (CharacterCodingException noText) {
-      throw new UnreadableHistoryException("this is not UTF-8 text");
+      throw new UnreadableHistoryException("this " + EditedText.NOT_UTF_8);
     }
   }
 

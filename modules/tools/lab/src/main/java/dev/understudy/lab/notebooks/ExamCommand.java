@@ -14,6 +14,7 @@ import dev.understudy.lab.cli.Project;
 import dev.understudy.lab.cli.SeedConverter;
 import dev.understudy.lab.cli.WrongInput;
 import dev.understudy.launch.PrivateFiles;
+import dev.understudy.launch.internal.EditedText;
 import dev.understudy.notebook.site.SiteFolder;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
@@ -165,7 +166,7 @@ public final class ExamCommand implements Callable<Integer> {
       throw new WrongInput("--seed and --seed-file both name the seed: give one of them");
     }
     try {
-      return Long.parseLong(Files.readString(seedFile).strip());
+      return Long.parseLong(EditedText.read(seedFile, WrongInput::new).strip());
     } catch (IOException | NumberFormatException unreadable) {
       throw new WrongInput("cannot read a seed from " + seedFile + ": give an exam's " + SEED_FILE);
     }
@@ -203,7 +204,8 @@ public final class ExamCommand implements Callable<Integer> {
     Path file = place.resolve(SEED_FILE);
     if (names != null
         && names.length > 0
-        && !(Files.exists(file) && Files.readString(file).equals(seed + "\n"))) {
+        && !(Files.exists(file)
+            && EditedText.read(file, WrongInput::new).strip().equals(String.valueOf(seed)))) {
       throw new WrongInput(
           place + " is not empty, and holds no exam of this seed: give a new or an empty folder."
               + " To continue an exam, give its " + SEED_FILE + " as --seed-file");

@@ -12,6 +12,7 @@ import dev.understudy.launch.internal.EditedText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigDecimal;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,7 +56,9 @@ final class QuestionFile {
       if (bytes.length > MAX_BYTES) {
         throw new WrongInput(file + " is larger than 1 MB: give a JSON file of questions");
       }
-      return JSON.readTree(EditedText.decode(bytes).replace("\uFEFF", ""));
+      return JSON.readTree(EditedText.decode(bytes));
+    } catch (CharacterCodingException other) {
+      throw new WrongInput(file + " " + EditedText.NOT_UTF_8);
     } catch (JsonProcessingException broken) {
       String line =
           broken.getLocation() == null ? "" : ", line " + broken.getLocation().getLineNr();

@@ -15,6 +15,7 @@ import dev.understudy.lab.cli.FileFormat;
 import dev.understudy.lab.cli.Judgement;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.WrongInput;
+import dev.understudy.launch.internal.EditedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,7 +92,7 @@ public final class ReplayCommand implements Callable<Integer> {
         throw new WrongInput(file + ": larger than a schedule may be, "
             + ScheduleFile.MOST_CHARACTERS + " characters");
       }
-      return new ScheduleFile().read(Files.readString(file), subjects);
+      return new ScheduleFile().read(EditedText.read(file, WrongInput::new), subjects);
     } catch (IOException failure) {
       throw new WrongInput(file + ": cannot be read as text ("
           + failure.getClass().getSimpleName() + "); give a schedule file");

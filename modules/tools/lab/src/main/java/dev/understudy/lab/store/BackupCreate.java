@@ -9,6 +9,7 @@ import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.Progress;
 import dev.understudy.lab.cli.WrongInput;
 import dev.understudy.launch.Program;
+import dev.understudy.launch.internal.EditedText;
 import dev.understudy.service.ClusterBackup;
 import dev.understudy.store.BackupRequest;
 import java.io.IOException;
@@ -107,7 +108,8 @@ final class BackupCreate implements Callable<Integer> {
       if (!Files.isRegularFile(credential)) {
         throw new WrongInput("--credential " + credential + ": give a file with the secret");
       }
-      ClusterBackup.exportRunning(where.data(), Files.readString(credential).strip(), store);
+      ClusterBackup.exportRunning(
+          where.data(), EditedText.read(credential, WrongInput::new).strip(), store);
       return backUp(store, "");
     });
   }

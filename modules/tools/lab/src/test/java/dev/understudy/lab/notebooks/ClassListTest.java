@@ -56,11 +56,19 @@ class ClassListTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"UTF-8,'\r\n'", "UTF-16LE,'\r'", "UTF-16BE,'\u2028'"})
-  @DisplayName("A byte order mark, the encoding and the line ends make no difference")
-  void savedInOtherWays(String encoding, String end) throws IOException {
-    assertThat(read(("\uFEFFStudent,ID" + end + "\"Lee, Zoë\",11" + end).getBytes(encoding)))
+  @ValueSource(strings = {"\r\n", "\r", "\u2028"})
+  @DisplayName("A byte order mark and the line ends make no difference")
+  void savedInOtherWays(String end) throws IOException {
+    assertThat(read(("\uFEFFStudent,ID" + end + "\"Lee, Zoë\",11" + end).getBytes(UTF_8)))
         .containsExactly(entry("Lee, Zoë (11)", "id 11"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-16", "UTF-16LE", "windows-1250"})
+  @DisplayName("Another encoding is refused with the way to save the list, and garbles no name")
+  void otherEncoding(String encoding) {
+    assertThatThrownBy(() -> read("Łukasz Dvořák\n".getBytes(encoding)))
+        .hasMessageContaining("save it as \"CSV UTF-8\"");
   }
 
   @Test

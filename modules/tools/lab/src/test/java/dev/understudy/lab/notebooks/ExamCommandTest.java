@@ -24,6 +24,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ExamCommandTest {
   @TempDir
@@ -139,17 +140,10 @@ class ExamCommandTest {
   }
 
   @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "UTF-8|Name",
-        "windows-1252|Nr;\"Last name\"",
-        "UTF-16|Student ID,Group",
-        "UTF-16LE|Group\tE-mail"
-      })
-  @DisplayName("A spreadsheet's export is read in its encoding, and its header gets no paper")
-  void roster(String encoding, String header) throws IOException {
-    var result = forClass((header + "\r\nZoë\r\nbob\r\n").getBytes(encoding));
+  @ValueSource(strings = {"Name", "\uFEFFNr;\"Last name\"", "Student ID,Group", "Group\tE-mail"})
+  @DisplayName("The header of a spreadsheet's export gets no paper")
+  void roster(String header) throws IOException {
+    var result = forClass((header + "\r\nZoë\r\nbob\r\n").getBytes(StandardCharsets.UTF_8));
     assertThat(result.out()).contains("2 papers");
     assertThat(result.err()).contains("is a header, and gets no paper");
     assertThat(Files.readString(out("papers/001-zoe.html"))).contains("Zoë");

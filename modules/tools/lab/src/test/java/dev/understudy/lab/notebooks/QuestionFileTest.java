@@ -1,5 +1,6 @@
 package dev.understudy.lab.notebooks;
 
+import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class QuestionFileTest {
   private static final Path ROOT = Path.of("../../..");
@@ -27,15 +27,19 @@ class QuestionFileTest {
         .call("exam", "--kinds=restore", "--questions=" + file, "--out=" + folder.resolve("out"));
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16LE"})
-  @DisplayName("The guide's example is on the paper and in the keys, however an editor saved it")
-  void example(String encoding) throws IOException {
+  @Test
+  @DisplayName("A file in another encoding is refused with the way to save it")
+  void otherEncoding() throws IOException {
+    exam("[]".getBytes(UTF_16LE)).assertRefused("save it with the encoding UTF-8");
+  }
+
+  @Test
+  @DisplayName("The guide's example is on the paper and in the keys, also with a mark and CRLF")
+  void example() throws IOException {
     String guide = Files.readString(ROOT.resolve("docs/INSTRUCTOR.md"));
     int start = guide.indexOf("[{\"title\"");
     String json = guide.substring(start, guide.indexOf("```", start));
-    assertThat(
-            exam(("\uFEFF" + json.replaceAll("\\R", "\r\n")).getBytes(encoding)).out())
+    assertThat(exam(("\uFEFF" + json.replaceAll("\\R", "\r\n")).getBytes(UTF_8)).out())
         .contains("a paper of 8 points");
     assertThat(folder.resolve("out/paper.html"))
         .content(UTF_8)

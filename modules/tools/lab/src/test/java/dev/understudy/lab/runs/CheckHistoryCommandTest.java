@@ -115,6 +115,6 @@ class CheckHistoryCommandTest extends InEmptyProject {
     lab.call("check-history", folder.toString(), "--model", "lock").assertRefused("is no file");
     Files.write(folder.resolve("bytes"), new byte[] {(byte) 0xff, (byte) 0xfe, 0});
     lab.call("check-history", folder.resolve("bytes").toString(), "--model", "lock")
-        .assertRefused("this is not UTF-8 text");
+        .assertRefused("this is not text in UTF-8");
   }
 }

@@ -39,8 +39,9 @@ public record Answers(Map<String, String> byCell) {
     }
     String name = notebook.getFileName().toString().replaceFirst("\\.ipynb$", "");
     try {
-      return new Answers(new TreeMap<>(
-          new ObjectMapper().readValue(Files.readString(file), FORM).getOrDefault(name, Map.of())));
+      return new Answers(new TreeMap<>(new ObjectMapper()
+          .readValue(EditedText.read(file, NotebookException::new), FORM)
+          .getOrDefault(name, Map.of())));
     } catch (JacksonException wrong) {
       throw new NotebookException(
           file + " is not of the form {\"notebook\": {\"cell\": \"lines\"}}: "
