@@ -52,7 +52,9 @@ public final class Submission {
     List<Upload> candidates = candidates(exercise);
     List<String> remarks = Stream.concat(unread(), passedOver(exercise)).toList();
     if (candidates.isEmpty()) {
-      return Grade.none(exercise, missing(exercise)).withRemarks(remarks);
+      String reason = missing(exercise);
+      return Grade.none(exercise, reason)
+          .withRemarks(remarks.stream().filter(remark -> !remark.equals(reason)).toList());
     }
     Upload chosen = candidates.get(0);
     Grade grade = exercise.foundationOf(chosen.text().orElseThrow()).isPresent()
@@ -127,9 +129,12 @@ public final class Submission {
   }
 
   private Stream<String> unread() {
-    return firstFew(files.stream()
-        .filter(file -> !file.problem().isEmpty())
-        .map(file -> file.shown() + ": " + file.problem()));
+    return firstFew(
+        files.stream().filter(file -> !file.problem().isEmpty()).map(Submission::withProblem));
+  }
+
+  private static String withProblem(Upload file) {
+    return file.shown() + ": " + file.problem();
   }
 
   private Stream<String> firstFew(Stream<String> remarks) {
@@ -154,7 +159,7 @@ public final class Submission {
   private String missing(Exercise exercise) {
     Optional<Upload> unread = filesFor(exercise).findFirst();
     if (unread.isPresent()) {
-      return unread.get().shown() + " was not graded: " + unread.get().problem();
+      return withProblem(unread.get());
     }
     String found =
         files.stream().limit(MOST_NAMED).map(Upload::shown).collect(Collectors.joining(", "));

@@ -129,6 +129,9 @@ public final class CourseSelection {
     PrivateFiles.objectionToPublishing(root, root.resolve(name)).ifPresent(objection -> {
       throw new NotebookException(objection);
     });
+    if (name.matches(PAGE)) {
+      PageText.checkEncoding(root.resolve(name));
+    }
     write(copy.resolve(name), Files.readAllBytes(root.resolve(name)));
   }
 
