@@ -87,7 +87,7 @@ class PageServerTest {
     Path notebooks = Files.createDirectory(folder.resolve("notebooks"));
     Path first = Notebooks.copy("healthy-expected.ipynb", notebooks);
     Path second = Notebooks.copy("throws.ipynb", notebooks);
-    write("exercises/05/README.md", "# Log *shipping*, with [a hint](hints/1.md)");
+    write("exercises/05/README.md", "\uFEFF# Log *shipping*, with [a hint](hints/1.md)");
     write("notebooks/images/a.svg", "<svg/>");
     write("notebooks/pages/run.html", "<p>run</p>");
     write(".git/config.txt", "secret");

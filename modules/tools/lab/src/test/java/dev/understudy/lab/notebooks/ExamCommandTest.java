@@ -61,7 +61,7 @@ class ExamCommandTest {
   @Test
   @DisplayName("The folder of an exam does not show a secret seed in its name")
   void secretSeed() throws IOException {
-    Path file = Files.writeString(folder.resolve("seed.txt"), "1234567890123456\r\n");
+    Path file = Files.writeString(folder.resolve("seed.txt"), "\uFEFF1234567890123456\r\n");
     String said = new CommandLineOnTrial(folder)
         .call("exam", "--kinds=restore", "--seed-file", "" + file)
         .out();
