@@ -92,7 +92,15 @@ final class BackupCreate implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    return ClusterBackup.accepts(where.data()) ? backUpCluster() : backUp(where.data(), "");
+    return isCluster() ? backUpCluster() : backUp(where.data(), "");
+  }
+
+  private boolean isCluster() {
+    try {
+      return ClusterBackup.accepts(where.data());
+    } catch (IllegalArgumentException damaged) {
+      throw new WrongInput(damaged.getMessage());
+    }
   }
 
   private int backUpCluster() throws IOException, InterruptedException {
