@@ -1,8 +1,7 @@
 package dev.understudy.activeactive;
 
 import dev.understudy.activeactive.ActiveActiveMessage.Update;
-import dev.understudy.cluster.internal.control.EngineAccess;
-import dev.understudy.cluster.internal.node.NodeInstance;
+import dev.understudy.cluster.protocol.NodeAccess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -42,7 +41,7 @@ final class CatchUp {
   private record Progress(VersionVector claimed, Duration sentAt) {}
 
   private final ActiveActiveNode replica;
-  private final NodeInstance node;
+  private final NodeAccess node;
 
   // Volatile: after a restart, the next sync begins another transfer.
   private final SortedMap<String, Transfer> transfers = new TreeMap<>(); // by peer
@@ -50,7 +49,7 @@ final class CatchUp {
 
   CatchUp(ActiveActiveNode replica) {
     this.replica = replica;
-    this.node = EngineAccess.of(replica);
+    this.node = NodeAccess.of(replica);
   }
 
   /**

@@ -3,8 +3,7 @@ package dev.understudy.activeactive;
 import dev.understudy.activeactive.ActiveActiveMessage.Update;
 import dev.understudy.activeactive.ActiveActiveNode.TooFarAhead;
 import dev.understudy.activeactive.ActiveActiveNode.Withdrawn;
-import dev.understudy.cluster.internal.control.EngineAccess;
-import dev.understudy.cluster.internal.node.NodeInstance;
+import dev.understudy.cluster.protocol.NodeAccess;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +30,7 @@ import java.util.stream.Stream;
  */
 final class ClockRepair {
   private final ActiveActiveNode replica;
-  private final NodeInstance node;
+  private final NodeAccess node;
   private final HybridClock clock;
 
   // Durable.
@@ -43,12 +42,12 @@ final class ClockRepair {
 
   ClockRepair(ActiveActiveNode replica, HybridClock clock) {
     this.replica = replica;
-    this.node = EngineAccess.of(replica);
+    this.node = NodeAccess.of(replica);
     this.clock = clock;
   }
 
   void onStart() {
-    node.storage().load(Withdrawn.class).ifPresent(saved -> withdrawn.addAll(saved.writes()));
+    node.load(Withdrawn.class).ifPresent(saved -> withdrawn.addAll(saved.writes()));
   }
 
   // Refusing
@@ -111,8 +110,7 @@ final class ClockRepair {
     tooFarAhead(logged()).forEach(version -> withdrawn.add(version.dot()));
     replica.replayLog();
     current.forEach(version -> replica.write(version.key(), version.value(), version.seen()));
-    node.storage()
-        .save(new Withdrawn(List.copyOf(withdrawn))); // last, or a crash could lose the values
+    node.save(new Withdrawn(List.copyOf(withdrawn))); // last, or a crash could lose the values
     refusals.clear();
   }
 

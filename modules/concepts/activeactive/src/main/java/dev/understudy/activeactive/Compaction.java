@@ -2,8 +2,7 @@ package dev.understudy.activeactive;
 
 import dev.understudy.activeactive.ActiveActiveMessage.Update;
 import dev.understudy.cluster.Log;
-import dev.understudy.cluster.internal.control.EngineAccess;
-import dev.understudy.cluster.internal.node.NodeInstance;
+import dev.understudy.cluster.protocol.NodeAccess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -29,7 +28,7 @@ final class Compaction {
   record Compacted(Update update, long lost) {}
 
   private final ActiveActiveNode replica;
-  private final NodeInstance node;
+  private final NodeAccess node;
 
   // Durable.
   private List<Compacted> snapshot = List.of();
@@ -40,12 +39,12 @@ final class Compaction {
 
   Compaction(ActiveActiveNode replica) {
     this.replica = replica;
-    this.node = EngineAccess.of(replica);
+    this.node = NodeAccess.of(replica);
   }
 
   /** Loads the snapshot, and drops the first records of an update whose last one a crash has lost. */
   void onStart() {
-    snapshot = node.storage().loadSnapshot(Compacted.class);
+    snapshot = node.loadSnapshot(Compacted.class);
     Log<Update> log = replica.log();
     long end = log.lastIndex();
     while (end > log.start() && !UpdateRecords.isLast(log.get(end))) {

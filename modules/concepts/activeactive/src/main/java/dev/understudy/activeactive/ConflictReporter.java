@@ -1,10 +1,10 @@
 package dev.understudy.activeactive;
 
 import dev.understudy.activeactive.ActiveActiveMessage.Update;
-import dev.understudy.cluster.internal.live.Glance;
-import dev.understudy.cluster.internal.live.Notice;
-import dev.understudy.cluster.internal.live.Peek;
-import dev.understudy.cluster.internal.live.Reporter;
+import dev.understudy.cluster.live.Glance;
+import dev.understudy.cluster.live.Notice;
+import dev.understudy.cluster.live.Peek;
+import dev.understudy.cluster.live.Reporter;
 import dev.understudy.cluster.trace.TraceEvent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -2,8 +2,7 @@ package dev.understudy.activeactive;
 
 import dev.understudy.activeactive.ActiveActiveMessage.Sync;
 import dev.understudy.activeactive.ActiveActiveMessage.Update;
-import dev.understudy.cluster.internal.control.EngineAccess;
-import dev.understudy.cluster.internal.node.NodeInstance;
+import dev.understudy.cluster.protocol.NodeAccess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +23,7 @@ final class PartBuffer {
   private static final String TIMER = "discard parts";
 
   private final ActiveActiveNode replica;
-  private final NodeInstance node;
+  private final NodeAccess node;
 
   // Volatile: after a restart, the transfer begins again.
   private String sender; // null if no transfer is in progress
@@ -35,7 +34,7 @@ final class PartBuffer {
 
   PartBuffer(ActiveActiveNode replica) {
     this.replica = replica;
-    this.node = EngineAccess.of(replica);
+    this.node = NodeAccess.of(replica);
   }
 
   /** Passes on an update that is no part as it is, and with the last part all of them as one. */

@@ -1,12 +1,12 @@
 package dev.understudy.activeactive;
 
-import dev.understudy.cluster.internal.Immutable;
+import dev.understudy.cluster.protocol.ImmutableRecord;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** A set of writes: of each replica, all up to a number. */
-public record VersionVector(SortedMap<String, Long> numbers) implements Immutable {
+public record VersionVector(SortedMap<String, Long> numbers) implements ImmutableRecord {
   public static final VersionVector EMPTY = new VersionVector(new TreeMap<>());
 
   public VersionVector {

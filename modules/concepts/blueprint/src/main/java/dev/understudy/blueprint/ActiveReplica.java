@@ -26,7 +26,7 @@ import dev.understudy.cluster.internal.Leaderless;
 import dev.understudy.cluster.internal.RefusalTag;
 import dev.understudy.cluster.internal.TypedKey;
 import dev.understudy.cluster.internal.control.EngineAccess;
-import dev.understudy.cluster.internal.control.RequestFilter;
+import dev.understudy.cluster.protocol.RequestFilter;
 import dev.understudy.replication.Entry;
 import dev.understudy.storage.Command;
 import java.time.Duration;

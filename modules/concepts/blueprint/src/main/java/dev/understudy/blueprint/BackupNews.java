@@ -4,7 +4,7 @@ import dev.understudy.blueprint.OwnState.MachineTypes;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.internal.control.EngineAccess;
-import dev.understudy.cluster.internal.live.Notice;
+import dev.understudy.cluster.live.Notice;
 import dev.understudy.replication.Entry;
 import java.util.Objects;
 import java.util.stream.Stream;

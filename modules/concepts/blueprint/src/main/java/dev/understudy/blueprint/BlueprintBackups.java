@@ -9,13 +9,8 @@ import dev.understudy.backup.Link;
 import dev.understudy.backup.RefusedBackupException;
 import dev.understudy.backup.Restore;
 import dev.understudy.cluster.Cluster;
-import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Require;
-import dev.understudy.cluster.internal.control.EngineAccess;
-import dev.understudy.cluster.internal.control.Member;
-import dev.understudy.sim.internal.Blocking;
 import dev.understudy.storage.Commit;
-import io.vertx.core.Context;
 import java.time.Clock;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -89,9 +84,7 @@ public final class BlueprintBackups {
 
   /** The date and time in a cluster. A simulated one has its own, which a restore to a time needs. */
   public static Clock clockOf(Cluster cluster) {
-    return EngineAccess.of(readerOf(Require.given("cluster", cluster)))
-        .machine()
-        .wallClock();
+    return BackupReader.clockIn(Require.given("cluster", cluster));
   }
 
   /**
@@ -168,28 +161,7 @@ public final class BlueprintBackups {
    *     member replicates. The member then stays down
    */
   public void restore(Cluster cluster) {
-    List<String> names = Require.given("cluster", cluster).members();
-    Member member = names.size() == 1 && cluster.placement().isEmpty()
-        ? EngineAccess.member(cluster, names.get(0))
-        : null;
-    if (member == null || !(member.node().verticle() instanceof ElectedReplica old)) {
-      throw new IllegalStateException(
-          "restore needs a blueprint with a leader and one member, in one"
-              + " process, but this cluster has " + names + ": start a new cluster with"
-              + " design.restoring(Restore.from(vault))");
-    }
-    if (!member.hasEmptyDisk()) {
-      throw new IllegalStateException("'" + member.name + "' still has its data, and a restore"
-          + " would replace that: if you mean to, call crash and loseDisk first");
-    }
-    RestoredLog latest = RestoredLog.read(Restore.from(vault));
-    boolean hasSameClients = linksMadeFrom(cluster).get(latest.link()) != null;
-    Design design = old.design.beginningWith(latest.entries(client -> hasSameClients));
-    OwnState.checkBackup(design.restored(), design.state());
-    member.restartAs(() ->
-        old instanceof StandInReplica ? new StandInReplica(design) : new ElectedReplica(design));
-    cluster.restart(member.name);
-    BackupNews.announceRestore(cluster, design);
+    OneServerRestore.run(Require.given("cluster", cluster), vault);
   }
 
   /**
@@ -267,24 +239,10 @@ public final class BlueprintBackups {
   }
 
   private Link write(Cluster cluster, Kind kind, LinkFiles files, Clock date) {
-    Link link = Blocking.await(() -> Backups.of(vault, date).create(kind, () -> files));
+    Link link = files.addTo(Backups.of(vault, date), kind);
     if (cluster.members().size() == 1 && cluster.placement().isEmpty()) {
-      linksMadeFrom(cluster).put(link, true);
+      BackupReader.remember(cluster, link);
     }
     return link;
-  }
-
-  /**
-   * The cluster remembers them in the context of its client for backups. The sessions in any other link
-   * are those of other clients, even if they have the same names.
-   */
-  private static Context linksMadeFrom(Cluster cluster) {
-    return EngineAccess.of(readerOf(cluster)).context();
-  }
-
-  private static Node readerOf(Cluster cluster) {
-    return BackupJob.in(cluster, MemberReading.nameIn(cluster))
-        .map(Node.class::cast)
-        .orElseGet(() -> MemberReading.clientIn(cluster));
   }
 }

@@ -1,6 +1,6 @@
 package dev.understudy.blueprint;
 
-import dev.understudy.replication.internal.ReplicaNotes;
+import dev.understudy.replication.ReplicaNotes;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -6,10 +6,10 @@ import dev.understudy.fencing.Fence.Stop;
 import dev.understudy.fencing.Fence.Stopped;
 import dev.understudy.fencing.Lease;
 import dev.understudy.fencing.LeaseMessage.Granted;
+import dev.understudy.fencing.LeaseRenewal;
 import dev.understudy.fencing.StorageMessage.Refused;
 import dev.understudy.fencing.StorageMessage.Write;
 import dev.understudy.fencing.StorageMessage.Written;
-import dev.understudy.fencing.internal.Renewal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +35,7 @@ class FencedReplica extends ElectedReplica {
 
   // Volatile, and new at each takeover.
   private final List<Order> unconfirmed = new ArrayList<>();
-  private Renewal lease;
+  private LeaseRenewal lease;
 
   FencedReplica(Design design) {
     super(design);
@@ -55,8 +55,8 @@ class FencedReplica extends ElectedReplica {
   void askFences(List<String> silent) {
     Duration length = design.times().lease();
     Duration marginForDrift = length.dividedBy(4);
-    lease =
-        Renewal.of(this, LEASE_SERVERS, new Lease(LEASE_SERVERS.size(), length, marginForDrift));
+    lease = LeaseRenewal.of(
+        this, LEASE_SERVERS, new Lease(LEASE_SERVERS.size(), length, marginForDrift));
     unconfirmed.clear();
     for (FenceKind fence : design.fences()) {
       // Only the power switch needs names. The other fences stop all earlier epochs.

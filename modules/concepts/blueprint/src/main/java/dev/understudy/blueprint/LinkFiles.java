@@ -1,6 +1,8 @@
 package dev.understudy.blueprint;
 
 import dev.understudy.backup.BackupTarget;
+import dev.understudy.backup.Backups;
+import dev.understudy.backup.Kind;
 import dev.understudy.backup.Link;
 import dev.understudy.backup.Piece;
 import dev.understudy.backup.Point;
@@ -60,6 +62,11 @@ record LinkFiles(
     WriteAheadLog log = append(NEW_SEGMENT, List.of(last));
     Point to = new Point(log.lastLsn(), log.checksum(), Instant.ofEpochMilli(last.epochMillis()));
     return new LinkFiles(disk, system, to, snapshots, log.extents());
+  }
+
+  /** Writes these files as the next link, and waits until that is durable. */
+  Link addTo(Backups backups, Kind kind) {
+    return Blocking.await(() -> backups.create(kind, () -> this));
   }
 
   private WriteAheadLog append(WriteAheadLog.Options sizes, List<Commit> commits) {

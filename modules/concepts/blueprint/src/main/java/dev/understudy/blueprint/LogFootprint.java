@@ -2,7 +2,7 @@ package dev.understudy.blueprint;
 
 import dev.understudy.cluster.ClientMessage.Done;
 import dev.understudy.cluster.ClientMessage.Request;
-import dev.understudy.cluster.internal.ReplicatedStore;
+import dev.understudy.cluster.protocol.ReplicatedStore;
 import dev.understudy.storage.Command;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -3,7 +3,7 @@ package dev.understudy.blueprint;
 import dev.understudy.blueprint.OwnState.MachineTypes;
 import dev.understudy.cluster.ClientMessage.Done;
 import dev.understudy.cluster.ClientMessage.Request;
-import dev.understudy.cluster.internal.ReplicatedStore;
+import dev.understudy.cluster.protocol.ReplicatedStore;
 import dev.understudy.raft.internal.Machines;
 import dev.understudy.replication.Entry;
 import dev.understudy.storage.Command;

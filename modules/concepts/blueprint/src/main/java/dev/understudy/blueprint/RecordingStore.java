@@ -5,7 +5,7 @@ import dev.understudy.cluster.ClientMessage.Rejected;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.SessionMessage.Forgotten;
 import dev.understudy.cluster.internal.CausalText;
-import dev.understudy.cluster.internal.ReplicatedStore;
+import dev.understudy.cluster.protocol.ReplicatedStore;
 import dev.understudy.storage.Command;
 import dev.understudy.storage.Commit;
 import dev.understudy.storage.ExactlyOnceStore.Session;

@@ -1,8 +1,10 @@
 package dev.understudy.blueprint;
 
 import dev.understudy.blueprint.OwnState.MachineTypes;
-import dev.understudy.cluster.internal.ReplicatedStore;
-import dev.understudy.cluster.internal.node.NodeInstance;
+import dev.understudy.cluster.Node;
+import dev.understudy.cluster.internal.control.EngineAccess;
+import dev.understudy.cluster.protocol.NodeAccess;
+import dev.understudy.cluster.protocol.ReplicatedStore;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
@@ -40,17 +42,19 @@ final class Stores implements Supplier<ReplicatedStore> {
   }
 
   /** Lets {@code Cluster.state} find the user's state at this member. */
-  void showState(NodeInstance member) {
+  void showState(Node member) {
     if (own.isPresent()) {
-      member.machineView().showState(() -> latest.orElseThrow().machine.state());
+      EngineAccess.of(member)
+          .machineView()
+          .showState(() -> latest.orElseThrow().machine.state());
     }
   }
 
   /** At a start, refuses a folder with other data than this member's, and marks an empty one. */
-  void claimFolder(NodeInstance member, boolean hasEntries) {
-    Optional<MachineTypes> stored = member.storage().load(MachineTypes.class);
+  void claimFolder(NodeAccess member, boolean hasEntries) {
+    Optional<MachineTypes> stored = member.load(MachineTypes.class);
     if (stored.isEmpty() && !hasEntries) {
-      own.ifPresent(state -> member.storage().save(state.types()));
+      own.ifPresent(state -> member.save(state.types()));
       return;
     }
     OwnState.mismatch(stored, own).ifPresent(reason -> {

@@ -8,7 +8,7 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.trace.TraceEvent.Noted;
 import dev.understudy.election.BullyNode;
 import dev.understudy.replication.Mode;
-import dev.understudy.replication.internal.ReplicaNotes;
+import dev.understudy.replication.ReplicaNotes;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

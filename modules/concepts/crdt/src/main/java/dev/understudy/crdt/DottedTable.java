@@ -1,6 +1,6 @@
 package dev.understudy.crdt;
 
-import dev.understudy.cluster.internal.Persistent;
+import dev.understudy.cluster.protocol.PersistentCollection;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,7 +17,7 @@ import java.util.function.ToLongBiFunction;
  * A {@link Table} whose values belong to dots. The delta of a removal names only dots, so this keeps
  * an index from dots to keys. Without it, each delta would have to visit every key.
  */
-final class DottedTable<V> extends AbstractMap<String, V> implements Persistent {
+final class DottedTable<V> extends AbstractMap<String, V> implements PersistentCollection {
   /** The index pays only for a change of less than one in so many keys. */
   private static final int KEYS_PER_CHANGE = 8;
 

@@ -1,16 +1,13 @@
 package dev.understudy.crdt;
 
-import dev.understudy.cluster.internal.control.EngineAccess;
-import dev.understudy.cluster.internal.node.NodeInstance;
-import dev.understudy.cluster.internal.node.NodeStorage;
+import dev.understudy.cluster.protocol.NodeAccess;
 import dev.understudy.crdt.DeltaSaver.StagedDeltas;
 import java.util.List;
 import java.util.function.BinaryOperator;
 
 /** The value of a {@link MergingNode}, which it keeps on that node's disk. */
 final class DurableValue<S extends Record> {
-  private final NodeInstance node;
-  private final NodeStorage storage;
+  private final NodeAccess node;
   private final boolean isOfSubclass;
   private final Class<S> type;
   private final BinaryOperator<S> merge;
@@ -20,14 +17,11 @@ final class DurableValue<S extends Record> {
 
   DurableValue(MergingNode<S> owner, S initial, BinaryOperator<S> merge) {
     this.merge = merge;
-    node = EngineAccess.of(owner);
-    storage = node.storage();
+    node = NodeAccess.of(owner);
     isOfSubclass = owner.getClass() != MergingNode.class && owner.getClass() != CrdtNode.class;
     type = readableTypeOf(initial);
-    deltas = new DeltaSaver<>(
-        this::maySaveDeltas, merge, storage::save, storage::stage, storage::unstage);
-    saver =
-        new ValueSaver(node::runBeforeFlush, deltas::save, () -> storage.compactLog(0, List.of()));
+    deltas = new DeltaSaver<>(this::maySaveDeltas, merge, node::save, node::stage, node::unstage);
+    saver = new ValueSaver(node::runBeforeFlush, deltas::save, () -> node.compactLog(0, List.of()));
     value = initial;
   }
 
@@ -50,9 +44,9 @@ final class DurableValue<S extends Record> {
 
   /** Takes the value from the disk, if there is one. */
   void load() {
-    value = storage.load(type).map(saver::onLoaded).orElse(value);
-    if (storage.load(StagedDeltas.class).filter(StagedDeltas::arePresent).isPresent()) {
-      value = deltas.restore(value, storage.loadStaged(type), merge);
+    value = node.load(type).map(saver::onLoaded).orElse(value);
+    if (node.load(StagedDeltas.class).filter(StagedDeltas::arePresent).isPresent()) {
+      value = deltas.restore(value, node.loadStaged(type), merge);
     }
   }
 

@@ -1,8 +1,7 @@
 package dev.understudy.crdt;
 
 import dev.understudy.cluster.Node;
-import dev.understudy.cluster.internal.control.EngineAccess;
-import dev.understudy.cluster.internal.node.NodeInstance;
+import dev.understudy.cluster.protocol.NodeAccess;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,7 +25,7 @@ final class GossipTimer {
     long lastHeard = -1; // the round of its last message; -1 if this node has sent since
   }
 
-  private final NodeInstance node;
+  private final NodeAccess node;
   private long round;
 
   // Since the value last changed.
@@ -34,7 +33,7 @@ final class GossipTimer {
   private long weight; // 0 until it is needed
 
   GossipTimer(Node node) {
-    this.node = EngineAccess.of(node);
+    this.node = NodeAccess.of(node);
   }
 
   /** No peer is known to have the new value. */

@@ -1,6 +1,6 @@
 package dev.understudy.crdt;
 
-import dev.understudy.cluster.internal.Persistent;
+import dev.understudy.cluster.protocol.PersistentCollection;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ import java.util.function.ToLongBiFunction;
  * on this class: any map and any set would do.
  */
 final class Table<K extends Comparable<? super K>, V> extends AbstractMap<K, V>
-    implements Persistent {
+    implements PersistentCollection {
   private final Tree<K, V> root;
 
   private Table(Tree<K, V> root) {
@@ -159,7 +159,7 @@ final class Table<K extends Comparable<? super K>, V> extends AbstractMap<K, V>
     return super.hashCode();
   }
 
-  private final class Keys extends AbstractSet<K> implements Persistent {
+  private final class Keys extends AbstractSet<K> implements PersistentCollection {
     Table<K, V> table() {
       return Table.this;
     }

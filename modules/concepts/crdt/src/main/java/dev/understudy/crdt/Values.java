@@ -1,6 +1,6 @@
 package dev.understudy.crdt;
 
-import dev.understudy.cluster.internal.Persistent;
+import dev.understudy.cluster.protocol.PersistentCollection;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -77,7 +77,7 @@ final class Values {
 
   /** The number of parts in a value, however deep. */
   static long weight(Object value) {
-    if (value instanceof Persistent shared) {
+    if (value instanceof PersistentCollection shared) {
       return 1 + shared.sum(OF_ENTRY);
     }
     long weight = 1L + (value instanceof String text ? text.length() / LETTERS_PER_PART : 0);

@@ -1,8 +1,8 @@
 package dev.understudy.election;
 
-import dev.understudy.cluster.internal.live.Glance;
-import dev.understudy.cluster.internal.live.Peek;
-import dev.understudy.cluster.internal.live.Reporter;
+import dev.understudy.cluster.live.Glance;
+import dev.understudy.cluster.live.Peek;
+import dev.understudy.cluster.live.Reporter;
 import java.util.List;
 import java.util.Optional;
 

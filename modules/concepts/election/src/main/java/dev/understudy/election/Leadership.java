@@ -1,6 +1,5 @@
 package dev.understudy.election;
 
-import dev.understudy.cluster.internal.Traces;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.cluster.trace.TraceEvent.FaultBegan;
@@ -29,7 +28,7 @@ public record Leadership(String node, long term, Duration from, Duration to) {
    * @throws IllegalArgumentException if the trace has forgotten its oldest roles
    */
   public static List<Leadership> of(Trace trace) {
-    Traces.requireHistory(trace, "who led when");
+    trace.requireHistory("who led when");
     List<Leadership> all = new ArrayList<>();
     SortedMap<String, Leadership> standing = new TreeMap<>(); // by node
     Duration now = Duration.ZERO;

@@ -1,11 +1,11 @@
 package dev.understudy.fencing;
 
-import dev.understudy.cluster.internal.live.Glance;
-import dev.understudy.cluster.internal.live.Glance.Duty;
-import dev.understudy.cluster.internal.live.Glance.Service;
-import dev.understudy.cluster.internal.live.Notice;
-import dev.understudy.cluster.internal.live.Peek;
-import dev.understudy.cluster.internal.live.Reporter;
+import dev.understudy.cluster.live.Glance;
+import dev.understudy.cluster.live.Glance.Duty;
+import dev.understudy.cluster.live.Glance.Service;
+import dev.understudy.cluster.live.Notice;
+import dev.understudy.cluster.live.Peek;
+import dev.understudy.cluster.live.Reporter;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.fencing.LeaseMessage.Renew;
 import dev.understudy.fencing.StorageMessage.Write;

@@ -9,7 +9,6 @@ import dev.understudy.fencing.LeaseMessage.Granted;
 import dev.understudy.fencing.TokenMessage.Acquire;
 import dev.understudy.fencing.TokenMessage.Acquired;
 import dev.understudy.fencing.TokenMessage.Taken;
-import dev.understudy.fencing.internal.Renewal;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
@@ -43,7 +42,7 @@ public final class LeaseHolder extends Node {
 
   // Volatile: a holder that restarts acquires the lease again, with a new token.
   private Lease lease;
-  private Renewal renewal; // null while it waits
+  private LeaseRenewal renewal; // null while it waits
   private volatile State latest = new State(0, Duration.ZERO); // other threads read it
 
   /** Creates a holder that asks the lease server with this name. */
@@ -96,7 +95,7 @@ public final class LeaseHolder extends Node {
 
   private void onAcquired(Duration askedAt, Acquired acquired) {
     lease = new Lease(1, acquired.length(), acquired.length().dividedBy(4));
-    Renewal next = Renewal.traced(this, List.of(server), lease);
+    LeaseRenewal next = LeaseRenewal.traced(this, List.of(server), lease);
     next.onGranted(server, new Granted(acquired.token(), askedAt));
     if (next.isValid()) { // the answer may come too late
       renewal = next;

@@ -1,10 +1,10 @@
 package dev.understudy.raft;
 
-import dev.understudy.cluster.internal.live.Glance;
-import dev.understudy.cluster.internal.live.LogShape;
-import dev.understudy.cluster.internal.live.Peek;
-import dev.understudy.cluster.internal.live.Reporter;
-import dev.understudy.cluster.internal.live.WriteTally;
+import dev.understudy.cluster.live.Glance;
+import dev.understudy.cluster.live.LogShape;
+import dev.understudy.cluster.live.Peek;
+import dev.understudy.cluster.live.Reporter;
+import dev.understudy.cluster.live.WriteTally;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

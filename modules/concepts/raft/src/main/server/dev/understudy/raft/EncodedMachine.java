@@ -4,6 +4,7 @@ import dev.understudy.cluster.ClientMessage.Done;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.RecordCodec;
 import dev.understudy.cluster.ValueCodec;
+import dev.understudy.cluster.internal.control.EngineAccess;
 import dev.understudy.cluster.internal.forms.Advice;
 import dev.understudy.cluster.internal.forms.Difference;
 import dev.understudy.cluster.internal.forms.FormCodec;
@@ -98,6 +99,11 @@ final class EncodedMachine<C, R, S> {
 
   String stateForm() {
     return states.form();
+  }
+
+  /** Lets {@code Cluster.state} find this machine's state at its member. */
+  void showStateAt(RaftServer member) {
+    EngineAccess.of(member).machineView().showState(this::copyOfState);
   }
 
   /** The present state, which later commands do not change, and which changes nothing here. */

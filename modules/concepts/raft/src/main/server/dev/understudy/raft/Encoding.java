@@ -1,7 +1,9 @@
 package dev.understudy.raft;
 
+import dev.understudy.cluster.Client;
 import dev.understudy.cluster.ValueCodec;
 import dev.understudy.cluster.internal.TypedKey;
+import dev.understudy.cluster.internal.control.EngineAccess;
 import dev.understudy.cluster.internal.forms.FormCodec;
 import dev.understudy.cluster.internal.node.MachineView;
 import dev.understudy.storage.Command;
@@ -38,6 +40,10 @@ record Encoding<C, R>(
         },
         results::encode,
         results::decode);
+  }
+
+  void nameCommandsAt(Client client) {
+    nameCommands.accept(EngineAccess.of(client).machineView());
   }
 
   /** False for a command of a key-value store. Release 1.0.0 of this library left the key empty. */

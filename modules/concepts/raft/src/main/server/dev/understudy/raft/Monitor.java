@@ -6,6 +6,7 @@ import dev.understudy.cluster.internal.StopCause;
 import dev.understudy.raft.RaftNode.Role;
 import dev.understudy.raft.RaftServer.Health;
 import dev.understudy.raft.RaftServer.Status;
+import dev.understudy.sim.internal.Callbacks;
 import io.vertx.core.Future;
 import java.util.Collections;
 import java.util.List;
@@ -53,6 +54,11 @@ final class Monitor {
   void listen(Consumer<Status> listener) {
     forgetEnded();
     listeners.add(new Listener(ListenerOwner.current(), listener));
+  }
+
+  /** The member's end for a caller, whose callbacks' exceptions are reported like the member's own. */
+  Future<Void> stopped(Future<Void> endOfLife) {
+    return Callbacks.cover(watch(endOfLife), endOfLife);
   }
 
   Future<Void> watch(Future<Void> end) {

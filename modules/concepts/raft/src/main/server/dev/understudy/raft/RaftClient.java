@@ -3,6 +3,7 @@ package dev.understudy.raft;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.Outcome.Cause;
+import dev.understudy.cluster.internal.ClientReason;
 import dev.understudy.cluster.internal.control.EngineAccess;
 import dev.understudy.raft.internal.Machines;
 import dev.understudy.storage.Command;
@@ -24,7 +25,7 @@ public final class RaftClient<C, R> {
   public static final int MOST_WAITING = 10_000;
 
   static {
-    Machines.provide(MachineStore::new);
+    MachineStore.offerToOtherModules();
   }
 
   private final AtomicInteger waiting = new AtomicInteger();
@@ -36,7 +37,7 @@ public final class RaftClient<C, R> {
     this.encoding = Encoding.of(machine);
     this.classes = machine.getClassLoader();
     this.client = client;
-    encoding.nameCommands().accept(EngineAccess.of(client).machineView());
+    encoding.nameCommandsAt(client);
   }
 
   /** Sends the commands of this machine through a client of any world. */

@@ -7,7 +7,6 @@ import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.ConnectionRefused;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Position;
-import dev.understudy.cluster.internal.control.EngineAccess;
 import dev.understudy.raft.Admission.Origin;
 import dev.understudy.raft.EncodedMachine.Unreadable;
 import dev.understudy.raft.RaftMessage.AppendEntries;
@@ -23,7 +22,6 @@ import dev.understudy.raft.ServerMessage.Release;
 import dev.understudy.raft.ServerMessage.ReleaseReply;
 import dev.understudy.raft.ServerMessage.TimeoutNow;
 import dev.understudy.raft.ServerMessage.Welcome;
-import dev.understudy.sim.internal.Callbacks;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -145,7 +143,7 @@ public final class RaftServer extends RaftNode {
     this.options = options;
     this.machine = new EncodedMachine<>(machine);
     isKeyValueStore = machine instanceof KeyValueMachine;
-    EngineAccess.of(this).machineView().showState(this.machine::copyOfState);
+    this.machine.showStateAt(this);
     endOfLife().onComplete(end -> monitor.onEnd(end.cause()));
     endOfLife().onComplete(end -> watches.onEnd());
   }
@@ -185,15 +183,15 @@ public final class RaftServer extends RaftNode {
   @SuppressWarnings("unchecked") // a server has no type arguments
   public <R> Future<Runnable> watch(Object readOnlyCommand, Consumer<R> listener) {
     Objects.requireNonNull(readOnlyCommand, "the command is null");
-    Future<Runnable> added =
-        watches.add(readOnlyCommand, text -> listener.accept((R) machine.resultOf(text)));
+    Future<Runnable> added = watches.add(
+        readOnlyCommand, text -> listener.accept((R) machine.resultOf(text)), endOfLife());
     begin(Promise::complete); // causes a turn
-    return Callbacks.cover(added, endOfLife());
+    return added;
   }
 
   /** Completes when this member ends, and fails with the cause if it has stopped by itself. */
   public Future<Void> stopped() {
-    return Callbacks.cover(monitor.watch(endOfLife()), endOfLife());
+    return monitor.stopped(endOfLife());
   }
 
   /**

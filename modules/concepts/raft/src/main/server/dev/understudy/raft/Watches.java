@@ -2,6 +2,7 @@ package dev.understudy.raft;
 
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.internal.ListenerOwner;
+import dev.understudy.sim.internal.Callbacks;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
@@ -23,15 +24,15 @@ final class Watches {
     this.raft = raft;
   }
 
-  Future<Runnable> add(Object query, Consumer<String> listener) {
+  Future<Runnable> add(Object query, Consumer<String> listener, Future<Void> endOfLife) {
     Watch watch = new Watch(query, listener);
     all.add(watch);
     if (hasEnded) {
       onEnd();
     }
-    return raft.monitor
-        .watch(watch.accepted.future())
-        .map(accepted -> () -> watch.isCancelled = true);
+    Future<Runnable> added =
+        raft.monitor.watch(watch.accepted.future()).map(accepted -> () -> watch.isCancelled = true);
+    return Callbacks.cover(added, endOfLife);
   }
 
   void onEnd() {

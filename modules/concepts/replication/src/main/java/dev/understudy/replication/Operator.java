@@ -10,7 +10,6 @@ import dev.understudy.replication.ReplicationMessage.Standing;
 import dev.understudy.replication.ReplicationMessage.Survey;
 import dev.understudy.replication.ReplicationMessage.Switch;
 import dev.understudy.replication.ReplicationMessage.Switched;
-import dev.understudy.replication.internal.SurveyAnswers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;

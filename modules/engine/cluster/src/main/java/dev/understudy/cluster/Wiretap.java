@@ -1,6 +1,5 @@
 package dev.understudy.cluster;
 
-import dev.understudy.cluster.internal.Traces;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.cluster.trace.TraceEvent.Delivered;
@@ -44,7 +43,7 @@ public final class Wiretap {
 
   private List<TraceEvent> events() {
     Trace trace = cluster.trace();
-    Traces.requireAllEvents(trace, "what '" + node + "' has sent");
+    trace.requireAllEvents("what '" + node + "' has sent");
     return trace.events();
   }
 }

@@ -3,7 +3,7 @@ package dev.understudy.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.internal.control.EngineAccess;
-import dev.understudy.cluster.internal.live.Peek;
+import dev.understudy.cluster.live.Peek;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

@@ -3,14 +3,14 @@ package dev.understudy.coordination;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.ValueCodec;
-import dev.understudy.cluster.internal.CallingVerticle;
-import dev.understudy.cluster.internal.control.EngineAccess;
+import dev.understudy.cluster.protocol.NodeAccess;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Timer;
 import io.vertx.core.VerticleBase;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.logging.Logger;
@@ -100,8 +100,7 @@ public final class SingletonJob extends VerticleBase {
 
   /** A restore takes the lease back, but not the clock. */
   private long nextToken() {
-    return Math.max(
-        lease.token() + 1, EngineAccess.of(client).machine().wallClock().millis());
+    return Math.max(lease.token() + 1, NodeAccess.of(client).wallClock().toEpochMilli());
   }
 
   private void claim(Lease wanted) {
@@ -134,7 +133,7 @@ public final class SingletonJob extends VerticleBase {
 
   /** Handles the result if there is one, and polls again in any case. */
   private void ask(Future<Outcome<String>> call, Consumer<String> onResult) {
-    call.onSuccess(outcome -> CallingVerticle.runOn(context, () -> {
+    call.onSuccess(outcome -> runOnContext(() -> {
       if (isStopped) {
         return;
       }
@@ -145,6 +144,14 @@ public final class SingletonJob extends VerticleBase {
         LOG.warning("cannot reach the lease '" + key + "': " + outcome);
       }
     }));
+  }
+
+  private void runOnContext(Runnable task) {
+    try {
+      context.runOnContext(there -> task.run());
+    } catch (RejectedExecutionException vertxHasClosed) {
+      return; // the job has ended with it
+    }
   }
 
   private void endUnlessRenewed(Lease ended) {

@@ -3,10 +3,10 @@ package dev.understudy.failover;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.fencing.Lease;
 import dev.understudy.fencing.LeaseMessage.Granted;
+import dev.understudy.fencing.LeaseRenewal;
 import dev.understudy.fencing.StorageMessage.Refused;
 import dev.understudy.fencing.StorageMessage.Write;
 import dev.understudy.fencing.StorageMessage.Written;
-import dev.understudy.fencing.internal.Renewal;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.lesson.LogReplica;
 import java.time.Duration;
@@ -32,7 +32,7 @@ public final class CheckpointingReplica extends LogReplica {
   private final List<String> leaseServers;
 
   // Volatile.
-  private final Renewal renewal;
+  private final LeaseRenewal renewal;
   private long resumedEpoch; // the one that it led when it restarted; 0 if none
   private final SortedSet<String> confirming = new TreeSet<>(); // followers, since the restart
 
@@ -49,7 +49,7 @@ public final class CheckpointingReplica extends LogReplica {
     this.storage = storage;
     this.leaseServers = leaseServers;
     Lease lease = new Lease(leaseServers.size(), leaseLength, leaseLength.dividedBy(10));
-    this.renewal = Renewal.of(this, leaseServers, lease);
+    this.renewal = LeaseRenewal.of(this, leaseServers, lease);
   }
 
   @Override

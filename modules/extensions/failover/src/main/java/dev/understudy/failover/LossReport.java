@@ -4,7 +4,7 @@ import dev.understudy.failover.Orchestrator.Failover;
 import dev.understudy.replication.Configuration;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.ReplicationMessage.Standing;
-import dev.understudy.replication.internal.SurveyAnswers;
+import dev.understudy.replication.SurveyAnswers;
 import java.util.Map;
 
 /**

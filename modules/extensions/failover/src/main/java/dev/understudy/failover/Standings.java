@@ -2,7 +2,7 @@ package dev.understudy.failover;
 
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.ReplicationMessage.Standing;
-import dev.understudy.replication.internal.SurveyAnswers;
+import dev.understudy.replication.SurveyAnswers;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -9,7 +9,7 @@ import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Outcome;
-import dev.understudy.cluster.internal.control.RequestFilter;
+import dev.understudy.cluster.protocol.RequestFilter;
 import dev.understudy.quorum.Change.Claim;
 import dev.understudy.quorum.Change.Copy;
 import dev.understudy.quorum.Change.Hint;

@@ -1,6 +1,5 @@
 package dev.understudy.replica;
 
-import dev.understudy.replication.internal.ReplicaNotes;
 import java.time.Duration;
 import java.util.Locale;
 

@@ -8,7 +8,7 @@ import dev.understudy.cluster.ClientMessage.Rejected;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Node;
-import dev.understudy.cluster.internal.control.RequestFilter;
+import dev.understudy.cluster.protocol.RequestFilter;
 import dev.understudy.storage.ExactlyOnceStore;
 import dev.understudy.storage.ExactlyOnceStore.Answer;
 import dev.understudy.storage.ExactlyOnceStore.Session;

@@ -1,6 +1,5 @@
 package dev.understudy.stateless;
 
-import dev.understudy.cluster.internal.Traces;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.stateless.StatelessMessage.Work;
@@ -40,8 +39,8 @@ public record Served(
    * @throws IllegalArgumentException if it has forgotten events; retries are counted from messages
    */
   public static Served of(Trace trace) {
-    Traces.requireCalls(trace, "how the clients were served");
-    Traces.requireAllEvents(trace, "how the clients were served");
+    trace.requireCalls("how the clients were served");
+    trace.requireAllEvents("how the clients were served");
     List<Trace.Call> calls = trace.calls();
     List<TraceEvent> events = trace.events();
     return new Served(

@@ -1,9 +1,9 @@
 package dev.understudy.text;
 
-import dev.understudy.cluster.internal.live.Glance;
-import dev.understudy.cluster.internal.live.LogShape;
-import dev.understudy.cluster.internal.live.Peek;
-import dev.understudy.cluster.internal.live.Reporter;
+import dev.understudy.cluster.live.Glance;
+import dev.understudy.cluster.live.LogShape;
+import dev.understudy.cluster.live.Peek;
+import dev.understudy.cluster.live.Reporter;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,6 @@
 package dev.understudy.checker;
 
 import dev.understudy.cluster.Outcome;
-import dev.understudy.cluster.internal.Traces;
 import dev.understudy.cluster.trace.Aside;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
@@ -100,7 +99,7 @@ public final class Drill {
    *     if the trace {@link Trace#hasShortenedHistory}
    */
   public static DrillRun measure(Trace trace, String auditor) {
-    Traces.requireCalls(trace, "the cost of the failure");
+    trace.requireCalls("the cost of the failure");
     return new Drill(trace, auditor).run();
   }
 
@@ -110,7 +109,7 @@ public final class Drill {
    * @throws IllegalArgumentException as {@link #measure} does
    */
   public static Optional<Downtime> longestDowntime(Trace trace, String auditor) {
-    Traces.requireCalls(trace, "the cost of the failure");
+    trace.requireCalls("the cost of the failure");
     return new Drill(trace, auditor).longestDowntime();
   }
 

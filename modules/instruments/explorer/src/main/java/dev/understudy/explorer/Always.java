@@ -1,5 +1,7 @@
 package dev.understudy.explorer;
 
+import dev.understudy.cluster.internal.PromiseText;
+
 /**
  * A promise that must hold at every moment. Promises about a single node belong into the node, as
  * its invariants.
@@ -11,4 +13,9 @@ public interface Always {
    * moment.
    */
   String brokenAt(Moment moment);
+
+  /** The result of {@link #brokenAt} for a broken promise, worded like that of an invariant. */
+  static String broken(String promise, String found) {
+    return PromiseText.message(promise, found);
+  }
 }

@@ -6,7 +6,7 @@ import dev.understudy.choosing.Run.Step;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.trace.Recorder;
 import dev.understudy.cluster.trace.TraceEvent;
-import dev.understudy.replication.internal.ReplicaNotes;
+import dev.understudy.replication.ReplicaNotes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

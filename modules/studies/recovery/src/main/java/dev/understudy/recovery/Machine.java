@@ -14,7 +14,7 @@ import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Require;
-import dev.understudy.cluster.internal.control.RequestFilter;
+import dev.understudy.cluster.protocol.RequestFilter;
 import dev.understudy.recovery.RecoveryMessage.Alive;
 import dev.understudy.recovery.RecoveryMessage.Heartbeat;
 import dev.understudy.recovery.RecoveryMessage.TakeOver;

@@ -3,7 +3,7 @@ package dev.understudy.recovery;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
-import dev.understudy.cluster.internal.Harm;
+import dev.understudy.cluster.protocol.Harm;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

@@ -4,7 +4,7 @@ import dev.understudy.checker.DrillReport.Distribution;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
-import dev.understudy.cluster.internal.Harm;
+import dev.understudy.cluster.protocol.Harm;
 import java.time.Duration;
 import java.util.List;
 

@@ -7,7 +7,7 @@ import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import dev.understudy.activeactive.ActiveActiveNode;
 import dev.understudy.cluster.Node;
-import dev.understudy.cluster.internal.live.Reporter;
+import dev.understudy.cluster.live.Reporter;
 import dev.understudy.crdt.MergingNode;
 import dev.understudy.display.internal.live.Reporters;
 import dev.understudy.election.BullyNode;

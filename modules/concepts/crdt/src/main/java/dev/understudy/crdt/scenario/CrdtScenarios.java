@@ -4,7 +4,7 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
-import dev.understudy.cluster.internal.Harm;
+import dev.understudy.cluster.protocol.Harm;
 import dev.understudy.crdt.CrdtNode;
 import dev.understudy.crdt.GCounter;
 import dev.understudy.crdt.LwwRegister;

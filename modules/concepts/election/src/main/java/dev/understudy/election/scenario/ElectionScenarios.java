@@ -4,7 +4,7 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
-import dev.understudy.cluster.internal.Harm;
+import dev.understudy.cluster.protocol.Harm;
 import dev.understudy.cluster.trace.TraceEvent.Sent;
 import dev.understudy.election.BullyMessage.Heartbeat;
 import dev.understudy.election.BullyNode;

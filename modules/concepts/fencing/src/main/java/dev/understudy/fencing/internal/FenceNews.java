@@ -1,8 +1,8 @@
 package dev.understudy.fencing.internal;
 
-import dev.understudy.cluster.internal.live.Glance.Duty;
-import dev.understudy.cluster.internal.live.Notice;
-import dev.understudy.cluster.internal.live.Notice.Kind;
+import dev.understudy.cluster.live.Glance.Duty;
+import dev.understudy.cluster.live.Notice;
+import dev.understudy.cluster.live.Notice.Kind;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.cluster.trace.TraceEvent.FaultKind;
 import dev.understudy.fencing.LeaseMessage.Granted;

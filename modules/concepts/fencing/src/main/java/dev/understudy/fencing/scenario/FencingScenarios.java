@@ -5,7 +5,7 @@ import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.fault.Fault.Traffic;
-import dev.understudy.cluster.internal.Harm;
+import dev.understudy.cluster.protocol.Harm;
 import dev.understudy.fencing.FencedStorage;
 import dev.understudy.fencing.Lease;
 import dev.understudy.fencing.LeaseServer;

@@ -4,10 +4,10 @@ import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Node;
 import dev.understudy.fencing.Lease;
 import dev.understudy.fencing.LeaseMessage.Granted;
+import dev.understudy.fencing.LeaseRenewal;
 import dev.understudy.fencing.StorageMessage.Refused;
 import dev.understudy.fencing.StorageMessage.Write;
 import dev.understudy.fencing.StorageMessage.Written;
-import dev.understudy.fencing.internal.Renewal;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -30,7 +30,7 @@ public final class Leader extends Node {
   public record State(long epoch, boolean mayAct, int refused) {}
 
   private final List<String> leaseServers;
-  private final Renewal renewal;
+  private final LeaseRenewal renewal;
   private final List<String> storages;
 
   // Volatile: a leader that restarts waits until it is told to lead again.
@@ -47,7 +47,7 @@ public final class Leader extends Node {
    */
   public Leader(List<String> leaseServers, Lease lease, List<String> storages) {
     this.leaseServers = leaseServers;
-    this.renewal = Renewal.traced(this, leaseServers, lease);
+    this.renewal = LeaseRenewal.traced(this, leaseServers, lease);
     this.storages = storages;
   }
 
@@ -58,7 +58,7 @@ public final class Leader extends Node {
       Predicate<Duration> isValid,
       List<String> storages) {
     this.leaseServers = leaseServers;
-    this.renewal = new Renewal(this, leaseServers, onGranted, isValid);
+    this.renewal = new LeaseRenewal(this, leaseServers, onGranted, isValid);
     this.storages = storages;
   }
 

@@ -1,6 +1,6 @@
 package dev.understudy.raft.internal;
 
-import dev.understudy.cluster.internal.ReplicatedStore;
+import dev.understudy.cluster.protocol.ReplicatedStore;
 import dev.understudy.raft.RaftClient;
 import dev.understudy.raft.StateMachine;
 import java.lang.invoke.MethodHandles;

@@ -1,10 +1,10 @@
 package dev.understudy.replication.lesson;
 
-import dev.understudy.cluster.internal.live.Glance;
-import dev.understudy.cluster.internal.live.LogShape;
-import dev.understudy.cluster.internal.live.Peek;
-import dev.understudy.cluster.internal.live.Reporter;
-import dev.understudy.cluster.internal.live.WriteTally;
+import dev.understudy.cluster.live.Glance;
+import dev.understudy.cluster.live.LogShape;
+import dev.understudy.cluster.live.Peek;
+import dev.understudy.cluster.live.Reporter;
+import dev.understudy.cluster.live.WriteTally;
 import dev.understudy.replication.Entry;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Log;
 import dev.understudy.cluster.Node;
-import dev.understudy.cluster.internal.control.RequestFilter;
+import dev.understudy.cluster.protocol.RequestFilter;
 import dev.understudy.storage.ExactlyOnceStore;
 import dev.understudy.zoo.games.BackupGame.Durability;
 import java.time.Duration;

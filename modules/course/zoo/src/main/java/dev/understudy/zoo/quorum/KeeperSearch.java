@@ -3,10 +3,10 @@ package dev.understudy.zoo.quorum;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
-import dev.understudy.cluster.internal.PromiseText;
 import dev.understudy.cluster.trace.TraceEvent.ClientCalled;
 import dev.understudy.cluster.trace.TraceEvent.ClientReturned;
 import dev.understudy.explorer.Act;
+import dev.understudy.explorer.Always;
 import dev.understudy.explorer.Bounds;
 import dev.understudy.explorer.Moment;
 import dev.understudy.explorer.Subject;
@@ -66,7 +66,7 @@ public final class KeeperSearch {
       if (isAcknowledged
           && !moment.situation(node).isDown()
           && !state.copies().containsKey("toy")) {
-        return PromiseText.message(
+        return Always.broken(
             "K1 an acknowledged write is on the disks of w owners", "not on that of " + node);
       }
     }
@@ -81,7 +81,7 @@ public final class KeeperSearch {
           if (write.ok()
               && read.atNanos() > write.atNanos()
               && seen.outcome().equals(Outcome.ok(null))) {
-            return PromiseText.message("K1 reads and writes are linearizable", "bob sees nothing");
+            return Always.broken("K1 reads and writes are linearizable", "bob sees nothing");
           }
         }
       }

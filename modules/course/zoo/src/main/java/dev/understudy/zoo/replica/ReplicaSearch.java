@@ -3,10 +3,10 @@ package dev.understudy.zoo.replica;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Cluster;
-import dev.understudy.cluster.internal.PromiseText;
 import dev.understudy.cluster.trace.TraceEvent.ClientCalled;
 import dev.understudy.cluster.trace.TraceEvent.ClientReturned;
 import dev.understudy.explorer.Act;
+import dev.understudy.explorer.Always;
 import dev.understudy.explorer.Bounds;
 import dev.understudy.explorer.Moment;
 import dev.understudy.explorer.Subject;
@@ -111,7 +111,7 @@ public final class ReplicaSearch {
           && !moment.situation(name).isDown();
       for (Request request : acknowledged) {
         if (leads && !holds(moment, name, request)) {
-          return PromiseText.message(
+          return Always.broken(
               "R1 an acknowledged write is on every later leader",
               name + ", leader of epoch " + latest + ", does not hold " + words(request));
         }
@@ -128,7 +128,7 @@ public final class ReplicaSearch {
           .filter(name -> !moment.situation(name).isDown() && !holds(moment, name, request))
           .toList();
       if (replicas.size() - without.size() < replicas.size() / 2 + 1) {
-        return PromiseText.message(
+        return Always.broken(
             "R2 an acknowledged write is in the logs of a majority",
             "not in those of " + String.join(" and ", without) + ": " + words(request));
       }
@@ -150,7 +150,7 @@ public final class ReplicaSearch {
       String chosen = acknowledged.isEmpty() || answer.size() < 2 ? "" : choice(moment, answer);
       for (Request request : acknowledged) {
         if (!chosen.isEmpty() && !holds(moment, chosen, request)) {
-          return PromiseText.message(
+          return Always.broken(
               "R1 every replica that could be promoted holds what was acknowledged",
               chosen + ", the best of " + String.join(" and ", answer) + ", does not hold "
                   + words(request));

@@ -2,6 +2,7 @@ package dev.understudy.cluster.internal;
 
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Scenario;
+import dev.understudy.cluster.protocol.Harm;
 import java.util.Optional;
 
 /** A story with what is known about it before it is played. */
@@ -20,7 +21,8 @@ public record MarkedStory(
     return new MarkedStory(story, Optional.of(reason), harm);
   }
 
-  MarkedStory showing(Harm shown) {
+  /** A copy that shows this harm. */
+  public MarkedStory showing(Harm shown) {
     return new MarkedStory(story, whyVirtualTime, Optional.of(shown));
   }
 

@@ -3,6 +3,7 @@ package dev.understudy.cluster.trace;
 import dev.understudy.cluster.internal.MachineCall;
 import dev.understudy.cluster.internal.Persistent;
 import dev.understudy.cluster.internal.StoredComponents;
+import dev.understudy.cluster.protocol.PersistentCollection;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -104,7 +105,7 @@ final class StableHash {
   }
 
   private static long ofOther(Object value) {
-    if (value instanceof Persistent shared) {
+    if (value instanceof PersistentCollection shared) {
       return value instanceof Map
           ? mix(19, 19 + shared.sum(OF_ENTRY))
           : mix(23, 23 + shared.sum(OF_ELEMENT));

@@ -51,6 +51,26 @@ public record Trace(long seed, List<TraceEvent> events, long hash) {
     return Traces.lacksBeginning(this) || Traces.lacksEnd(this);
   }
 
+  /**
+   * Throws an {@link IllegalArgumentException} if this trace has forgotten its oldest calls, roles and
+   * faults.
+   *
+   * @param answer what the caller wants to find out, such as "who led when"
+   */
+  public void requireHistory(String answer) {
+    Traces.requireHistory(this, answer);
+  }
+
+  /** Like {@link #requireHistory}, for a caller that needs the calls up to the end of the run. */
+  public void requireCalls(String answer) {
+    Traces.requireCalls(this, answer);
+  }
+
+  /** Like {@link #requireHistory}, for a caller that also reads messages, saves or notes. */
+  public void requireAllEvents(String answer) {
+    Traces.requireAllEvents(this, answer);
+  }
+
   /** The lanes of a diagram: all nodes and clients in the order in which they joined or started. */
   public List<String> lanes() {
     return events.stream()

@@ -3,7 +3,7 @@ package dev.understudy.detection.scenario;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
-import dev.understudy.cluster.internal.Harm;
+import dev.understudy.cluster.protocol.Harm;
 import dev.understudy.detection.FailureDetector;
 import dev.understudy.detection.FixedTimeout;
 import dev.understudy.detection.HealthChecker;

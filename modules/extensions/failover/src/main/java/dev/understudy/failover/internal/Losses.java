@@ -3,14 +3,14 @@ package dev.understudy.failover.internal;
 import dev.understudy.checker.History;
 import dev.understudy.checker.Operation;
 import dev.understudy.cluster.ClientMessage.Done;
-import dev.understudy.cluster.internal.Traces;
 import dev.understudy.cluster.trace.Replaced;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.cluster.trace.Truncated;
 import dev.understudy.replication.Entry;
-import dev.understudy.replication.internal.ReplicaNotes;
+import dev.understudy.replication.ReplicaNotes.SemiSyncChange;
 import dev.understudy.replication.internal.ReplicaNotes.SemiSyncChange;
+import dev.understudy.replication.internal.ReplicaNotes;
 import dev.understudy.storage.Command;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -29,8 +29,8 @@ public final class Losses {
    * @return the keys by name; none if no replica was promoted
    */
   static List<String> notReplicated(Trace trace) {
-    Traces.requireCalls(trace, "which writes were lost");
-    Traces.requireAllEvents(trace, "what the promoted leader had saved");
+    trace.requireCalls("which writes were lost");
+    trace.requireAllEvents("what the promoted leader had saved");
     String leader = lastPromoted(trace);
     if (leader.isEmpty()) {
       return List.of();

@@ -7,7 +7,7 @@ import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.Require;
-import dev.understudy.cluster.internal.control.RequestFilter;
+import dev.understudy.cluster.protocol.RequestFilter;
 import dev.understudy.quorum.Version;
 import dev.understudy.storage.Command;
 import java.time.Duration;

@@ -3,7 +3,6 @@ package dev.understudy.quorum.scenario;
 import dev.understudy.checker.History;
 import dev.understudy.checker.Operation;
 import dev.understudy.cluster.Outcome;
-import dev.understudy.cluster.internal.Traces;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.storage.Command;
 import java.util.ArrayList;
@@ -27,7 +26,7 @@ public record Staleness(int reads, int stale, int backwards) {
    * @throws IllegalArgumentException if the trace {@link Trace#hasShortenedHistory}
    */
   public static Staleness of(Trace trace) {
-    Traces.requireCalls(trace, "the number of stale reads");
+    trace.requireCalls("the number of stale reads");
     Count count = new Count(History.of(trace));
     return new Staleness(count.reads, count.stale, count.backwards);
   }

@@ -6,6 +6,7 @@ import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
 import dev.understudy.cluster.internal.Harm;
+import dev.understudy.cluster.protocol.Harm;
 import dev.understudy.replica.Replica;
 import dev.understudy.replication.Entry;
 import dev.understudy.replication.Mode;

@@ -7,7 +7,7 @@ import dev.understudy.checker.file.JsonLines;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Scenario;
-import dev.understudy.cluster.internal.Harm;
+import dev.understudy.cluster.protocol.Harm;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.display.DiagramOptions;

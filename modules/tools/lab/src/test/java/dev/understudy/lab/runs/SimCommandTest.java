@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
-import dev.understudy.cluster.internal.Harm;
+import dev.understudy.cluster.protocol.Harm;
 import dev.understudy.fencing.FencedStorage;
 import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.cli.Exit;

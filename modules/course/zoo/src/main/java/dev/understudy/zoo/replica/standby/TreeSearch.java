@@ -1,8 +1,8 @@
 package dev.understudy.zoo.replica.standby;
 
 import dev.understudy.cluster.Cluster;
-import dev.understudy.cluster.internal.PromiseText;
 import dev.understudy.explorer.Act;
+import dev.understudy.explorer.Always;
 import dev.understudy.explorer.Bounds;
 import dev.understudy.explorer.Moment;
 import dev.understudy.explorer.Subject;
@@ -62,7 +62,7 @@ public final class TreeSearch {
       String above = upstream(moment, name);
       for (int steps = 0; steps < moment.names().size() && !above.isEmpty(); steps++) {
         if (above.equals(name)) {
-          return PromiseText.message(
+          return Always.broken(
               "R7 no standby follows its own downstream",
               name + " follows " + upstream(moment, name) + ", which in the end follows " + name);
         }

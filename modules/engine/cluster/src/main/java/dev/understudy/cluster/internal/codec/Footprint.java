@@ -1,7 +1,7 @@
 package dev.understudy.cluster.internal.codec;
 
 import dev.understudy.cluster.internal.MachineCall;
-import dev.understudy.cluster.internal.Persistent;
+import dev.understudy.cluster.protocol.PersistentCollection;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -110,7 +110,7 @@ public final class Footprint {
   private int addOther(Object value) {
     if (value instanceof MachineCall call) { // its text would have to be decoded
       return addPart(call.put());
-    } else if (value instanceof Persistent shared) {
+    } else if (value instanceof PersistentCollection shared) {
       bytes += shared.sum(OF_ENTRY);
       return shared.size();
     } else if (value instanceof Collection<?> elements) {

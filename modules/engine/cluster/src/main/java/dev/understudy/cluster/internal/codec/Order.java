@@ -1,6 +1,6 @@
 package dev.understudy.cluster.internal.codec;
 
-import dev.understudy.cluster.internal.Persistent;
+import dev.understudy.cluster.protocol.PersistentCollection;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -25,7 +25,7 @@ final class Order {
     return !(container instanceof RecordWalk.Unordered)
         && (container instanceof EnumSet
             || container instanceof EnumMap
-            || container instanceof Persistent
+            || container instanceof PersistentCollection
             || keysOf(container).spliterator().hasCharacteristics(Spliterator.ORDERED));
   }
 

@@ -1,8 +1,8 @@
 package dev.understudy.cluster.internal.codec;
 
-import dev.understudy.cluster.internal.Immutable;
-import dev.understudy.cluster.internal.Persistent;
 import dev.understudy.cluster.internal.codec.Shape.Slot;
+import dev.understudy.cluster.protocol.ImmutableRecord;
+import dev.understudy.cluster.protocol.PersistentCollection;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -91,14 +91,14 @@ public final class RecordWalk {
       return value;
     } else if (value == null || depth > MAX_DEPTH) {
       return value;
-    } else if (value instanceof Persistent shared) {
+    } else if (value instanceof PersistentCollection shared) {
       textBytes += (long) ELEMENT_BYTES * shared.size();
       return value;
     }
     Shape shape = Shape.of(value);
     if (shape.isFrozen() && !isWeighing) {
       return value;
-    } else if (value instanceof Immutable) {
+    } else if (value instanceof ImmutableRecord) {
       return value;
     } else if (value instanceof Record) {
       return visitRecord(value, shape, depth + 1);

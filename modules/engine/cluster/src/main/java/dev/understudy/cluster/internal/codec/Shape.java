@@ -1,6 +1,6 @@
 package dev.understudy.cluster.internal.codec;
 
-import dev.understudy.cluster.internal.Immutable;
+import dev.understudy.cluster.protocol.ImmutableRecord;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -123,7 +123,7 @@ record Shape(
       return false;
     } else if (type.isPrimitive()
         || Enum.class.isAssignableFrom(type)
-        || Immutable.class.isAssignableFrom(type)
+        || ImmutableRecord.class.isAssignableFrom(type)
         || seen.contains(type)) {
       return true;
     }

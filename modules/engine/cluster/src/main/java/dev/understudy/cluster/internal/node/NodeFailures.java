@@ -2,10 +2,10 @@ package dev.understudy.cluster.internal.node;
 
 import dev.understudy.cluster.internal.Bugs;
 import dev.understudy.cluster.internal.CallerCode;
-import dev.understudy.cluster.internal.NodeDownException;
 import dev.understudy.cluster.internal.StopNote;
 import dev.understudy.cluster.internal.diagnostics.Failure;
 import dev.understudy.cluster.internal.diagnostics.Failure.Kind;
+import dev.understudy.cluster.protocol.NodeDownException;
 import dev.understudy.sim.internal.Callbacks;
 import dev.understudy.storage.DiskFullException;
 import dev.understudy.storage.SyncFailedException;

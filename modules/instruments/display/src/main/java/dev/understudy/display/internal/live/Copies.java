@@ -1,6 +1,6 @@
 package dev.understudy.display.internal.live;
 
-import dev.understudy.cluster.internal.live.Glance;
+import dev.understudy.cluster.live.Glance;
 import dev.understudy.display.internal.live.Spans.Span;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.understudy.display.internal.live;
 
-import dev.understudy.cluster.internal.live.Glance;
+import dev.understudy.cluster.live.Glance;
 import dev.understudy.display.internal.markup.Text;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 package dev.understudy.display.internal.live;
 
 import dev.understudy.cluster.NodeView;
-import dev.understudy.cluster.internal.live.Glance;
-import dev.understudy.cluster.internal.live.LogShape;
+import dev.understudy.cluster.live.Glance;
+import dev.understudy.cluster.live.LogShape;
 import dev.understudy.display.internal.markup.Text;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package dev.understudy.display.internal.live;
 
-import dev.understudy.cluster.internal.live.Glance;
-import dev.understudy.cluster.internal.live.LogShape;
-import dev.understudy.cluster.internal.live.Notice;
+import dev.understudy.cluster.live.Glance;
+import dev.understudy.cluster.live.LogShape;
+import dev.understudy.cluster.live.Notice;
 import dev.understudy.display.internal.live.Story.News;
 import java.util.List;
 import java.util.Optional;

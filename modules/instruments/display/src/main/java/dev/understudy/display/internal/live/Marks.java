@@ -1,6 +1,6 @@
 package dev.understudy.display.internal.live;
 
-import dev.understudy.cluster.internal.live.Notice;
+import dev.understudy.cluster.live.Notice;
 import dev.understudy.display.internal.live.Spans.Span;
 import dev.understudy.display.internal.live.Story.Label;
 import java.util.EnumSet;

@@ -1,7 +1,7 @@
 package dev.understudy.display.internal.live;
 
 import dev.understudy.cluster.NodeView;
-import dev.understudy.cluster.internal.live.Glance;
+import dev.understudy.cluster.live.Glance;
 import dev.understudy.display.internal.live.Spans.Span;
 import java.util.Optional;
 

@@ -1,9 +1,9 @@
 package dev.understudy.display.internal.live;
 
-import dev.understudy.cluster.internal.live.Glance;
-import dev.understudy.cluster.internal.live.Notice;
-import dev.understudy.cluster.internal.live.Peek;
-import dev.understudy.cluster.internal.live.Reporter;
+import dev.understudy.cluster.live.Glance;
+import dev.understudy.cluster.live.Notice;
+import dev.understudy.cluster.live.Peek;
+import dev.understudy.cluster.live.Reporter;
 import dev.understudy.cluster.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.List;

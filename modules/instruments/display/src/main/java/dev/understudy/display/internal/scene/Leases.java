@@ -1,7 +1,7 @@
 package dev.understudy.display.internal.scene;
 
 import dev.understudy.cluster.internal.FaultText;
-import dev.understudy.cluster.internal.LeaseNote;
+import dev.understudy.cluster.live.LeaseNote;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.cluster.trace.TraceEvent.FaultBegan;

@@ -1,6 +1,6 @@
 package dev.understudy.display.internal.scene;
 
-import dev.understudy.cluster.internal.LeaseNote;
+import dev.understudy.cluster.live.LeaseNote;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.cluster.trace.TraceEvent.ClientReturned;
 import dev.understudy.cluster.trace.TraceEvent.FaultBegan;

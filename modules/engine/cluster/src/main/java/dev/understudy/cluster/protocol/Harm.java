@@ -1,6 +1,7 @@
-package dev.understudy.cluster.internal;
+package dev.understudy.cluster.protocol;
 
 import dev.understudy.cluster.Scenario;
+import dev.understudy.cluster.internal.MarkedStory;
 import java.util.Optional;
 
 /** What goes wrong on purpose in a scenario whose promise holds. */

@@ -1,8 +1,8 @@
-package dev.understudy.cluster.internal.live;
+package dev.understudy.cluster.live;
 
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.internal.TypedKey;
-import dev.understudy.cluster.internal.live.LogShape.Run;
+import dev.understudy.cluster.live.LogShape.Run;
 import dev.understudy.storage.Command;
 import java.util.ArrayDeque;
 import java.util.Deque;

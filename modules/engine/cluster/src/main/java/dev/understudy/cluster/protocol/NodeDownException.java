@@ -1,4 +1,4 @@
-package dev.understudy.cluster.internal;
+package dev.understudy.cluster.protocol;
 
 import io.vertx.core.Future;
 

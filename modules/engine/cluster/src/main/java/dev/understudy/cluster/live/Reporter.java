@@ -1,4 +1,4 @@
-package dev.understudy.cluster.internal.live;
+package dev.understudy.cluster.live;
 
 import dev.understudy.cluster.trace.TraceEvent;
 import java.util.List;

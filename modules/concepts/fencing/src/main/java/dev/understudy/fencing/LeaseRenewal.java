@@ -1,10 +1,8 @@
-package dev.understudy.fencing.internal;
+package dev.understudy.fencing;
 
 import dev.understudy.cluster.Node;
-import dev.understudy.cluster.internal.LeaseNote;
-import dev.understudy.cluster.internal.control.EngineAccess;
-import dev.understudy.cluster.internal.node.NodeInstance;
-import dev.understudy.fencing.Lease;
+import dev.understudy.cluster.live.LeaseNote;
+import dev.understudy.cluster.protocol.NodeAccess;
 import dev.understudy.fencing.LeaseMessage.Granted;
 import dev.understudy.fencing.LeaseMessage.Renew;
 import java.time.Duration;
@@ -13,36 +11,36 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /** Renews the {@link Lease} of a node. The node says when, and passes on the grants that it gets. */
-public final class Renewal {
-  private final NodeInstance holder;
+public final class LeaseRenewal {
+  private final NodeAccess holder;
   private final List<String> servers;
   private final BiConsumer<String, Granted> onGranted;
   private final Predicate<Duration> isValid;
 
   /** With another implementation of the two methods of {@link Lease}, such as a student's. */
-  public Renewal(
+  public LeaseRenewal(
       Node holder,
       List<String> servers,
       BiConsumer<String, Granted> onGranted,
       Predicate<Duration> isValid) {
-    this.holder = EngineAccess.of(holder);
+    this.holder = NodeAccess.of(holder);
     this.servers = servers;
     this.onGranted = onGranted;
     this.isValid = isValid;
   }
 
-  public static Renewal of(Node holder, List<String> servers, Lease lease) {
-    return new Renewal(holder, servers, lease::onGranted, lease::isValid);
+  public static LeaseRenewal of(Node holder, List<String> servers, Lease lease) {
+    return new LeaseRenewal(holder, servers, lease::onGranted, lease::isValid);
   }
 
   /** Also notes each extension in the trace, which diagrams draw as a band. */
-  public static Renewal traced(Node holder, List<String> servers, Lease lease) {
-    NodeInstance node = EngineAccess.of(holder);
-    return new Renewal(
+  public static LeaseRenewal traced(Node holder, List<String> servers, Lease lease) {
+    NodeAccess node = NodeAccess.of(holder);
+    return new LeaseRenewal(
         holder, servers, (server, granted) -> extend(node, lease, server, granted), lease::isValid);
   }
 
-  private static void extend(NodeInstance node, Lease lease, String server, Granted granted) {
+  private static void extend(NodeAccess node, Lease lease, String server, Granted granted) {
     Duration now = node.now();
     Duration before = lease.remaining(now);
     lease.onGranted(server, granted);

@@ -1,4 +1,4 @@
-package dev.understudy.cluster.internal;
+package dev.understudy.cluster.protocol;
 
 import java.util.function.ToLongBiFunction;
 
@@ -6,7 +6,7 @@ import java.util.function.ToLongBiFunction;
  * A sorted map or set that never changes, however deep one looks, and shares most of its parts with
  * its earlier versions. A cluster neither copies nor watches it, and looks only at its new parts.
  */
-public interface Persistent {
+public interface PersistentCollection {
   /** The number of keys or elements. */
   int size();
 

@@ -1,8 +1,8 @@
-package dev.understudy.cluster.internal.live;
+package dev.understudy.cluster.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.understudy.cluster.internal.live.WriteTally.Entry;
+import dev.understudy.cluster.live.WriteTally.Entry;
 import dev.understudy.storage.Command;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,9 @@
-package dev.understudy.replication.internal;
+package dev.understudy.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.understudy.replication.Configuration;
-import dev.understudy.replication.Mode;
+import dev.understudy.replication.Membership.Disks;
 import dev.understudy.replication.ReplicationMessage.Standing;
-import dev.understudy.replication.ReplicationMessage.Standing.Disks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

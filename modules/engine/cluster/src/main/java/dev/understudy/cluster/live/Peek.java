@@ -1,9 +1,9 @@
-package dev.understudy.cluster.internal.live;
+package dev.understudy.cluster.live;
 
 import dev.understudy.cluster.Node;
 import java.time.Duration;
 
-/** A node between two of its turns. It is valid only while {@code ClusterLookout.look} runs its reader. */
+/** A node between two of its turns. It is valid only while {@link Reporter#describe} runs. */
 public interface Peek {
   Node node();
 

@@ -1,4 +1,4 @@
-package dev.understudy.replication.internal;
+package dev.understudy.replication;
 
 import java.time.Duration;
 import java.util.Collection;

@@ -1,4 +1,4 @@
-package dev.understudy.cluster.internal.live;
+package dev.understudy.cluster.live;
 
 /**
  * Something that a live picture shows, and for which the trace has no kind of event.

@@ -1,4 +1,4 @@
-package dev.understudy.cluster.internal.control;
+package dev.understudy.cluster.protocol;
 
 import dev.understudy.cluster.ClientMessage.Rejected;
 import dev.understudy.cluster.ClientMessage.Request;
@@ -11,17 +11,27 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** Refuses the requests that are too long, or meant for another kind of cluster, before a handler sees them. */
+/**
+ * Stands in front of a node's handler for requests. It answers {@link Rejected} to those that the node
+ * could never execute, so they do not enter its log.
+ */
 public final class RequestFilter {
   private RequestFilter() {}
 
-  /** For a key-value store, which would answer a typed command with the one before it. */
+  /**
+   * The handler of a key-value store. It rejects a key and value of more than 2,000,000 characters, the
+   * commands of a state machine, and requests with a context from a cluster that keeps siblings.
+   */
   public static BiConsumer<String, Request> keysOnly(
       Node node, BiConsumer<String, Request> handler) {
     return of(node, request -> KeyCommands.objection(request.command()), handler);
   }
 
-  /** Passes on the requests to which there is no objection. */
+  /**
+   * Rejects requests with such a context, and those to which the node has an objection.
+   *
+   * @param objection gives the reason for the client; empty if the handler should get the request
+   */
   public static BiConsumer<String, Request> of(
       Node node,
       Function<Request, Optional<String>> objection,
@@ -33,8 +43,7 @@ public final class RequestFilter {
       if (reason.isEmpty()) {
         handler.accept(from, request);
       } else { // the sender may be a router, which passes no answer on
-        EngineAccess.of(node)
-            .send(request.client(), new Rejected(request.sequence(), reason.get()));
+        NodeAccess.of(node).send(request.client(), new Rejected(request.sequence(), reason.get()));
       }
     };
   }

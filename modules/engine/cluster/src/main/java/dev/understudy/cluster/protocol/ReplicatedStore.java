@@ -1,7 +1,8 @@
-package dev.understudy.cluster.internal;
+package dev.understudy.cluster.protocol;
 
 import dev.understudy.cluster.ClientMessage.Done;
 import dev.understudy.cluster.ClientMessage.Request;
+import dev.understudy.cluster.internal.KeyCommands;
 import dev.understudy.storage.ExactlyOnceStore;
 import dev.understudy.storage.ExactlyOnceStore.Answer;
 import java.util.Objects;

@@ -1,4 +1,4 @@
-package dev.understudy.cluster.internal;
+package dev.understudy.cluster.live;
 
 import java.time.Duration;
 import java.util.OptionalDouble;

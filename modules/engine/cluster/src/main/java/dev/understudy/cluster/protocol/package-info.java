@@ -1,0 +1,14 @@
+/**
+ * What the author of a protocol may need besides {@code Node}.
+ *
+ * <ul>
+ *   <li>{@link NodeAccess} lets a helper class send, save and set timers for its node.
+ *   <li>{@link RequestFilter} rejects the requests that a key-value store cannot execute, and a
+ *       {@link ReplicatedStore} executes the others in the order of a log.
+ *   <li>{@link NodeDownException} is the failure of a call into a node that does not run.
+ *   <li>{@link ImmutableRecord} and {@link PersistentCollection} mark values that need no copy when
+ *       they are sent or saved.
+ *   <li>{@link Harm} says what a scenario lets go wrong on purpose.
+ * </ul>
+ */
+package dev.understudy.cluster.protocol;
