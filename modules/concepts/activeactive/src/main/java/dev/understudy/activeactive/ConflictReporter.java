@@ -53,8 +53,8 @@ sealed class ConflictReporter implements Reporter {
   private VersionVector known = VersionVector.EMPTY;
 
   @Override
-  public Optional<Glance> describe(Peek peek, List<String> keys) {
-    if (!(peek.node() instanceof ActiveActiveNode node)) {
+  public Optional<Glance> describe(Peek inspected, List<String> keys) {
+    if (!(inspected.node() instanceof ActiveActiveNode node)) {
       return Optional.empty();
     }
     Map<String, Glance.Value> values = new LinkedHashMap<>();
@@ -65,7 +65,7 @@ sealed class ConflictReporter implements Reporter {
           new Shown(
               kept, node.strategy.read(kept), node.strategy instanceof ConflictStrategy.Merge));
     }
-    return Optional.of(peek.below(ActiveActiveNode.class).glance().withValues(values));
+    return Optional.of(inspected.below(ActiveActiveNode.class).summary().withValues(values));
   }
 
   @Override
@@ -81,12 +81,12 @@ sealed class ConflictReporter implements Reporter {
   }
 
   @Override
-  public void onGlance(Glance glance, long atNanos, Consumer<Notice> picture) {
+  public void onSummary(Glance summary, long atNanos, Consumer<Notice> picture) {
     for (String key : keys()) {
       for (Accepted write : List.copyOf(writes.getOrDefault(key, List.of()))) {
-        boolean wasHere = write.node().equals(glance.name()) && write.atNanos() < atNanos;
+        boolean wasHere = write.node().equals(summary.name()) && write.atNanos() < atNanos;
         if (wasHere
-            && glance.values().get(key) instanceof Shown shown
+            && summary.values().get(key) instanceof Shown shown
             && isDropped(write.version(), shown)) {
           writes.get(key).remove(write);
           picture.accept(

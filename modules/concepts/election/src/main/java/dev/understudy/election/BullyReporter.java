@@ -12,12 +12,12 @@ sealed class BullyReporter implements Reporter {
   public static final class Provider extends BullyReporter {}
 
   @Override
-  public Optional<Glance> describe(Peek peek, List<String> keys) {
-    if (peek.node() instanceof BullyNode) {
-      return Optional.of(peek.below(BullyNode.class).glance());
-    } else if (peek.node() instanceof TermBullyNode) {
-      Peek subclass = peek.below(TermBullyNode.class);
-      return Optional.of(subclass.glance().inTerms().withLog(subclass.log()));
+  public Optional<Glance> describe(Peek inspected, List<String> keys) {
+    if (inspected.node() instanceof BullyNode) {
+      return Optional.of(inspected.below(BullyNode.class).summary());
+    } else if (inspected.node() instanceof TermBullyNode) {
+      Peek subclass = inspected.below(TermBullyNode.class);
+      return Optional.of(subclass.summary().inTerms().withLog(subclass.log()));
     }
     return Optional.empty();
   }

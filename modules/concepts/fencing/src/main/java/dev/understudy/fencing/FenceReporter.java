@@ -23,36 +23,37 @@ sealed class FenceReporter implements Reporter {
   private final FenceNews news = FenceNews.withEachWrite();
 
   @Override
-  public Optional<Glance> describe(Peek peek, List<String> keys) {
-    if (peek.node() instanceof PowerSwitch power) {
+  public Optional<Glance> describe(Peek inspected, List<String> keys) {
+    if (inspected.node() instanceof PowerSwitch power) {
       String machines = String.join(", ", power.state().switchingOff());
       return onDuty(
-          peek.below(PowerSwitch.class),
+          inspected.below(PowerSwitch.class),
           new Duty(
               Service.POWER_SWITCH,
               machines.isEmpty() ? "power switch, ready" : "switching off " + machines));
-    } else if (peek.node() instanceof FencedStorage storage) {
-      return ofStorage(peek.below(FencedStorage.class), storage.highestEpoch);
-    } else if (peek.node() instanceof OpenStorage) {
+    } else if (inspected.node() instanceof FencedStorage storage) {
+      return ofStorage(inspected.below(FencedStorage.class), storage.highestEpoch);
+    } else if (inspected.node() instanceof OpenStorage) {
       return onDuty(
-          peek.below(OpenStorage.class), new Duty(Service.OPEN_STORAGE, "checks no epochs"));
-    } else if (peek.node() instanceof LeaseServer server) {
+          inspected.below(OpenStorage.class), new Duty(Service.OPEN_STORAGE, "checks no epochs"));
+    } else if (inspected.node() instanceof LeaseServer server) {
       LeaseServer.State lease = server.state();
-      return ofLeaseServer(peek.below(LeaseServer.class), lease.holder(), lease.expiry());
+      return ofLeaseServer(inspected.below(LeaseServer.class), lease.holder(), lease.expiry());
     }
     return Optional.empty();
   }
 
   /** A student's fence is known by its messages, and may have the fields of the exercise. */
   @Override
-  public Optional<Glance> describeUnknown(Peek peek) {
-    if (peek.handles(new Write(0, 0))) {
-      return ofStorage(peek, peek.field("highestEpoch") instanceof Long epoch ? epoch : 0);
-    } else if (peek.handles(new Renew(0, Duration.ZERO))) {
-      return peek.field("holder") instanceof String holder
-              && peek.field("expiry") instanceof Duration expiry
-          ? ofLeaseServer(peek, holder, expiry)
-          : onDuty(peek, new Duty(Service.LEASE_SERVER, "grants leases"));
+  public Optional<Glance> describeUnknown(Peek inspected) {
+    if (inspected.handles(new Write(0, 0))) {
+      return ofStorage(
+          inspected, inspected.field("highestEpoch") instanceof Long epoch ? epoch : 0);
+    } else if (inspected.handles(new Renew(0, Duration.ZERO))) {
+      return inspected.field("holder") instanceof String holder
+              && inspected.field("expiry") instanceof Duration expiry
+          ? ofLeaseServer(inspected, holder, expiry)
+          : onDuty(inspected, new Duty(Service.LEASE_SERVER, "grants leases"));
     }
     return Optional.empty();
   }
@@ -63,24 +64,25 @@ sealed class FenceReporter implements Reporter {
   }
 
   @Override
-  public void onGlance(Glance glance, long atNanos, Consumer<Notice> picture) {
-    if (glance.duty() != null && !glance.node().isDown()) {
-      news.onDuty(glance.name(), glance.duty(), atNanos, picture);
+  public void onSummary(Glance summary, long atNanos, Consumer<Notice> picture) {
+    if (summary.duty() != null && !summary.node().isDown()) {
+      news.onDuty(summary.name(), summary.duty(), atNanos, picture);
     }
   }
 
-  private static Optional<Glance> ofStorage(Peek peek, long highestEpoch) {
+  private static Optional<Glance> ofStorage(Peek inspected, long highestEpoch) {
     String words = highestEpoch > 0 ? "highest epoch: " + highestEpoch : "stores writes";
-    return onDuty(peek, new Duty(Service.FENCED_STORAGE, words));
+    return onDuty(inspected, new Duty(Service.FENCED_STORAGE, words));
   }
 
-  private static Optional<Glance> ofLeaseServer(Peek peek, String holder, Duration expiry) {
-    boolean isHeld = !holder.isEmpty() && peek.now().compareTo(expiry) < 0;
+  private static Optional<Glance> ofLeaseServer(Peek inspected, String holder, Duration expiry) {
+    boolean isHeld = !holder.isEmpty() && inspected.now().compareTo(expiry) < 0;
     String words = isHeld ? holder + " holds the lease" : "no lease is granted";
-    return onDuty(peek, new Duty(Service.LEASE_SERVER, words, holder, expiry.minus(peek.now())));
+    return onDuty(
+        inspected, new Duty(Service.LEASE_SERVER, words, holder, expiry.minus(inspected.now())));
   }
 
-  private static Optional<Glance> onDuty(Peek peek, Duty duty) {
-    return Optional.of(peek.glance().withDuty(duty));
+  private static Optional<Glance> onDuty(Peek inspected, Duty duty) {
+    return Optional.of(inspected.summary().withDuty(duty));
   }
 }

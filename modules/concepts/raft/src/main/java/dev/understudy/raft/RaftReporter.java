@@ -16,19 +16,20 @@ sealed class RaftReporter implements Reporter {
   public static final class Provider extends RaftReporter {}
 
   @Override
-  public Optional<Glance> describe(Peek peek, List<String> keys) {
-    return peek.node() instanceof RaftNode node
-        ? Optional.of(glance(peek, node, index -> tallied(node.log.get(index))))
+  public Optional<Glance> describe(Peek inspected, List<String> keys) {
+    return inspected.node() instanceof RaftNode node
+        ? Optional.of(summary(inspected, node, index -> tallied(node.log.get(index))))
         : Optional.empty();
   }
 
-  static Glance glance(Peek peek, RaftNode node, LongFunction<WriteTally.Entry> entryAt) {
-    return peek.below(RaftNode.class)
-        .glance()
+  static Glance summary(Peek inspected, RaftNode node, LongFunction<WriteTally.Entry> entryAt) {
+    return inspected
+        .below(RaftNode.class)
+        .summary()
         .orRole(node.role.name().toLowerCase(Locale.ROOT).replace('_', '-'), node.currentTerm)
         .inTerms()
         .withLog(LogShape.of(node.log, RaftMessage.Entry::term))
-        .withData(peek.tally().count(node.log.start(), node.log.lastIndex(), entryAt));
+        .withData(inspected.tally().count(node.log.start(), node.log.lastIndex(), entryAt));
   }
 
   static WriteTally.Entry tallied(RaftMessage.Entry entry) {

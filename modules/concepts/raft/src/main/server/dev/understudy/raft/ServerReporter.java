@@ -13,9 +13,9 @@ sealed class ServerReporter implements Reporter {
   public static final class Provider extends ServerReporter {}
 
   @Override
-  public Optional<Glance> describe(Peek peek, List<String> keys) {
-    return peek.node() instanceof RaftServer server
-        ? Optional.of(RaftReporter.glance(peek, server, index -> tallied(server, index)))
+  public Optional<Glance> describe(Peek inspected, List<String> keys) {
+    return inspected.node() instanceof RaftServer server
+        ? Optional.of(RaftReporter.summary(inspected, server, index -> tallied(server, index)))
         : Optional.empty();
   }
 

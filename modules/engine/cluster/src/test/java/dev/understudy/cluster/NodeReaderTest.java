@@ -30,7 +30,7 @@ class NodeReaderTest {
           "athens");
       copies[0] = 0;
       for (int look = 0; look < 10; look++) {
-        assertThat(EngineAccess.of(cluster).look(Peek::glance).get(0).result().name())
+        assertThat(EngineAccess.of(cluster).look(Peek::summary).get(0).result().name())
             .isEqualTo("athens");
       }
     }

@@ -20,14 +20,16 @@ sealed class ReplicaReporter implements Reporter {
   public static final class Provider extends ReplicaReporter {}
 
   @Override
-  public Optional<Glance> describe(Peek peek, List<String> keys) {
-    if (peek.node() instanceof HostNode node && node.host.data() != null) {
+  public Optional<Glance> describe(Peek inspected, List<String> keys) {
+    if (inspected.node() instanceof HostNode node && node.host.data() != null) {
       ReplicaLog log = node.host.data().log();
-      return Optional.of(peek.below(HostNode.class)
-          .glance()
+      return Optional.of(inspected
+          .below(HostNode.class)
+          .summary()
           .withLog(LogShape.of(log.base(), log.lastIndex(), log::epochAt))
-          .withData(
-              peek.tally().count(log.base(), log.lastIndex(), index -> tallied(log.at(index)))));
+          .withData(inspected
+              .tally()
+              .count(log.base(), log.lastIndex(), index -> tallied(log.at(index)))));
     }
     return Optional.empty();
   }

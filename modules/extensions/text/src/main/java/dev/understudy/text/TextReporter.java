@@ -13,10 +13,10 @@ sealed class TextReporter implements Reporter {
   public static final class Provider extends TextReporter {}
 
   @Override
-  public Optional<Glance> describe(Peek peek, List<String> keys) {
-    if (peek.node() instanceof TextNode node) {
+  public Optional<Glance> describe(Peek inspected, List<String> keys) {
+    if (inspected.node() instanceof TextNode node) {
       return Optional.of(
-          peek.below(TextNode.class).glance().withLog(LogShape.of(node.log, delta -> 0)));
+          inspected.below(TextNode.class).summary().withLog(LogShape.of(node.log, delta -> 0)));
     }
     return Optional.empty();
   }

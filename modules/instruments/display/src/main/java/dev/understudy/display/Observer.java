@@ -29,15 +29,15 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps the {@link Story} of a cluster up to date, from its events and from glances at its nodes.
+ * Keeps the {@link Story} of a cluster up to date, from its events and from summaries of its nodes.
  * Event loops only put these into a queue, because a node that waited for a frame could lose an
  * election.
  */
 final class Observer {
   private static final Duration TIMEOUT = Duration.ofSeconds(2); // for a node that is stuck
 
-  /** The glances that were asked for at one time. */
-  private record Round(long at, List<Glance> glances) {}
+  /** The summaries that were asked for at one time. */
+  private record Round(long at, List<Glance> summaries) {}
 
   private final Cluster cluster;
   private final Executor soon;
@@ -73,7 +73,7 @@ final class Observer {
     Round first = askNodes().join();
     catchUp();
     if (!wasClosed) {
-      story.complete(first.at(), first.glances());
+      story.complete(first.at(), first.summaries());
     }
     read(first);
     hasReadPast = true;
@@ -152,11 +152,11 @@ final class Observer {
 
   /** In virtual time. No event tells of a role in a field, so that needs a look after each turn. */
   private synchronized void lookIfDue() {
-    List<Glance.Role> roles = latest.glances().stream().map(Glance::role).toList();
+    List<Glance.Role> roles = latest.summaries().stream().map(Glance::role).toList();
     boolean hasRoleInField = roles.stream().noneMatch(Glance.Role::isTraced)
         && roles.stream().anyMatch(role -> !role.name().isEmpty());
     boolean isDue = cluster.now().minusNanos(latest.at()).compareTo(Alarms.POLL_INTERVAL) >= 0;
-    if (isDue || hasRoleInField || latest.glances().isEmpty()) {
+    if (isDue || hasRoleInField || latest.summaries().isEmpty()) {
       look();
       catchUp();
     }
@@ -211,8 +211,8 @@ final class Observer {
     } else if (next instanceof Round round && round.at() >= latest.at()) {
       latest = round;
       long at = wasClosed ? story.now() : round.at();
-      round.glances().forEach(glance -> reporters.onGlance(glance, at, story::onNotice));
-      story.onGlances(at, round.glances());
+      round.summaries().forEach(summary -> reporters.onSummary(summary, at, story::onNotice));
+      story.onSummaries(at, round.summaries());
     }
   }
 

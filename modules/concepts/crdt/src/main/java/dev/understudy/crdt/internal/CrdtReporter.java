@@ -44,10 +44,11 @@ public final class CrdtReporter implements Reporter {
   }
 
   @Override
-  public Optional<Glance> describe(Peek peek, List<String> keys) {
-    return peek.node() instanceof MergingNode<?> node
-        ? Optional.of(peek.below(MergingNode.class)
-            .glance()
+  public Optional<Glance> describe(Peek inspected, List<String> keys) {
+    return inspected.node() instanceof MergingNode<?> node
+        ? Optional.of(inspected
+            .below(MergingNode.class)
+            .summary()
             .withValues(Collections.singletonMap("", new Shown(node.state()))))
         : Optional.empty();
   }

@@ -45,7 +45,7 @@ public final class FenceNews {
     return new FenceNews(true);
   }
 
-  /** Learns when a lease ends, which no message says. A glance may be older than the last event. */
+  /** Learns when a lease ends, which no message says. A summary may be older than the last event. */
   public void onDuty(String server, Duty duty, long atNanos, Consumer<Notice> picture) {
     if (duty.holder().equals(holders.get(server))) {
       leaseEnds.put(server, atNanos + duty.left().toNanos());

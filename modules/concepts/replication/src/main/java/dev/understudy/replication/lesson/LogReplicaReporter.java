@@ -15,13 +15,15 @@ sealed class LogReplicaReporter implements Reporter {
   public static final class Provider extends LogReplicaReporter {}
 
   @Override
-  public Optional<Glance> describe(Peek peek, List<String> keys) {
-    if (peek.node() instanceof LogReplica node) {
-      return Optional.of(peek.below(LogReplica.class)
-          .glance()
+  public Optional<Glance> describe(Peek inspected, List<String> keys) {
+    if (inspected.node() instanceof LogReplica node) {
+      return Optional.of(inspected
+          .below(LogReplica.class)
+          .summary()
           .orRole("follower", node.epoch.number())
           .withLog(LogShape.of(node.log, Entry::epoch))
-          .withData(peek.tally().count(0, node.log.lastIndex(), index -> tallied(node, index))));
+          .withData(
+              inspected.tally().count(0, node.log.lastIndex(), index -> tallied(node, index))));
     }
     return Optional.empty();
   }

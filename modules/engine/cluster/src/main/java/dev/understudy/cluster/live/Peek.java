@@ -8,13 +8,13 @@ public interface Peek {
   Node node();
 
   /**
-   * A peek that looks up names only in the fields that a subclass has added to this class of ours, and
+   * A view that looks up names only in the fields that a subclass has added to this class of ours, and
    * never in the state. The {@link Reporter} of that class knows the rest.
    */
   Peek below(Class<? extends Node> known);
 
   /** The node with its traced role, or else that in its field {@code role}. */
-  Glance glance();
+  Glance summary();
 
   /** The field {@code log} of the node or else of its state, which may be slow; null if there is none. */
   LogShape log();

@@ -15,15 +15,15 @@ import java.util.function.Consumer;
  */
 public interface Reporter {
   /**
-   * The glance at a node of this lesson; empty for any other node. This method runs on the
+   * The summary of a node of this lesson; empty for any other node. This method runs on the
    * node's event loop, so it must not use this reporter's fields, or take longer for more data.
    *
    * @param keys those whose values the picture wants to know
    */
-  Optional<Glance> describe(Peek peek, List<String> keys);
+  Optional<Glance> describe(Peek inspected, List<String> keys);
 
   /** Like {@link #describe}, for a node whose class no lesson knows. */
-  default Optional<Glance> describeUnknown(Peek peek) {
+  default Optional<Glance> describeUnknown(Peek inspected) {
     return Optional.empty();
   }
 
@@ -31,7 +31,7 @@ public interface Reporter {
   default void onEvent(TraceEvent event, Consumer<Notice> picture) {}
 
   /** Reads what {@link #describe} has found, at this time or a little later. */
-  default void onGlance(Glance glance, long atNanos, Consumer<Notice> picture) {}
+  default void onSummary(Glance summary, long atNanos, Consumer<Notice> picture) {}
 
   /** A few keys whose values are worth showing, the most important first. */
   default List<String> keys() {

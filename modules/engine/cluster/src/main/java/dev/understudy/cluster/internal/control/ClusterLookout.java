@@ -48,15 +48,15 @@ public final class ClusterLookout {
 
   /** Runs the reader on the event loop of each node that has started and is no client. */
   public List<Future<Glance>> look(Function<Peek, Glance> reader) {
-    List<Future<Glance>> glances = new ArrayList<>();
+    List<Future<Glance>> summaries = new ArrayList<>();
     for (Member member : members.all()) {
       NodeInstance node = member.lastStarted();
       if (!member.client && node != null && node.life().hasStarted()) {
-        glances.add(read(
+        summaries.add(read(
             node, () -> reader.apply(new NodeReader(node, seenStates, () -> tallyOf(node)))));
       }
     }
-    return glances;
+    return summaries;
   }
 
   /** Like {@link Cluster#listen}, but also for messages and saved records. */

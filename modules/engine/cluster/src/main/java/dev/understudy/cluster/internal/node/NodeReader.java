@@ -78,7 +78,7 @@ public final class NodeReader implements Peek {
   }
 
   @Override
-  public Glance glance() {
+  public Glance summary() {
     NodeSetting.Identity setting = node.identity();
     var identity = new Glance.Identity(
         node.self(),

@@ -37,9 +37,9 @@ public final class Copies {
     told = 0;
   }
 
-  /** Takes new glances, and returns the keys that have begun or ceased to differ. */
-  List<KeyCopies> update(long at, List<Glance> glances, boolean isDisturbed) {
-    compare(glances);
+  /** Takes new summaries, and returns the keys that have begun or ceased to differ. */
+  List<KeyCopies> update(long at, List<Glance> summaries, boolean isDisturbed) {
+    compare(summaries);
     List<KeyCopies> news = new ArrayList<>();
     for (KeyCopies copies : byKey.values()) {
       if (!copies.differ && differing.remove(copies.key)) {
@@ -138,14 +138,14 @@ public final class Copies {
   }
 
   /** Values may be large, so those that have not changed are not compared again. */
-  private void compare(List<Glance> glances) {
+  private void compare(List<Glance> summaries) {
     Map<String, Map<String, Glance.Value>> found = new LinkedHashMap<>(); // by key and node
-    for (Glance glance : glances) {
-      glance
+    for (Glance summary : summaries) {
+      summary
           .values()
           .forEach((key, value) -> found
               .computeIfAbsent(key, unused -> new LinkedHashMap<>())
-              .put(glance.name(), value));
+              .put(summary.name(), value));
     }
     Map<String, KeyCopies> before = byKey;
     byKey = new LinkedHashMap<>();

@@ -16,13 +16,13 @@ final class Logs {
     this.story = story;
   }
 
-  /** Present if the node no longer has the end of the log that it had at the last glance. */
+  /** Present if the node no longer has the end of the log that it had in the last summary. */
   Optional<Notice> dropped(NodeRow node, Glance seen) {
     if (!node.hasLog() || seen.log() == null) {
       return Optional.empty();
     }
-    LogBar.Unit unit = LogBar.Unit.of(List.of(node.glance, seen));
-    LogShape before = unit.logOf(node.glance);
+    LogBar.Unit unit = LogBar.Unit.of(List.of(node.summary, seen));
+    LogShape before = unit.logOf(node.summary);
     long dropped = before.length() - before.sharedWith(unit.logOf(seen));
     return Optional.of(dropped)
         .filter(count -> count > 0)
@@ -30,7 +30,7 @@ final class Logs {
         .map(text -> new Notice(story.now(), Notice.Kind.DROPPED, seen.name(), "dropped", text));
   }
 
-  /** Takes note of all logs, after a round of glances. */
+  /** Takes note of all logs, after a round of summaries. */
   void measure() {
     for (NodeRow node : story.nodes.values()) {
       if (node.hasLog() && !node.isDown()) {
@@ -50,7 +50,7 @@ final class Logs {
     }
     if (node.lacksOldData && log.length() > 0 && log.behind() == 0) {
       node.lacksOldData = false;
-      String name = node.glance.name();
+      String name = node.summary.name();
       tell(name + " has caught up with the others", Tone.PLAIN);
     }
   }
@@ -71,7 +71,7 @@ final class Logs {
     tell(
         (followers.size() == 1 ? "the follower is " : "followers are ")
             + (running.stream().anyMatch(it -> logOf(it).behind() > least) ? "at least " : "")
-            + logOf(node).unit().inWords(least) + " behind when " + node.glance.name()
+            + logOf(node).unit().inWords(least) + " behind when " + node.summary.name()
             + " goes down",
         Tone.HARM);
   }
@@ -99,14 +99,14 @@ final class Logs {
   }
 
   private List<NodeRow> peersOf(NodeRow node) {
-    return LogBar.groupOf(node.glance, story.glances()).stream()
-        .filter(it -> !it.name().equals(node.glance.name()))
+    return LogBar.groupOf(node.summary, story.summaries()).stream()
+        .filter(it -> !it.name().equals(node.summary.name()))
         .map(it -> story.nodes.get(it.name()))
         .toList();
   }
 
   private LogBar logOf(NodeRow node) {
-    return LogBar.of(node.glance, story.glances());
+    return LogBar.of(node.summary, story.summaries());
   }
 
   private void tell(String text, Tone tone) {

@@ -70,9 +70,9 @@ public record Moment(
     boolean saysNothing = isLast
         && story.clients.isEmpty()
         && story.nodes.values().stream().allMatch(it -> it.volume.highest() == 0);
-    return Optional.ofNullable(story.nodes.get(name).glance)
-        .filter(glance -> glance.log() != null && !saysNothing)
-        .map(glance -> LogBar.of(glance, story.glances()));
+    return Optional.ofNullable(story.nodes.get(name).summary)
+        .filter(summary -> summary.log() != null && !saysNothing)
+        .map(summary -> LogBar.of(summary, story.summaries()));
   }
 
   /** A node's values. Those that other nodes do not share are bad news. */

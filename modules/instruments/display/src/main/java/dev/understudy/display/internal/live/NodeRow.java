@@ -5,7 +5,7 @@ import dev.understudy.cluster.live.Glance;
 import dev.understudy.display.internal.live.Spans.Span;
 import java.util.Optional;
 
-/** The roles, crashes and pauses of one node, and the latest glance at it. */
+/** The roles, crashes and pauses of one node, and the latest summary of it. */
 final class NodeRow {
   /** The role of a running node, whatever it calls that role, or the reason why it is down. */
   record State(String name, long term, boolean isDown) {
@@ -32,7 +32,7 @@ final class NodeRow {
   final Marks work = new Marks(); // whom a storage or a lease server has served
   final Lag lag = new Lag();
   final Volume volume = new Volume();
-  Glance glance; // null until it has answered, and while it has no disk
+  Glance summary; // null until it has answered, and while it has no disk
   Waking waking; // null unless it is a replaced leader whose pause has just ended
   boolean lacksOldData; // from the loss of its disk until it has caught up
   int incarnation;
@@ -86,11 +86,11 @@ final class NodeRow {
 
   /** What it does for the members; empty unless it is a fence or a storage. */
   Optional<Glance.Duty> duty() {
-    return Optional.ofNullable(glance).filter(it -> it.role().name().isEmpty()).map(Glance::duty);
+    return Optional.ofNullable(summary).filter(it -> it.role().name().isEmpty()).map(Glance::duty);
   }
 
   boolean hasLog() {
-    return glance != null && glance.log() != null;
+    return summary != null && summary.log() != null;
   }
 
   boolean isPaused() {

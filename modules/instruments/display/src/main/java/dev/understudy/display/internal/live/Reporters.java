@@ -51,8 +51,8 @@ public final class Reporters {
     all.forEach(reporter -> reporter.onEvent(event, picture));
   }
 
-  public void onGlance(Glance glance, long at, Consumer<Notice> picture) {
-    all.forEach(reporter -> reporter.onGlance(glance, at, picture));
+  public void onSummary(Glance summary, long at, Consumer<Notice> picture) {
+    all.forEach(reporter -> reporter.onSummary(summary, at, picture));
   }
 
   /** Later readers ask for the keys that the reporters suggest now, and for these. */
@@ -64,12 +64,12 @@ public final class Reporters {
   /** Asks every node for the same keys. A node that no lesson knows shows its role and its log. */
   public Function<Peek, Glance> reader() {
     List<String> wanted = keys;
-    return peek -> all.stream()
-        .flatMap(reporter -> reporter.describe(peek, wanted).stream())
+    return inspected -> all.stream()
+        .flatMap(reporter -> reporter.describe(inspected, wanted).stream())
         .findFirst()
         .or(() -> all.stream()
-            .flatMap(reporter -> reporter.describeUnknown(peek).stream())
+            .flatMap(reporter -> reporter.describeUnknown(inspected).stream())
             .findFirst())
-        .orElseGet(() -> peek.glance().withLog(peek.log()));
+        .orElseGet(() -> inspected.summary().withLog(inspected.log()));
   }
 }

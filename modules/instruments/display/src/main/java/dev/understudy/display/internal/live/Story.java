@@ -127,14 +127,14 @@ public final class Story {
     }
   }
 
-  /** Takes from the first glances what the trace does not say, and so has no known time. */
-  public void complete(long at, List<Glance> glances) {
+  /** Takes from the first summaries what the trace does not say, and so has no known time. */
+  public void complete(long at, List<Glance> summaries) {
     advanceTo(at);
-    for (Glance seen : glances) {
+    for (Glance seen : summaries) {
       NodeRow node = node(seen.name());
       Glance.Role role = seen.role();
       if (node.roles.last().from() > at && node.hasChanged()) {
-        continue; // an event has overtaken the glance
+        continue; // an event has overtaken the summary
       }
       if (!seen.node().isDown()) {
         node.become(
@@ -147,12 +147,12 @@ public final class Story {
     }
   }
 
-  public void onGlances(long at, List<Glance> glances) {
+  public void onSummaries(long at, List<Glance> summaries) {
     advanceTo(at);
-    glances.forEach(this::onGlance);
+    summaries.forEach(this::onSummary);
     boolean isDisturbed = !faults.isEmpty()
         || (!endedFaults.isEmpty() && now - endedFaults.last().to() < FoldedAxis.SECOND);
-    copies.update(now, glances(), isDisturbed).forEach(key -> tell(key.inWords(), key.differ));
+    copies.update(now, summaries(), isDisturbed).forEach(key -> tell(key.inWords(), key.differ));
     logs.measure();
   }
 
@@ -220,9 +220,9 @@ public final class Story {
     return news.all(this::term, tellsOfLeaders);
   }
 
-  List<Glance> glances() {
+  List<Glance> summaries() {
     return nodes.values().stream()
-        .map(node -> node.glance)
+        .map(node -> node.summary)
         .filter(Objects::nonNull)
         .toList();
   }
@@ -310,7 +310,7 @@ public final class Story {
     }
   }
 
-  private void onGlance(Glance seen) {
+  private void onSummary(Glance seen) {
     NodeRow node = node(seen.name());
     if (node.is(NodeRow.NO_DISK) || seen.node().incarnation() < node.incarnation) {
       return; // the node no longer has what was in that memory
@@ -323,7 +323,7 @@ public final class Story {
       onRole(seen.name(), role.name(), role.term());
     }
     logs.dropped(node, seen).ifPresent(this::onNotice);
-    node.glance = seen;
+    node.summary = seen;
   }
 
   private void countIfAwake(NodeRow node) {
@@ -389,7 +389,7 @@ public final class Story {
       }
       onCrash(name, NodeRow.NO_DISK);
       logs.onLostDisk(name, victim);
-      victim.glance = null;
+      victim.summary = null;
     } else if (isFatal(fault.kind())) {
       onCrash(name, fault.kind() == FaultKind.POWER_OFF ? NodeRow.OFF : NodeRow.DOWN);
       if (victim != null) {
