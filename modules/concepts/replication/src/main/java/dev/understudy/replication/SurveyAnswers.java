@@ -1,6 +1,6 @@
 package dev.understudy.replication;
 
-import dev.understudy.replication.Membership.Disks;
+import dev.understudy.replica.Membership.Disks;
 import dev.understudy.replication.ReplicationMessage.Standing;
 import java.util.Comparator;
 import java.util.List;

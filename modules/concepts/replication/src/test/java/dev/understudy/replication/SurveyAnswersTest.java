@@ -2,7 +2,7 @@ package dev.understudy.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.understudy.replication.Membership.Disks;
+import dev.understudy.replica.Membership.Disks;
 import dev.understudy.replication.ReplicationMessage.Standing;
 import java.util.ArrayList;
 import java.util.List;

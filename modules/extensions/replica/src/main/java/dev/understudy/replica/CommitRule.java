@@ -3,11 +3,9 @@ package dev.understudy.replica;
 import dev.understudy.replica.Durability.Point;
 import dev.understudy.replica.Followers.Progress;
 import dev.understudy.replication.Configuration;
-import dev.understudy.replication.Durability.Point;
-import dev.understudy.replication.Followers.Progress;
 import dev.understudy.replication.Mode;
+import dev.understudy.replication.ReplicaNotes;
 import dev.understudy.replication.SemiSync;
-import dev.understudy.replication.internal.ReplicaNotes;
 import java.time.Duration;
 import java.util.List;
 

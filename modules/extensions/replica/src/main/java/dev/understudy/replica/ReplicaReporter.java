@@ -1,10 +1,5 @@
 package dev.understudy.replica;
 
-import dev.understudy.cluster.internal.live.Glance;
-import dev.understudy.cluster.internal.live.LogShape;
-import dev.understudy.cluster.internal.live.Peek;
-import dev.understudy.cluster.internal.live.Reporter;
-import dev.understudy.cluster.internal.live.WriteTally;
 import dev.understudy.cluster.live.Glance;
 import dev.understudy.cluster.live.LogShape;
 import dev.understudy.cluster.live.Peek;

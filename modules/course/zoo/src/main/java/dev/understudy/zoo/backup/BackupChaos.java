@@ -1,10 +1,7 @@
 package dev.understudy.zoo.backup;
 
-import static dev.understudy.backup.RememberedStore.opened;
-import static dev.understudy.backup.RememberedStore.result;
 import static dev.understudy.backup.internal.RememberedStore.opened;
 import static dev.understudy.backup.internal.RememberedStore.result;
-import static dev.understudy.storage.internal.BrokenCheck.require;
 import static dev.understudy.storage.internal.ViolatedPromise.require;
 
 import dev.understudy.backup.BackupTarget;

@@ -1,7 +1,6 @@
 package dev.understudy.cluster.trace;
 
 import dev.understudy.cluster.internal.MachineCall;
-import dev.understudy.cluster.internal.Persistent;
 import dev.understudy.cluster.internal.StoredComponents;
 import dev.understudy.cluster.protocol.PersistentCollection;
 import java.lang.invoke.MethodHandle;

@@ -7,7 +7,6 @@ import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
 import dev.understudy.cluster.fault.Fault.Loss;
 import dev.understudy.cluster.fault.Fault.Traffic;
-import dev.understudy.cluster.internal.Harm;
 import dev.understudy.cluster.protocol.Harm;
 import dev.understudy.quorum.Keeper;
 import dev.understudy.quorum.Ring;

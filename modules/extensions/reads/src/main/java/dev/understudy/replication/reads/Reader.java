@@ -7,8 +7,6 @@ import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.Outcome.Cause;
 import dev.understudy.cluster.Position;
 import dev.understudy.cluster.Require;
-import dev.understudy.cluster.internal.ClientReason;
-import dev.understudy.cluster.internal.NodeDownException;
 import dev.understudy.cluster.protocol.NodeDownException;
 import dev.understudy.replication.reads.ReadMessage.Age;
 import dev.understudy.replication.reads.ReadMessage.AskAge;

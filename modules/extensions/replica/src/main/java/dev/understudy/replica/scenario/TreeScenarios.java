@@ -5,7 +5,6 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
-import dev.understudy.cluster.internal.Harm;
 import dev.understudy.cluster.protocol.Harm;
 import dev.understudy.replica.Replica;
 import dev.understudy.replication.Entry;

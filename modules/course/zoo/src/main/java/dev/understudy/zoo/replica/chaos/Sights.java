@@ -4,12 +4,9 @@ import static dev.understudy.cluster.InvariantBroken.unless;
 
 import dev.understudy.chaos.Sometimes;
 import dev.understudy.cluster.Cluster;
-import dev.understudy.cluster.Outcome.Cause;
 import dev.understudy.cluster.Outcome;
+import dev.understudy.cluster.Outcome.Cause;
 import dev.understudy.replica.Replica;
-import dev.understudy.replication.Replica;
-import dev.understudy.replication.chaos.Person.Look;
-import dev.understudy.replication.reads.internal.ReadRefusal;
 import dev.understudy.replication.standby.Standby;
 import dev.understudy.zoo.replica.chaos.Person.Look;
 import java.time.Duration;

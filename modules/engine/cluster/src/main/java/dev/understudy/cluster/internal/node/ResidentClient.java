@@ -10,8 +10,6 @@ import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.Outcome.Cause;
 import dev.understudy.cluster.Resident;
 import dev.understudy.cluster.SessionMessage.Forgotten;
-import dev.understudy.cluster.internal.ClientReason;
-import dev.understudy.cluster.internal.NodeDownException;
 import dev.understudy.cluster.internal.RefusalTag;
 import dev.understudy.cluster.protocol.NodeDownException;
 import dev.understudy.storage.Command;
