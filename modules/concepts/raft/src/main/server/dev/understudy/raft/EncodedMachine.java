@@ -4,10 +4,10 @@ import dev.understudy.cluster.ClientMessage.Done;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.RecordCodec;
 import dev.understudy.cluster.ValueCodec;
+import dev.understudy.cluster.internal.CodecAccess;
 import dev.understudy.cluster.internal.control.EngineAccess;
-import dev.understudy.cluster.internal.forms.Advice;
-import dev.understudy.cluster.internal.forms.Difference;
-import dev.understudy.cluster.internal.forms.FormCodec;
+import dev.understudy.forms.internal.Advice;
+import dev.understudy.forms.internal.Difference;
 import dev.understudy.raft.internal.ReleaseRefusal;
 import dev.understudy.storage.Command;
 import java.lang.reflect.Method;
@@ -299,7 +299,7 @@ final class EncodedMachine<C, R, S> {
       if (readings == null) {
         return parts;
       }
-      differences = FormCodec.of(states).differences(state, parts);
+      differences = CodecAccess.of(states).differences(state, parts);
     } catch (Throwable thrown) {
       throw snapshotFailure(thrown);
     }
@@ -324,7 +324,7 @@ final class EncodedMachine<C, R, S> {
   }
 
   boolean mayDiffer(Difference difference) {
-    return FormCodec.of(states).mayDiffer(difference.place());
+    return CodecAccess.of(states).mayDiffer(difference.place());
   }
 
   IllegalStateException snapshotFailure(Throwable cause) {

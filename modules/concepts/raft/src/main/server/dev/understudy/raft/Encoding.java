@@ -2,9 +2,9 @@ package dev.understudy.raft;
 
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.ValueCodec;
+import dev.understudy.cluster.internal.CodecAccess;
 import dev.understudy.cluster.internal.TypedKey;
 import dev.understudy.cluster.internal.control.EngineAccess;
-import dev.understudy.cluster.internal.forms.FormCodec;
 import dev.understudy.cluster.internal.node.MachineView;
 import dev.understudy.storage.Command;
 import java.util.function.Consumer;
@@ -35,7 +35,7 @@ record Encoding<C, R>(
         view -> view.decodeCommands(key, commands::decode),
         command -> {
           String json = commands.encode(command);
-          FormCodec.of(commands).checkIfAnnotated(command, json); // only the sender has the value
+          CodecAccess.of(commands).checkIfAnnotated(command, json); // only the sender has the value
           return new Command.Put(key, json);
         },
         results::encode,

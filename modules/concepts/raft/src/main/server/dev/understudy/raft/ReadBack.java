@@ -1,6 +1,6 @@
 package dev.understudy.raft;
 
-import dev.understudy.cluster.internal.forms.Difference;
+import dev.understudy.forms.internal.Difference;
 import dev.understudy.raft.Snapshots.Piece;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.understudy.raft;
 
 import dev.understudy.cluster.ValueCodec;
+import dev.understudy.cluster.internal.CodecAccess;
 import dev.understudy.cluster.internal.TypedKey;
-import dev.understudy.cluster.internal.forms.Evolution;
-import dev.understudy.cluster.internal.forms.FormCatalog;
-import dev.understudy.cluster.internal.forms.FormCodec;
+import dev.understudy.forms.internal.Evolution;
+import dev.understudy.forms.internal.FormCatalog;
 import dev.understudy.raft.Releases.Forms;
 import dev.understudy.storage.Command;
 import java.util.LinkedHashMap;
@@ -45,7 +45,8 @@ final class Readings<C, S> {
 
   void follow(ReleaseTable table) {
     catalog = new FormCatalog(
-        List.of(commandCodec, stateCodec, resultCodec),
+        List.of(
+            CodecAccess.of(commandCodec), CodecAccess.of(stateCodec), CodecAccess.of(resultCodec)),
         table.known().stream().flatMap(forms -> forms.both().stream()).toList());
     commands = evolution(commandCodec, table, Forms::commands, false);
     states = evolution(stateCodec, table, Forms::state, true);
@@ -57,7 +58,7 @@ final class Readings<C, S> {
   private <T> Evolution<T> evolution(
       ValueCodec<T> codec, ReleaseTable table, Function<Forms, String> kind, boolean isState) {
     return new Evolution<>(
-        codec,
+        CodecAccess.of(codec),
         table.known().stream().map(kind).toList(),
         table.line().stream().map(kind).toList(),
         isState,
@@ -66,8 +67,8 @@ final class Readings<C, S> {
 
   /** The Jackson annotations on the types of the commands and the state. */
   SortedSet<String> annotations() {
-    SortedSet<String> all = new TreeSet<>(FormCodec.of(commandCodec).annotations());
-    all.addAll(FormCodec.of(stateCodec).annotations());
+    SortedSet<String> all = new TreeSet<>(CodecAccess.of(commandCodec).annotations());
+    all.addAll(CodecAccess.of(stateCodec).annotations());
     return all;
   }
 

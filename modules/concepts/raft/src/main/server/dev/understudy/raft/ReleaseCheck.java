@@ -1,9 +1,9 @@
 package dev.understudy.raft;
 
 import dev.understudy.cluster.ClientMessage.Request;
-import dev.understudy.cluster.internal.forms.Advice;
-import dev.understudy.cluster.internal.forms.Doubts;
-import dev.understudy.cluster.internal.forms.Narrowing;
+import dev.understudy.forms.internal.Advice;
+import dev.understudy.forms.internal.Doubts;
+import dev.understudy.forms.internal.Narrowing;
 import dev.understudy.raft.EncodedMachine.Unreadable;
 import dev.understudy.raft.Releases.Forms;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.understudy.raft;
 
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.ValueCodec;
-import dev.understudy.cluster.internal.forms.Advice;
+import dev.understudy.forms.internal.Advice;
 import dev.understudy.raft.ServerMessage.Release;
 import dev.understudy.raft.ServerMessage.ReleaseReply;
 import dev.understudy.storage.Command;

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.cluster.TypeRules;
 import dev.understudy.cluster.ValueCodec;
-import dev.understudy.cluster.internal.forms.Doubts;
-import dev.understudy.cluster.internal.forms.FormCatalog;
+import dev.understudy.cluster.internal.CodecAccess;
+import dev.understudy.forms.internal.Doubts;
+import dev.understudy.forms.internal.FormCatalog;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
@@ -109,6 +110,7 @@ class FormsExampleScenarioTest {
     List<String> was =
         List.of(ValueCodec.ofArgument(earlier, StateMachine.class, 0).form());
     ValueCodec<?> is = ValueCodec.ofArgument(later, StateMachine.class, 0);
-    return new Doubts(new FormCatalog(List.of(is), was), was, List.of(is.form())).find();
+    return new Doubts(new FormCatalog(List.of(CodecAccess.of(is)), was), was, List.of(is.form()))
+        .find();
   }
 }

@@ -5,7 +5,7 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Position;
 import dev.understudy.cluster.StoredJournal;
-import dev.understudy.cluster.internal.forms.Difference;
+import dev.understudy.forms.internal.Difference;
 import dev.understudy.raft.Admission.Origin;
 import dev.understudy.raft.RaftMessage.Entry;
 import dev.understudy.raft.RaftNode.HardState;

@@ -1,7 +1,7 @@
 package dev.understudy.replication;
 
-import dev.understudy.replica.Membership.Disks;
 import dev.understudy.replication.ReplicationMessage.Standing;
+import dev.understudy.replication.ReplicationMessage.Standing.Disks;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package dev.understudy.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.understudy.replica.Membership.Disks;
 import dev.understudy.replication.ReplicationMessage.Standing;
+import dev.understudy.replication.ReplicationMessage.Standing.Disks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,7 @@
 package dev.understudy.cluster;
 
 import dev.understudy.cluster.internal.OutcomeText;
+import dev.understudy.forms.internal.NotStored;
 import java.util.Objects;
 
 /**
@@ -53,7 +54,7 @@ public sealed interface Outcome<T> {
   }
 
   /** It did not happen and never will. */
-  record Fail<T>(Cause cause, String reason) implements Outcome<T> {
+  record Fail<T>(@NotStored Cause cause, String reason) implements Outcome<T> {
     /** Creates one with the cause {@link Cause#OTHER}. */
     public Fail(String reason) {
       this(Cause.OTHER, reason);
@@ -76,7 +77,7 @@ public sealed interface Outcome<T> {
   }
 
   /** It may have happened, or may still happen. */
-  record Unknown<T>(Cause cause, String reason) implements Outcome<T> {
+  record Unknown<T>(@NotStored Cause cause, String reason) implements Outcome<T> {
     /** Creates one with the cause {@link Cause#OTHER}. */
     public Unknown(String reason) {
       this(Cause.OTHER, reason);

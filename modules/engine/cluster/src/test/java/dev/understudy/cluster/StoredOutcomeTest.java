@@ -3,8 +3,9 @@ package dev.understudy.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.Outcome.Cause;
+import dev.understudy.cluster.internal.CodecAccess;
 import dev.understudy.cluster.internal.codec.RecordSerializer;
-import dev.understudy.cluster.internal.forms.FormCodec;
+import dev.understudy.forms.internal.FormCodec;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -35,8 +36,7 @@ class StoredOutcomeTest {
     assertThat(machine.decode(json)).isEqualTo(kept);
     assertThat(machine.form()).doesNotContain("cause", "ANNOTATED");
     assertThat(machine.digest(kept)).isEqualTo(-8406975547375213773L);
-    FormCodec<Kept> snapshots = FormCodec.of(machine);
+    FormCodec<Kept> snapshots = CodecAccess.of(machine);
     assertThat(snapshots.differences(kept, List.of(json))).isEmpty();
-    assertThat(snapshots.differencesWithoutParsing(kept, List.of(json))).isEmpty();
   }
 }

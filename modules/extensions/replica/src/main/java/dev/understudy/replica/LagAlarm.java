@@ -1,5 +1,6 @@
 package dev.understudy.replica;
 
+import dev.understudy.replication.ReplicaNotes;
 import java.time.Duration;
 import java.util.Locale;
 

@@ -10,8 +10,6 @@ import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Require;
 import dev.understudy.cluster.protocol.RequestFilter;
-import dev.understudy.replica.Membership.Disks;
-import dev.understudy.replica.Snapshot.Chunk;
 import dev.understudy.replication.Chunk;
 import dev.understudy.replication.Configuration;
 import dev.understudy.replication.Entry;

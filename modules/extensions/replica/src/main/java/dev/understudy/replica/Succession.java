@@ -4,6 +4,7 @@ import dev.understudy.replication.Configuration;
 import dev.understudy.replication.ReplicationMessage.Standing;
 import dev.understudy.replication.ReplicationMessage.Standing.Disks;
 import dev.understudy.replication.ReplicationMessage.Survey;
+import dev.understudy.replication.SurveyAnswers;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;

@@ -1,8 +1,8 @@
 package dev.understudy.cluster.trace;
 
 import dev.understudy.cluster.internal.MachineCall;
-import dev.understudy.cluster.internal.StoredComponents;
 import dev.understudy.cluster.protocol.PersistentCollection;
+import dev.understudy.forms.internal.StoredComponents;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;

@@ -1,7 +1,7 @@
 package dev.understudy.cluster.internal.codec;
 
-import dev.understudy.cluster.internal.StoredComponents;
 import dev.understudy.cluster.internal.codec.Shape.Slot;
+import dev.understudy.forms.internal.NotStored;
 import java.math.BigDecimal;
 import java.util.AbstractMap.SimpleEntry;
 import java.util.ArrayDeque;
@@ -102,8 +102,7 @@ final class Comparison {
   private Difference compareFields(Object value, Object copy) {
     for (Slot field : Shape.of(value).slots()) {
       Difference found = new Comparison(field, false).compare(field.in(value), field.in(copy));
-      if (found != null
-          && StoredComponents.include(value.getClass(), field.field().getType())) {
+      if (found != null && !field.field().isAnnotationPresent(NotStored.class)) {
         return found;
       }
     }

@@ -61,8 +61,11 @@ public record Failure(String node, Kind kind, Throwable thrown) {
       "org.assertj.",
       "org.opentest4j.");
 
-  private static final List<String> ENGINE =
-      List.of("dev.understudy.cluster.", "dev.understudy.sim.", "dev.understudy.storage.");
+  private static final List<String> ENGINE = List.of(
+      "dev.understudy.cluster.",
+      "dev.understudy.forms.",
+      "dev.understudy.sim.",
+      "dev.understudy.storage.");
 
   /** An I/O error that has stopped a node. It blames the disk only if it comes from there. */
   public static Failure ofInputOutput(String node, Throwable thrown) {
