@@ -145,6 +145,7 @@ final class Conversion {
     }
     List<FormPart> typed = to.olds().stream()
         .filter(old -> !old.isShapeless() && !writer.leavesToSibling(old))
+        .filter(old -> !from.leavesToLaterSibling(old, writer.name()))
         .toList();
     List<FormPart> olds = writer.withoutUpgrade(typed);
     Optional<FormPart> written =
@@ -485,7 +486,7 @@ final class Conversion {
     Map<String, UnaryOperator<Object>> runs = new LinkedHashMap<>();
     for (String name : names) {
       Trail one = from.to(release -> release.asCase(name));
-      Optional<String> target = isBare ? caseFor(writer, to) : namesake(name, to);
+      Optional<String> target = isBare ? caseFor(from, to) : namesake(name, to);
       boolean isUnchanged =
           target.isPresent() && !from.losesCase(name) && one.at().matches(to.asCase(target.get()));
       Step plain = new Step();
@@ -534,14 +535,19 @@ final class Conversion {
             it -> to.kind() == Kind.SEALED ? to.names().contains(it) : to.name().equals(it));
   }
 
-  /** A bare record becomes the case of its name. Without a number, else the only one with its fields. */
-  private static Optional<String> caseFor(FormPart record, FormPart sealed) {
+  /**
+   * A bare record becomes the case of its name. Without a number, else the only one with its fields,
+   * unless a release in between had the case of its name.
+   */
+  private static Optional<String> caseFor(Trail from, FormPart sealed) {
+    FormPart record = from.at();
     List<String> fitting = sealed.names().stream()
         .filter(name -> sealed.member(name).names().containsAll(record.names()))
         .toList();
     return namesake(record.name(), sealed)
         .or(() -> fitting.stream()
             .filter(name -> fitting.size() == 1 && !sealed.form().isNumbered())
+            .filter(name -> !from.becameCase())
             .findFirst());
   }
 

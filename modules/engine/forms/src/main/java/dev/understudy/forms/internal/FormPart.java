@@ -214,6 +214,15 @@ record FormPart(TypeForm form, int index) {
                     && copiesOf(copy).anyMatch(own -> own.name().equals(copy.name()))));
   }
 
+  /** True if the named case has a sibling from which a later release made this copy. */
+  boolean hasSiblingFor(FormPart copy, String name) {
+    FormPart own = asCase(name);
+    return own != null
+        && own.family()
+            .anyMatch(other ->
+                !other.equals(own) && other.matches(copy) && isNewCopy(copy, other.name()));
+  }
+
   /** True if neither its name nor its fields tell whether a copy is of this case, or of one that went. */
   boolean sharesWithGoneCase(FormPart copy, FormPart today) {
     return !copy.isNamedAfter(name())

@@ -74,6 +74,18 @@ record Trail(List<FormPart> before, FormPart at, List<FormPart> after) {
     return after.stream().anyMatch(release -> release.asCase(name) == null);
   }
 
+  /** True if a release after the writer's has this bare record as a case, under the same name. */
+  boolean becameCase() {
+    return after.stream()
+        .anyMatch(release -> release.kind() == Kind.SEALED && release.names().contains(at.name()));
+  }
+
+  /** True if the copy is not of this case, but of one that a later release added next to it. */
+  boolean leavesToLaterSibling(FormPart copy, String name) {
+    return copy.withOlds().noneMatch(old -> old.isNamedAfter(name))
+        && after.stream().anyMatch(release -> release.hasSiblingFor(copy, name));
+  }
+
   /** The trail of this old type. Later releases have it as a copy, whose fields still change. */
   Trail until(FormPart old) {
     List<FormPart> copies = new ArrayList<>(after);
@@ -139,6 +151,7 @@ record Trail(List<FormPart> before, FormPart at, List<FormPart> after) {
     // fields.
     rules.removeIf(rule -> rule.old().isShapeless()
         || (at.upgrades(rule.old()) && !(isGone && at.isNewCopy(rule.old(), name)))
+        || leavesToLaterSibling(rule.old(), name)
         || !casesFor(rule.old(), reader).equals(List.of(name)));
     to(release -> release.asCase(name))
         .firstOf(rules.stream().map(Rule::old).toList())
