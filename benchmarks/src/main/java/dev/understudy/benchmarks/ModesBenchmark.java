@@ -45,7 +45,8 @@ import org.openjdk.jmh.annotations.Warmup;
 
 /**
  * Measures how long a write waits in each mode. One operation is one acknowledged write to three
- * replicas: JMH's thread hands it to the leader's event loop, and sleeps until the answer.
+ * replicas: JMH's thread hands it to the leader's event loop, and sleeps until the answer. The
+ * replicas are {@link LogReplica}s, unless a parameter names another class.
  *
  * <p>Each iteration has new replicas. Their threads then get new places on the processors, so a fork
  * does not keep one lucky placement, and no idle cluster disturbs the one that is measured.
@@ -70,7 +71,13 @@ public class ModesBenchmark {
   /** The implementation that stands for such a replica. */
   public static final String YOURS = "yours";
 
-  /** The implementation whose leader syncs while its followers do. */
+  /** The implementation that students read. */
+  public static final String LOG_REPLICA = "LogReplica";
+
+  /** The large implementation, with snapshots and changes of mode and members. */
+  public static final String REPLICA = "Replica";
+
+  /** The large implementation, with a leader that syncs while its followers do. */
   public static final String PARALLEL = "Replica.withParallelSync";
 
   /** The implementation without a leader, in which the last writer wins. It is asynchronous. */
@@ -84,6 +91,9 @@ public class ModesBenchmark {
 
   /** In place of an implementation: the rows of the short table take turns. */
   public static final String SUMMARY = "summary";
+
+  /** A log without snapshots gets at most this many measured writes. Each keeps 2 KiB of heap. */
+  static final int MAX_LOG_WRITES = 10_000;
 
   private static final Map<String, Mode> ONLY_MODE =
       Map.of(ACTIVE_ACTIVE, Mode.ASYNC, RAFT, Mode.QUORUM);
@@ -120,14 +130,19 @@ public class ModesBenchmark {
       return implementation.equals(PARALLEL) || implementation.equals(RAFT);
     }
 
+    /** True if no snapshot ever shortens the log. */
+    boolean keepsWholeLog() {
+      return implementation.equals(LOG_REPLICA) || implementation.equals(YOURS);
+    }
+
     /** The rows of the short table in one setting. */
     public static List<Subject> summary(Setting setting) {
       return List.of(
           new Subject(setting, ACTIVE_ACTIVE, Mode.ASYNC),
-          new Subject(setting, "Replica", Mode.ASYNC),
-          new Subject(setting, "Replica", Mode.QUORUM),
+          new Subject(setting, LOG_REPLICA, Mode.ASYNC),
+          new Subject(setting, LOG_REPLICA, Mode.QUORUM),
           new Subject(setting, RAFT, Mode.QUORUM),
-          new Subject(setting, "Replica", Mode.SYNC));
+          new Subject(setting, LOG_REPLICA, Mode.SYNC));
     }
 
     /** A round of turns of {@link #ALL} or {@link #SUMMARY}. The handover shows a busy machine. */
@@ -147,7 +162,7 @@ public class ModesBenchmark {
       List<Subject> all = baselines(Syncs.values());
       for (Setting setting :
           List.of(Setting.MEMORY, Setting.DISK, Setting.MEMORY, Setting.DISTANT)) {
-        for (String implementation : List.of("LogReplica", "Replica")) {
+        for (String implementation : List.of(LOG_REPLICA, REPLICA)) {
           for (Mode mode : Mode.values()) {
             all.add(new Subject(setting, implementation, mode));
           }
@@ -181,7 +196,7 @@ public class ModesBenchmark {
       for (Setting setting : List.of(Setting.DISK, Setting.DISTANT)) {
         for (Mode mode : List.of(Mode.ASYNC, Mode.SEMI_SYNC, Mode.SYNC)) {
           all.add(new Subject(setting, YOURS, mode));
-          all.add(new Subject(setting, "Replica", mode));
+          all.add(new Subject(setting, LOG_REPLICA, mode));
         }
       }
       return all;
@@ -196,10 +211,10 @@ public class ModesBenchmark {
     public Setting setting;
 
     /**
-     * Also {@code LogReplica}, {@link #PARALLEL}, {@link #ACTIVE_ACTIVE} or {@link #RAFT}. With {@link
+     * Also {@link #REPLICA}, {@link #PARALLEL}, {@link #ACTIVE_ACTIVE} or {@link #RAFT}. With {@link
      * #ALL} or {@link #SUMMARY}, rows take turns.
      */
-    @Param("Replica")
+    @Param(LOG_REPLICA)
     public String implementation;
 
     /** What a write waits for. */
@@ -210,7 +225,9 @@ public class ModesBenchmark {
     private List<Subject> subjects;
     private Class<?> yours; // loaded once, so that its compiled code outlives an iteration
     private int iteration;
-    private Runnable write;
+    private Subject current;
+    private long writes; // to the current replicas
+    Runnable write;
     private Runnable stop;
 
     /** Starts a learner's stores, which live through the fork because elections take long. */
@@ -257,7 +274,22 @@ public class ModesBenchmark {
     /** Starts the replicas whose turn it is. */
     @Setup(Level.Iteration)
     public void begin() {
-      Subject subject = Forks.turn(subjects, iteration++);
+      open(Forks.turn(subjects, iteration++));
+    }
+
+    /** Replaces replicas whose log would otherwise fill the heap in a long iteration. Not timed. */
+    @Setup(Level.Invocation)
+    public void limitLog() {
+      if (writes == MAX_LOG_WRITES && current.keepsWholeLog()) {
+        end();
+        open(current);
+      }
+      writes++;
+    }
+
+    private void open(Subject subject) {
+      current = subject;
+      writes = 0;
       if (subject.equals(Subject.HOP)) {
         Hop hop = new Hop();
         write = hop::call;
@@ -285,7 +317,7 @@ public class ModesBenchmark {
       }
     }
 
-    /** Stops them. */
+    /** Stops the current replicas. */
     @TearDown(Level.Iteration)
     public void end() {
       LockSupport.parkNanos(
@@ -345,17 +377,17 @@ public class ModesBenchmark {
     return replicas;
   }
 
-  private static Node replica(Subject subject, Class<?> yours) {
+  static Node replica(Subject subject, Class<?> yours) {
     return switch (subject.implementation()) {
-      case "Replica" -> new Replica(subject.mode());
-      case "LogReplica" -> new LogReplica(subject.mode());
+      case LOG_REPLICA -> new LogReplica(subject.mode());
+      case REPLICA -> new Replica(subject.mode());
       case PARALLEL -> new Replica(subject.mode()).withParallelSync();
       case ACTIVE_ACTIVE -> new LastWriterWins();
       case RAFT -> new RaftServer(new KeyValueMachine(), QUICK_ELECTION);
       case YOURS -> create(yours, subject.mode());
       default ->
         throw new IllegalArgumentException(
-            "expected the implementation Replica, LogReplica, " + PARALLEL + ", " + ACTIVE_ACTIVE
+            "expected the implementation LogReplica, Replica, " + PARALLEL + ", " + ACTIVE_ACTIVE
                 + " or " + RAFT + ", but got " + subject.implementation());
     };
   }

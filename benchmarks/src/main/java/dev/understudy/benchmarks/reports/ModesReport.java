@@ -1,8 +1,10 @@
 package dev.understudy.benchmarks.reports;
 
 import static dev.understudy.benchmarks.ModesBenchmark.ACTIVE_ACTIVE;
+import static dev.understudy.benchmarks.ModesBenchmark.LOG_REPLICA;
 import static dev.understudy.benchmarks.ModesBenchmark.PARALLEL;
 import static dev.understudy.benchmarks.ModesBenchmark.RAFT;
+import static dev.understudy.benchmarks.ModesBenchmark.REPLICA;
 import static dev.understudy.benchmarks.reports.ModesRun.percentile;
 
 import dev.understudy.benchmarks.ModesBenchmark;
@@ -56,7 +58,7 @@ record ModesReport(
    * The latency of a write, over the samples of all forks.
    *
    * @param mode null for a learner's store
-   * @param overQuorum p50 divided by that of a quorum of the same class, or else of Replica;
+   * @param overQuorum p50 divided by that of a quorum of the same class, or else of LogReplica;
    *     null if no quorum was measured
    * @param needs what the write must wait for; null in memory, and for a learner's store
    * @param overBare p50 divided by that of these steps alone
@@ -85,7 +87,7 @@ record ModesReport(
     }
 
     String className() {
-      return implementation.equals(PARALLEL) ? "Replica" : implementation;
+      return implementation.equals(PARALLEL) ? REPLICA : implementation;
     }
 
     String modeName() {
@@ -142,9 +144,9 @@ record ModesReport(
 
   private static String latestOnDisk(Forks<Subject> forks) {
     return forks.rows().stream()
-        .filter(it -> it.setting() == Setting.DISK && it.implementation().equals("Replica"))
+        .filter(it -> it.setting() == Setting.DISK && it.implementation().equals(LOG_REPLICA))
         .map(it -> words(it.mode()) + " " + time(percentile(forks.latest(it), 50)))
-        .collect(Collectors.joining(", ", "p50 on disk: ", ""));
+        .collect(Collectors.joining(", ", "LogReplica, p50 on disk: ", ""));
   }
 
   /** The leader syncs before it sends, and a follower before it answers. */
@@ -174,9 +176,9 @@ record ModesReport(
   private static Row row(Forks<Subject> forks, Subject subject) {
     Figure p50 = percentile(forks, subject, 50);
     Figure p99 = percentile(forks, subject, 99);
-    boolean isLessons = subject.mode() != null && subject.implementation().equals("LogReplica");
-    Subject quorum =
-        new Subject(subject.setting(), isLessons ? "LogReplica" : "Replica", Mode.QUORUM);
+    boolean isLarge =
+        subject.mode() != null && List.of(REPLICA, PARALLEL).contains(subject.implementation());
+    Subject quorum = new Subject(subject.setting(), isLarge ? REPLICA : LOG_REPLICA, Mode.QUORUM);
     Figure ratio = forks.rows().contains(quorum) ? p50.over(percentile(forks, quorum, 50)) : null;
     Steps needs = needs(subject);
     Syncs floor = floor(subject);
@@ -213,9 +215,9 @@ record ModesReport(
     return rows.stream().filter(row -> row.setting() == setting).toList();
   }
 
-  /** The row of {@code Replica}. */
+  /** The row of {@code LogReplica}. */
   Row ours(Setting setting, Mode mode) {
-    return find(setting, "Replica", mode);
+    return find(setting, LOG_REPLICA, mode);
   }
 
   Row find(Setting setting, String implementation, Mode mode) {

@@ -34,11 +34,11 @@ record ModesSummary(
   private static final List<Setting> SETTINGS = List.of(Setting.DISK, Setting.DISTANT);
   private static final Duration TIME_LIMIT = Duration.ofSeconds(150);
   private static final int ROUNDS = 8;
-  private static final int LONGEST_BAR = 56;
+  private static final int LONGEST_BAR = 40;
   private static final String EIGHTHS = " ▏▎▍▌▋▊▉";
 
-  /** The median latency of one mode in one setting. */
-  record Row(Setting setting, String mode, Figure p50Micros) {}
+  /** The median latency of one mode in one setting, and the class that was measured. */
+  record Row(Setting setting, String mode, String implementation, Figure p50Micros) {}
 
   /** Prints a rough table after the first fork. */
   static ModesSummary measure(Consumer<String> out) throws RunnerException {
@@ -53,7 +53,8 @@ record ModesSummary(
   private static ModesSummary of(Forks<Subject> forks) {
     List<Row> rows = SETTINGS.stream()
         .flatMap(setting -> Subject.summary(setting).stream())
-        .map(it -> new Row(it.setting(), nameOf(it), percentile(forks, it, 50)))
+        .map(
+            it -> new Row(it.setting(), nameOf(it), it.implementation(), percentile(forks, it, 50)))
         .toList();
     boolean waited = percentile(forks, Subject.HOP, 99).median() > ModesRun.SLOW_HANDOVER_MICROS;
     return new ModesSummary(
@@ -101,7 +102,8 @@ record ModesSummary(
   private String line(Row row) {
     Figure micros = forks == 1 ? row.p50Micros().withoutInterval() : row.p50Micros();
     String millis = Figure.text(micros.median() / 1e3, micros.low() / 1e3, micros.high() / 1e3);
-    return "  %-14s %-24s %s".formatted(row.mode(), millis, bar(micros.median()));
+    return "  %-14s %-16s %-24s %s"
+        .formatted(row.mode(), row.implementation(), millis, bar(micros.median()));
   }
 
   private String bar(double micros) {

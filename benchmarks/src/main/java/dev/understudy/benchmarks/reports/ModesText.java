@@ -3,6 +3,7 @@ package dev.understudy.benchmarks.reports;
 import static dev.understudy.benchmarks.ModesBenchmark.ACTIVE_ACTIVE;
 import static dev.understudy.benchmarks.ModesBenchmark.PARALLEL;
 import static dev.understudy.benchmarks.ModesBenchmark.RAFT;
+import static dev.understudy.benchmarks.ModesBenchmark.REPLICA;
 import static dev.understudy.benchmarks.reports.ModesReport.time;
 import static dev.understudy.benchmarks.reports.ModesReport.words;
 
@@ -35,7 +36,7 @@ final class ModesText {
     List<String> tables = new ArrayList<>();
     tables.add(table(bare, "bare, without replicas", "p50 µs", "p99 µs"));
     tables.add(table(floors, "fair floor: plain threads", "p50 µs", "p99 µs"));
-    String ratio = hasQuorum ? "p50 / quorum" : "p50 / Replica";
+    String ratio = hasQuorum ? "p50 / quorum" : "p50 / LogReplica";
     for (Setting setting : report.settings()) {
       List<List<Object>> writes =
           report.rowsOf(setting).stream().map(this::line).toList();
@@ -56,8 +57,9 @@ final class ModesText {
             "bare µs",
             "sharing µs",
             "code µs"));
-    tables.add("Semi-synchronous: a Replica falls back to asynchronous after "
-        + SemiSync.DEFAULT.patience().toSeconds() + " s, and a LogReplica never does.");
+    tables.add("Semi-synchronous: a LogReplica never falls back to asynchronous. "
+        + (hasQuorum ? "A Replica" : "Your class") + " does after "
+        + SemiSync.DEFAULT.patience().toSeconds() + " s.");
     return tables;
   }
 
@@ -117,11 +119,11 @@ final class ModesText {
   /** Says what the rows and columns of the tables are. */
   String legend() {
     String classes = hasQuorum
-        ? "LogReplica is the lesson's short class, and Replica the full one. \"p50 / quorum\""
-            + " divides LogReplica by its own quorum, and all others by Replica's. "
+        ? "LogReplica is the lesson's short class, and Replica the large one. \"p50 / quorum\""
+            + " divides Replica by its own quorum, and all others by LogReplica's. "
         : "";
     String store = report.rows().stream().anyMatch(row -> row.mode() == null)
-        ? " Your store is divided by Replica's quorum, and only you know what it needs."
+        ? " Your store is divided by LogReplica's quorum, and only you know what it needs."
         : "";
     return classes + "A sync forces data onto the disk. \"needs\" names the row of the first table"
         + " that a write must wait for, and \"p50 / bare\" divides by that row." + store
@@ -135,7 +137,7 @@ final class ModesText {
   /** Paragraphs that say where the time goes. */
   List<String> meaning() {
     List<String> paragraphs = new ArrayList<>();
-    paragraphs.add("What the figures mean, with the medians (p50) of Replica:");
+    paragraphs.add("What the figures mean, with the medians (p50) of LogReplica:");
     if (report.settings().contains(Setting.MEMORY)) {
       paragraphs.add(inMemory());
     }
@@ -165,8 +167,10 @@ final class ModesText {
   }
 
   private String parallelSync() {
-    return "With parallel sync, the leader syncs while its followers do, and a quorum write takes "
-        + exact(report.find(Setting.DISK, PARALLEL, Mode.QUORUM).p50Micros())
+    return "Only the large Replica has parallel sync. Its leader then syncs while the followers do,"
+        + " and a quorum write takes "
+        + exact(report.find(Setting.DISK, PARALLEL, Mode.QUORUM).p50Micros()) + " instead of "
+        + exact(report.find(Setting.DISK, REPLICA, Mode.QUORUM).p50Micros())
         + ". It pays at a restart: followers may have entries that the leader has lost, so the leader"
         + " cannot just go on, and clients wait until a leader is promoted.";
   }

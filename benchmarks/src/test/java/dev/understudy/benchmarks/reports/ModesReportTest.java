@@ -26,6 +26,8 @@ class ModesReportTest {
   @TempDir
   private Path folder;
 
+  private double largeMicros; // what Replica's code takes beyond that of the others
+
   @ParameterizedTest
   @CsvSource({
     "0.9, 1.1, 1.3, Yes",
@@ -83,7 +85,7 @@ class ModesReportTest {
         .contains("Replica quorum, parallel sync 400 400 1.00 one sync 4.00")
         .contains("ActiveActiveNode last writer wins 260 260 1.00 one sync 2.60")
         .contains("ActiveActiveNode last writer wins one thread syncs alone 2.00 100 30.0 130")
-        .contains("a quorum write takes 400 µs. It pays at a restart")
+        .contains("a quorum write takes 400 µs instead of 500 µs. It pays at a restart")
         .contains("260 µs on disk, and 400 µs with a distant peer. It pays with its data");
   }
 
@@ -95,6 +97,17 @@ class ModesReportTest {
         .contains("RaftServer consensus 400 400 1.00 one sync 4.00")
         .contains("RaftServer consensus leader and one follower at once 1.48 100 170 130")
         .contains("Its write takes 400 µs, which is 1.00 times as long.");
+  }
+
+  @Test
+  @DisplayName(
+      "The explanations have the figures of LogReplica, and name Replica where it is meant")
+  void explainsTheLesson() throws IOException {
+    largeMicros = 50;
+    assertThat(printed(130))
+        .contains("LogReplica quorum 500 500", " Replica quorum 550 550")
+        .contains("medians (p50) of LogReplica", "of its 400 µs", "of its 500 µs")
+        .contains("Only the large Replica has parallel sync", "takes 400 µs instead of 550 µs");
   }
 
   @Test
@@ -150,7 +163,12 @@ class ModesReportTest {
     List<Row> rows = Subject.round(ModesBenchmark.ALL).stream()
         .filter(subject -> subject.setting() != null)
         .distinct()
-        .map(subject -> write(subject, bare, floors, codeMicros))
+        .map(subject -> write(
+            subject,
+            bare,
+            floors,
+            codeMicros
+                + (subject.implementation().equals(ModesBenchmark.REPLICA) ? largeMicros : 0)))
         .toList();
     Results results = new Results(folder, Effort.FULL);
     results.add(

@@ -1,5 +1,6 @@
 package dev.understudy.benchmarks.reports;
 
+import static dev.understudy.benchmarks.ModesBenchmark.LOG_REPLICA;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.benchmarks.ModesBenchmark.Setting;
@@ -30,11 +31,13 @@ class ModesSummaryTest {
   }
 
   @Test
-  @DisplayName("Each figure has its interval and a bar, and all bars have one scale")
+  @DisplayName("Each figure has its class, its interval and a bar, and all bars have one scale")
   void bars() {
     assertThat(summary(3, false, 13_000).table().replaceAll(" +", " ").lines())
-        .contains(" quorum 0.0300 (0.0290–0.0310) ▏", " quorum 3.00 (2.90–3.10) " + "█".repeat(14))
-        .endsWith(" synchronous 12.0 (11.0–13.0) " + "█".repeat(56))
+        .contains(
+            " quorum LogReplica 0.0300 (0.0290–0.0310) ▏",
+            " quorum LogReplica 3.00 (2.90–3.10) " + "█".repeat(10))
+        .endsWith(" synchronous LogReplica 12.0 (11.0–13.0) " + "█".repeat(40))
         .noneMatch(line -> line.contains("Rough") || line.contains("Unreliable"));
   }
 
@@ -56,11 +59,14 @@ class ModesSummaryTest {
   private static ModesSummary summary(int forks, boolean waitedForCores, double slowestFork) {
     List<Row> rows = new ArrayList<>();
     for (String mode : List.of("active-active", "asynchronous", "quorum", "Raft")) {
-      rows.add(new Row(Setting.DISK, mode, Figure.of(List.of(29.0, 30.0, 31.0))));
-      rows.add(new Row(Setting.DISTANT, mode, Figure.of(List.of(2900.0, 3000.0, 3100.0))));
+      rows.add(new Row(Setting.DISK, mode, LOG_REPLICA, Figure.of(List.of(29.0, 30.0, 31.0))));
+      rows.add(
+          new Row(Setting.DISTANT, mode, LOG_REPLICA, Figure.of(List.of(2900.0, 3000.0, 3100.0))));
     }
-    rows.add(new Row(Setting.DISK, "synchronous", Figure.of(List.of(29.0, 30.0, 31.0))));
-    rows.add(new Row(Setting.DISTANT, "synchronous", Figure.of(List.of(11e3, 12e3, slowestFork))));
+    rows.add(
+        new Row(Setting.DISK, "synchronous", LOG_REPLICA, Figure.of(List.of(29.0, 30.0, 31.0))));
+    rows.add(new Row(
+        Setting.DISTANT, "synchronous", LOG_REPLICA, Figure.of(List.of(11e3, 12e3, slowestFork))));
     return new ModesSummary("", Machine.here(), forks, waitedForCores, rows);
   }
 }

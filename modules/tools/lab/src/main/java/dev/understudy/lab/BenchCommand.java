@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
       "Measures in real time, next to a floor or a peer in the same run. Run nothing else meanwhile."
           + " The minutes are those of a machine with two cores.",
       "",
-      "  modes        a write in each replication mode (2 min; with --details 4 min)",
+      "  modes        a write in each mode of LogReplica (2 min; with --details 4 min)",
       "  load         the same against the rate of writes, up to the knee (3 min)",
       "  replication  writes, against bare loops, bare files and MicroRaft (14 min)",
       "  replication-disk   only its rows on disk with 256 writes in flight (3 min)",

@@ -80,6 +80,8 @@ class BenchCommandTest {
         .hasSizeLessThanOrEqualTo(30)
         .allMatch(it -> it.length() <= 100);
     assertThat(result.out().lines().filter(line -> line.startsWith("  Raft "))).hasSize(2);
+    assertThat(result.out().lines().filter(line -> line.contains(" LogReplica ")))
+        .hasSize(6);
     assertThat(written())
         .map(file -> file.getFileName().toString())
         .containsExactlyInAnyOrder("modes-summary.json", "modes-summary.txt");
@@ -126,12 +128,12 @@ class BenchCommandTest {
         .filteredOn(row -> row.get("mode").asText().equals("SYNC"))
         .allMatch(row -> row.get("p50Micros").asDouble() > 10_000)
         .map(row -> row.get("implementation").asText())
-        .containsExactly("yours", "Replica");
+        .containsExactly("yours", "LogReplica");
     assertThat(new ObjectMapper().readTree(result.out()).at("/reports/0/bare"))
         .hasSize(4)
         .filteredOn(work -> work.get("p50Micros").asDouble() >= 10_000)
         .map(work -> work.get("implementation").asText())
         .contains("ROUND_TRIP", "SYNCS_AND_TRIP");
-    assertThat(folder.resolve(".lab/bench/modes.svg")).content().contains("yours", "Replica");
+    assertThat(folder.resolve(".lab/bench/modes.svg")).content().contains("yours", "LogReplica");
   }
 }
