@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
  * The first release has only Park. The second adds Tow, with the same fields. The third has an upgrade
  * from a copy of Tow, and must still read a Park of the first.
  */
-@SuppressWarnings({"UnusedVariable", "SameNameButDifferent"
-}) // rules are found by type; releases share names
+@SuppressWarnings({"UnusedVariable", "UnusedNestedClass", "SameNameButDifferent"
+}) // rules and cases are found by type; releases share names
 class LaterCaseTest {
   private record OldTow(String plate) {}
 
