@@ -42,7 +42,7 @@ class ReplicationDrillBrokenTwinTest {
       String promise, Failure failure, Supplier<Replica> replica, Supplier<Operator> operator) {
     var drill = new ReplicationDrill(Mode.QUORUM, failure, Victim.LEADER, replica, operator);
     DrillRun run = LongStream.range(FIRST_SEED, FIRST_SEED + MAX_SEEDS)
-        .mapToObj(drill::run)
+        .mapToObj(seed -> drill.play(seed).run())
         .filter(one -> !one.violations().isEmpty())
         .findFirst()
         .orElseThrow(() -> new AssertionError("not caught by " + MAX_SEEDS + " seeds"));

@@ -182,15 +182,10 @@ public class Replica extends HostNode {
   }
 
   /**
-   * Creates a QUORUM replica for a cluster that runs for long. It forgets a client that is idle for
-   * one to two timeouts; a retry after that gets "outcome unknown". This depends on whether committed
-   * entries can be lost, so the replica refuses to switch its mode.
+   * Creates a replica for a cluster that runs for long. It forgets a client that is idle for one to
+   * two timeouts; a retry after that gets "outcome unknown". So may, once, a client that outlives lost
+   * entries. Since that depends on the mode, the replica refuses to switch it.
    */
-  public static Replica withExpiringSessions(Duration timeout) {
-    return withExpiringSessions(Mode.QUORUM, timeout);
-  }
-
-  /** The same in this mode. A client that outlives lost entries may get "outcome unknown" once. */
   public static Replica withExpiringSessions(Mode mode, Duration timeout) {
     Replica replica = new Replica(mode);
     replica.sessionTimeout = Require.positive("the session timeout", timeout);

@@ -20,7 +20,7 @@ class EarlierDisksScenarioTest {
 
   private Node node() {
     return isUpgraded
-        ? Replica.withExpiringSessions(Duration.ofMinutes(1))
+        ? Replica.withExpiringSessions(Mode.QUORUM, Duration.ofMinutes(1))
         : new LogReplica(Mode.QUORUM);
   }
 

@@ -32,7 +32,8 @@ class SessionExpiryScenarioTest extends WithReplicas {
 
   @BeforeEach
   void start() {
-    cluster.start(() -> Replica.withExpiringSessions(TIMEOUT), "athens", "byzantium", "cyrene");
+    cluster.start(
+        () -> Replica.withExpiringSessions(Mode.QUORUM, TIMEOUT), "athens", "byzantium", "cyrene");
     alice = cluster.client("alice");
     cluster.await(alice.put("word", "a"));
   }

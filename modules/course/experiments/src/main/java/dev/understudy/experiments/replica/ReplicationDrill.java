@@ -2,7 +2,6 @@ package dev.understudy.experiments.replica;
 
 import dev.understudy.checker.Drill;
 import dev.understudy.checker.DrillClients;
-import dev.understudy.checker.DrillReport;
 import dev.understudy.checker.DrillRun;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
@@ -23,7 +22,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.stream.LongStream;
 
 /**
  * A failover drill: clients write, a replica fails, an operator reacts after about {@link #REACTION},
@@ -124,32 +122,6 @@ public final class ReplicationDrill {
     return victim == Victim.LEADER || mode == Mode.SYNC;
   }
 
-  /** Runs the drill once. The same seed gives the same run. */
-  public DrillRun run(long seed) {
-    return run(seed, WakeOrder.byDefault());
-  }
-
-  /** The same with this order after a pause. */
-  public DrillRun run(long seed, WakeOrder order) {
-    return play(seed, order).run();
-  }
-
-  /** Runs the drill with {@code count} seeds, beginning with {@code firstSeed}. */
-  public DrillReport runs(long firstSeed, int count) {
-    return new DrillReport(
-        LongStream.range(0, count).mapToObj(i -> run(firstSeed + i)).toList());
-  }
-
-  /** The trace of the run with this seed. */
-  public Trace trace(long seed) {
-    return trace(seed, WakeOrder.byDefault());
-  }
-
-  /** The same with this order after a pause. */
-  public Trace trace(long seed, WakeOrder order) {
-    return play(seed, order).trace();
-  }
-
   /** One run and its trace. */
   public record Played(DrillRun run, Trace trace) {
     /** True if the outage ended because the drill ended the fault, and before any promotion. */
@@ -170,7 +142,12 @@ public final class ReplicationDrill {
     }
   }
 
-  /** Runs the drill once, with this order after a pause, and keeps the trace. */
+  /** Runs the drill once, and keeps the trace. The same seed gives the same run. */
+  public Played play(long seed) {
+    return play(seed, WakeOrder.SEEDED);
+  }
+
+  /** The same with this order after a pause. */
   public Played play(long seed, WakeOrder order) {
     try (Cluster cluster = Cluster.simulated(seed).wakeOrder(order)) {
       String broken = "";

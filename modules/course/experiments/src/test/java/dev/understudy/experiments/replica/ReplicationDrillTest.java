@@ -43,7 +43,7 @@ class ReplicationDrillTest {
   @DisplayName("Whichever replica fails in whichever way, the mode keeps its promise, and the"
       + " cluster recovers")
   void promisesHold(Mode mode, Failure failure, Victim victim) {
-    DrillReport report = new ReplicationDrill(mode, failure, victim).runs(1, SEEDS);
+    DrillReport report = runs(new ReplicationDrill(mode, failure, victim), 1, SEEDS);
     assertThat(report.violations()).isEmpty();
     assertThat(report.notRecovered()).isZero();
     assertThat(report.runs()).hasSize(SEEDS).allMatch(run -> run.acknowledged() > 20);
@@ -59,8 +59,8 @@ class ReplicationDrillTest {
   @DisplayName("R3 An asynchronous leader that fails loses acknowledged writes, and an isolated"
       + " one loses the most")
   void asyncLoses() {
-    DrillReport crash = new ReplicationDrill(Mode.ASYNC, Failure.CRASH).runs(1, 6);
-    DrillReport partition = new ReplicationDrill(Mode.ASYNC, Failure.PARTITION).runs(1, 6);
+    DrillReport crash = runs(new ReplicationDrill(Mode.ASYNC, Failure.CRASH), 1, 6);
+    DrillReport partition = runs(new ReplicationDrill(Mode.ASYNC, Failure.PARTITION), 1, 6);
     assertThat(crash.runsWithLoss()).isBetween(1L, 5L);
     assertThat(crash.rpoMillis().max().getAsDouble()).isBetween(1.0, 100.0);
     assertThat(partition.runsWithLoss()).isBetween(1L, 5L);
@@ -72,10 +72,9 @@ class ReplicationDrillTest {
   @DisplayName(
       "RTO is about the three seconds that the operator needs; the loss of a follower costs nothing")
   void recoveryTime() {
-    var leader = new ReplicationDrill(Mode.QUORUM, Failure.CRASH).runs(1, 3).rtoMillis();
+    var leader = runs(new ReplicationDrill(Mode.QUORUM, Failure.CRASH), 1, 3).rtoMillis();
     assertThat(leader.values()).hasSize(3).allMatch(millis -> millis > 1800 && millis < 15_000);
-    var follower = new ReplicationDrill(Mode.QUORUM, Failure.CRASH, Victim.FOLLOWER)
-        .runs(1, 5)
+    var follower = runs(new ReplicationDrill(Mode.QUORUM, Failure.CRASH, Victim.FOLLOWER), 1, 5)
         .rtoMillis();
     assertThat(follower.max().getAsDouble()).isLessThan(300);
   }
@@ -92,7 +91,7 @@ class ReplicationDrillTest {
   void neverRecovers() {
     var drill = new ReplicationDrill(
         Mode.QUORUM, Failure.CRASH, Victim.LEADER, () -> new Replica(Mode.QUORUM), Asleep::new);
-    DrillRun run = drill.run(1); // in which the leader is not restarted
+    DrillRun run = drill.play(1).run(); // in which the leader is not restarted
     assertThat(run.isRecovered()).isFalse();
     assertThat(run.rto()).isEmpty();
     assertThat(run.violations()).containsExactly("seed 1: L the cluster did not recover");
@@ -103,9 +102,15 @@ class ReplicationDrillTest {
   @DisplayName(
       "Losses that are normal for asynchronous replication are a broken promise for a quorum")
   void asyncIsNoQuorum() {
-    DrillReport report = new ReplicationDrill(
-            Mode.QUORUM, Failure.CRASH, Victim.LEADER, () -> new Replica(Mode.ASYNC), Operator::new)
-        .runs(3, 2);
+    DrillReport report = runs(
+        new ReplicationDrill(
+            Mode.QUORUM,
+            Failure.CRASH,
+            Victim.LEADER,
+            () -> new Replica(Mode.ASYNC),
+            Operator::new),
+        3,
+        2);
     List<DrillRun> lossy = report.runs().stream().filter(run -> run.lost() > 0).toList();
     assertThat(lossy)
         .isNotEmpty()
@@ -121,11 +126,11 @@ class ReplicationDrillTest {
   void unexplainedLoss() {
     ReplicationDrill drill = new ReplicationDrill(Mode.ASYNC, Failure.PARTITION);
     DrillRun lossy = LongStream.rangeClosed(3, 20)
-        .mapToObj(drill::run)
+        .mapToObj(seed -> drill.play(seed).run())
         .filter(run -> run.lost() > 1)
         .findFirst()
         .orElseThrow();
-    Trace trace = drill.trace(lossy.seed());
+    Trace trace = drill.play(lossy.seed()).trace();
     assertThat(DrillJudge.judgedByLoss(lossy, trace).violations()).isEmpty();
     assertThat(DrillJudge.judge(Mode.SEMI_SYNC, trace).violations())
         .as("semi-sync must report that it continues alone")
@@ -176,8 +181,14 @@ class ReplicationDrillTest {
   @DisplayName("M1 The same seed gives the same run, another one does not")
   void deterministic(Failure failure) {
     ReplicationDrill drill = new ReplicationDrill(Mode.QUORUM, failure);
-    long hash = drill.trace(5).hash();
-    assertThat(drill.trace(5).hash()).isEqualTo(hash);
-    assertThat(drill.trace(6).hash()).isNotEqualTo(hash);
+    long hash = drill.play(5).trace().hash();
+    assertThat(drill.play(5).trace().hash()).isEqualTo(hash);
+    assertThat(drill.play(6).trace().hash()).isNotEqualTo(hash);
+  }
+
+  private static DrillReport runs(ReplicationDrill drill, long firstSeed, int count) {
+    return new DrillReport(LongStream.range(firstSeed, firstSeed + count)
+        .mapToObj(seed -> drill.play(seed).run())
+        .toList());
   }
 }

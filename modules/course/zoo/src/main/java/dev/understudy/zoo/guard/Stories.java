@@ -61,7 +61,7 @@ public final class Stories {
     String name = ("drill-" + mode.name() + "-" + failure.name() + "-" + victim.name())
         .toLowerCase(Locale.ROOT)
         .replace('_', '-');
-    return new Story(name, seed -> new Story.Told(drill.trace(seed), ""));
+    return new Story(name, seed -> new Story.Told(drill.play(seed).trace(), ""));
   }
 
   private static Story.Told restoreDrill(long seed) {

@@ -136,7 +136,8 @@ class FailoverDrillCommandTest extends InEmptyProject {
     Console console = new Screen().console();
     DrillCommand command = new DrillCommand(console, new Interruption(console), task -> {
       tasks.add(task);
-      return new ReplicationDrill(task.mode(), task.failure())::run;
+      return seed ->
+          new ReplicationDrill(task.mode(), task.failure()).play(seed).run();
     });
     new CommandLine(command).execute(("--mode quorum --failure pause " + options).split(" "));
     return tasks.get(0);
