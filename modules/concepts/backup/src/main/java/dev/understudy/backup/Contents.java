@@ -37,15 +37,6 @@ public record Contents(
     unfinished = List.copyOf(unfinished);
   }
 
-  /** The content of a target in which no data file is missing. */
-  public Contents(
-      List<Link> links,
-      Map<String, String> damaged,
-      Map<String, Verified> restored,
-      List<String> unfinished) {
-    this(links, damaged, restored, unfinished, new TreeMap<>());
-  }
-
   /** Reads all manifests of a target and the sizes of their data files, and changes nothing. */
   public static Contents of(BackupTarget target) {
     List<String> names = target.list();

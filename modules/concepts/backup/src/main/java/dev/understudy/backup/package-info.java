@@ -44,7 +44,7 @@
  *
  * <p><b>Extensions.</b> {@link Verification} restores a backup to prove it. {@link Retention}
  * deletes old backups, and {@link Backups#copyTo} copies them to another region. {@link TableDump}
- * and {@link DualWrite} protect single tables and rows.
+ * protects single tables.
  *
  * <p><b>Source.</b> Bernstein, Hadzilacos and Goodman, "Concurrency Control and Recovery in
  * Database Systems", 1987, §6.8, for archives and their log; the manual of PostgreSQL, "Continuous

@@ -217,7 +217,8 @@ class BackupScenarioTest {
     result(backups.create(Kind.FULL, closed));
     assertThat(hashOf(Restore.from(target))).isEqualTo(source.hashAt(12));
 
-    source.reopen();
+    source.store = result(DurableStore.open(
+        source.disk, RememberedStore.SMALL, source.clock, RememberedStore.SYSTEM));
     source.write(5).snapshot().write(5);
     source.store.close();
     String newest = source.disk.list().stream()

@@ -1,5 +1,6 @@
 package dev.understudy.backup;
 
+import static dev.understudy.backup.RememberedStore.result;
 import static dev.understudy.backup.internal.RememberedStore.opened;
 import static dev.understudy.backup.internal.RememberedStore.result;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,7 +11,6 @@ import dev.understudy.backup.internal.WatchedDisk;
 import dev.understudy.storage.Command;
 import dev.understudy.storage.DurableStore;
 import dev.understudy.storage.SimulatedDisk;
-import dev.understudy.storage.UnsyncedLoss;
 import dev.understudy.storage.WriteAheadLog;
 import java.util.List;
 import java.util.Random;
@@ -125,31 +125,5 @@ class TableDumpTest {
             () -> result(dumps.write("monday", List.of("cats"), source.store, source.clock)))
         .isInstanceOf(RefusedBackupException.class)
         .hasMessageContaining("choose another name");
-  }
-
-  @Test
-  @DisplayName(
-      "A critical row is acknowledged when two stores have it, and a retry repairs a failure")
-  void dualWrite() {
-    RememberedStore second =
-        new RememberedStore(9, "e".repeat(32), new SimulatedDisk(new Random(4)));
-    DualWrite both = new DualWrite(source.store, second.store, key -> key.startsWith("payments/"));
-    result(both.execute("till", 1, new Command.Put("payments/1", "10")));
-    result(both.execute("till", 2, new Command.Put("cats/1", "only once")));
-    assertThat(second.store.content()).containsOnlyKeys("payments/1");
-
-    second.disk.full(10);
-    assertThat(both.execute("till", 3, new Command.Append("payments/1", "+5")).failed())
-        .isTrue();
-    assertThat(source.store.get("payments/1")).isEqualTo("10+5");
-    assertThat(second.store.get("payments/1")).isEqualTo("10");
-    second.disk.full(Long.MAX_VALUE);
-    result(both.execute("till", 3, new Command.Append("payments/1", "+5")));
-    assertThat(source.store.get("payments/1")).isEqualTo("10+5");
-    assertThat(second.store.get("payments/1")).isEqualTo("10+5");
-
-    second.disk.unsyncedLoss(UnsyncedLoss.ALL);
-    second.disk.crash();
-    assertThat(opened(second.disk).get("payments/1")).isEqualTo("10+5");
   }
 }

@@ -100,7 +100,8 @@ final class RestoreQuestion {
   /** The links that restore this commit; none if that is refused. */
   private List<Link> chain(int commit) {
     try {
-      Contents contents = new Contents(links, new TreeMap<>(), new TreeMap<>(), List.of());
+      Contents contents =
+          new Contents(links, new TreeMap<>(), new TreeMap<>(), List.of(), new TreeMap<>());
       return Chain.to(new Goal.ToIndex(commit), contents).links();
     } catch (RefusedBackupException refused) {
       return List.of();

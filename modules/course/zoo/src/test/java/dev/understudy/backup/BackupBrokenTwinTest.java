@@ -36,7 +36,8 @@ class BackupBrokenTwinTest {
 
   private static String failure(BackupTwin twin, long seed) {
     try {
-      BackupChaos.run(twin, BackupStep.run(seed), new EnumMap<>(BackupChaos.Seen.class));
+      BackupChaos chaos = new BackupChaos(twin, new EnumMap<>(BackupChaos.Seen.class));
+      BackupStep.run(seed).forEach(chaos::step);
       return "";
     } catch (AssertionError broken) {
       return broken.getMessage();

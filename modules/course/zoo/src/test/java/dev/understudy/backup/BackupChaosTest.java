@@ -19,7 +19,7 @@ class BackupChaosTest {
     Map<BackupChaos.Seen, Integer> seen = new EnumMap<>(BackupChaos.Seen.class);
     for (long seed = 0; seed < RUNS; seed++) {
       try {
-        BackupChaos.run(new BackupTwin() {}, BackupStep.run(seed), seen);
+        BackupStep.run(seed).forEach(new BackupChaos(new BackupTwin() {}, seen)::step);
       } catch (AssertionError | RuntimeException broken) {
         throw new AssertionError("seed " + seed + ": " + broken.getMessage(), broken);
       }

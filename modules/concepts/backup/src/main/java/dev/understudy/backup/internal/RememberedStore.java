@@ -76,10 +76,6 @@ public final class RememberedStore {
     times.add(store.lastTime());
   }
 
-  public void reopen() {
-    store = result(DurableStore.open(disk, SMALL, clock, SYSTEM));
-  }
-
   private Command command() {
     String key = (random.nextBoolean() ? "cats/" : "dogs/") + random.nextInt(10);
     return switch (random.nextInt(4)) {

@@ -41,12 +41,7 @@ public final class ScheduleDrill {
    * @param rpo how long ago the first of them was acknowledged; zero when none is lost
    * @param isAtWorstMoment true if the moment was chosen to lose as much as possible
    */
-  public record Disaster(Duration at, long lostCommits, Duration rpo, boolean isAtWorstMoment) {
-    /** A disaster at an ordinary moment. */
-    public Disaster(Duration at, long lostCommits, Duration rpo) {
-      this(at, lostCommits, rpo, false);
-    }
-  }
+  public record Disaster(Duration at, long lostCommits, Duration rpo, boolean isAtWorstMoment) {}
 
   /** The result of one run. */
   public record Report(BackupSchedule schedule, long seed, List<Disaster> disasters) {
@@ -54,11 +49,6 @@ public final class ScheduleDrill {
     /** Copies the list. */
     public Report {
       disasters = List.copyOf(disasters);
-    }
-
-    /** Disasters of no particular run: the schedule is null, and the seed 0. */
-    public Report(List<Disaster> disasters) {
-      this(null, 0, disasters);
     }
 
     /** The greatest RPO. */
@@ -116,19 +106,6 @@ public final class ScheduleDrill {
    *
    * @param length the virtual time of the run; disasters strike after the backups of its second half
    * @param pauseBetweenWrites how long the client waits on average
-   */
-  public static Report run(
-      BackupSchedule schedule,
-      long seed,
-      Duration length,
-      Duration pauseBetweenWrites,
-      int disasters) {
-    return run(schedule, seed, length, pauseBetweenWrites, disasters, Duration.ZERO);
-  }
-
-  /**
-   * Runs a schedule whose backups are not safe at once.
-   *
    * @param upload how long a finished backup takes to reach a place that survives the disaster
    */
   public static Report run(

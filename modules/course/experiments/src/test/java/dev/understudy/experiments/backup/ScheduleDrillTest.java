@@ -32,7 +32,7 @@ class ScheduleDrillTest {
 
   private static void worstIsAbout(
       BackupSchedule schedule, Duration length, Duration interval, Duration pause) {
-    ScheduleDrill.Report report = ScheduleDrill.run(schedule, 42, length, pause, 20);
+    ScheduleDrill.Report report = ScheduleDrill.run(schedule, 42, length, pause, 20, Duration.ZERO);
     assertThat(report.worst())
         .as("%s", schedule)
         .isBetween(interval.minus(pause.multipliedBy(2)), interval.plusSeconds(1));
@@ -55,7 +55,12 @@ class ScheduleDrillTest {
   @DisplayName("If each commit is archived, at most the one in progress is lost")
   void continuous() {
     ScheduleDrill.Report report = ScheduleDrill.run(
-        DAILY.withLogAtEachCommit(), 42, Duration.ofDays(2), Duration.ofMinutes(10), 30);
+        DAILY.withLogAtEachCommit(),
+        42,
+        Duration.ofDays(2),
+        Duration.ofMinutes(10),
+        30,
+        Duration.ZERO);
     assertThat(report.worst()).isLessThan(Duration.ofMillis(100));
     assertThat(report.disasters())
         .anyMatch(disaster -> disaster.lostCommits() == 1)
@@ -66,8 +71,10 @@ class ScheduleDrillTest {
   @DisplayName("The same seed measures the same losses")
   void repeats() {
     BackupSchedule hourly = DAILY.withLogEvery(Duration.ofHours(1));
-    assertThat(ScheduleDrill.run(hourly, 7, Duration.ofDays(1), Duration.ofMinutes(20), 10))
-        .isEqualTo(ScheduleDrill.run(hourly, 7, Duration.ofDays(1), Duration.ofMinutes(20), 10));
+    assertThat(ScheduleDrill.run(
+            hourly, 7, Duration.ofDays(1), Duration.ofMinutes(20), 10, Duration.ZERO))
+        .isEqualTo(ScheduleDrill.run(
+            hourly, 7, Duration.ofDays(1), Duration.ofMinutes(20), 10, Duration.ZERO));
   }
 
   @ParameterizedTest(name = "every {0} h for {1} days, {2} disasters")
@@ -77,7 +84,7 @@ class ScheduleDrillTest {
     Duration interval = Duration.ofHours(hours);
     Duration pause = interval.dividedBy(30);
     ScheduleDrill.Report report = ScheduleDrill.run(
-        DAILY.withLogEvery(interval), days, Duration.ofDays(days), pause, disasters);
+        DAILY.withLogEvery(interval), days, Duration.ofDays(days), pause, disasters, Duration.ZERO);
     Duration half = interval.dividedBy(2);
     assertThat(report.median()).isBetween(half.minus(pause.multipliedBy(2)), half);
     assertThat(report.worst()).isBetween(interval.minus(pause.multipliedBy(2)), interval);

@@ -79,12 +79,6 @@ public final class BackupChaos {
     this.target = DirectoryTarget.on(vault, "the vault");
   }
 
-  /** Takes all these steps. */
-  public static void run(BackupTwin twin, List<BackupStep> steps, Map<Seen, Integer> seen) {
-    BackupChaos chaos = new BackupChaos(twin, seen);
-    steps.forEach(chaos::step);
-  }
-
   public void step(BackupStep step) {
     if (step instanceof Write write) {
       source.write(write.commands());

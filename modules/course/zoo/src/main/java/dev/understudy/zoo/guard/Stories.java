@@ -73,7 +73,8 @@ public final class Stories {
     BackupSchedule schedule = BackupSchedule.weeklyAndDaily().withLogEvery(Duration.ofHours(1));
     return new Story.Told(
         NO_TRACE,
-        ScheduleDrill.run(schedule, seed, Duration.ofDays(7), Duration.ofMinutes(30), 6)
+        ScheduleDrill.run(
+                schedule, seed, Duration.ofDays(7), Duration.ofMinutes(30), 6, Duration.ZERO)
             .disasters()
             .toString());
   }
