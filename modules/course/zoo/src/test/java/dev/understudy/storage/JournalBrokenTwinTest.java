@@ -3,6 +3,12 @@ package dev.understudy.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.understudy.storage.zoo.CorruptMiddleCut;
+import dev.understudy.storage.zoo.JournalRot;
+import dev.understudy.storage.zoo.JournalStep.Append;
+import dev.understudy.storage.zoo.JournalStep.Crash;
+import dev.understudy.storage.zoo.RecoveredNotSynced;
+import dev.understudy.storage.zoo.TornTailAccepted;
 import dev.understudy.zoo.storage.CorruptMiddleCut;
 import dev.understudy.zoo.storage.JournalChaos;
 import dev.understudy.zoo.storage.JournalStep.Append;
@@ -20,7 +26,7 @@ class JournalBrokenTwinTest {
 
   private static void live(JournalTwin journal) {
     for (long seed = 0; seed < SEEDS; seed++) {
-      JournalChaos.run(journal, seed);
+      JournalChaosTest.run(journal, seed);
     }
   }
 
@@ -52,7 +58,7 @@ class JournalBrokenTwinTest {
   /** A power failure that tears only the write in progress. */
   private static void tornAfterTheFlush(JournalTwin journal) {
     for (int chance = 0; chance < SEEDS; chance++) {
-      JournalChaos.run(
+      JournalChaosTest.run(
           journal,
           List.of(new Append(60), new Append(60), new Crash(UnsyncedLoss.TORN, -1, chance)));
     }

@@ -2,9 +2,14 @@ package dev.understudy.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.understudy.zoo.storage.JournalChaos;
+import dev.understudy.storage.zoo.JournalChaos.Seen;
+import dev.understudy.storage.zoo.JournalChaos;
+import dev.understudy.storage.zoo.JournalRot;
+import dev.understudy.storage.zoo.JournalStep;
 import dev.understudy.zoo.storage.JournalChaos.Seen;
+import dev.understudy.zoo.storage.JournalChaos;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +26,7 @@ class JournalChaosTest {
   void chaos() {
     Map<Seen, Integer> seen = new EnumMap<>(Seen.class);
     for (long seed = 0; seed < 1000; seed++) {
-      JournalChaos.run(REAL, seed).forEach((what, times) -> seen.merge(what, times, Integer::sum));
+      run(REAL, seed).forEach((what, times) -> seen.merge(what, times, Integer::sum));
     }
     assertThat(seen.get(Seen.CRASH)).as("crashes").isGreaterThan(1000);
     assertThat(seen.get(Seen.LOST_RECORD)).as("unacknowledged records lost").isGreaterThan(1000);
@@ -47,5 +52,21 @@ class JournalChaosTest {
   @DisplayName("Every flipped bit is noticed: acknowledged records are refused, others truncated")
   void flipEveryBit(int segmentBytes) {
     assertThat(new JournalRot(REAL, segmentBytes).flipEveryBit()).isGreaterThan(16_000);
+  }
+
+  /** Plays the run of a seed. */
+  static Map<Seen, Integer> run(JournalTwin journal, long seed) {
+    try {
+      return run(journal, JournalStep.life(seed));
+    } catch (AssertionError broken) {
+      throw new AssertionError("seed " + seed + ": " + broken.getMessage(), broken);
+    }
+  }
+
+  /** Plays these steps, and then cuts the power. */
+  static Map<Seen, Integer> run(JournalTwin journal, List<JournalStep> steps) {
+    JournalChaos chaos = new JournalChaos(journal);
+    steps.forEach(chaos::step);
+    return chaos.end();
   }
 }

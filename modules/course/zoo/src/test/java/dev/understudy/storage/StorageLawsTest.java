@@ -7,6 +7,8 @@ import dev.understudy.storage.internal.format.Checksum;
 import dev.understudy.storage.internal.format.FieldWriter;
 import dev.understudy.storage.internal.format.RecordFrame;
 import dev.understudy.storage.internal.format.RecordHeader;
+import dev.understudy.storage.zoo.JournalChaos;
+import dev.understudy.storage.zoo.JournalStep;
 import dev.understudy.zoo.storage.JournalChaos;
 import io.vertx.core.buffer.Buffer;
 import java.nio.ByteBuffer;
@@ -85,7 +87,9 @@ class StorageLawsTest {
   @Property(tries = 300, seed = "3", shrinking = ShrinkingMode.OFF)
   @Label("A journal keeps its promises in any run")
   void anyLife(@ForAll long seed) {
-    assertThat(JournalChaos.run(new JournalTwin() {}, seed)).containsKey(JournalChaos.Seen.CRASH);
+    JournalChaos chaos = new JournalChaos(new JournalTwin() {});
+    JournalStep.life(seed).forEach(chaos::step);
+    assertThat(chaos.end()).containsKey(JournalChaos.Seen.CRASH);
   }
 
   @Property(tries = 1000, seed = "4")

@@ -2,6 +2,8 @@ package dev.understudy.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.understudy.storage.zoo.StoreChaos;
+import dev.understudy.storage.zoo.StoreStep;
 import dev.understudy.zoo.storage.StoreChaos;
 import java.util.EnumMap;
 import java.util.Map;
@@ -18,7 +20,13 @@ class StoreChaosTest {
   void chaos() {
     Map<StoreChaos.Seen, Integer> seen = new EnumMap<>(StoreChaos.Seen.class);
     for (long seed = 0; seed < SEEDS; seed++) {
-      StoreChaos.run(new StoreTwin() {}, seed, seen);
+      try {
+        StoreChaos chaos = new StoreChaos(new StoreTwin() {}, seen);
+        StoreStep.life(seed).forEach(chaos::step);
+        chaos.end();
+      } catch (AssertionError | RuntimeException broken) {
+        throw new AssertionError("seed " + seed + ": " + broken, broken);
+      }
     }
     assertThat(seen).containsOnlyKeys(StoreChaos.Seen.values());
     assertThat(seen.values()).as("%s", seen).allMatch(times -> times > OFTEN);

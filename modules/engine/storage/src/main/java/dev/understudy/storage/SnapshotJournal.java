@@ -100,17 +100,10 @@ public final class SnapshotJournal {
    *
    * @param records gets those of the snapshot, then the later ones
    * @param damage gets the {@link #damagedSnapshots}
+   * @param behind if it is not null, damage ends the reading and this list gets the intact records
+   *     behind it. The report is then clean unless durable records may be lost: of a mere torn tail
+   *     it only names the file
    * @throws CorruptJournalException where opening would fail; or a {@link CorruptStoreException}
-   */
-  public static RecoveryReport read(
-      Disk disk, DurableStore.Options options, Consumer<Buffer> records, Consumer<String> damage) {
-    return read(disk, options, records, damage, null);
-  }
-
-  /**
-   * The same, but if {@code behind} is not null, damage ends the reading and that list gets the intact
-   * records behind it. The report is then clean unless durable records may be lost: of a mere torn
-   * tail it only names the file.
    */
   public static RecoveryReport read(
       Disk disk,

@@ -70,7 +70,8 @@ class ReserveRealTimeTest {
   }
 
   private RecoveryReport inspect() {
-    return SnapshotJournal.read(new RealDisk(vertx, killed), OPTIONS, record -> {}, damage -> {});
+    return SnapshotJournal.read(
+        new RealDisk(vertx, killed), OPTIONS, record -> {}, damage -> {}, null);
   }
 
   @Test

@@ -67,22 +67,6 @@ public final class JournalChaos {
     reopen(-1);
   }
 
-  /** Plays the run of a seed. */
-  public static Map<Seen, Integer> run(JournalTwin journal, long seed) {
-    try {
-      return run(journal, JournalStep.life(seed));
-    } catch (AssertionError broken) {
-      throw new AssertionError("seed " + seed + ": " + broken.getMessage(), broken);
-    }
-  }
-
-  /** Plays these steps, and then cuts the power. */
-  public static Map<Seen, Integer> run(JournalTwin journal, List<JournalStep> steps) {
-    JournalChaos chaos = new JournalChaos(journal);
-    steps.forEach(chaos::step);
-    return chaos.end();
-  }
-
   /** Plays one step. */
   public void step(JournalStep step) {
     if (step instanceof Crash crash) {

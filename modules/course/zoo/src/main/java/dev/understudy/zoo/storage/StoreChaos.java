@@ -93,24 +93,6 @@ public final class StoreChaos {
     reopen(-1, 0);
   }
 
-  /** Plays the run of a seed, and counts what happens. */
-  public static void run(StoreTwin twin, long seed, Map<Seen, Integer> seen) {
-    try {
-      run(twin, StoreStep.life(seed), seen);
-    } catch (RuntimeException unexpected) {
-      throw new AssertionError("seed " + seed + ": " + unexpected, unexpected);
-    } catch (AssertionError broken) {
-      throw new AssertionError("seed " + seed + ": " + broken.getMessage(), broken);
-    }
-  }
-
-  /** Plays these steps, cuts the power at the end, and counts what happens. */
-  public static void run(StoreTwin twin, List<StoreStep> steps, Map<Seen, Integer> seen) {
-    StoreChaos chaos = new StoreChaos(twin, seen);
-    steps.forEach(chaos::step);
-    chaos.end();
-  }
-
   /** Plays one step, and checks everything that is visible afterwards. */
   public void step(StoreStep step) {
     if (step instanceof Crash crash) {
