@@ -72,19 +72,7 @@ public record Schedule(
     }
   }
 
-  /** Creates a schedule with the {@linkplain OffloadTime#byDefault default offload time}. */
-  public Schedule(
-      String subject,
-      long seed,
-      List<String> nodes,
-      Duration length,
-      List<Fault> forGood,
-      List<Step> steps,
-      WakeOrder wakeOrder) {
-    this(subject, seed, nodes, length, forGood, steps, wakeOrder, OffloadTime.byDefault());
-  }
-
-  /** Creates a schedule that also has the {@linkplain WakeOrder#byDefault default wake order}. */
+  /** Creates a schedule in which the seed decides the wake order and the offload time. */
   public Schedule(
       String subject,
       long seed,
@@ -92,7 +80,7 @@ public record Schedule(
       Duration length,
       List<Fault> forGood,
       List<Step> steps) {
-    this(subject, seed, nodes, length, forGood, steps, WakeOrder.byDefault());
+    this(subject, seed, nodes, length, forGood, steps, WakeOrder.SEEDED, OffloadTime.SEEDED);
   }
 
   private static void refuse(boolean isWrong, Supplier<String> why) {

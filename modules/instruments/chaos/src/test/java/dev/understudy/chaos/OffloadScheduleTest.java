@@ -73,8 +73,8 @@ class OffloadScheduleTest {
   @Test
   @DisplayName("A schedule that is drawn or built without an offload time has the default one")
   void byDefault() {
-    Schedule built = new Schedule(
-        "keeper", 7, List.of("athens"), Duration.ZERO, List.of(), List.of(), WakeOrder.SEEDED);
+    Schedule built =
+        new Schedule("keeper", 7, List.of("athens"), Duration.ZERO, List.of(), List.of());
     assertThat(List.of(built, Swarm.draw(SUBJECT, 7)))
         .extracting(Schedule::offloadTime)
         .containsOnly(OffloadTime.SEEDED);
