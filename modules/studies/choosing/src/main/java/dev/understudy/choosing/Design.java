@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * A cluster as its owner describes it: in a JSON file, or in code that begins with {@link #of}.
@@ -135,12 +136,8 @@ public record Design(
    */
   public record Automatic(
       Decider decidedBy, Fencing fence, Optional<String> site, boolean dropsDeadCopies) {
-    public Automatic(Decider decidedBy, Fencing fence, Optional<String> site) {
-      this(decidedBy, fence, site, false);
-    }
-
     public Automatic(Decider decidedBy, Fencing fence) {
-      this(decidedBy, fence, Optional.empty());
+      this(decidedBy, fence, Optional.empty(), false);
     }
 
     /** The same failover, with {@link #dropsDeadCopies}. */
@@ -163,11 +160,6 @@ public record Design(
     /** Refuses a rate at which no restore would end. */
     public Backup {
       Require.atLeast("readRate", readRate, 1);
-    }
-
-    /** Creates backups that are read at 64 MiB/s. */
-    public Backup(Duration every, String site, LocalDate restored) {
-      this(every, site, restored, USUAL_READ_RATE);
     }
   }
 
@@ -208,34 +200,6 @@ public record Design(
         Optional.of(SemiSync.DEFAULT.patience()));
   }
 
-  /** The same, with a {@link #minCopies} of 1. */
-  public Design(
-      String name,
-      Objectives objectives,
-      Map<String, String> sites,
-      List<Member> members,
-      Mode replication,
-      int gigabytes,
-      Detection detection,
-      Optional<Automatic> automatic,
-      Duration decision,
-      LocalDate lastDrill,
-      List<Backup> backups) {
-    this(
-        name,
-        objectives,
-        sites,
-        members,
-        replication,
-        gigabytes,
-        detection,
-        automatic,
-        decision,
-        lastDrill,
-        backups,
-        1);
-  }
-
   /**
    * Reads a description.
    *
@@ -266,27 +230,14 @@ public record Design(
             Optional.empty(),
             Duration.ofMinutes(15),
             NEVER,
-            List.of())
+            List.of(),
+            1)
         .withMembers(primary);
   }
 
   /** The same design under another name. */
   public Design named(String name) {
-    return new Design(
-        name,
-        objectives,
-        sites,
-        members,
-        replication,
-        gigabytes,
-        detection,
-        automatic,
-        decision,
-        lastDrill,
-        backups,
-        minCopies,
-        delays,
-        fallbackAfter);
+    return with(copy -> copy.name = name);
   }
 
   /**
@@ -296,118 +247,34 @@ public record Design(
    *     and exactly one is the primary
    */
   public Design withMembers(Member... members) {
-    return new Design(
-        name,
-        objectives,
-        sites,
-        checked(List.of(members)),
-        replication,
-        gigabytes,
-        detection,
-        automatic,
-        decision,
-        lastDrill,
-        backups,
-        minCopies,
-        delays,
-        fallbackAfter);
+    return with(copy -> copy.members = checked(List.of(members)));
   }
 
   /** The same design, in which a write waits for the copies that this mode asks for. */
   public Design withReplication(Mode replication) {
-    return new Design(
-        name,
-        objectives,
-        sites,
-        members,
-        replication,
-        gigabytes,
-        detection,
-        automatic,
-        decision,
-        lastDrill,
-        backups,
-        minCopies,
-        delays,
-        fallbackAfter);
+    return with(copy -> copy.replication = replication);
   }
 
   /** The same design with this amount of data, which is at least 1 GiB. */
   public Design withGigabytes(int gigabytes) {
     Require.atLeast("gigabytes", gigabytes, 1);
-    return new Design(
-        name,
-        objectives,
-        sites,
-        members,
-        replication,
-        gigabytes,
-        detection,
-        automatic,
-        decision,
-        lastDrill,
-        backups,
-        minCopies,
-        delays,
-        fallbackAfter);
+    return with(copy -> copy.gigabytes = gigabytes);
   }
 
   /** The same design with another way to notice a failure. */
   public Design withDetection(Detection detection) {
-    return new Design(
-        name,
-        objectives,
-        sites,
-        members,
-        replication,
-        gigabytes,
-        detection,
-        automatic,
-        decision,
-        lastDrill,
-        backups,
-        minCopies,
-        delays,
-        fallbackAfter);
+    return with(copy -> copy.detection = detection);
   }
 
   /** The same design with this automatic failover. */
   public Design withFailover(Automatic failover) {
-    return new Design(
-        name,
-        objectives,
-        sites,
-        members,
-        replication,
-        gigabytes,
-        detection,
-        Optional.of(failover),
-        decision,
-        lastDrill,
-        backups,
-        minCopies,
-        delays,
-        fallbackAfter);
+    return with(copy -> copy.automatic = Optional.of(failover));
   }
 
   /** The same design, in which a person needs this long to decide. */
   public Design withDecision(Duration decision) {
     Require.notNegative("decision", decision);
-    return new Design(
-        name,
-        objectives,
-        sites,
-        members,
-        replication,
-        gigabytes,
-        detection,
-        automatic,
-        decision,
-        lastDrill,
-        backups,
-        minCopies,
-        delays,
-        fallbackAfter);
+    return with(copy -> copy.decision = decision);
   }
 
   /** The same design with these backups in place of its own. Each must be in one of its sites. */
@@ -415,21 +282,7 @@ public record Design(
     for (Backup backup : backups) {
       requireSite("a backup", backup.site());
     }
-    return new Design(
-        name,
-        objectives,
-        sites,
-        members,
-        replication,
-        gigabytes,
-        detection,
-        automatic,
-        decision,
-        lastDrill,
-        List.of(backups),
-        minCopies,
-        delays,
-        fallbackAfter);
+    return with(copy -> copy.backups = List.of(backups));
   }
 
   /**
@@ -439,21 +292,7 @@ public record Design(
    */
   public Design withDelays(Delays delays) {
     delays.sites().forEach(site -> requireSite("one end of a delay", site));
-    Design design = new Design(
-        name,
-        objectives,
-        sites,
-        members,
-        replication,
-        gigabytes,
-        detection,
-        automatic,
-        decision,
-        lastDrill,
-        backups,
-        minCopies,
-        delays,
-        fallbackAfter);
+    Design design = with(copy -> copy.delays = delays);
     Optional<String> gap = new Layout(design).missingDelay();
     if (gap.isPresent()) {
       throw new IllegalArgumentException(gap.get());
@@ -471,21 +310,45 @@ public record Design(
       throw new IllegalArgumentException("only semi-sync can fall back, and the replication of '"
           + name + "' is another: leave out the fallback");
     }
-    return new Design(
-        name,
-        objectives,
-        sites,
-        members,
-        replication,
-        gigabytes,
-        detection,
-        automatic,
-        decision,
-        lastDrill,
-        backups,
-        minCopies,
-        delays,
-        timeout);
+    return with(copy -> copy.fallbackAfter = timeout);
+  }
+
+  private Design with(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
+    return copy.toDesign();
+  }
+
+  /** The components that the {@code with} methods can change. */
+  private final class Copy {
+    String name = Design.this.name;
+    List<Member> members = Design.this.members;
+    Mode replication = Design.this.replication;
+    int gigabytes = Design.this.gigabytes;
+    Detection detection = Design.this.detection;
+    Optional<Automatic> automatic = Design.this.automatic;
+    Duration decision = Design.this.decision;
+    List<Backup> backups = Design.this.backups;
+    Delays delays = Design.this.delays;
+    Optional<Duration> fallbackAfter = Design.this.fallbackAfter;
+
+    Design toDesign() {
+      return new Design(
+          name,
+          objectives,
+          sites,
+          members,
+          replication,
+          gigabytes,
+          detection,
+          automatic,
+          decision,
+          lastDrill,
+          backups,
+          minCopies,
+          delays,
+          fallbackAfter);
+    }
   }
 
   private List<Member> checked(List<Member> machines) {
@@ -553,19 +416,5 @@ public record Design(
   /** The backups that survive the same loss. */
   public List<Backup> backupsAfter(Loss loss) {
     return backups.stream().filter(backup -> !isLost(backup.site(), loss)).toList();
-  }
-
-  /** True if the same loss leaves a copy and the votes to promote it. The fence is not considered. */
-  public boolean isReplacedAutomatically(Loss loss) {
-    List<Member> survivors = survivors(loss);
-    return automatic.isPresent()
-        && standbys().stream().filter(Member::electable).anyMatch(survivors::contains)
-        && switch (automatic.get().decidedBy()) {
-          case OBSERVER, PAIR -> true;
-          case MONITOR -> survivors.containsAll(withRole(Role.WITNESS));
-          case MAJORITY ->
-            2 * survivors.stream().filter(Member::votes).count()
-                > members.stream().filter(Member::votes).count();
-        };
   }
 }

@@ -25,9 +25,4 @@ public enum Example {
     return Resources.text(Example.class, word() + ".json")
         .replace("LAST WEEK", today.minusWeeks(1).toString());
   }
-
-  /** The same description, parsed. */
-  public Design design(LocalDate today) {
-    return Design.read(json(today).getBytes(StandardCharsets.UTF_8));
-  }
 }

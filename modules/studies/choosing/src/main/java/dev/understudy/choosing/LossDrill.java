@@ -1,6 +1,5 @@
 package dev.understudy.choosing;
 
-import dev.understudy.checker.DrillReport;
 import dev.understudy.choosing.Design.Loss;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -59,20 +58,6 @@ public final class LossDrill {
       Optional<Duration> rpo,
       List<Run> worstRuns,
       Optional<String> notMeasured) {
-    public Cost(Loss loss, Rescue rescue, Optional<Duration> rto, Optional<Duration> rpo) {
-      this(loss, rescue, rto, rpo, List.of(), Optional.empty());
-    }
-
-    static Cost worst(Loss loss, Rescue rescue, DrillReport report) {
-      return new Cost(
-          loss,
-          rescue,
-          report.notRecovered() > 0
-              ? Optional.empty()
-              : report.rtoMillis().max().stream().mapToObj(LossDrill::millis).findFirst(),
-          Optional.of(millis(report.rpoMillis().max().orElse(0))));
-    }
-
     /** True if it is within the objectives. */
     public boolean meets(Design.Objectives objectives) {
       return rto.isPresent()
@@ -116,11 +101,6 @@ public final class LossDrill {
     return worstCase.of(Rehearsal.play(layout, incident, seed));
   }
 
-  /** What serves the clients after the worst loss of this size. */
-  public Rescue rescue(Loss loss) {
-    return measure(loss).rescue();
-  }
-
   /** Measures the worst loss of this size. */
   public Cost measure(Loss loss) {
     return measure(loss, incident -> {});
@@ -156,9 +136,5 @@ public final class LossDrill {
 
   private static Comparator<Run> by(Function<Run, Optional<Duration>> figure) {
     return Comparator.comparing(run -> figure.apply(run).orElse(ChronoUnit.FOREVER.getDuration()));
-  }
-
-  private static Duration millis(double millis) {
-    return Duration.ofNanos((long) (millis * 1e6));
   }
 }

@@ -192,7 +192,8 @@ public record Review(Design design, List<Finding> findings, List<Cost> costs) {
         Optional.empty(),
         design.decision(),
         design.lastDrill(),
-        design.backups());
+        design.backups(),
+        1);
   }
 
   /** What the figures depend on and the description does not say, in sentences. */

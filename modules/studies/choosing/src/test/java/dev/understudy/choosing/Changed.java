@@ -25,4 +25,9 @@ final class Changed {
   static Design design(Example example, String changes) {
     return Design.read(json(example, changes).getBytes(StandardCharsets.UTF_8));
   }
+
+  /** The example without a change. */
+  static Design design(Example example) {
+    return Design.read(example.json(TODAY).getBytes(StandardCharsets.UTF_8));
+  }
 }

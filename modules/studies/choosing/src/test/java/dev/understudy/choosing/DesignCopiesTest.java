@@ -46,7 +46,7 @@ class DesignCopiesTest {
     LocalDate day = LocalDate.parse("2026-06-30");
     Detection slow = new Detection(MINUTE, MINUTE, 2);
     Automatic failover = new Automatic(Decider.MAJORITY, Fencing.LEASE);
-    Backup backup = new Backup(MINUTE, "dublin", day);
+    Backup backup = new Backup(MINUTE, "dublin", day, 64);
     Design first = new Design(
         "first",
         OBJECTIVES,
@@ -95,7 +95,7 @@ class DesignCopiesTest {
         .hasMessageContaining("a name of its own");
     assertThatThrownBy(() -> ALONE.withMembers(ATHENS, new Member("delphi", "rome", Role.WITNESS)))
         .hasMessage("delphi is in the unknown site 'rome': take one of [dublin, piraeus]");
-    assertThatThrownBy(() -> ALONE.withBackups(new Backup(MINUTE, "rome", Design.NEVER)))
+    assertThatThrownBy(() -> ALONE.withBackups(new Backup(MINUTE, "rome", Design.NEVER, 64)))
         .hasMessageContaining("a backup is in the unknown site");
     assertThatThrownBy(() -> ALONE.withGigabytes(0)).hasMessageContaining("gigabytes");
     assertThatThrownBy(() -> ALONE.withDecision(MINUTE.negated())).hasMessageContaining("decision");

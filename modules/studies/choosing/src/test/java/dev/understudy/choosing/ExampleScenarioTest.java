@@ -21,7 +21,7 @@ class ExampleScenarioTest {
           ANALYTICS | a backup elsewhere            | BACKUP   | "site": "patras", "restored" -> "site": "piraeus", "restored" | NOBODY
           """)
   void earned(Example example, String part, Rescue rescue, String change, Rescue without) {
-    Design design = example.design(Changed.TODAY);
+    Design design = Changed.design(example);
     Cost cost = new LossDrill(design, SEEDS).measure(Loss.SITE);
     assertThat(cost.rescue()).isEqualTo(rescue);
     assertThat(cost.meets(design.objectives())).as(cost.toString()).isTrue();

@@ -32,7 +32,6 @@ class OwnNumbersScenarioTest {
   @DisplayName("No failover promotes a standby that cannot be elected, even if it is the nearest")
   void notElectable(String sites, String settings, Rescue rescue) {
     Design design = Layouts.design(sites, settings, "machine");
-    assertThat(design.isReplacedAutomatically(Loss.MACHINE)).isEqualTo(rescue == Rescue.FAILOVER);
     for (int seed = 1; seed <= 3; seed++) {
       Run run = new LossDrill(design, 1).play(LOST, seed);
       assertThat(run.rescue()).as(run.text()).contains(rescue);

@@ -159,7 +159,8 @@ class RehearsalLawsTest {
         Optional.of(automatic.droppingDeadCopies()),
         DECISION,
         Design.NEVER,
-        List.of());
+        List.of(),
+        1);
   }
 
   private static void checkLoss(Design design, Run run) {
@@ -193,7 +194,7 @@ class RehearsalLawsTest {
     Fencing fence =
         random.pick(List.of(Fencing.NONE, Fencing.EPOCH, Fencing.LEASE, Fencing.STONITH));
     Automatic automatic = random.nextInt(3) == 0
-        ? new Automatic(Decider.OBSERVER, fence, Optional.of(random.pick(SITES)))
+        ? new Automatic(Decider.OBSERVER, fence, Optional.of(random.pick(SITES)), false)
         : new Automatic(Decider.MAJORITY, fence);
     return new Design(
         "generated",
@@ -209,6 +210,7 @@ class RehearsalLawsTest {
         random.nextInt(5) == 0 ? Optional.empty() : Optional.of(automatic),
         DECISION,
         Design.NEVER,
-        List.of());
+        List.of(),
+        1);
   }
 }

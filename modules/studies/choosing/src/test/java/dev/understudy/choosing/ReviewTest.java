@@ -41,15 +41,14 @@ class ReviewTest {
     assertThat(Review.mistakes(changed, Changed.TODAY))
         .extracting(Finding::rule)
         .containsExactly(rule);
-    assertThat(Review.mistakes(example.design(Changed.TODAY), Changed.TODAY)).isEmpty();
+    assertThat(Review.mistakes(Changed.design(example), Changed.TODAY)).isEmpty();
   }
 
   @ParameterizedTest(name = "{0}")
   @DisplayName("The reference designs have no findings")
   @CsvSource({"PAYMENTS", "SHOP", "ANALYTICS"})
   void references(Example example) {
-    assertThat(Review.of(example.design(Changed.TODAY), Changed.TODAY).findings())
-        .isEmpty();
+    assertThat(Review.of(Changed.design(example), Changed.TODAY).findings()).isEmpty();
   }
 
   @Test
@@ -65,7 +64,7 @@ class ReviewTest {
   @Test
   @DisplayName("What has never been tried is reported as never")
   void never() {
-    assertThat(Review.mistakes(Example.FIRST_DRAFT.design(Changed.TODAY), Changed.TODAY))
+    assertThat(Review.mistakes(Changed.design(Example.FIRST_DRAFT), Changed.TODAY))
         .extracting(Finding::problem)
         .contains("a backup was never restored", "no failover was ever tried");
   }
