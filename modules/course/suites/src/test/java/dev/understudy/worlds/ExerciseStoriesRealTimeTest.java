@@ -70,7 +70,7 @@ class ExerciseStoriesRealTimeTest {
         reasons.add(exercise.label() + " | " + LEFT_OUT.get(exercise.number()));
         continue;
       }
-      Stories stories = new Stories(solved(exercise), UnaryOperator.identity());
+      Stories stories = new Stories(solved(exercise), List.of(), UnaryOperator.identity());
       compiled.add(stories);
       for (int test = 0; test < Math.min(stories.size(), MAX_TESTS); test++) {
         Stories.Result result = stories.run(test);

@@ -9,6 +9,7 @@ import dev.understudy.coach.Stories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -86,7 +87,8 @@ class LiveStoriesTest {
     Files.copy(exercise.folder().resolve(finale), copy.folder().resolve(finale));
     Files.createDirectories(copy.learnersFile().getParent());
     Files.writeString(copy.learnersFile(), text);
-    try (Stories stories = new Stories(copy.only(Exercise.FINALE), UnaryOperator.identity())) {
+    try (Stories stories =
+        new Stories(copy.only(Exercise.FINALE), List.of(), UnaryOperator.identity())) {
       assertThat(stories.size()).isGreaterThan(1);
       return IntStream.range(0, stories.size() - 1)
           .mapToObj(test -> stories.run(test).failure())

@@ -16,7 +16,7 @@ class HuntTest {
   private static final Hunt SHORT = new Hunt(3, 30);
 
   private static Exhibit numbered(String number) {
-    return Zoo.all().stream()
+    return Lessons.twins().stream()
         .filter(exhibit -> exhibit.number().equals(number))
         .findFirst()
         .orElseThrow();

@@ -43,9 +43,9 @@ class OverdueTimerBrokenTwinTest {
     ScheduleFile file = new ScheduleFile();
     String text = file.write(twin.broken(), twin.draw().of(twin.broken(), 1));
     String unnamed = text.replace(",\"wakeOrder\":\"seeded\"", "");
-    assertThat(ChaosRun.of(twin.broken(), file.read(text, Zoo::broken)).violation())
+    assertThat(ChaosRun.of(twin.broken(), file.read(text, Lessons::subject)).violation())
         .isPresent();
-    assertThat(ChaosRun.of(twin.broken(), file.read(unnamed, Zoo::broken)).violation())
+    assertThat(ChaosRun.of(twin.broken(), file.read(unnamed, Lessons::subject)).violation())
         .isEmpty();
   }
 

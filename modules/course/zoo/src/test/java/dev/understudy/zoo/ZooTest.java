@@ -37,7 +37,7 @@ class ZooTest {
     Quarry quarry = new Hunt(1, 500, 100).of(exhibit);
     assertThat(quarry.isCaught()).as(quarry.why()).isTrue();
     Failure failure = quarry.finding().orElseThrow().failure();
-    Schedule read = new ScheduleFile().read(failure.file(), Zoo::broken);
+    Schedule read = new ScheduleFile().read(failure.file(), Lessons::subject);
     assertThat(read).isEqualTo(failure.schedule());
     assertThat(ChaosRun.of(exhibit.broken(), read).violation())
         .hasValueSatisfying(again -> assertThat(again.invariant()).isEqualTo(exhibit.invariant()));
@@ -65,7 +65,9 @@ class ZooTest {
   @DisplayName("What may happen to a subject is told in plain words, never as a record of Java")
   void words() {
     List<Subject> subjects = Stream.concat(
-            Zoo.sound().stream(), Zoo.all().stream().map(Exhibit::broken))
+            Stream.of("storage", "stateless", "backup")
+                .flatMap(name -> Lessons.named(name).subjects().stream()),
+            Lessons.twins().stream().map(Exhibit::broken))
         .toList();
     for (Subject subject : subjects) {
       RandomStream random = new RandomStream(1, "acts");
@@ -99,8 +101,7 @@ class ZooTest {
       })
   @DisplayName("The words of an act of a disk say all that the file says")
   void wordsOfDisks(String name, String act, String words) {
-    Subject subject =
-        Zoo.sound().stream().filter(one -> one.name().equals(name)).findFirst().orElseThrow();
+    Subject subject = Lessons.subject(name).orElseThrow();
     String file =
         new ScheduleFile()
                 .write(subject, Swarm.draw(subject, 1))
@@ -114,15 +115,14 @@ class ZooTest {
   @Test
   @DisplayName("Each twin has a number of its own, words, and a subject that a file can name")
   void entries() {
-    List<Exhibit> all = Zoo.all();
+    List<Exhibit> all = Lessons.twins();
     assertThat(all).hasSizeGreaterThanOrEqualTo(86);
     assertThat(all.stream().map(Exhibit::number)).doesNotHaveDuplicates();
     assertThat(all).allSatisfy(exhibit -> {
       assertThat(exhibit.number()).matches("Z\\d+(\\.\\d)?|[a-z]+-\\d+");
       assertThat(exhibit.variant()).isNotBlank();
-      assertThat(Zoo.broken(exhibit.broken().name())).isPresent();
+      assertThat(Lessons.subject(exhibit.broken().name())).isPresent();
       assertThat(exhibit.broken().acts()).isEqualTo(exhibit.sound().acts());
     });
-    assertThat(Zoo.broken("journal")).isEmpty();
   }
 }

@@ -3,9 +3,9 @@ package dev.understudy.replication.suite;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.chaos.Batch;
-import dev.understudy.chaos.Swarm;
 import dev.understudy.cluster.Node;
 import dev.understudy.replica.LogBounds;
+import dev.understudy.replication.LogBounds;
 import dev.understudy.replication.standby.Standby;
 import dev.understudy.zoo.replica.chaos.Sweep;
 import dev.understudy.zoo.replica.standby.FollowsAnybody;
@@ -50,7 +50,6 @@ class CascadingStandbyChaosTest {
         return LogBounds.DEFAULT; // snapshots are not part of the exercise
       }
     });
-    assertThat(Sweep.firstViolation(twin, seed -> Swarm.draw(twin, seed), 1).words())
-        .startsWith(Tree.NO_CYCLE);
+    assertThat(FirstViolation.of(twin).words()).startsWith(Tree.NO_CYCLE);
   }
 }

@@ -3,11 +3,14 @@ package dev.understudy.replication.suite;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.chaos.Batch;
-import dev.understudy.chaos.Swarm;
 import dev.understudy.cluster.Node;
 import dev.understudy.replica.Replica;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.SemiSync;
+import dev.understudy.replication.zoo.AcknowledgesBeforeFlush;
+import dev.understudy.replication.zoo.AdmitsWhoIsBehind;
+import dev.understudy.replication.zoo.GoesOnSilently;
+import dev.understudy.replication.zoo.NeverWaitsAgain;
 import dev.understudy.zoo.replica.AcknowledgesBeforeFlush;
 import dev.understudy.zoo.replica.AdmitsWhoIsBehind;
 import dev.understudy.zoo.replica.GoesOnSilently;
@@ -71,8 +74,6 @@ class SemiSyncAndSyncChaosTest {
   @DisplayName("The same chaos catches a replica with one rule removed, and names the rule")
   void caught(Twin twin) {
     SemiSyncAndSyncSubject subject = of((mode, semiSync) -> twin.replica.get(), twin.mode);
-    assertThat(
-            Sweep.firstViolation(subject, seed -> Swarm.draw(subject, seed), 1).words())
-        .startsWith(twin.promise);
+    assertThat(FirstViolation.of(subject).words()).startsWith(twin.promise);
   }
 }
