@@ -36,13 +36,8 @@ public record OrMap<V extends Crdt<V>>(
     versions = DottedTable.of(versions, all -> all.stream().map(Version::update).toList());
   }
 
-  /** Creates a map without versions. */
-  public OrMap(OrSet present, Map<String, V> values) {
-    this(present, values, Collections.emptyMap());
-  }
-
   public static <V extends Crdt<V>> OrMap<V> empty() {
-    return new OrMap<V>(OrSet.EMPTY, Collections.emptyMap());
+    return new OrMap<V>(OrSet.EMPTY, Collections.emptyMap(), Collections.emptyMap());
   }
 
   public Set<String> keys() {
@@ -81,7 +76,9 @@ public record OrMap<V extends Crdt<V>>(
   public OrMap<V> remove(String key) {
     return keys().contains(key)
         ? new OrMap<V>(
-            present.remove(key), Collections.singletonMap(key, values.get(key).clear()))
+            present.remove(key),
+            Collections.singletonMap(key, values.get(key).clear()),
+            Collections.emptyMap())
         : empty();
   }
 

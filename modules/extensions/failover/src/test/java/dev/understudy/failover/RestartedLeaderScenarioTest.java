@@ -65,9 +65,9 @@ class RestartedLeaderScenarioTest extends WithCluster {
   @Test
   @DisplayName("A crashed machine that was switched off stays down when its crash ends")
   void staysOff() {
-    Deployment deployment = start(Fencing.STONITH);
+    start(Fencing.STONITH);
     long crash = cluster.begin(new Fault.Crash("athens", null));
-    cluster.runUntil(() -> !deployment.hasPower(), SECOND.multipliedBy(5));
+    cluster.runFor(SECOND.multipliedBy(5)); // the failover switches it off
     cluster.end(crash);
     cluster.runFor(SECOND);
     assertThat(cluster.isRunning("athens")).isFalse();

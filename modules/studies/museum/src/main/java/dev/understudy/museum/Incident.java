@@ -29,12 +29,6 @@ public record Incident(
     String simplified,
     Telling asItHappened,
     Telling repaired) {
-  /** An incident of which only the model is told: the three texts are empty. */
-  public Incident(
-      String name, int year, String moral, String source, Telling asItHappened, Telling repaired) {
-    this(name, year, moral, source, "", "", "", asItHappened, repaired);
-  }
-
   /**
    * The events of an incident, in one kind of cluster.
    *

@@ -111,29 +111,15 @@ public final class FiveBackups {
   private Future<Recovered> recovery;
   private String savedBy = "";
 
-  /** Replays the night as it was. */
-  public static Night asItWas(long seed) {
-    try (Cluster cluster = Cluster.simulated(seed)) {
-      return asItWas(cluster);
-    }
+  /** Replays the night as it was, in this simulated cluster. */
+  public static Night asItWas(Cluster cluster) {
+    return new FiveBackups(cluster, false).play();
   }
 
   /**
    * Replays the night with three changes: the log is archived, each mechanism is restored every
    * day, and an alarm watches the age of the last restore.
    */
-  public static Night withVerifiedBackups(long seed) {
-    try (Cluster cluster = Cluster.simulated(seed)) {
-      return withVerifiedBackups(cluster);
-    }
-  }
-
-  /** The same in this simulated cluster, whose trace can be read afterwards. */
-  public static Night asItWas(Cluster cluster) {
-    return new FiveBackups(cluster, false).play();
-  }
-
-  /** The same in this simulated cluster, whose trace can be read afterwards. */
   public static Night withVerifiedBackups(Cluster cluster) {
     return new FiveBackups(cluster, true).play();
   }

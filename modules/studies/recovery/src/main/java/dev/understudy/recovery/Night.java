@@ -26,10 +26,6 @@ public record Night(
     List<String> expectedLost,
     List<Alarm> alarms,
     DrillRun drill) {
-  /** The titles of the columns of {@link #rows}. */
-  public static final List<String> HEADER =
-      List.of("mechanism", "believed", "found that night", "cause", "a restore drill said");
-
   /**
    * A restored database.
    *
@@ -70,13 +66,5 @@ public record Night(
   /** The time from the deletion to the first write that was acknowledged afterwards. */
   public Duration outage() {
     return drill.rto().orElseThrow();
-  }
-
-  /** The findings as a table: mechanism, believed, found, cause, and what a drill had reported. */
-  public List<List<String>> rows() {
-    return findings.stream()
-        .map(found -> List.of(
-            found.mechanism(), found.believed(), found.found(), found.cause(), found.drillSaid()))
-        .toList();
   }
 }

@@ -2,10 +2,10 @@ package dev.understudy.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.understudy.cluster.Cluster;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -18,8 +18,14 @@ class FiveBackupsScenarioTest {
 
   @BeforeAll
   void play() {
-    night = FiveBackups.asItWas(1);
-    verified = FiveBackups.withVerifiedBackups(1);
+    night = played(FiveBackups::asItWas, 1);
+    verified = played(FiveBackups::withVerifiedBackups, 1);
+  }
+
+  private static Night played(Function<Cluster, Night> story, long seed) {
+    try (Cluster cluster = Cluster.simulated(seed)) {
+      return story.apply(cluster);
+    }
   }
 
   private Night.Finding finding(String mechanism) {
@@ -107,23 +113,9 @@ class FiveBackupsScenarioTest {
   }
 
   @Test
-  @DisplayName("The findings are a table: a row for each mechanism, a cell for each column")
-  void table() {
-    List<List<String>> rows = night.rows();
-    assertThat(rows.stream().map(row -> row.get(0)).collect(Collectors.toList()))
-        .containsExactly(
-            "secondary",
-            "daily dump",
-            "disk snapshots",
-            "log archive",
-            "volume snapshot for staging");
-    assertThat(rows).allSatisfy(row -> assertThat(row).hasSize(5));
-  }
-
-  @Test
   @DisplayName("Another seed gives another run with the same result")
   void anotherSeed() {
-    Night other = FiveBackups.asItWas(2);
+    Night other = played(FiveBackups::asItWas, 2);
     assertThat(other.savedBy()).isEqualTo(night.savedBy());
     assertThat(other.drill().lostKeys()).isEqualTo(other.expectedLost());
   }

@@ -1,7 +1,6 @@
 package dev.understudy.standby;
 
 import dev.understudy.checker.DrillReport;
-import dev.understudy.checker.DrillReport.Distribution;
 import dev.understudy.display.Bar;
 import dev.understudy.display.BarChart;
 import dev.understudy.display.Display;
@@ -56,18 +55,6 @@ public final class Figures {
         .map(report -> Bar.of(report.name(), report.meanSeconds()))
         .toArray(Bar[]::new);
     return Display.stackedBars(title, "seconds", Phase.words(), bars);
-  }
-
-  /**
-   * The median duration of a write at home, with an asynchronous and with an in-sync standby
-   * abroad.
-   */
-  public static BarChart writes(Distribution behind, Distribution inSync) {
-    return Display.bars(
-        "A write at home",
-        "milliseconds (p50)",
-        Bar.of("abroad asynchronous", behind.p50().orElse(0)),
-        Bar.of("abroad in sync", inSync.p50().orElse(0)));
   }
 
   /**

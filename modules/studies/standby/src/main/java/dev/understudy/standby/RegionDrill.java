@@ -4,7 +4,6 @@ import dev.understudy.checker.DrillReport.Distribution;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.trace.Trace;
 import java.time.Duration;
-import java.util.stream.LongStream;
 
 /**
  * Two regions: a leader and two in-sync members at home, an asynchronous standby abroad over a WAN
@@ -32,13 +31,6 @@ public final class RegionDrill {
     try (Cluster cluster = Cluster.simulated(seed)) {
       return in(cluster);
     }
-  }
-
-  /** Runs the drill with {@code count} seeds, beginning with {@code firstSeed}. */
-  public StandbyReport runs(long firstSeed, int count) {
-    return new StandbyReport(
-        disaster.word(),
-        LongStream.range(0, count).mapToObj(i -> run(firstSeed + i)).toList());
   }
 
   /** The trace of the run with this seed. */

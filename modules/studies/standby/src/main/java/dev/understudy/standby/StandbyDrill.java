@@ -2,7 +2,6 @@ package dev.understudy.standby;
 
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.trace.Trace;
-import java.util.stream.LongStream;
 
 /**
  * The same failure with each kind of standby. While clients write, the leader's machine is
@@ -39,13 +38,6 @@ public final class StandbyDrill {
     try (Cluster cluster = Cluster.simulated(seed)) {
       return in(cluster);
     }
-  }
-
-  /** Runs the drill with {@code count} seeds, beginning with {@code firstSeed}. */
-  public StandbyReport runs(long firstSeed, int count) {
-    return new StandbyReport(
-        kind.word(),
-        LongStream.range(0, count).mapToObj(i -> run(firstSeed + i)).toList());
   }
 
   /** The trace of the run with this seed. */

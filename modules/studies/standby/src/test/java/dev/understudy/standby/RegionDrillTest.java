@@ -9,6 +9,7 @@ import dev.understudy.replication.standby.Standby;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -25,7 +26,12 @@ class RegionDrillTest {
   @BeforeAll
   static void play() {
     for (Disaster disaster : Disaster.values()) {
-      REPORTS.put(disaster, new RegionDrill(disaster).runs(1, SEEDS));
+      RegionDrill drill = new RegionDrill(disaster);
+      REPORTS.put(
+          disaster,
+          new StandbyReport(
+              disaster.word(),
+              LongStream.rangeClosed(1, SEEDS).mapToObj(drill::run).toList()));
     }
   }
 

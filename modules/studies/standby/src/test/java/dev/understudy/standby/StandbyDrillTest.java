@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,11 @@ class StandbyDrillTest {
   @BeforeAll
   static void play() {
     for (StandbyKind kind : StandbyKind.values()) {
-      REPORTS.put(kind, new StandbyDrill(kind, Setting.USUAL).runs(1, SEEDS));
+      StandbyDrill drill = new StandbyDrill(kind, Setting.USUAL);
+      REPORTS.put(
+          kind,
+          new StandbyReport(
+              kind.word(), LongStream.rangeClosed(1, SEEDS).mapToObj(drill::run).toList()));
     }
   }
 

@@ -4,7 +4,6 @@ import dev.understudy.checker.DrillReport;
 import dev.understudy.checker.DrillReport.Distribution;
 import dev.understudy.checker.DrillRun;
 import dev.understudy.checker.History;
-import dev.understudy.cluster.Require;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent.FaultBegan;
 import dev.understudy.cluster.trace.TraceEvent.RoleChanged;
@@ -44,16 +43,6 @@ public record Measurement(RealSystem system, List<Run> crashes, List<Run> partit
   /** No runs yet. */
   public static Measurement of(RealSystem system) {
     return new Measurement(system, List.of(), List.of());
-  }
-
-  /** Measures {@code runs} crashes and as many partitions, with seeds from 1. */
-  public static Measurement measure(RealSystem system, int runs) {
-    Require.atLeast("runs", runs, 0);
-    Measurement measured = of(system);
-    for (int seed = 1; seed <= runs; seed++) {
-      measured = measured.play(seed);
-    }
-    return measured;
   }
 
   /** Adds a crash and a partition with this seed. */

@@ -12,6 +12,6 @@ class CassandraScenarioTest {
     assertThat(WeakSpots.measure(new Cassandra(), 1).onLastCopy()).isPositive();
     RealSystem quorum = new Cassandra().with("consistency", "QUORUM");
     assertThat(WeakSpots.measure(quorum, 1).onLastCopy()).isZero();
-    assertThat(Measurement.measure(quorum, 1).violations()).isEmpty();
+    assertThat(Measurement.of(quorum).play(1).violations()).isEmpty();
   }
 }

@@ -11,7 +11,7 @@ class ComparisonTest {
   @Test
   @DisplayName("One seed gives one number, and only several give a range")
   void oneSample() {
-    Measurement one = Measurement.measure(new Cassandra(), 1);
+    Measurement one = Measurement.of(new Cassandra()).play(1);
     assertThat(new Comparison(List.of(one)).table().text())
         .contains("0 writes")
         .doesNotContain("(");
@@ -33,8 +33,9 @@ class ComparisonTest {
   @Tag("thorough")
   @DisplayName("A difference from a known figure is named, with its reason")
   void differences() {
-    List<Measurement> measured =
-        RealSystem.all().stream().map(system -> Measurement.measure(system, 2)).toList();
+    List<Measurement> measured = RealSystem.all().stream()
+        .map(system -> Measurement.of(system).play(1).play(2))
+        .toList();
     Comparison comparison = new Comparison(measured);
     assertThat(comparison.differences())
         .anyMatch(line -> line.startsWith("redis-sentinel: detection 30"))

@@ -45,7 +45,8 @@ class PostgresPatroniScenarioTest extends WithCluster {
   @DisplayName("With the shortest ttl a standby takes over after 20 s, and never too early")
   void shortestTtl() {
     for (Mode mode : List.of(Mode.ASYNC, Mode.QUORUM)) {
-      Measurement measured = Measurement.measure(new PostgresPatroni(mode).with("ttl", "20"), 1);
+      Measurement measured =
+          Measurement.of(new PostgresPatroni(mode).with("ttl", "20")).play(1);
       assertThat(measured.violations()).isEmpty();
       assertThat(measured.splitBrains()).isZero();
       assertThat(measured.rtoMillis().max().orElseThrow()).isBetween(19_000.0, 23_000.0);

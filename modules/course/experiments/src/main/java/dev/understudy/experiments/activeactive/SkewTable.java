@@ -9,7 +9,6 @@ import dev.understudy.display.Table;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -33,13 +32,6 @@ public record SkewTable(int runs, List<SkewCell> cells) {
         Stream.of(Strategy.values())
             .flatMap(strategy -> SKEWS.stream().map(skew -> new SkewCell(strategy, skew)))
             .toList());
-  }
-
-  /** Plays {@code runs} runs for each cell, with seeds from 1. */
-  public static SkewTable measure(int runs) {
-    return LongStream.rangeClosed(1, runs)
-        .boxed()
-        .reduce(empty(), SkewTable::play, (first, second) -> second);
   }
 
   /** Adds a run with this seed to each cell. */

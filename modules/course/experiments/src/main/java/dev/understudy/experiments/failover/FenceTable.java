@@ -7,7 +7,6 @@ import dev.understudy.display.Table;
 import dev.understudy.failover.drill.Fencing;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -31,13 +30,6 @@ public record FenceTable(List<FenceCell> cells) {
     return new FenceTable(FENCES.stream()
         .flatMap(fence -> FAULTS.stream().map(fault -> new FenceCell(fence, fault, 0, 0, 0)))
         .toList());
-  }
-
-  /** Plays this number of failovers for each cell, with the seeds from 1 on. */
-  public static FenceTable measure(int runs) {
-    return LongStream.rangeClosed(1, runs)
-        .boxed()
-        .reduce(empty(), FenceTable::play, (first, second) -> second);
   }
 
   /** Adds a failover with this seed to each cell. */

@@ -26,7 +26,7 @@ class FenceTableChaosTest {
   @DisplayName(
       "Only a storage that checks epochs stops a late write; no fence works if down or wrong")
   void outcomes() {
-    FenceTable table = FenceTable.measure(2);
+    FenceTable table = FenceTable.empty().play(1).play(2);
     Stream<Outcome> outcomes = table.cells().stream().map(FenceCell::outcome);
     assertThat(outcomes)
         .as(table.table().text())

@@ -39,7 +39,6 @@ public final class Deployment {
   private final Plan plan;
   private final Fencing fencing;
   private final List<String> members;
-  private boolean hasPower = true; // the first leader's machine
 
   /**
    * What a deployment consists of.
@@ -111,22 +110,9 @@ public final class Deployment {
       cluster.attach(() -> new LeaseServer(LEASE), fencing.leaseServers().toArray(String[]::new));
     }
     if (fencing.fences().contains("power")) {
-      Consumer<String> outlet = fencing.isLying() ? machine -> {} : this::cutPower;
+      Consumer<String> outlet = fencing.isLying() ? machine -> {} : cluster::powerOff;
       cluster.attach(() -> new PowerSwitch(POWER_DELAY, outlet), "power");
     }
-  }
-
-  private void cutPower(String machine) {
-    cluster.powerOff(machine);
-    hasPower &= !machine.equals(LEADER);
-  }
-
-  /**
-   * False once the power switch has turned off the first leader's machine. Such a machine stays down
-   * until {@link Cluster#restart}.
-   */
-  public boolean hasPower() {
-    return hasPower;
   }
 
   /** A client that finds the leader as the plan says. */

@@ -90,8 +90,8 @@ class IncidentCommandTest extends InEmptyProject {
     "2, 5, 0, 0, the repair prevents the harm: 0 of 0 writes"
   })
   void doesNotHold(int harmed, int of, int harmedAfter, int ofAfter, String reason) {
-    Incident incident =
-        new Incident("odd", 2000, "-", "-", telling(harmed, of), telling(harmedAfter, ofAfter));
+    Incident incident = new Incident(
+        "odd", 2000, "-", "-", "", "", "", telling(harmed, of), telling(harmedAfter, ofAfter));
     Screen screen = new Screen();
     int status =
         new CommandLine(new IncidentCommand(screen.console(), List.of(incident))).execute("odd");
