@@ -13,7 +13,7 @@ public class Probe extends Node {
   /** To an answer that does not come. */
   static final Duration SHORT = Duration.ofMillis(200);
 
-  private static final Duration PATIENCE = Duration.ofMillis(500);
+  static final Duration PATIENCE = Duration.ofMillis(500);
 
   /** What probes say to each other. */
   public sealed interface Message {
@@ -83,45 +83,5 @@ public class Probe extends Node {
   Future<Outcome<Message.Kept>> keepAt(String other, long number, Duration patience) {
     return begin(promise ->
         ask(other, new Message.Keep(number), patience, Message.Kept.class, promise::complete));
-  }
-
-  /** One round trip to another probe. */
-  public Future<Outcome<Message.Pong>> ping(String other, long number) {
-    return ping(other, number, PATIENCE);
-  }
-
-  /** The same with other patience. */
-  Future<Outcome<Message.Pong>> ping(String other, long number, Duration patience) {
-    return begin(promise ->
-        ask(other, new Message.Ping(number), patience, Message.Pong.class, promise::complete));
-  }
-
-  /** Sends without waiting for anything. */
-  public Future<Void> tell(String other, long from, long to) {
-    return begin(promise -> {
-      for (long n = from; n <= to; n++) {
-        send(other, new Message.Keep(n));
-      }
-      promise.complete();
-    });
-  }
-
-  /** Sets a timer, sets it again, sets and cancels another; the diary tells what fired. */
-  public Future<Void> timers() {
-    return begin(promise -> {
-      setTimer("again", Duration.ofMillis(5), () -> heard.add("first"));
-      setTimer("again", Duration.ofMillis(15), () -> heard.add("second"));
-      setTimer("cancelled", Duration.ofMillis(5), () -> heard.add("cancelled"));
-      setTimer("end", Duration.ofMillis(40), promise::complete);
-      cancelTimer("cancelled");
-    });
-  }
-
-  /** A timer that would fire after so long. */
-  public Future<Void> timer(Duration delay) {
-    return begin(promise -> {
-      setTimer("late", delay, () -> heard.add("late"));
-      promise.complete();
-    });
   }
 }

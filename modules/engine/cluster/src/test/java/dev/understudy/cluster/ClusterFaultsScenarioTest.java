@@ -65,8 +65,8 @@ class ClusterFaultsScenarioTest {
     cluster.mend("athens", "prober");
     cluster.mend("prober", "athens");
     assertThat(faults()).containsExactly("1 athens -> prober", "2 byzantium -> prober", "1 ends");
-    assertThat(cluster.await(prober.ping("athens", 1)).isOk()).isTrue();
-    assertThat(cluster.await(prober.ping("byzantium", 1)).isOk()).isFalse();
+    assertThat(cluster.await(Probes.ping(prober, "athens", 1)).isOk()).isTrue();
+    assertThat(cluster.await(Probes.ping(prober, "byzantium", 1)).isOk()).isFalse();
   }
 
   @Test
@@ -75,7 +75,7 @@ class ClusterFaultsScenarioTest {
     cluster.network().latency(Duration.ofMillis(1), Duration.ofMillis(20));
     cluster.duplicate(1);
     cluster.reorder(true);
-    cluster.await(prober.tell("athens", 1, 20));
+    cluster.await(Probes.tell(prober, "athens", 1, 20));
     cluster.runFor(Duration.ofMillis(100));
     List<Long> log = cluster.state("athens", Probe.State.class).log();
     assertThat(log).hasSize(40).isNotEqualTo(log.stream().sorted().toList());
@@ -112,7 +112,7 @@ class ClusterFaultsScenarioTest {
   void lostDisk() {
     assertThatThrownBy(() -> cluster.loseDisk("athens")).hasMessageContaining("crash it first");
     for (int life = 0; life < 2; life++) {
-      cluster.await(prober.tell("athens", 1, 3));
+      cluster.await(Probes.tell(prober, "athens", 1, 3));
       cluster.runFor(Duration.ofMillis(50));
       cluster.crash("athens");
       cluster.loseDisk("athens");

@@ -176,7 +176,7 @@ abstract class EntranceContract {
   @DisplayName("A call before the start fails, and a loop of retries goes on after the start")
   void beforeStart() {
     Probe late = new Probe();
-    assertThat(late.timer(LIMIT).cause()).hasMessageContaining("before it has started");
+    assertThat(Probes.timer(late, LIMIT).cause()).hasMessageContaining("before it has started");
     assertThatThrownBy(() -> late.send("athens", new Keep(1))).hasMessageContaining("onStart()");
     AtomicInteger attempts = new AtomicInteger();
     Future<Void> retried = retry(late, attempts, Integer.MAX_VALUE);

@@ -44,7 +44,7 @@ class FailingNodeScenarioTest extends WithCluster {
     cluster.start(Probe::new, "athens");
     Probe prober = cluster.join("prober", new Probe());
     cluster.slow("athens", Duration.ofMinutes(5));
-    var asked = prober.ping("athens", 1);
+    var asked = Probes.ping(prober, "athens", 1);
     cluster.runFor(Duration.ofMillis(100));
     cluster.slow("athens", Duration.ZERO);
     cluster.runFor(Duration.ofMillis(100));

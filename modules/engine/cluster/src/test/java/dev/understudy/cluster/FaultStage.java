@@ -33,7 +33,7 @@ final class FaultStage implements AutoCloseable {
   }
 
   boolean answers(String name) {
-    return cluster.await(prober.ping(name, 1)).isOk();
+    return cluster.await(Probes.ping(prober, name, 1)).isOk();
   }
 
   /** Whether a member promises to keep a number. */
@@ -55,7 +55,7 @@ final class FaultStage implements AutoCloseable {
       for (String to : NAMES) {
         if (!from.equals(to)) {
           long number = numbers + NAMES.indexOf(from);
-          ((Probe) cluster.nodeOf(from)).tell(to, number, number);
+          Probes.tell((Probe) cluster.nodeOf(from), to, number, number);
         }
       }
     }
@@ -74,7 +74,7 @@ final class FaultStage implements AutoCloseable {
   /** What athens hears of twenty numbers that it is told. */
   List<Long> twenty() {
     int before = log("athens").size();
-    cluster.await(prober.tell("athens", numbers + 1, numbers + 20));
+    cluster.await(Probes.tell(prober, "athens", numbers + 1, numbers + 20));
     numbers += 20;
     cluster.runFor(Duration.ofMillis(300));
     List<Long> after = log("athens");
@@ -115,7 +115,7 @@ final class FaultStage implements AutoCloseable {
   long answersOfTwenty() {
     List<Future<Outcome<Probe.Message.Pong>>> pings = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
-      pings.add(prober.ping("athens", i));
+      pings.add(Probes.ping(prober, "athens", i));
       cluster.runFor(Duration.ofMillis(70));
     }
     cluster.runFor(Duration.ofMillis(600));

@@ -144,7 +144,7 @@ class FaultsScenarioTest {
       cluster.start(Leaseholder::new, "athens").start(Probe::new, "byzantium");
       Probe prober = cluster.join("prober", new Probe());
       long pause = cluster.begin(new Fault.PauseAt("athens", point, 1));
-      cluster.await(prober.tell("athens", 1, 1));
+      cluster.await(Probes.tell(prober, "athens", 1, 1));
       cluster.runFor(ofSeconds(30));
       assertThat(cluster.state("byzantium", Probe.State.class).log()).isEmpty();
       cluster.end(pause);
@@ -158,9 +158,9 @@ class FaultsScenarioTest {
   void goesOnWithOldKnowledge() {
     long pause = stage.cluster.begin(new Fault.PauseAt("athens", Point.BEFORE_HANDLING, 2));
     assertThat(stage.answers("athens")).as("the first turn").isTrue();
-    stage.prober.tell("athens", 1, 1);
+    Probes.tell(stage.prober, "athens", 1, 1);
     stage.cluster.runFor(ofMillis(100));
-    stage.prober.tell("athens", 2, 9);
+    Probes.tell(stage.prober, "athens", 2, 9);
     stage.cluster.runFor(ofMillis(100));
     assertThat(stage.log("athens")).isEmpty();
     stage.end(pause);
@@ -345,12 +345,12 @@ class FaultsScenarioTest {
     assertThatThrownBy(() -> cluster.state("athens", Probe.State.class))
         .hasMessageContaining("'athens' has not started");
     Probe athens = (Probe) cluster.nodeOf("athens");
-    athens.tell("byzantium", 7, 7);
+    Probes.tell(athens, "byzantium", 7, 7);
     long slow = cluster.begin(new Fault.Slow("athens", ofMillis(20)));
     long pause = cluster.begin(new Fault.Pause("athens"));
     cluster.end(pause);
     cluster.runFor(ofNanos(1));
-    Future<Void> asked = athens.tell("byzantium", 8, 8);
+    Future<Void> asked = Probes.tell(athens, "byzantium", 8, 8);
     assertThat(athens.log).as("not yet loaded").isEmpty();
     cluster.await(asked);
     assertThat(athens.log).as("loaded before anything else").hasSize(1);

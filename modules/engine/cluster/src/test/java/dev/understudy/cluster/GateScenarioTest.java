@@ -41,7 +41,7 @@ class GateScenarioTest extends WithCluster {
     assertThat(cluster.trace().events())
         .noneMatch(event -> event instanceof TraceEvent.Sent sent && sent.from().equals("athens"))
         .noneMatch(TraceEvent.Flushed.class::isInstance);
-    assertThat(cluster.await(prober.ping("athens", 1)).isOk()).isFalse();
+    assertThat(cluster.await(Probes.ping(prober, "athens", 1)).isOk()).isFalse();
   }
 
   @Test

@@ -99,7 +99,8 @@ class LocalWorldRealTimeTest {
       cluster.start(Probe::new, "athens");
       Puppet puppet = cluster.join("puppet", new Puppet());
       cluster.await(puppet.perform(() -> puppet.send("athens", new Stranger("elsewhere"))));
-      assertThat(cluster.await(puppet.ping("athens", 1, Probe.LONG)).isOk()).isTrue();
+      assertThat(cluster.await(Probes.ping(puppet, "athens", 1, Probe.LONG)).isOk())
+          .isTrue();
       assertThat(events(cluster, Dropped.class)).singleElement().satisfies(dropped -> {
         assertThat(dropped.message()).isEqualTo(new Stranger("elsewhere"));
         assertThat(dropped.reason()).isEqualTo("no handler");
@@ -122,7 +123,8 @@ class LocalWorldRealTimeTest {
         cluster.runFor(MS);
       }
       assertThat(cluster.isRunning("puppet")).isFalse();
-      assertThat(cluster.await(prober.ping("athens", 1, Probe.LONG)).isOk()).isTrue();
+      assertThat(cluster.await(Probes.ping(prober, "athens", 1, Probe.LONG)).isOk())
+          .isTrue();
       assertThat(events(cluster, Noted.class))
           .anyMatch(noted -> noted.remark().equals("stops: " + full.getMessage()));
     }
@@ -172,10 +174,10 @@ class LocalWorldRealTimeTest {
       Probe prober = cluster.join("prober", new Probe());
       cluster.network().latency(MS, MS.multipliedBy(20));
       for (long n = 1; n <= 400; n++) {
-        cluster.await(prober.tell("athens", n, n));
+        cluster.await(Probes.tell(prober, "athens", n, n));
       }
       cluster.network().latency(Duration.ZERO, Duration.ZERO);
-      assertThat(cluster.await(prober.ping("athens", 1, Probe.LONG)).isOk())
+      assertThat(cluster.await(Probes.ping(prober, "athens", 1, Probe.LONG)).isOk())
           .as("the last one, behind all others")
           .isTrue();
       assertThat(cluster.state("athens", Probe.State.class).log())
@@ -191,7 +193,7 @@ class LocalWorldRealTimeTest {
       Probe prober = cluster.join("prober", new Probe());
       cluster.network().latency(MS, MS.multipliedBy(20));
       cluster.network().reordering(true);
-      cluster.await(prober.tell("athens", 1, 100));
+      cluster.await(Probes.tell(prober, "athens", 1, 100));
       while (cluster.state("athens", Probe.State.class).log().size() < 100) {
         cluster.runFor(MS);
       }
@@ -207,7 +209,7 @@ class LocalWorldRealTimeTest {
     try (Cluster cluster = Cluster.local()) {
       cluster.start(Puppet::new, "athens", "byzantium");
       cluster.network().latency(MS.multipliedBy(100), MS.multipliedBy(100));
-      cluster.await(((Puppet) cluster.nodeOf("athens")).tell("byzantium", 1, 10));
+      cluster.await(Probes.tell((Probe) cluster.nodeOf("athens"), "byzantium", 1, 10));
       cluster.crash("athens");
       List<Long> over = new ArrayList<>();
       while (over.size() < 10) {
@@ -230,7 +232,7 @@ class LocalWorldRealTimeTest {
         cluster.start(Probe::new, "athens");
         Probe prober = cluster.join("prober", new Probe());
         cluster.pause("athens");
-        cluster.await(prober.tell("athens", 1, 50));
+        cluster.await(Probes.tell(prober, "athens", 1, 50));
         cluster.runFor(MS.multipliedBy(2));
         cluster.crash("athens");
         assertThat(events(cluster, Delivered.class)).as("round " + round).isEmpty();
@@ -308,7 +310,7 @@ class LocalWorldRealTimeTest {
       for (int t = 0; t < 8; t++) {
         Thread thread = new Thread(() -> {
           for (int i = 0; i < 200; i++) {
-            asked.add(prober.ping("athens", i, Probe.LONG));
+            asked.add(Probes.ping(prober, "athens", i, Probe.LONG));
           }
         });
         thread.start();
@@ -339,7 +341,7 @@ class LocalWorldRealTimeTest {
         }
         cluster.resume("athens");
         cluster.slow("athens", Duration.ZERO);
-        assertThat(cluster.await(prober.ping("athens", 1, Probe.LONG)).isOk())
+        assertThat(cluster.await(Probes.ping(prober, "athens", 1, Probe.LONG)).isOk())
             .as("seed " + seed)
             .isTrue();
       }

@@ -41,11 +41,11 @@ abstract class NodeContract {
   }
 
   private boolean answers(String name) {
-    return cluster.await(prober.ping(name, 1, Probe.LONG)).isOk();
+    return cluster.await(Probes.ping(prober, name, 1, Probe.LONG)).isOk();
   }
 
   private boolean isSilent(String name) {
-    return !cluster.await(prober.ping(name, 1, Probe.SHORT)).isOk();
+    return !cluster.await(Probes.ping(prober, name, 1, Probe.SHORT)).isOk();
   }
 
   private Outcome<Probe.Message.Kept> keep(String name, long number) {
@@ -91,9 +91,9 @@ abstract class NodeContract {
   @DisplayName("An answer that takes time reaches the node that asked; if it fails there is none")
   void lateAnswer() {
     cluster.attach(Slow::new, "delphi");
-    assertThat(cluster.await(prober.ping("delphi", 3, Probe.LONG)))
+    assertThat(cluster.await(Probes.ping(prober, "delphi", 3, Probe.LONG)))
         .isEqualTo(Outcome.ok(new Probe.Message.Pong(3)));
-    assertThat(cluster.await(prober.ping("delphi", -3, Probe.SHORT)))
+    assertThat(cluster.await(Probes.ping(prober, "delphi", -3, Probe.SHORT)))
         .isEqualTo(Outcome.unknown("no answer from delphi"));
   }
 
@@ -173,7 +173,7 @@ abstract class NodeContract {
   @DisplayName("Events that come together, or while the disk works, share one flush")
   void groupCommit() {
     cluster.pause("athens"); // or in real time it could be done with each before the next is said
-    cluster.await(prober.tell("athens", 1, 100));
+    cluster.await(Probes.tell(prober, "athens", 1, 100));
     assertThat(answers("byzantium")).as("all has been said").isTrue();
     cluster.resume("athens");
     while (state("athens").kept() < 100) {
@@ -191,7 +191,7 @@ abstract class NodeContract {
   @Test
   @DisplayName("A timer set again replaces itself, and a cancelled one never fires")
   void timers() {
-    cluster.await(prober.timers());
+    cluster.await(Probes.timers(prober));
     assertThat(state("prober").heard()).containsExactly("second");
   }
 
@@ -199,7 +199,7 @@ abstract class NodeContract {
   @DisplayName("No timer outlives a crash")
   void timersDieWithTheNode() {
     Probe delphi = cluster.join("delphi", new Probe());
-    cluster.await(delphi.timer(Duration.ofMillis(20)));
+    cluster.await(Probes.timer(delphi, Duration.ofMillis(20)));
     cluster.crash("delphi");
     List<String> heard =
         delphi.state().heard(); // on a busy machine the timer may have fired before
@@ -243,7 +243,8 @@ abstract class NodeContract {
     assertThat(answers("athens")).isTrue();
     assertThat(isSilent("byzantium")).isTrue();
     assertThat(answers("cyrene")).as("in no group").isTrue();
-    assertThat(cluster.await(byzantium.ping("byzantium", 1, Probe.LONG)).isOk()).isTrue();
+    assertThat(cluster.await(Probes.ping(byzantium, "byzantium", 1, Probe.LONG)).isOk())
+        .isTrue();
     cluster.heal();
     assertThat(answers("byzantium")).isTrue();
     List<FaultKind> kinds = cluster.trace().events().stream()
@@ -257,7 +258,7 @@ abstract class NodeContract {
   @DisplayName("With loss some messages arrive and some do not, and the trace says which")
   void loss() {
     cluster.lose(0.5);
-    cluster.await(prober.tell("athens", 1, 200));
+    cluster.await(Probes.tell(prober, "athens", 1, 200));
     cluster.heal();
     assertThat(answers("athens")).isTrue();
     long lost = cluster.trace().events().stream()

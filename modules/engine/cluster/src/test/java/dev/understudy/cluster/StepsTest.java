@@ -83,8 +83,8 @@ class StepsTest extends WithCluster {
   @DisplayName("A timer fires when it is told to, and only that of the node it is told to")
   void timers() {
     begin(Probe::new);
-    steps.act("athens", () -> node("athens").timer(Duration.ofMillis(5)));
-    steps.act("byzantium", () -> node("byzantium").timer(Duration.ofMillis(3)));
+    steps.act("athens", () -> Probes.timer(node("athens"), Duration.ofMillis(5)));
+    steps.act("byzantium", () -> Probes.timer(node("byzantium"), Duration.ofMillis(3)));
     long due = steps.situation("athens").timers().get("late");
     assertThat(due).isEqualTo(cluster.now().toNanos() + 5_000_000);
     steps.fire("athens", Duration.ofNanos(due));
@@ -123,7 +123,7 @@ class StepsTest extends WithCluster {
   @DisplayName("Two messages of two nodes keep their numbers whoever speaks first")
   void numbers() {
     begin(Probe::new);
-    steps.act("byzantium", () -> node("byzantium").ping("athens", 1));
+    steps.act("byzantium", () -> Probes.ping(node("byzantium"), "athens", 1));
     ask(7);
     assertThat(steps.underWay())
         .extracting(envelope -> envelope.from() + " " + envelope.id())
