@@ -54,11 +54,6 @@ public final class RunningMember {
         .flatMap(found -> found.process().map(one -> new RunningMember(name, found, one)));
   }
 
-  /** Its name in the cluster. */
-  public String name() {
-    return name;
-  }
-
   /** Its process id. */
   public long pid() {
     return process.pid();

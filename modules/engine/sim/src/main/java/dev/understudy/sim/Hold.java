@@ -109,14 +109,6 @@ public final class Hold {
   }
 
   /**
-   * When the next timer of this node is due, as time since the world began; null if it has none.
-   */
-  public Duration nextTimer(SimulatedNode node) {
-    long next = node.loop().nextReadyNanos();
-    return next == Long.MAX_VALUE ? null : Duration.ofNanos(next);
-  }
-
-  /**
    * Moves time forward to this instant; does nothing if it has passed. Timers fire in their node's
    * next turn.
    */

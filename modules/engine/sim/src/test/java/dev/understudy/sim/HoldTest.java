@@ -61,7 +61,7 @@ class HoldTest {
   }
 
   private void speak() {
-    hold.passTo(hold.nextTimer(paris));
+    hold.passTo(nextTimer(paris));
     hold.turn(paris);
   }
 
@@ -96,12 +96,12 @@ class HoldTest {
   @Test
   @DisplayName("Time passes only on request, and runs no timer of a node without a turn")
   void time() {
-    Duration first = hold.nextTimer(paris);
+    Duration first = nextTimer(paris);
     hold.passTo(Duration.ofHours(1));
     assertThat(world.now()).isEqualTo(Duration.ofHours(1));
     assertThat(first).isLessThan(Duration.ofMillis(10));
     assertThat(hold.messages()).isEmpty();
-    assertThat(hold.nextTimer(rome)).isNull();
+    assertThat(nextTimer(rome)).isNull();
     hold.passTo(Duration.ofMinutes(1));
     assertThat(world.now()).isEqualTo(Duration.ofHours(1));
     hold.turn(paris);
@@ -163,5 +163,11 @@ class HoldTest {
         .isInstanceOf(SimulationFailure.class)
         .hasMessageContaining("on purpose")
         .hasMessageContaining("seed 1");
+  }
+
+  /** When the next timer of this node is due, as time since the world began; null if it has none. */
+  private static Duration nextTimer(SimulatedNode node) {
+    long next = node.loop().nextReadyNanos();
+    return next == Long.MAX_VALUE ? null : Duration.ofNanos(next);
   }
 }

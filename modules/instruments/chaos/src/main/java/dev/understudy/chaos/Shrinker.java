@@ -33,11 +33,6 @@ public final class Shrinker<T> {
     this.mostTries = mostTries;
   }
 
-  /** The number of calls of the predicate so far. */
-  public int tries() {
-    return tries;
-  }
-
   /** Returns the smallest version found, or the steps themselves if none is smaller. */
   public List<T> shrink(List<T> failing) {
     List<T> smallest = List.copyOf(failing);

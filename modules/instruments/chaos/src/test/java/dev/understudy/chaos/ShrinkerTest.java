@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
@@ -20,10 +21,14 @@ class ShrinkerTest {
   @Test
   @DisplayName("Of a hundred steps, only the two remain that cause the failure")
   void leavesTheTwo() {
-    Shrinker<Integer> shrinker =
-        new Shrinker<>(one -> List.of(), steps -> steps.contains(17) && steps.contains(71), 10_000);
-    assertThat(shrinker.shrink(MANY)).containsExactly(17, 71);
-    assertThat(shrinker.tries()).isLessThan(100);
+    AtomicInteger tries = new AtomicInteger();
+    Predicate<List<Integer>> fails = steps -> {
+      tries.incrementAndGet();
+      return steps.contains(17) && steps.contains(71);
+    };
+    assertThat(new Shrinker<Integer>(one -> List.of(), fails, 10_000).shrink(MANY))
+        .containsExactly(17, 71);
+    assertThat(tries).hasValueLessThan(100);
   }
 
   @Test
@@ -59,7 +64,7 @@ class ShrinkerTest {
           },
           most);
       assertThat(fails.test(shrinker.shrink(MANY))).isTrue();
-      assertThat(tried).hasSizeLessThanOrEqualTo(most).hasSize(shrinker.tries());
+      assertThat(tried).hasSizeLessThanOrEqualTo(most);
     }
   }
 

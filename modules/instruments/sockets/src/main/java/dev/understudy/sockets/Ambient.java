@@ -28,7 +28,6 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.AbstractSet;
 import java.util.ArrayList;
 import java.util.Calendar;
@@ -104,28 +103,6 @@ public final class Ambient {
   public static Instant now() {
     Layer layer = timed();
     return layer == null ? Instant.now() : layer.platform.wallTime();
-  }
-
-  /**
-   * In place of {@link Clock#systemUTC}.
-   *
-   * @deprecated the agent writes no call of it; see {@link #system}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static Clock systemUTC() {
-    return system(ZoneOffset.UTC);
-  }
-
-  /**
-   * In place of {@link Clock#systemDefaultZone}.
-   *
-   * @deprecated the agent writes no call of it; see {@link #system}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static Clock systemDefaultZone() {
-    return system(ZoneId.systemDefault());
   }
 
   /** In place of {@link Clock#system}. One from a task tells the time of the node that reads it. */
@@ -350,19 +327,6 @@ public final class Ambient {
     } else if (layer != null) {
       layer.jvm.permitThread(call);
     }
-  }
-
-  /**
-   * Like {@link #intercept}, for a call that hands work to an executor or starts a thread.
-   *
-   * @deprecated the agent writes no call of it; see {@link #intercept}
-   */
-  @Deprecated
-  public static CallSite handOff(MethodHandles.Lookup caller, String name, MethodType type)
-      throws ReflectiveOperationException {
-    MethodHandle method =
-        caller.findVirtual(type.parameterType(0), name, type.dropParameterTypes(0, 1));
-    return intercept(caller, name, type, Rule.HAND_OFF.name(), method);
   }
 
   /** Links a call of a method that hands work on, waits or exits, by the rule of this name. */
