@@ -81,8 +81,9 @@ class CertificatesRealTimeTest {
   @Test
   @DisplayName("A late member's host joins the others, in the handout too, if the operator adds it")
   void lateMember() throws Exception {
-    Path handout =
-        Classroom.prepare(data, List.of("a=127.0.0.1", "b=b.example")).handout();
+    Path handout = Classroom.prepare(
+            data, List.of("a=127.0.0.1", "b=b.example"), LocalCluster.TIMEOUT, "raft")
+        .handout();
     List<String> said = new ArrayList<>();
     Certificates.cover(data, "[fd00::4]:7001", said::add);
     Certificates.cover(data, "[fd00::4]:7002", said::add);

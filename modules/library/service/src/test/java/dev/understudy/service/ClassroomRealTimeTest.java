@@ -37,7 +37,8 @@ class ClassroomRealTimeTest {
   @ValueSource(strings = {"b", "b=", "a=127.0.0.2", "b=127.0.0.1", "B=127.0.0.2", "tls=127.0.0.2"})
   @DisplayName("A wrong list of laptops leaves no file behind")
   void wrongList(String second) {
-    assertThatThrownBy(() -> Classroom.prepare(folder, List.of("a=127.0.0.1", second)))
+    assertThatThrownBy(() ->
+            Classroom.prepare(folder, List.of("a=127.0.0.1", second), LocalCluster.TIMEOUT, "raft"))
         .isInstanceOf(IllegalArgumentException.class);
     assertThat(folder).isEmptyDirectory();
   }
@@ -50,8 +51,9 @@ class ClassroomRealTimeTest {
     List<String> laptops =
         list.members().entrySet().stream().map(Object::toString).toList();
     Path teacher = folder.resolve("class");
-    Path student = Classroom.prepare(teacher, laptops).handout();
-    Classroom.prepare(teacher, laptops); // keeps the certificates
+    Path student =
+        Classroom.prepare(teacher, laptops, LocalCluster.TIMEOUT, "raft").handout();
+    Classroom.prepare(teacher, laptops, LocalCluster.TIMEOUT, "raft"); // keeps the certificates
     Path own = Files.createDirectory(student.resolve("b"));
     Vertx vertx = GuardedServer.smallVertx();
     try (Cluster cluster = Cluster.local()) {
@@ -68,7 +70,7 @@ class ClassroomRealTimeTest {
       assertThat(statusWithToken(vertx, options.setKeyCertOptions(Certificates.own(tls)), file))
           .isEqualTo(403);
 
-      Classroom.prepare(folder.resolve("other"), laptops);
+      Classroom.prepare(folder.resolve("other"), laptops, LocalCluster.TIMEOUT, "raft");
       assertThatThrownBy(() -> order(folder.resolve("other"))).hasMessageContaining("certificates");
     } finally {
       vertx.close().await();

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeoutException;
@@ -191,7 +192,7 @@ class ClusterOperatorRealTimeTest {
         Path store = temporary.resolve("store");
         loop.await(() -> Restore.from(DirectoryTarget.in(loop.vertx(), temporary.resolve("backup")))
             .into(loop.vertx(), store));
-        ClusterBackup.found(store, temporary, data);
+        ClusterBackup.found(store, temporary, data, new TreeMap<>(), Optional.empty(), "restored");
       }
       plan().write();
       ClusterFile list = ClusterFile.read(data);

@@ -49,11 +49,6 @@ public final class EtcdComparison implements AutoCloseable {
     }
   }
 
-  /** Creates a client. */
-  public Putter client(Side side) {
-    return of(side).putter();
-  }
-
   /**
    * Kills the leader while four clients write, and restarts it afterwards.
    *

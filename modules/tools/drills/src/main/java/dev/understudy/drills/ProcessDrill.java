@@ -47,11 +47,6 @@ public final class ProcessDrill implements AutoCloseable {
       violations = Objections.of(violations);
       repeats = List.copyOf(repeats);
     }
-
-    /** The report of a drill that repeated nothing. */
-    public Report(List<Outages> outages, long acknowledged, List<String> violations) {
-      this(outages, acknowledged, violations, List.of());
-    }
   }
 
   private final Plan plan;
@@ -60,14 +55,12 @@ public final class ProcessDrill implements AutoCloseable {
   private final Consumer<String> progress;
   private final Workspace workspace = new Workspace();
 
-  /** Prepares one run in a temporary folder; {@code progress} gets a line for each step. */
-  public ProcessDrill(Plan plan, Consumer<String> progress) {
-    this(plan, Mode.QUORUM, progress);
-  }
-
   /**
-   * The same with a mode, which applies to replication. The violations in its report include the
-   * lost writes that ASYNC and SEMI_SYNC allow.
+   * Prepares one run in a temporary folder.
+   *
+   * @param mode applies to replication. The violations in the report include the lost writes that
+   *     ASYNC and SEMI_SYNC allow
+   * @param progress gets a line for each step
    */
   public ProcessDrill(Plan plan, Mode mode, Consumer<String> progress) {
     boolean isRaft = plan.protocol() == ProcessProtocol.RAFT;

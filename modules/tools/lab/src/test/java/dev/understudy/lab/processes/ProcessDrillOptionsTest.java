@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ProcessDrillOptionsTest {
   private static final String STALL = "replace athens: no member leads after 10 s";
   private static final Report STALLED = new Report(List.of(), 9, List.of(), List.of(STALL, STALL));
-  private static final Report SMOOTH = new Report(List.of(), 9, List.of());
+  private static final Report SMOOTH = new Report(List.of(), 9, List.of(), List.of());
 
   private static JsonNode json(Report report) {
     Plan plan = new Plan(ProcessProtocol.RAFT, 1, 1, Duration.ofSeconds(1));
@@ -71,7 +71,7 @@ class ProcessDrillOptionsTest {
     if (gaveUp) {
       violations.add(Objection.of(new Verdict.Unknown("too long")));
     }
-    Report report = new Report(List.of(), acknowledged, new Objections(violations));
+    Report report = new Report(List.of(), acknowledged, new Objections(violations), List.of());
     assertThat(ProcessDrillOptions.text(report, mayLose).lines())
         .last()
         .asString()
