@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
@@ -75,8 +76,14 @@ class TestABasketTest {
     Files.createDirectories(copy.resolve("suite"));
     Files.writeString(
         copy.resolve(trial), Files.readString(exercise.folder().resolve(trial)) + COUNTER);
-    Exercise counting =
-        new Exercise(copy, exercise.title(), 5, exercise.className(), exercise.groups());
+    Exercise counting = new Exercise(
+        copy,
+        exercise.title(),
+        5,
+        exercise.className(),
+        exercise.groups(),
+        List.of(),
+        Optional.empty());
     return JUDGE.grade(counting, classWith(SHOW + members + HONEST), "BasketLaws.java", List.of());
   }
 

@@ -56,8 +56,8 @@ final class JunitReport implements InvocationInterceptor {
       Result result = thrown.isPresent() ? Result.FAILED : Result.PASSED;
       Test test = new Test(run.moral(0), run.group(0), result, Optional.empty());
       List<String> warnings = thrown.isPresent() ? List.of() : workspace.warnings();
-      Verdict verdict =
-          origin.explain(new Verdict(List.of(test), List.of(), "", warnings), name.origin());
+      Verdict verdict = origin.explain(
+          new Verdict(List.of(test), List.of(), "", warnings, List.of()), name.origin());
       if (!verdict.problems().isEmpty()) {
         throw new AssertionError(Report.warnings(warnings) + verdict.problems().get(0));
       }

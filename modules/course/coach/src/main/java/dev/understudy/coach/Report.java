@@ -137,11 +137,6 @@ public final class Report {
     return text.toString();
   }
 
-  /** The command that searches with this seed alone. */
-  public static String replay(Exercise exercise, long seed) {
-    return "./lab exercises run " + exercise.argument() + " --seed " + seed;
-  }
-
   /** The command that plays the run of a failed test once; empty if the failure names none. */
   public static Optional<String> replay(Exercise exercise, Test test) {
     return test.failure()

@@ -44,14 +44,10 @@ public final class Stories implements AutoCloseable {
   /**
    * Compiles the learner's file.
    *
+   * @param parts from the learner's earlier exercises, to use in place of ours
    * @param rewrite is applied to each class file
    * @throws ExerciseException with the compiler's errors, if there are any
    */
-  public Stories(Exercise exercise, UnaryOperator<byte[]> rewrite) throws IOException {
-    this(exercise, List.of(), rewrite);
-  }
-
-  /** The same with these parts from the learner's earlier exercises in place of ours. */
   public Stories(Exercise exercise, List<Foundation> parts, UnaryOperator<byte[]> rewrite)
       throws IOException {
     this.exercise = exercise;

@@ -71,12 +71,6 @@ public record Verdict(
       run = Bounded.text(run, MAX_PROBLEM);
     }
 
-    /** Creates a failure that names no run. */
-    public Failure(
-        String text, Optional<Long> seed, String place, String lastEvents, String picture) {
-      this(text, seed, place, lastEvents, picture, "");
-    }
-
     /** A failure without a trace. */
     static Failure plain(String text, String place, Optional<RunName> run) {
       return new Failure(
@@ -96,7 +90,12 @@ public record Verdict(
       UnaryOperator<String> hide =
           told -> told.replaceAll("(?i)seed\\s+" + seed.orElseThrow() + "\\b", "a secret seed");
       return new Failure(
-          hide.apply(text), Optional.empty(), place, hide.apply(lastEvents), hide.apply(picture));
+          hide.apply(text),
+          Optional.empty(),
+          place,
+          hide.apply(lastEvents),
+          hide.apply(picture),
+          "");
     }
   }
 
@@ -112,14 +111,9 @@ public record Verdict(
         pictures.stream().filter(picture -> picture.length() <= MAX_PICTURE).toList();
   }
 
-  /** Creates a verdict without pictures. */
-  public Verdict(List<Test> tests, List<String> problems, String printed, List<String> warnings) {
-    this(tests, problems, printed, warnings, List.of());
-  }
-
-  /** Creates a verdict without warnings. */
+  /** Creates a verdict without warnings and pictures. */
   public Verdict(List<Test> tests, List<String> problems, String printed) {
-    this(tests, problems, printed, List.of());
+    this(tests, problems, printed, List.of(), List.of());
   }
 
   Verdict withWarning(String warning) {
@@ -188,7 +182,7 @@ public record Verdict(
         Optional<Failure> failure = again
             .failure()
             .map(it -> new Failure(
-                it.text() + remark, it.seed(), it.place(), it.lastEvents(), it.picture()));
+                it.text() + remark, it.seed(), it.place(), it.lastEvents(), it.picture(), ""));
         all.set(i, new Test(again.moral(), again.group(), again.result(), failure));
       }
     }
@@ -200,11 +194,6 @@ public record Verdict(
     return problems.isEmpty()
         && !tests.isEmpty()
         && tests.stream().allMatch(test -> test.result() == Result.PASSED);
-  }
-
-  /** The number of tests that passed. */
-  public long passes() {
-    return tests.stream().filter(test -> test.result() == Result.PASSED).count();
   }
 
   /** The first test that failed. */

@@ -161,7 +161,8 @@ class AllowListTest {
 
   @Test
   void theFileOfAnEarlierExerciseIsJudgedTooAndCannotReplaceAClassOfOurs() {
-    Exercise earlier = new Exercise(folder, "base", 5, "Base", List.of());
+    Exercise earlier =
+        new Exercise(folder, "base", 5, "Base", List.of(), List.of(), Optional.empty());
     Exercise later = new Exercise(
         tiny.folder(),
         "tiny",

@@ -64,9 +64,9 @@ class FoundationRealTimeTest {
   @Timeout(600)
   void savingTheEarlierFileCountsAsASave() throws InterruptedException {
     Saves saves = Saves.of(more);
-    saves.next();
+    assertThat(saves.hasChanged()).as("at first").isTrue();
     write(tiny.learnersFile(), tiny.solution().text());
-    assertThat(saves.next()).isEqualTo(MORE);
+    assertThat(saves.hasChanged()).isTrue();
   }
 
   @Test

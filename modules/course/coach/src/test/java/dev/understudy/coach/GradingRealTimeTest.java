@@ -81,7 +81,9 @@ class GradingRealTimeTest {
     for (Verdict verdict : List.of(thrown, uncompiled)) {
       Grades grades = new Grades(List.of(new Grades.Grade(tiny, verdict, "Tiny.java", List.of())));
       assertThat(Report.of(tiny, verdict)).hasSizeLessThan(20_000).doesNotContain("\u001b");
-      assertThat(new SubmissionGrades(List.of("pat"), List.of(grades), List.of()).csv())
+      assertThat(new SubmissionGrades(
+                  List.of("pat"), List.of(grades), List.of(), List.of(List.of()), List.of())
+              .csv())
           .hasSizeLessThan(1_000);
     }
     assertThat(Report.of(tiny, thrown)).contains("[seed 1,");
@@ -100,7 +102,7 @@ class GradingRealTimeTest {
   @Test
   void theTableOfAChaosRunHidesItsSeedToo() {
     var failure =
-        new Verdict.Failure("seed      4711, noticed", Optional.of(4711L), "", "", "seed 4711");
+        new Verdict.Failure("seed      4711, noticed", Optional.of(4711L), "", "", "seed 4711", "");
     assertThat(failure.hiding(List.of(4711L)).toString()).doesNotContain("4711");
   }
 
@@ -123,7 +125,8 @@ class GradingRealTimeTest {
         5,
         "Tiny",
         tiny.groups(),
-        List.of("java.util.Random", "java.util.Locale"));
+        List.of("java.util.Random", "java.util.Locale"),
+        Optional.empty());
     assertThat(Compilation.of(strict, TinyExercise.with(code + " return 0;"), "Tiny.java", folder)
             .problems())
         .hasSize(problems)

@@ -3,6 +3,7 @@ package dev.understudy.editor;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.understudy.launch.Program;
+import dev.understudy.notebook.JavaCommand;
 import dev.understudy.notebook.jupyter.Jupyter;
 import dev.understudy.notebook.jupyter.JupyterServer;
 import dev.understudy.notebook.kernel.KernelSpec;
@@ -36,7 +37,7 @@ final class JupyterTab implements AutoCloseable {
         "needs 'jupyter " + program + "' on the path");
     Path project = notebook.getParent().getParent();
     Path own = Files.createDirectories(project.resolve(".lab/tmp")).getParent();
-    KernelSpec.ofThisJvm().install(own.resolve("jupyter"));
+    new KernelSpec(JavaCommand.ofThisJvm()).install(own.resolve("jupyter"));
     Jupyter jupyter = new Jupyter(command, program, program.equals("lab") ? "lab/tree" : "tree");
     server = JupyterServer.start(jupyter, project, own, notebook, freePort());
     if (!server.awaitReady()) {

@@ -73,7 +73,7 @@ class SiteBrowserTest {
     Files.writeString(
         folder.resolve("docs/LEASES.md"), "# Lease\n\nA lease, a lease, a release.\n");
     site = folder.resolve("site");
-    SiteFolder.write(Site.of(folder), site);
+    SiteFolder.write(Site.of(folder), site, "list");
     browser = new Chromium(folder.resolve("browser"));
     browser.show(390, 1400, "light");
   }

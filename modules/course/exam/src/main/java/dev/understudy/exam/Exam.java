@@ -64,11 +64,6 @@ public record Exam(long seed, List<String> kinds, List<ExamQuestion> own) {
     }
   }
 
-  /** An exam with only our kinds of question. */
-  public Exam(long seed, List<String> kinds) {
-    this(seed, kinds, List.of());
-  }
-
   /** The points of a paper. */
   public int points() {
     return PARTS * kinds.size()
@@ -105,24 +100,11 @@ public record Exam(long seed, List<String> kinds, List<ExamQuestion> own) {
   }
 
   /**
-   * The papers, the keys and the questions for Moodle, by the paths of their files.
-   *
-   * @param students their names, or numbers for papers on which students write their name
-   * @param progress hears how many papers are done
-   */
-  public Map<String, String> files(List<String> students, IntConsumer progress) {
-    Map<String, String> ids = new LinkedHashMap<>();
-    students.forEach(student -> ids.put(student, student));
-    Map<String, String> files = new LinkedHashMap<>();
-    pieces(ids, progress)
-        .forEach((path, pieces) -> files.put(path, String.join("", pieces.toList())));
-    return files;
-  }
-
-  /**
-   * The same files for a large class: their pieces are made only while the streams are read.
+   * The papers, the keys and the questions for Moodle, by the paths of their files. A class may be
+   * large, so the pieces of a file are made only while its stream is read.
    *
    * @param students for each name to print, the id that is given to {@link #paper}
+   * @param progress hears how many papers are done
    */
   public Map<String, Stream<String>> pieces(Map<String, String> students, IntConsumer progress) {
     Map<String, List<ExamQuestion>> papers = new LinkedHashMap<>();

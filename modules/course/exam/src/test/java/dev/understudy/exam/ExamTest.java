@@ -7,6 +7,7 @@ import java.io.ByteArrayInputStream;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,10 +20,10 @@ import org.w3c.dom.NodeList;
 class ExamTest {
   private static final Exam EXAM = new Exam(
       918273645546372819L,
-      List.of(
-          "restore", "history", "failover", "quorum", "election", "fence", "versions", "merge"));
+      List.of("restore", "history", "failover", "quorum", "election", "fence", "versions", "merge"),
+      List.of());
   private static final List<String> CLASS = List.of("Zoë <b>&", "../alice");
-  private static final Map<String, String> FILES = EXAM.files(CLASS, done -> {});
+  private static final Map<String, String> FILES = files(EXAM, CLASS);
 
   @Test
   @DisplayName("A seed gives the same papers on every JDK and in every locale")
@@ -41,7 +42,7 @@ class ExamTest {
   @Test
   @DisplayName("A question stays the same when other kinds are left out")
   void independent() {
-    assertThat(new Exam(EXAM.seed(), List.of("fence")).paper("bob"))
+    assertThat(new Exam(EXAM.seed(), List.of("fence"), List.of()).paper("bob"))
         .hasSize(1)
         .isSubsetOf(EXAM.paper("bob"));
   }
@@ -96,8 +97,8 @@ class ExamTest {
   @Test
   @DisplayName("A number has its unit and its tolerance on the paper, in both keys and in Moodle")
   void numbers() {
-    Exam exam = new Exam(1, List.of("availability"));
-    Map<String, String> files = exam.files(List.of("1"), done -> {});
+    Exam exam = new Exam(1, List.of("availability"), List.of());
+    Map<String, String> files = files(exam, List.of("1"));
     String answer = exam.paper("1").get(0).parts().get(4).answer();
     assertThat(files.get("paper.html"))
         .contains("or write a number", "_ % (± 0.05)", "_ % (exact)")
@@ -115,7 +116,7 @@ class ExamTest {
         new Part(text, List.of("=a~b#c}", "<i>&"), "<i>&", text),
         Part.number(text, new BigDecimal("1E+3"), BigDecimal.TEN, text, text));
     Exam exam = new Exam(1, List.of("restore"), List.of(ExamQuestion.own(1, text, text, parts)));
-    Map<String, String> files = exam.files(CLASS, done -> {});
+    Map<String, String> files = files(exam, CLASS);
     assertThat(files.values()).noneMatch(file -> file.contains("<i>"));
     assertThat(files.get("paper.html")).contains("7 points");
     NodeList all = parse(files.get("moodle.xml").getBytes(StandardCharsets.UTF_8))
@@ -137,5 +138,14 @@ class ExamTest {
         .newDocumentBuilder()
         .parse(new ByteArrayInputStream(xml))
         .getDocumentElement();
+  }
+
+  private static Map<String, String> files(Exam exam, List<String> students) {
+    Map<String, String> ids = new LinkedHashMap<>();
+    students.forEach(student -> ids.put(student, student));
+    Map<String, String> files = new LinkedHashMap<>();
+    exam.pieces(ids, done -> {})
+        .forEach((path, pieces) -> files.put(path, String.join("", pieces.toList())));
+    return files;
   }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class KindsTest {
   private static final int SEEDS = Integer.getInteger("understudy.chaos.seeds", 60);
   private static final List<ExamQuestion> ALL = IntStream.rangeClosed(1, SEEDS)
-      .mapToObj(seed -> new Exam(seed, kinds()).paper("1"))
+      .mapToObj(seed -> new Exam(seed, kinds(), List.of()).paper("1"))
       .flatMap(List::stream)
       .toList();
 

@@ -35,7 +35,7 @@ public record ChildJvmRunner(RunMode mode, Duration cellLimit, JavaCommand comma
   public RunSummary run(List<Path> notebooks) throws InterruptedException {
     JavaRuntime.requireJShell();
     if (notebooks.isEmpty()) {
-      throw new NotebookException(NotebookRunner.NOTHING_TO_RUN);
+      throw new NotebookException("There are no notebooks to run: give one or more .ipynb files");
     }
     ExecutorService pool = Executors.newFixedThreadPool(Math.max(1, atOnce));
     try {

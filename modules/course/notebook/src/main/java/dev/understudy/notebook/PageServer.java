@@ -35,11 +35,10 @@ public final class PageServer implements AutoCloseable {
   private final Token token = Token.random();
   private final Map<String, Path> notebooks;
   private final NearbyFiles files;
-  private final Optional<Extension> extension;
+  private final Extension extension;
   private volatile int port;
 
-  private PageServer(
-      Map<String, Path> notebooks, NearbyFiles files, Optional<Extension> extension) {
+  private PageServer(Map<String, Path> notebooks, NearbyFiles files, Extension extension) {
     this.notebooks = notebooks;
     this.files = files;
     this.extension = extension;
@@ -52,24 +51,14 @@ public final class PageServer implements AutoCloseable {
    * @param project the folder with the files that notebooks link to
    * @throws PortTakenException if another program uses the port
    */
-  public static PageServer start(List<Path> notebooks, int port, Path project) {
-    return serve(notebooks, port, project, Optional.empty());
-  }
-
-  /** The same, with an extension. */
   public static PageServer start(
       List<Path> notebooks, int port, Path project, Extension extension) {
-    return serve(notebooks, port, project, Optional.of(extension));
-  }
-
-  private static PageServer serve(
-      List<Path> notebooks, int port, Path project, Optional<Extension> extension) {
     Map<String, Path> byName = new LinkedHashMap<>();
     notebooks.forEach(
         path -> byName.put("/" + path.getFileName().toString().replace(".ipynb", ".html"), path));
     PageServer pages = new PageServer(byName, new NearbyFiles(project), extension);
     GuardedServer server = GuardedServer.loopback(port).requiringInAddress(pages.token);
-    extension.ifPresent(more -> more.addRoutes(server, pages.token, pages.vertx));
+    extension.addRoutes(server, pages.token, pages.vertx);
     try {
       pages.port = server.on("GET", "/*", pages::answer).open(pages.vertx);
       return pages;
@@ -77,16 +66,6 @@ public final class PageServer implements AutoCloseable {
       pages.close();
       throw new PortTakenException(port, taken);
     }
-  }
-
-  /**
-   * Serves these notebooks, with the current folder as the project.
-   *
-   * @deprecated use {@link #start(List, int, Path)}
-   */
-  @Deprecated
-  public static PageServer start(List<Path> notebooks, int port) {
-    return start(notebooks, port, Path.of("").toAbsolutePath());
   }
 
   /** The address of the index. */
@@ -164,9 +143,7 @@ public final class PageServer implements AutoCloseable {
 
   private Optional<NearbyFiles.Sent> html(String plain) {
     String nonce = Token.random().text();
-    String page = extension
-        .map(more -> HtmlPage.withScripts(plain, more.head(nonce), nonce))
-        .orElse(plain);
+    String page = HtmlPage.withScripts(plain, extension.head(nonce), nonce);
     return Optional.of(new NearbyFiles.Sent(HTML, page.getBytes(StandardCharsets.UTF_8)));
   }
 

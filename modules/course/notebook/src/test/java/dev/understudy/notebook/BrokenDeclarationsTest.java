@@ -32,7 +32,7 @@ class BrokenDeclarationsTest {
       printed.take();
       assertThat(run(cell).asFailure()).as(cell).isNull();
     }
-    return printed.takeText();
+    return PrintedText.text(printed.take());
   }
 
   private String failure(String source) {

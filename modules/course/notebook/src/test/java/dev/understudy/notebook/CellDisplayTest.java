@@ -48,7 +48,7 @@ class CellDisplayTest {
           String display(Object... all) { return "own " + all[0]; }
           early()""", LIMIT);
       assertThat(result).isEqualTo(new CellResult.Value(Map.of("text/plain", "own Toy[]")));
-      assertThat(printed.takeText()).isEqualTo("Toy[]\n");
+      assertThat(PrintedText.text(printed.take())).isEqualTo("Toy[]\n");
     }
   }
 
@@ -59,7 +59,7 @@ class CellDisplayTest {
       printed.onText(OutputListener.Source.STDERR, "a");
       printed.onText(OutputListener.Source.STDOUT, "b");
     }
-    assertThat(printed.takeText())
+    assertThat(PrintedText.text(printed.take()))
         .isEqualTo(
             "ab".repeat(250) + "… the cell has more than 500 outputs; the rest is not shown\n");
   }
@@ -70,7 +70,9 @@ class CellDisplayTest {
     for (int i = 0; i < 10; i++) {
       printed.onDisplay(picture(2_000_000));
     }
-    assertThat(printed.takeText()).startsWith("bear\nbear\n…").containsOnlyOnce("not shown");
+    assertThat(PrintedText.text(printed.take()))
+        .startsWith("bear\nbear\n…")
+        .containsOnlyOnce("not shown");
     assertThat(OutputBudget.fitted(picture(2_000_000)).keySet()).contains("text/html");
     assertThat(OutputBudget.fitted(picture(6_000_000)).keySet()).containsExactly("text/plain");
   }

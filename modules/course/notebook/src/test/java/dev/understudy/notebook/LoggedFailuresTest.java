@@ -39,7 +39,7 @@ class LoggedFailuresTest {
           System.getLogger("dev.understudy.cluster.Cluster").log(System.Logger.Level.ERROR,
               "'oslo' stops at " + at.getFileName() + ":" + at.getLineNumber(), thrown);
         }""", LIMIT);
-    assertThat(printed.takeText()).endsWith("""
+    assertThat(PrintedText.text(printed.take())).endsWith("""
         'oslo' stops in cell 1, line 5
         java.lang.IllegalStateException: the shelf is empty
             at Shop.buy (cell 1, line 5)

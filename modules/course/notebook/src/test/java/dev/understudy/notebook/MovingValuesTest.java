@@ -51,7 +51,7 @@ class MovingValuesTest {
           display(updateDisplay("a", 1));
           early()""", LIMIT);
       assertThat(result).isEqualTo(new CellResult.Value(Map.of("text/plain", "own0own3")));
-      assertThat(printed.takeText()).isEqualTo("own2\n");
+      assertThat(PrintedText.text(printed.take())).isEqualTo("own2\n");
     }
   }
 

@@ -28,7 +28,7 @@ class NotebookRunnerTest {
   }
 
   private static RunSummary run(RunMode mode, Path notebook) {
-    return new NotebookRunner(mode, LIMIT).run(List.of(notebook));
+    return new RunSummary(List.of(new NotebookRunner(mode, LIMIT).run(notebook)));
   }
 
   @Test
@@ -186,7 +186,8 @@ class NotebookRunnerTest {
   @Test
   @DisplayName("An empty set and a missing file are errors")
   void nothingToRun() {
-    assertThatThrownBy(() -> new NotebookRunner(RunMode.RUN, LIMIT).run(List.of()))
+    assertThatThrownBy(
+            () -> new ChildJvmRunner(RunMode.RUN, LIMIT, JavaCommand.ofThisJvm(), 1).run(List.of()))
         .isInstanceOf(NotebookException.class);
     assertThat(run(RunMode.RUN, folder.resolve("none.ipynb")).details()).contains("cannot be read");
   }

@@ -3,6 +3,9 @@ package dev.understudy.notebook;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.understudy.http.GuardedServer;
+import dev.understudy.http.Token;
+import io.vertx.core.Vertx;
 import java.net.CookieManager;
 import java.net.Socket;
 import java.net.URI;
@@ -13,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +39,7 @@ class PageServerTest {
     Path notebook = Notebooks.copy("healthy-expected.ipynb", folder);
     Files.writeString(
         notebook, Files.readString(notebook).replace("asking 2 copies", "asking <2> copies"));
-    String page = HtmlPage.of(Notebook.read(notebook));
+    String page = HtmlPage.of(Notebook.read(notebook), Map.of());
     assertThat(page)
         .contains("<title>Copies</title>", "<em>table</em>", "<td>athens</td>")
         .contains("<pre>asking &lt;2&gt; copies\n</pre>", "<b>primary</b>", "<pre>3</pre>", "Ωmega")
@@ -57,7 +61,7 @@ class PageServerTest {
             .replaceFirst(
                 "# Copies",
                 "# Copies ![a](near.png) ![b](../far.png) ![c](none.png) ![d](near.svg)"));
-    assertThat(HtmlPage.of(Notebook.read(notebook)))
+    assertThat(HtmlPage.of(Notebook.read(notebook), Map.of()))
         .contains("<img src=\"data:image/png;base64,AQID\" alt=\"a\">")
         .contains("<img src=\"data:image/svg+xml;base64,AQID\" alt=\"d\">")
         .contains("<img src=\"../far.png\" alt=\"b\">", "<img src=\"none.png\" alt=\"c\">");
@@ -68,7 +72,7 @@ class PageServerTest {
   void server() throws Exception {
     Path good = Notebooks.copy("healthy-expected.ipynb", folder);
     Path bad = Notebooks.copy("throws.ipynb", folder);
-    try (PageServer server = PageServer.start(List.of(good, bad), 0, folder)) {
+    try (PageServer server = PageServer.start(List.of(good, bad), 0, folder, new NoScripts())) {
       URI home = server.withToken("/");
       assertThat(home.getHost()).isEqualTo("127.0.0.1");
       assertThat(get(home).body()).contains("<a href=\"/healthy-expected.html\">Copies</a>");
@@ -92,7 +96,7 @@ class PageServerTest {
     write("notebooks/pages/run.html", "<p>run</p>");
     write(".git/config.txt", "secret");
     write("one.class", "no text");
-    try (PageServer server = PageServer.start(List.of(first, second), 0, folder)) {
+    try (PageServer server = PageServer.start(List.of(first, second), 0, folder, new NoScripts())) {
       URI home = server.address();
       URI page = home.resolve("notebooks/healthy-expected.ipynb");
       assertThat(get(server.withToken("healthy-expected.html")).body())
@@ -123,7 +127,7 @@ class PageServerTest {
   void token() throws Exception {
     Path notebook = Notebooks.copy("healthy-expected.ipynb", folder);
     write("yours/Homework.java", "class Homework {}");
-    try (PageServer server = PageServer.start(List.of(notebook), 0, folder)) {
+    try (PageServer server = PageServer.start(List.of(notebook), 0, folder, new NoScripts())) {
       for (String page :
           List.of("/", "healthy-expected.html", "yours/Homework.java", "none", "/?token=wrong")) {
         assertThat(get(server.address().resolve(page)).statusCode()).as(page).isEqualTo(403);
@@ -154,11 +158,21 @@ class PageServerTest {
   @DisplayName("A port that is taken is named, with what to do")
   void portTaken() {
     List<Path> notebooks = List.of(Notebooks.copy("healthy.ipynb", folder));
-    try (PageServer first = PageServer.start(notebooks, 0, folder)) {
+    try (PageServer first = PageServer.start(notebooks, 0, folder, new NoScripts())) {
       int port = first.address().getPort();
-      assertThatThrownBy(() -> PageServer.start(notebooks, port, folder))
+      assertThatThrownBy(() -> PageServer.start(notebooks, port, folder, new NoScripts()))
           .isInstanceOf(PortTakenException.class)
           .hasMessageStartingWith("Port " + port + " is taken");
     }
+  }
+
+  private static final class NoScripts implements PageServer.Extension {
+    @Override
+    public String head(String nonce) {
+      return "";
+    }
+
+    @Override
+    public void addRoutes(GuardedServer server, Token token, Vertx vertx) {}
   }
 }

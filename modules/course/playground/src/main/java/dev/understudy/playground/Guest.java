@@ -94,12 +94,11 @@ public final class Guest {
         sandbox -> new Loaded(Optional.empty(), List.of(design), List.of(), name, "", () -> {}));
   }
 
-  /** The learner's class of an exercise, and the tests of its suite up to the first that fails. */
-  public static Guest exercise(Exercise exercise) {
-    return exercise(exercise, () -> new EarlierParts.Usable(List.of(), List.of()));
-  }
-
-  /** The same, where free play has the learner's earlier parts. They are asked for at each save. */
+  /**
+   * The learner's class of an exercise, and the tests of its suite up to the first that fails.
+   *
+   * @param parts the learner's earlier parts, for free play; they are asked for at each save
+   */
   public static Guest exercise(Exercise exercise, Supplier<EarlierParts.Usable> parts) {
     List<Path> files = new ArrayList<>(List.of(exercise.learnersFile()));
     exercise.foundation().ifPresent(earlier -> files.add(earlier.exercise().learnersFile()));

@@ -124,7 +124,8 @@ class AccessibilityBrowserTest {
         reveal.put("slides/reveal/" + file.getFileName(), Files.readAllBytes(file));
       }
     }
-    for (Map.Entry<String, byte[]> file : Site.of(course, reveal, "").entrySet()) {
+    for (Map.Entry<String, byte[]> file :
+        Site.of(course, reveal, "", Map.of(), warning -> {}).entrySet()) {
       write(folder.resolve("site").resolve(file.getKey()), file.getValue());
     }
     browser = new Chromium(folder.resolve("profile"));
@@ -280,7 +281,8 @@ class AccessibilityBrowserTest {
   @Test
   @DisplayName("The playground breaks no rule, nor does its dialog")
   void playground() throws Exception {
-    try (PlaygroundServer server = new PlaygroundServer(Guest.none(), 0, Table.PATIENCE)) {
+    try (PlaygroundServer server =
+        new PlaygroundServer(Guest.none(), 0, Table.PATIENCE, Optional.empty())) {
       browser.open(URI.create(server.address() + "#mission=lost-write&at=900"));
       browser.until("clock.textContent.includes('0.900')");
       browser.click("[data-name=athens]");
@@ -324,16 +326,19 @@ class AccessibilityBrowserTest {
         "Votes",
         5,
         "Voter",
-        List.of(new Exercise.Group("a", "One vote", 1)));
+        List.of(new Exercise.Group("a", "One vote", 1)),
+        List.of(),
+        Optional.empty());
     Verdict.Failure failure =
-        new Verdict.Failure("Two leaders", Optional.of(1L), "", trace.text(), picture.svg());
+        new Verdict.Failure("Two leaders", Optional.of(1L), "", trace.text(), picture.svg(), "");
     Verdict.Test test =
         new Verdict.Test("One leader", "a", Verdict.Result.FAILED, Optional.of(failure));
     Verdict verdict = new Verdict(List.of(test), List.of(), "");
     Grades grades =
         new Grades(List.of(new Grades.Grade(exercise, verdict, "Voter.java", List.of())));
     Feedback.in(folder.resolve("feedback"))
-        .write(new SubmissionGrades(List.of("pat"), List.of(grades), List.of()));
+        .write(new SubmissionGrades(
+            List.of("pat"), List.of(grades), List.of(), List.of(List.of()), List.of()));
     browser.open(folder.resolve("feedback/pat/feedback.html").toUri());
     assertAccessible();
   }

@@ -2,8 +2,11 @@ package dev.understudy.playground;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.understudy.coach.internal.EarlierParts;
 import dev.understudy.editor.Chromium;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,7 +34,11 @@ class FreePlayBrowserTest {
   void challenges(@TempDir Path folder) throws Exception {
     Student student = Student.in(folder);
     student.saves();
-    try (var server = new PlaygroundServer(Guest.exercise(student.exercise()), 0, Table.PATIENCE);
+    try (var server = new PlaygroundServer(
+            Guest.exercise(student.exercise(), () -> new EarlierParts.Usable(List.of(), List.of())),
+            0,
+            Table.PATIENCE,
+            Optional.empty());
         Chromium browser = new Chromium(folder.resolve("profile"))) {
       browser.show(390, 1600, "light"); // so high that no click needs scrolling
       browser.reduceMotion();

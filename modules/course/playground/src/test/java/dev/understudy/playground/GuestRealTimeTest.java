@@ -9,6 +9,9 @@ import dev.understudy.chaos.Subject;
 import dev.understudy.chaos.Swarm;
 import dev.understudy.coach.Catalogue;
 import dev.understudy.coach.Exercise;
+import dev.understudy.coach.internal.EarlierParts;
+import dev.understudy.raft.chaos.RaftProtocol;
+import dev.understudy.raft.zoo.VotesForAnybody;
 import dev.understudy.zoo.raft.VotesForAnybody;
 import dev.understudy.zoo.raft.chaos.RaftProtocol;
 import java.io.IOException;
@@ -158,7 +161,9 @@ class GuestRealTimeTest {
     String solution = Files.readString(ours.resolve("solution/BullyElection.java"));
     Files.writeString(
         exercise.learnersFile(), solution.replace(" save(", " java.util.Objects.hash("));
-    try (Table table = new Table(Guest.exercise(exercise), Table.PATIENCE)) {
+    try (Table table = new Table(
+        Guest.exercise(exercise, () -> new EarlierParts.Usable(List.of(), List.of())),
+        Table.PATIENCE)) {
       Scene failed = table.scene("game=" + table.playground.menu().opening() + END);
       assertThat(failed.verdict())
           .returns(failed.at(), Verdict::at)

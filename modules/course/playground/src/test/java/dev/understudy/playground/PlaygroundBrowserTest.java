@@ -8,6 +8,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -27,7 +28,7 @@ class PlaygroundBrowserTest {
 
   @BeforeAll
   static void start() throws Exception {
-    server = new PlaygroundServer(Guest.node(save("")), 0, Table.PATIENCE);
+    server = new PlaygroundServer(Guest.node(save("")), 0, Table.PATIENCE, Optional.empty());
     browser = new Chromium(folder.resolve("profile"));
     browser.show(1440, 810, "light");
     browser.open(server.address());
@@ -248,7 +249,8 @@ class PlaygroundBrowserTest {
     for (var file : RecordedMissions.files(List.of(mission)).entrySet()) {
       Files.writeString(folder.resolve(file.getKey()), file.getValue());
     }
-    try (PlaygroundServer plain = new PlaygroundServer(Guest.none(), 0, Table.PATIENCE)) {
+    try (PlaygroundServer plain =
+        new PlaygroundServer(Guest.none(), 0, Table.PATIENCE, Optional.empty())) {
       browser.open(plain.address());
       see("standing", "Mission 1 of");
       browser.open(URI.create(folder.resolve("index.html").toUri() + "#mission=lost-write"));

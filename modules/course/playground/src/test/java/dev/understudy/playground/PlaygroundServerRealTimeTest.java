@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +14,8 @@ class PlaygroundServerRealTimeTest {
   @Test
   @DisplayName("The server refuses other sites, long links and too many moves, and goes on")
   void guards() throws IOException {
-    try (PlaygroundServer server = new PlaygroundServer(Guest.none(), 0, Table.PATIENCE)) {
+    try (PlaygroundServer server =
+        new PlaygroundServer(Guest.none(), 0, Table.PATIENCE, Optional.empty())) {
       URI address = server.address();
       String host = "Host: " + address.getAuthority();
       assertThat(post(address, "Host: other.invalid:80", "", 0)).startsWith("HTTP/1.1 403");

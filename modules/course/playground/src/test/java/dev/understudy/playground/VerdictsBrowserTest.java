@@ -6,6 +6,7 @@ import dev.understudy.activeactive.ConflictStrategy;
 import dev.understudy.blueprint.Blueprint;
 import dev.understudy.editor.Chromium;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -24,7 +25,8 @@ class VerdictsBrowserTest {
   @BeforeAll
   static void start(@TempDir Path folder) throws Exception {
     Blueprint cart = Blueprint.activeActive(new ConflictStrategy.Merge(VerdictsChaosTest::union));
-    server = new PlaygroundServer(Guest.design("union", cart, ""), 0, Table.PATIENCE);
+    server =
+        new PlaygroundServer(Guest.design("union", cart, ""), 0, Table.PATIENCE, Optional.empty());
     browser = new Chromium(folder.resolve("profile"));
     browser.show(1280, 800, "light");
     browser.open(server.address());

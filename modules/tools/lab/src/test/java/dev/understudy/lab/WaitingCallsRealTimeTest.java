@@ -16,7 +16,9 @@ import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.DistributedCluster;
 import dev.understudy.distributed.JoinOptions;
 import dev.understudy.editor.EditorServer;
+import dev.understudy.editor.NotebookEditor;
 import dev.understudy.election.BullyNode;
+import dev.understudy.notebook.JavaCommand;
 import dev.understudy.notebook.PageServer;
 import dev.understudy.playground.Guest;
 import dev.understudy.playground.PlaygroundServer;
@@ -32,6 +34,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -195,9 +198,10 @@ class WaitingCallsRealTimeTest {
   @DisplayName("A worker opens and closes the servers that have a Vertx of their own")
   void servers(Caller caller) {
     from(caller, () -> {
-      new PlaygroundServer(Guest.none(), 0, LIMIT).close();
+      new PlaygroundServer(Guest.none(), 0, LIMIT, Optional.empty()).close();
       EditorServer.open(2, 0).close();
-      PageServer.start(List.of(), 0, folder).close();
+      PageServer.start(List.of(), 0, folder, new NotebookEditor(List.of(), JavaCommand.ofThisJvm()))
+          .close();
       try (StoreLoop loop = new StoreLoop()) {
         assertThat(loop.await(() -> Future.succeededFuture("bear"))).isEqualTo("bear");
       }

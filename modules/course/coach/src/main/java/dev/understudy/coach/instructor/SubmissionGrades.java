@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.coach.Bounded;
 import dev.understudy.coach.instructor.Grades.Grade;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -35,11 +34,6 @@ public record SubmissionGrades(
         export.leftOut(),
         export.people().stream().map(Submission::writtenAnswers).toList(),
         export.identical());
-  }
-
-  /** Grades without written answers and identical files. */
-  public SubmissionGrades(List<String> names, List<Grades> grades, List<String> leftOut) {
-    this(names, grades, leftOut, Collections.nCopies(names.size(), List.of()), List.of());
   }
 
   public String text() {

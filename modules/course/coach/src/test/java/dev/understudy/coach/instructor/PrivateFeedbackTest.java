@@ -19,7 +19,12 @@ class PrivateFeedbackTest {
   @DisplayName("Only the teacher can read the feedback")
   void modes(@TempDir Path folder) throws IOException {
     Feedback.in(folder.resolve("out"))
-        .write(new SubmissionGrades(List.of("a"), List.of(new Grades(List.of())), List.of()));
+        .write(new SubmissionGrades(
+            List.of("a"),
+            List.of(new Grades(List.of())),
+            List.of(),
+            List.of(List.of()),
+            List.of()));
     for (String name : List.of("out", "out/a", "out/a/feedback.html", "out/a/results.json")) {
       assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve(name))))
           .as(name)

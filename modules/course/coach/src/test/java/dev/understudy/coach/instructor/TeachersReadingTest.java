@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,13 @@ class TeachersReadingTest {
   @BeforeEach
   void writeExercise() throws IOException {
     tiny = new Exercise(
-        folder.resolve("01-tiny"), "tiny", 5, "Tiny", List.of(new Exercise.Group("all", "all", 3)));
+        folder.resolve("01-tiny"),
+        "tiny",
+        5,
+        "Tiny",
+        List.of(new Exercise.Group("all", "all", 3)),
+        List.of(),
+        Optional.empty());
     Files.createDirectories(tiny.stubFile().getParent());
     Files.writeString(tiny.stubFile(), STUB);
   }

@@ -32,11 +32,6 @@ public record KernelSpec(JavaCommand command) {
 
   private static final String SECOND_NAME = "understudy";
 
-  /** A kernel with the Java and the class path of this process. */
-  public static KernelSpec ofThisJvm() {
-    return new KernelSpec(JavaCommand.ofThisJvm());
-  }
-
   /**
    * Writes {@code kernels/java/} to a data folder of Jupyter: one in {@code JUPYTER_PATH}, {@code
    * share/jupyter} of a Python environment, or {@link #userFolder()}. If another maker's kernel has

@@ -14,16 +14,12 @@ import java.util.stream.Stream;
 /** The folder of a site. It lists its files, so that replacing it never deletes files of others. */
 public final class SiteFolder {
   /** The list of all written files with their hashes, in the format of {@code sha256sum}. */
-  private static final String LIST = "understudy-site.sha256";
-
   private SiteFolder() {}
 
-  /** Writes the files of {@link Site#of}, and their list. */
-  public static void write(Map<String, byte[]> files, Path folder) throws IOException {
-    write(files, folder, LIST);
-  }
-
-  /** The same for another command's files. Its list has another name, so neither replaces the other. */
+  /**
+   * Writes the files, and their list. Each command names its list differently, so that none replaces
+   * the folder of another.
+   */
   public static void write(Map<String, byte[]> files, Path folder, String listName)
       throws IOException {
     for (Map.Entry<String, byte[]> file : files.entrySet()) {
@@ -44,11 +40,6 @@ public final class SiteFolder {
   }
 
   /** Refuses a folder with files that were not written by an earlier run, or were changed since. */
-  public static void refuseFilesOfOthers(Path folder) throws IOException {
-    refuseFilesOfOthers(folder, LIST);
-  }
-
-  /** The same for a folder whose list has this name. */
   public static void refuseFilesOfOthers(Path folder, String listName) throws IOException {
     if (!Files.exists(folder)) {
       return;

@@ -25,7 +25,7 @@ class KernelMainRealTimeTest {
   /** Starts the kernel as Jupyter would: by the command line of its kernelspec. */
   private Process start(Path connectionFile, long parent) throws Exception {
     JsonNode spec = new ObjectMapper()
-        .readTree(KernelSpec.ofThisJvm()
+        .readTree(new KernelSpec(JavaCommand.ofThisJvm())
             .install(folder.resolve("with blank"))
             .resolve("kernel.json")
             .toFile());

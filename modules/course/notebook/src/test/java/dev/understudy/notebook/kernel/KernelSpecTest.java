@@ -2,6 +2,7 @@ package dev.understudy.notebook.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.understudy.notebook.JavaCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -25,7 +26,8 @@ class KernelSpecTest {
     Map.of("CONDA_PREFIX", python, "VIRTUAL_ENV", python, "JUPYTER_PATH", data)
         .forEach((name, value) -> {
           var searched = KernelSpec.searchedFolders(Map.of(name, value.toString()));
-          assertThat(KernelSpec.ofThisJvm().install(user, searched)).hasFileName("understudy");
+          assertThat(new KernelSpec(JavaCommand.ofThisJvm()).install(user, searched))
+              .hasFileName("understudy");
         });
   }
 

@@ -384,7 +384,8 @@ class SiteTest {
     Map<String, byte[]> attached = new TreeMap<>();
     List.of("play/bear.js", "slides/a.html").forEach(file -> attached.put(file, new byte[0]));
     String practice = Site.question("<b>?", List.of("1", "2"), "2", "Two.");
-    Map<String, Document> toys = parsed(Site.of(project, attached, practice));
+    Map<String, Document> toys =
+        parsed(Site.of(project, attached, practice, Map.of(), warning -> {}));
     Document page = toys.get("notebooks/a.html");
     assertThat(page.select("iframe").eachAttr("src"))
         .containsExactly("../play/index.html#mission=bear");

@@ -48,7 +48,7 @@ class SlidesTest {
     Files.createDirectories(project.resolve("notebooks"));
     Files.writeString(project.resolve("README.md"), "# Toys\n\nA course.\n");
     Files.writeString(project.resolve("notebooks/a.ipynb"), notebook.toString());
-    return Site.of(project, attached, "");
+    return Site.of(project, attached, "", Map.of(), warning -> {});
   }
 
   private Document deck(Map<String, byte[]> attached) throws IOException {

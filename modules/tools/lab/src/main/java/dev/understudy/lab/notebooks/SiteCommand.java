@@ -48,6 +48,7 @@ import picocli.CommandLine.Parameters;
     },
     footer = {"", "Exit code: 0 written, 2 wrong usage or input, 130 interrupted."})
 public final class SiteCommand implements Callable<Integer> {
+  private static final String LIST = "understudy-site.sha256";
   private static final int PRACTICE_PER_KIND = 3;
 
   /** The jars of the library, without those that only make up this program. */
@@ -85,7 +86,9 @@ public final class SiteCommand implements Callable<Integer> {
     }
     Path written = new Jobs(interruption)
         .run(() -> Folders.replace(
-            place, SiteFolder::refuseFilesOfOthers, part -> SiteFolder.write(read(), part)));
+            place,
+            old -> SiteFolder.refuseFilesOfOthers(old, LIST),
+            part -> SiteFolder.write(read(), part, LIST)));
     console.answer("wrote the site; open " + written.resolve("index.html"));
     return Exit.HOLDS;
   }

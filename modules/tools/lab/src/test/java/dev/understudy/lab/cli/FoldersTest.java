@@ -18,10 +18,11 @@ class FoldersTest {
   void savedMeanwhile(@TempDir Path parent) throws IOException {
     Path site = Files.createDirectory(parent.resolve("site"));
     Folders.Content slow = part -> {
-      SiteFolder.write(Map.of("index.html", new byte[1]), part);
+      SiteFolder.write(Map.of("index.html", new byte[1]), part, "list");
       Files.writeString(site.resolve("notes.txt"), "an hour of work");
     };
-    assertThatThrownBy(() -> Folders.replace(site, SiteFolder::refuseFilesOfOthers, slow))
+    assertThatThrownBy(
+            () -> Folders.replace(site, old -> SiteFolder.refuseFilesOfOthers(old, "list"), slow))
         .hasMessageContainingAll("notes.txt", "give a new or an empty folder");
     assertThat(site.resolve("notes.txt")).hasContent("an hour of work");
     assertThat(parent.toFile().list()).containsExactly("site");

@@ -113,7 +113,7 @@ class OwnPartsRealTimeTest extends InEmptyProject {
   void saves() throws IOException, InterruptedException {
     Exercise copy = new Catalogue(folder.resolve("exercises")).find("23").orElseThrow();
     Saves saves = Saves.of(copy);
-    saves.next();
+    assertThat(saves.hasChanged()).as("at first").isTrue();
     solve("16", text -> text);
     assertThat(saves.hasChanged()).isTrue();
   }

@@ -54,8 +54,8 @@ final class NotebooksJvm {
         .parent()
         .ifPresent(parent -> parent.onExit().thenRun(() -> Runtime.getRuntime().halt(1)));
     List<Path> notebooks = Stream.of(arguments).skip(1).map(Path::of).toList();
-    RunSummary summary =
-        new NotebookRunner(RunMode.valueOf(arguments[0]), CELL_LIMIT).run(notebooks);
+    NotebookRunner runner = new NotebookRunner(RunMode.valueOf(arguments[0]), CELL_LIMIT);
+    RunSummary summary = new RunSummary(notebooks.stream().map(runner::run).toList());
     System.out.print(summary.details() + summary.line());
     System.out.flush();
     Runtime.getRuntime().halt(0); // threads of cells must not keep this JVM alive

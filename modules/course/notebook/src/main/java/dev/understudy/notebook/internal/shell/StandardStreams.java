@@ -28,7 +28,7 @@ public final class StandardStreams implements AutoCloseable {
   private final Map<String, Map<String, String>> updates = new LinkedHashMap<>(); // pending, by id
   private final ScheduledExecutorService clock;
   private OutputListener.Source pendingSource = OutputListener.Source.STDOUT;
-  private OutputListener listener;
+  private final OutputListener listener;
 
   public StandardStreams(OutputListener first) {
     listener = first;
@@ -43,13 +43,6 @@ public final class StandardStreams implements AutoCloseable {
         new PrintStream(new Side(OutputListener.Source.STDOUT), true, StandardCharsets.UTF_8));
     System.setErr(
         new PrintStream(new Side(OutputListener.Source.STDERR), true, StandardCharsets.UTF_8));
-  }
-
-  /** Passes pending output to the current listener, and everything after that to the new one. */
-  public synchronized void listener(OutputListener next) {
-    flush(true);
-    drain();
-    listener = next;
   }
 
   /** Passes all pending output to the listener. */

@@ -57,11 +57,6 @@ public final class PrintedText implements OutputListener {
     return taken;
   }
 
-  /** The same as plain text. */
-  public String takeText() {
-    return text(take());
-  }
-
   /** Outputs as plain text. */
   public static String text(List<CellOutput> outputs) {
     StringBuilder text = new StringBuilder();
