@@ -1,7 +1,5 @@
 package dev.understudy.backup;
 
-import static dev.understudy.backup.RememberedStore.result;
-import static dev.understudy.backup.internal.RememberedStore.opened;
 import static dev.understudy.backup.internal.RememberedStore.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -10,8 +10,6 @@ import dev.understudy.chaos.Swarm;
 import dev.understudy.coach.Catalogue;
 import dev.understudy.coach.Exercise;
 import dev.understudy.coach.internal.EarlierParts;
-import dev.understudy.raft.chaos.RaftProtocol;
-import dev.understudy.raft.zoo.VotesForAnybody;
 import dev.understudy.zoo.raft.VotesForAnybody;
 import dev.understudy.zoo.raft.chaos.RaftProtocol;
 import java.io.IOException;

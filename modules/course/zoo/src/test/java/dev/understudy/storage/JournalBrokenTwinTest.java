@@ -3,14 +3,7 @@ package dev.understudy.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.understudy.storage.zoo.CorruptMiddleCut;
-import dev.understudy.storage.zoo.JournalRot;
-import dev.understudy.storage.zoo.JournalStep.Append;
-import dev.understudy.storage.zoo.JournalStep.Crash;
-import dev.understudy.storage.zoo.RecoveredNotSynced;
-import dev.understudy.storage.zoo.TornTailAccepted;
 import dev.understudy.zoo.storage.CorruptMiddleCut;
-import dev.understudy.zoo.storage.JournalChaos;
 import dev.understudy.zoo.storage.JournalStep.Append;
 import dev.understudy.zoo.storage.JournalStep.Crash;
 import dev.understudy.zoo.storage.RecoveredNotSynced;

@@ -2,12 +2,9 @@ package dev.understudy.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.understudy.storage.zoo.JournalChaos.Seen;
-import dev.understudy.storage.zoo.JournalChaos;
-import dev.understudy.storage.zoo.JournalRot;
-import dev.understudy.storage.zoo.JournalStep;
-import dev.understudy.zoo.storage.JournalChaos.Seen;
 import dev.understudy.zoo.storage.JournalChaos;
+import dev.understudy.zoo.storage.JournalChaos.Seen;
+import dev.understudy.zoo.storage.JournalStep;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

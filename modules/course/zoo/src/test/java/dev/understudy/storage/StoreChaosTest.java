@@ -2,9 +2,8 @@ package dev.understudy.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.understudy.storage.zoo.StoreChaos;
-import dev.understudy.storage.zoo.StoreStep;
 import dev.understudy.zoo.storage.StoreChaos;
+import dev.understudy.zoo.storage.StoreStep;
 import java.util.EnumMap;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;

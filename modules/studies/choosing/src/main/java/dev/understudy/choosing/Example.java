@@ -1,7 +1,6 @@
 package dev.understudy.choosing;
 
 import dev.understudy.launch.internal.Resources;
-import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 
 /** Descriptions to copy and change. */

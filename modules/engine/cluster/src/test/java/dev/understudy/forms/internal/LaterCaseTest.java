@@ -1,10 +1,11 @@
-package dev.understudy.cluster.internal.forms;
+package dev.understudy.forms.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.cluster.TypeRules;
 import dev.understudy.cluster.ValueCodec;
+import dev.understudy.cluster.internal.CodecAccess;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -64,7 +65,8 @@ class LaterCaseTest {
     /** Reads a value in a cluster that has run this first release, and then the second. */
     T read(Release<?> first, Release<?> writer, String json) {
       List<String> forms = List.of(first.codec.form(), SECOND.codec.form());
-      return new Evolution<>(codec, forms, forms, false, new FormCatalog(List.of(codec), forms))
+      FormCodec<T> own = CodecAccess.of(codec);
+      return new Evolution<>(own, forms, forms, false, new FormCatalog(List.of(own), forms))
           .read(writer.codec.form(), List.of(json), loss -> {});
     }
 

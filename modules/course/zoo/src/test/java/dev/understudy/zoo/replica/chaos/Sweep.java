@@ -1,4 +1,4 @@
-package dev.understudy.replication.chaos;
+package dev.understudy.zoo.replica.chaos;
 
 import dev.understudy.chaos.Batch;
 import dev.understudy.chaos.Subject;
