@@ -69,16 +69,19 @@ final class CheckCommand implements Callable<Integer> {
           .problem()
           .ifPresent(problem -> desk.console().answer(outcome.judged().name() + ": " + problem));
     }
-    desk.console()
-        .answer(String.format(
-            Locale.ROOT,
-            "%d exercises: %d stubs fail, %d solutions pass, %d mutants killed",
-            exercises.size(),
-            count(outcomes, Kind.STUB),
-            count(outcomes, Kind.SOLUTION),
-            count(outcomes, Kind.MUTANT)));
-    boolean isWell = outcomes.stream().allMatch(outcome -> outcome.problem().isEmpty());
-    return Exit.of(isWell);
+    String right = String.format(
+        Locale.ROOT,
+        "%d stubs fail, %d solutions pass, %d mutants killed",
+        count(outcomes, Kind.STUB),
+        count(outcomes, Kind.SOLUTION),
+        count(outcomes, Kind.MUTANT));
+    long wrong =
+        outcomes.stream().filter(outcome -> outcome.problem().isPresent()).count();
+    String verdict = wrong == 0
+        ? ""
+        : "FAILED for " + wrong + " of " + outcomes.size() + " sources, see above. Of the others, ";
+    desk.console().answer(exercises.size() + " exercises: " + verdict + right);
+    return Exit.of(wrong == 0);
   }
 
   private List<Outcome> outcomes(List<Exercise> exercises) throws InterruptedException {

@@ -289,7 +289,8 @@ class ExercisesCommandTest extends InEmptyProject {
         .contains("It is number << 1: it passes the suite, which must refuse it")
         .contains("It is 0: the text of its failure does not say 'T4 twice is twice'");
     assertThat(alive.lastLine())
-        .isEqualTo("1 exercises: 1 stubs fail, 1 solutions pass, 1 mutants killed");
+        .isEqualTo("1 exercises: FAILED for 2 of 5 sources, see above. Of the others,"
+            + " 1 stubs fail, 1 solutions pass, 1 mutants killed");
     assertThat(alive.status()).isEqualTo(Exit.DOES_NOT_HOLD);
   }
 
