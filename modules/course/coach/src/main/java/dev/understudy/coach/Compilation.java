@@ -53,7 +53,7 @@ record Compilation(List<String> problems, List<String> warnings) {
     List<JavaSource> sources = new ArrayList<>(List.of(learners));
     sources.addAll(JavaSource.ofAuthor(exercise));
     exercise
-        .foundationOf(text)
+        .foundation()
         .ifPresent(earlier -> sources.add(JavaSource.ofLearner(
             earlier.exercise().className(), earlier.text(), earlier.shownAs())));
     try {
@@ -83,12 +83,10 @@ record Compilation(List<String> problems, List<String> warnings) {
         .toList();
     List<String> theirs = new ArrayList<>();
     exercise
-        .foundationOf(learners.text())
+        .foundation()
         .filter(earlier -> errors.stream().anyMatch(error -> isPrivateIn(earlier, error)))
         .ifPresent(earlier -> theirs.add(earlier.shownAs() + " hides what " + exercise.className()
-            + " needs: remove the word private from its fields and methods. If it is from an earlier"
-            + " release, run ./lab exercises reset " + earlier.exercise().argument()
-            + ", which keeps your version, and copy your methods into the new file"));
+            + " needs: remove the word private from its fields and methods"));
     for (Diagnostic<? extends JavaFileObject> error : errors) {
       JavaSource source = error.getSource() instanceof JavaSource named ? named : learners;
       Optional<String> conflict = EditedText.mergeConflict(source.getName(), source.text());

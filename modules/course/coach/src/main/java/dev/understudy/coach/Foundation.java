@@ -1,7 +1,6 @@
 package dev.understudy.coach;
 
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * The class of an earlier exercise, which the class of a later one extends.
@@ -22,12 +21,5 @@ public record Foundation(Exercise exercise, String shownAs, Optional<String> giv
 
   String text() {
     return given.orElseGet(exercise::learnersText);
-  }
-
-  /** False for a source that stands alone, as those of earlier releases do. */
-  boolean isExtendedBy(String source) {
-    return Pattern.compile("\\bextends\\s+" + exercise.className() + "\\b")
-        .matcher(source)
-        .find();
   }
 }

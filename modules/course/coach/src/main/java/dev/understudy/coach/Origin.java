@@ -5,15 +5,14 @@ import java.util.Objects;
 /**
  * What played a run. With the same origin, a replay must be the same run.
  *
- * @param version that of the course, such as 1.3.0; "" in a line of 1.2.0, which names none
+ * @param version that of the course, such as 1.3.0
  * @param source the digest of the learner's files; "" if they were not at hand
  */
 record Origin(String version, String source) {
-  static final Origin UNNAMED = new Origin("", "");
   static final Origin WITHOUT_SOURCE = new Origin(ownVersion(), "");
 
   static Origin of(Exercise exercise, String text) {
-    String all = text + exercise.foundationOf(text).map(Foundation::text).orElse("");
+    String all = text + exercise.foundation().map(Foundation::text).orElse("");
     return new Origin(ownVersion(), RunName.digest(all.replace("\r\n", "\n")));
   }
 
@@ -26,8 +25,7 @@ record Origin(String version, String source) {
   /** Adds to the verdict of a replay what the learner must know about the origin of its line. */
   Verdict explain(Verdict replay, Origin reported) {
     if (!version.equals(reported.version)) {
-      return replay.withWarning("this line is from "
-          + (reported.equals(UNNAMED) ? "an earlier version" : "version " + reported.version)
+      return replay.withWarning("this line is from version " + reported.version
           + " of the course, and version " + version + " may play another run for it");
     }
     if (replay.passed() && (source.isEmpty() || reported.source.isEmpty())) {

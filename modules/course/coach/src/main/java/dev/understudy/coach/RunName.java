@@ -18,12 +18,8 @@ import java.util.zip.CRC32;
 record RunName(String test, int call, long seed, int number, String kept, Origin origin) {
   private static final Pattern WORD =
       Pattern.compile("(\\p{XDigit}{4})\\.(\\d{1,9})\\.(-?\\d{1,19})\\.(\\d{1,9})\\.([a-z]*)"
-          + "(?:\\.v([\\d.]+)-(\\p{XDigit}*))?\\.\\p{XDigit}{4}");
+          + "\\.v([\\d.]+)-(\\p{XDigit}*)\\.\\p{XDigit}{4}");
   private static final int LETTERS = 25;
-
-  RunName(String test, int call, long seed, int number, String kept) {
-    this(test, call, seed, number, kept, Origin.UNNAMED);
-  }
 
   /** Reads the word, or a command that ends with it. */
   static RunName parse(String line) {
@@ -40,7 +36,7 @@ record RunName(String test, int call, long seed, int number, String kept, Origin
         Long.parseLong(parts.group(3)),
         Integer.parseInt(parts.group(4)),
         parts.group(5),
-        parts.group(6) == null ? Origin.UNNAMED : new Origin(parts.group(6), parts.group(7)));
+        new Origin(parts.group(6), parts.group(7)));
   }
 
   static String digest(String text) {
@@ -66,8 +62,7 @@ record RunName(String test, int call, long seed, int number, String kept, Origin
 
   @Override
   public String toString() {
-    String from =
-        origin.equals(Origin.UNNAMED) ? "" : ".v" + origin.version() + "-" + origin.source();
-    return signed(test + "." + call + "." + seed + "." + number + "." + kept + from);
+    String from = "v" + origin.version() + "-" + origin.source();
+    return signed(test + "." + call + "." + seed + "." + number + "." + kept + "." + from);
   }
 }

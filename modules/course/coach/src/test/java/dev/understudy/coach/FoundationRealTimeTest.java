@@ -45,11 +45,10 @@ class FoundationRealTimeTest {
   @Test
   @Tag("thorough")
   @Tag("later-jdk")
-  void theLearnersEarlierFileIsCompiledOnlyIfItIsExtended() {
+  void theLearnersEarlierFileIsCompiledToo() {
     write(tiny.learnersFile(), TinyExercise.with("return nothing;"));
     assertThat(problems(more, MORE).get(0)).startsWith("exercises/01-tiny/yours/Tiny.java:3:");
     assertThat(problems(more.onOurSolution(), MORE)).isEmpty();
-    assertThat(problems(more, tiny.stub().replace("Tiny", "More"))).isEmpty();
   }
 
   @Test

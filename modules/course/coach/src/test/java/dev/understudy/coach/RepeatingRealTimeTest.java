@@ -86,7 +86,7 @@ class RepeatingRealTimeTest {
 
     assertThat(replay(RIGHT, later.toString()))
         .contains("from version 99.1.0", "keeps all promises, but");
-    assertThat(replay(tiny.stub(), new RunName(test, 1, 1, 0, "").toString()))
-        .contains("from an earlier version", "this run fails");
+    assertThat(replay(tiny.stub(), later.toString()))
+        .contains("from version 99.1.0", "this run fails");
   }
 }

@@ -86,7 +86,10 @@ class ReplayTest {
   @Test
   @DisplayName("The name of a run is read from a whole line, and refused if a letter is missing")
   void names() {
-    RunName name = new RunName("5c1e", 2, -7, 17, "").step(0).step(25).step(60);
+    RunName name = new RunName("5c1e", 2, -7, 17, "", new Origin("1.6.0", "7f3a"))
+        .step(0)
+        .step(25)
+        .step(60);
     String word = name.toString();
 
     assertThat(RunName.parse("  replay   ./lab exercises run 05 --replay " + word + "\r\n"))
@@ -101,7 +104,8 @@ class ReplayTest {
   @Test
   @DisplayName("The name of a run with a secret seed is not given away")
   void secret() {
-    Failure stuck = Failure.plain("it loops", "", Optional.of(new RunName("5c1e", 1, 77, 0, "")));
+    RunName run = new RunName("5c1e", 1, 77, 0, "", Origin.WITHOUT_SOURCE);
+    Failure stuck = Failure.plain("it loops", "", Optional.of(run));
 
     assertThat(stuck.hiding(List.of(76L)).run()).contains(".77.");
     assertThat(stuck.hiding(List.of(77L)).run()).isEmpty();

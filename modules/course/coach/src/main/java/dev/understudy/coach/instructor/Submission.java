@@ -57,7 +57,7 @@ public final class Submission {
           .withRemarks(remarks.stream().filter(remark -> !remark.equals(reason)).toList());
     }
     Upload chosen = candidates.get(0);
-    Grade grade = exercise.foundationOf(chosen.text().orElseThrow()).isPresent()
+    Grade grade = exercise.foundation().isPresent()
         ? gradeOnFoundation(exercise, chosen, secretSeeds)
         : gradeFile(exercise, chosen, secretSeeds);
     return grade.withRemarks(remarks);

@@ -218,7 +218,6 @@ public record ExerciseDesk(
   Optional<String> unfinishedFoundation(Exercise exercise) {
     return exercise
         .foundation()
-        .flatMap(any -> exercise.foundationOf(exercise.learnersText()))
         .map(Foundation::exercise)
         .filter(earlier -> !memory(earlier).passed().equals(Optional.of(earlier.learnersText())))
         .map(earlier -> exercise.label() + " builds on your " + earlier.name()
