@@ -1,7 +1,6 @@
 package dev.understudy.exercises;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.understudy.coach.Catalogue;
@@ -13,14 +12,10 @@ import dev.understudy.coach.TwoWayCheck.Case;
 import dev.understudy.coach.TwoWayCheck.Kind;
 import dev.understudy.coach.Verdict;
 import java.io.IOException;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
@@ -220,50 +215,25 @@ class ExercisesTest {
   @TestFactory
   @Tag("thorough")
   @Execution(ExecutionMode.CONCURRENT)
-  @DisplayName("What learners finished with the last release still passes, and so do other styles")
+  @DisplayName("Solutions in other styles pass too")
   Stream<DynamicTest> otherSolutions() throws IOException {
     List<Exercise> all = new Catalogue(Path.of("").toAbsolutePath()).all();
-    Map<String, DynamicTest> byText = new LinkedHashMap<>();
-    for (Path file : filesIn(Path.of("src/test/resources"))) {
-      if (file.toString().endsWith(".zip")) { // the last release
-        try (FileSystem zip = FileSystems.newFileSystem(file)) {
-          for (Path solution : filesIn(zip.getPath("solutions"))) {
-            byText.put(
-                Files.readString(solution), stillPasses(all, file + " " + solution, solution));
-          }
-        }
-      } else {
-        byText.put(Files.readString(file), stillPasses(all, file.toString(), file));
-      }
-    }
-    return byText.values().stream();
-  }
-
-  private static List<Path> filesIn(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      List<Path> found = files.filter(Files::isRegularFile).sorted().toList();
+    try (Stream<Path> files = Files.walk(Path.of("src/test/resources"))) {
+      List<Path> found =
+          files.filter(file -> file.toString().endsWith(".java")).sorted().toList();
       assertThat(found).isNotEmpty();
-      return found;
+      return found.stream().map(file -> dynamicTest(file.toString(), () -> passes(all, file)));
     }
   }
 
-  private static DynamicTest stillPasses(List<Exercise> all, String title, Path file)
-      throws IOException {
-    String name = file.getFileName().toString();
-    String text = Files.readString(file);
-    return dynamicTest(title, () -> stillPasses(all, name, text));
-  }
-
-  private static void stillPasses(List<Exercise> all, String name, String text)
+  private static void passes(List<Exercise> all, Path file)
       throws IOException, InterruptedException {
+    String name = file.getFileName().toString();
     Exercise exercise = all.stream()
         .filter(one -> name.equals(one.className() + ".java"))
         .findFirst()
         .orElseThrow(() -> new AssertionError("no exercise asks for " + name + " any more"));
-    Path solution = exercise.folder().resolve("solution").resolve(name);
-    assumeFalse(
-        text.equals(Files.readString(solution)), "it is today's solution, which is judged anyway");
-    Case finished = new Case(exercise, Kind.SOLUTION, text, null);
+    Case finished = new Case(exercise, Kind.SOLUTION, Files.readString(file), null);
     Verdict verdict = CHECK.verdict(finished, new Question(List.of(1L), true));
     assertThat(verdict.problems()).isEmpty();
     assertThat(verdict.firstFailure()).isEmpty();

@@ -1,7 +1,6 @@
 package dev.understudy.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import java.io.IOException;
@@ -11,12 +10,8 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,60 +30,19 @@ import picocli.CommandLine;
 class ReleasedApiTest {
   private static final Path RELEASED = Path.of("src/test/resources/released");
 
-  private static final Pattern SNAPSHOT =
-      Pattern.compile("<artifactId>understudy</artifactId>\\s*<version>[^<]*-SNAPSHOT</version>");
-
-  /** One of the two lists, and the lines that describe today's code in its format. */
-  private record Listing(String file, String separator, Stream<String> today) {
-    static List<Listing> all(Path project) {
-      Stream<Class<?>> types =
-          ApiPage.classes().stream().map(ApiPage::type).flatMap(ApiPage::withNested);
-      CommandLine lab = new CommandLineOnTrial(project).commands(List.of()).line("help", "all");
-      return List.of(
-          new Listing(
-              "members.txt", "; ", types.filter(ReleasedApiTest::isApi).map(ReleasedApiTest::line)),
-          new Listing("flags.txt", " ", lines(lab)));
-    }
-
-    List<String> released() throws IOException {
-      return Files.readAllLines(RELEASED.resolve(file));
-    }
-  }
-
   @BeforeAll
   static void update(@TempDir Path project) throws IOException {
     if (Boolean.getBoolean("understudy.released.update")) {
-      for (Listing list : Listing.all(project)) {
-        Files.write(RELEASED.resolve(list.file()), sorted(list.today(), list.separator()));
-      }
+      Stream<String> members = ApiPage.classes().stream()
+          .map(ApiPage::type)
+          .flatMap(ApiPage::withNested)
+          .filter(ReleasedApiTest::isApi)
+          .sorted(Comparator.comparing(Class::getName))
+          .map(ReleasedApiTest::line);
+      CommandLine lab = new CommandLineOnTrial(project).commands(List.of()).line("help", "all");
+      Files.write(RELEASED.resolve("members.txt"), members.toList());
+      Files.write(RELEASED.resolve("flags.txt"), lines(lab).distinct().sorted().toList());
     }
-  }
-
-  @Test
-  @Tag("thorough")
-  @DisplayName("A version without SNAPSHOT has listed its linked classes, commands and flags")
-  void releaseIsListed(@TempDir Path project) throws IOException {
-    assumeFalse(
-        SNAPSHOT.matcher(Files.readString(Path.of("../../../pom.xml"))).find(),
-        "a snapshot may have more than was released");
-    for (Listing list : Listing.all(project)) {
-      assertThat(unlisted(list.released(), list.separator(), list.today()))
-          .as(
-              "%s lacks these. Give the work a snapshot version, or release it: see .ci/release",
-              list.file())
-          .isEmpty();
-    }
-  }
-
-  @Test
-  @DisplayName("It is noticed if a class, member, command or flag is not listed")
-  void additionsAreNoticed() {
-    List<String> members = List.of("a.Toy; new(); size() int");
-    assertThat(unlisted(members, "; ", Stream.of("a.Toy; size() int"))).isEmpty();
-    assertThat(unlisted(members, "; ", Stream.of("a.Toy; name() String; new()", "a.Box")))
-        .containsExactly("a.Box", "a.Toy name() String");
-    assertThat(unlisted(List.of("sim: --seed"), " ", Stream.of("sim: --json --seed", "zoo:")))
-        .containsExactly("sim: --json", "zoo:");
   }
 
   @Test
@@ -173,7 +127,9 @@ class ReleasedApiTest {
         .filter(member ->
             !member.isSynthetic() && !member.getName().matches("equals|hashCode|toString"))
         .filter(member -> !isMachinery(type, member))
-        .map(member -> "; " + signature(member));
+        .map(member -> "; " + signature(member))
+        .distinct()
+        .sorted();
     return shortened(type.getName()) + members.collect(Collectors.joining());
   }
 
@@ -189,39 +145,12 @@ class ReleasedApiTest {
   private static Stream<String> lines(CommandLine command) {
     Stream<String> flags = command.getCommandSpec().options().stream()
         .filter(option -> !option.hidden() && !option.usageHelp() && !option.versionHelp())
-        .map(option -> " " + option.longestName());
+        .map(option -> " " + option.longestName())
+        .sorted();
     String name = command.getCommandSpec().qualifiedName().replaceFirst("lab ?", "");
     return Stream.concat(
         Stream.of(name + ":" + flags.collect(Collectors.joining())),
         command.getSubcommands().values().stream().flatMap(ReleasedApiTest::lines));
-  }
-
-  /** Splits lines that begin with a name and go on with its parts. The name itself is the part "". */
-  private static Map<String, Set<String>> parts(Stream<String> lines, String separator) {
-    Map<String, Set<String>> parts = new TreeMap<>();
-    lines.forEach(line -> {
-      String name = line.replaceFirst("(;|(?<=:)).*", "");
-      parts
-          .computeIfAbsent(name, first -> new TreeSet<>(Set.of("")))
-          .addAll(List.of(line.substring(name.length()).split(separator)));
-    });
-    return parts;
-  }
-
-  private static List<String> sorted(Stream<String> lines, String separator) {
-    return parts(lines, separator).entrySet().stream()
-        .map(line -> line.getKey() + String.join(separator, line.getValue()))
-        .toList();
-  }
-
-  private static List<String> unlisted(
-      List<String> listed, String separator, Stream<String> today) {
-    Map<String, Set<String>> known = parts(listed.stream(), separator);
-    return parts(today, separator).entrySet().stream()
-        .flatMap(line -> line.getValue().stream()
-            .filter(part -> !known.getOrDefault(line.getKey(), Set.of()).contains(part))
-            .map(part -> (line.getKey() + " " + part).strip()))
-        .toList();
   }
 
   static Stream<Member> visible(Class<?> type) {

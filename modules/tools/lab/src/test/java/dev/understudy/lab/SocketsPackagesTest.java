@@ -33,7 +33,7 @@ class SocketsPackagesTest {
         .mayOnlyAccessLayers("traffic", "agent")
         .whereLayer("search")
         .mayOnlyAccessLayers("traffic", "agent")
-        // Mishap is released, so it cannot move.
+        // Users name WorldChaos.Mishap, so it cannot be internal.
         .ignoreDependency(resideInAPackage("..search"), simpleName("Mishap"))
         .check(ArchitectureTest.MAIN);
   }

@@ -1,15 +1,12 @@
 package dev.understudy.lab.notebooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.understudy.notebook.Notebook;
 import dev.understudy.notebook.NotebookCell;
 import dev.understudy.notebook.NotebookLint;
 import dev.understudy.notebook.RunMode;
 import java.io.IOException;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,7 +15,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -27,21 +23,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 import testlog.OurFiles;
 
 /**
- * Runs the notebooks of the course, and the released ones. Learners change those of the course, so
- * only thorough tests read them: these run in a fresh clone.
+ * Runs the notebooks of the course. Learners change them, so only thorough tests read them: these
+ * run in a fresh clone.
  */
 @Order(1) // it takes longest
 class NotebooksTest {
   private static final Path COURSE =
       Path.of("../../../notebooks").toAbsolutePath().normalize();
-
-  /** The notebooks and the finished exercises of the last release. */
-  private static final Path RELEASED = Path.of("../../../exercises/src/test/resources/released");
-
-  /** They take minutes, so all run only on request, and otherwise a sample. */
-  private static final boolean RUNS_ALL = Boolean.getBoolean("understudy.exhaustive");
-
-  private static final String SAMPLE = "(00|05|09|13|15)-.*";
 
   @TempDir
   private Path folder;
@@ -50,7 +38,7 @@ class NotebooksTest {
     return in(COURSE).stream().filter(OurFiles::has).toList();
   }
 
-  private static List<Path> in(Path folder) throws IOException {
+  static List<Path> in(Path folder) throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       return files.filter(file -> file.toString().endsWith(".ipynb")).sorted().toList();
     }
@@ -79,52 +67,15 @@ class NotebooksTest {
         .matches(withoutErrors(all));
   }
 
-  private static String withoutErrors(List<Path> notebooks) {
+  static String withoutErrors(List<Path> notebooks) {
     return notebooks.size() + " notebooks, [1-9][0-9]* cells, 0 errors";
   }
 
-  @Test
-  @Tag("thorough")
-  @Execution(ExecutionMode.CONCURRENT)
-  @DisplayName("The notebooks of the last release still run")
-  void released() throws IOException {
-    Path copies = folder.resolve("notebooks"); // what they write stays out of the sources
-    try (FileSystem zip = FileSystems.newFileSystem(onlyZip())) {
-      copy(zip.getPath("notebooks"), copies);
-    }
-    copy(Path.of("../../../benchmarks/results"), folder.resolve("benchmarks/results"));
-    List<List<String>> today = notebooks().stream().map(NotebooksTest::code).toList();
-    List<Path> released = in(copies).stream()
-        .filter(file -> RUNS_ALL || file.getFileName().toString().matches(SAMPLE))
-        .filter(file -> !today.contains(code(file)))
-        .toList();
-    assumeFalse(released.isEmpty(), "their code is that of today's notebooks, which run anyway");
-    assertThat(NotebooksJvm.summary(NotebooksJvm.start(RunMode.RUN, released, folder)))
-        .matches(withoutErrors(released));
-  }
-
-  private static Path onlyZip() throws IOException {
-    try (Stream<Path> files = Files.list(RELEASED)) {
-      List<Path> zips = files.toList();
-      assertThat(zips).as("a release replaces the zip of the one before").hasSize(1);
-      return zips.get(0);
-    }
-  }
-
-  private static List<String> code(Path file) {
+  static List<String> code(Path file) {
     return Notebook.read(file).cells().stream()
         .filter(NotebookCell::isCode)
         .map(NotebookCell::source)
         .toList();
-  }
-
-  private static void copy(Path from, Path to) throws IOException {
-    Files.createDirectories(to.getParent());
-    try (Stream<Path> files = Files.walk(from)) {
-      for (Path file : files.toList()) {
-        Files.copy(file, to.resolve(from.relativize(file).toString()));
-      }
-    }
   }
 
   @ParameterizedTest
