@@ -48,7 +48,6 @@ public final class ExercisesCommand implements Callable<Integer> {
         .addSubcommand(new RunExercise(desk, new Finale(desk, tour)))
         .addSubcommand(new WatchExercise(desk))
         .addSubcommand(new LiveCommand(desk))
-        .addSubcommand(new FailoverCommand(desk))
         .addSubcommand(new HintCommand(desk))
         .addSubcommand(new ResetCommand(desk))
         .addSubcommand(new SolutionCommand(desk))

@@ -23,11 +23,8 @@ import picocli.CommandLine.Parameters;
     name = "live",
     description =
         "Plays a short story with your class on real event loops, and draws it. No points.",
-    footer = {"", LiveCommand.EXIT_CODES})
+    footer = "%nExit code: 0 it survived, 1 it did not, 2 wrong usage or input, 130 interrupted.")
 final class LiveCommand implements Callable<Integer> {
-  static final String EXIT_CODES =
-      "Exit code: 0 it survived, 1 it did not, 2 wrong usage or input, 130 interrupted.";
-
   /** Longer than the waits of a story, which can say what they have waited for. */
   static final Duration LIMIT = Duration.ofMinutes(10);
 
@@ -58,7 +55,7 @@ final class LiveCommand implements Callable<Integer> {
   }
 
   /** Returns the exit code. */
-  int play(Exercise exercise) throws InterruptedException {
+  private int play(Exercise exercise) throws InterruptedException {
     String text = exercise.learnersText();
     String watch = "./lab exercises watch " + exercise.argument();
     if (text.equals(exercise.stub())) {

@@ -29,7 +29,6 @@ class LiveCommandRealTimeTest extends InEmptyProject {
   @DisplayName("A right election runs the store, even if it is final and traces no role")
   void survives() throws IOException {
     Result result = play(
-        "failover",
         "11",
         text ->
             text.replaceAll("traceRole\\(.*;", "").replace("public class", "public final class"));
@@ -80,22 +79,18 @@ class LiveCommandRealTimeTest extends InEmptyProject {
       })
   @DisplayName("A wrong election is told what failed, and what to do")
   void fails(String mistake, String words) throws IOException {
-    Result result = play("live", "10", text -> text.replace("coordinator = self();", mistake));
+    Result result = play("10", text -> text.replace("coordinator = self();", mistake));
     assertThat(result.out()).contains(words, "./lab exercises watch 10").doesNotContain("survived");
     assertThat(result.status()).isEqualTo(Exit.DOES_NOT_HOLD);
   }
 
   @Test
-  @DisplayName("Under its released name the command refuses all but the two elections")
-  void refuses() throws IOException {
-    assertThat(play("failover", "10", text -> ours("10").stub()).out())
-        .contains("Complete it first");
-    play("failover", "05", text -> text).assertRefused("only an election can run the store: give");
-    lab.call("exercises", "failover").assertRefused("give 10 or 11");
+  @DisplayName("A class that is still the stub plays no story")
+  void stub() throws IOException {
+    assertThat(play("10", text -> ours("10").stub()).out()).contains("Complete it first");
   }
 
-  private Result play(String command, String number, UnaryOperator<String> edit)
-      throws IOException {
+  private Result play(String number, UnaryOperator<String> edit) throws IOException {
     Exercise exercise = ours(number);
     Files.createDirectories(copyOf(exercise.folder()).getParent());
     try (Stream<Path> files = Files.walk(exercise.folder())) {
@@ -105,7 +100,7 @@ class LiveCommandRealTimeTest extends InEmptyProject {
     }
     Files.writeString(
         copyOf(exercise.learnersFile()), edit.apply(exercise.solution().text()));
-    return lab.call("exercises", command, number);
+    return lab.call("exercises", "live", number);
   }
 
   private Path copyOf(Path file) {
