@@ -28,7 +28,7 @@ class GateScenarioTest extends WithCluster {
   }
 
   @Test
-  @DisplayName("A node that is cut off while its disk works never says what waited for the disk")
+  @DisplayName("A node that is killed while its disk works never says what waited for the disk")
   void cutOffWhileFlushing() {
     cluster.start(Probe::new, "athens");
     Probe prober = cluster.join("prober", new Probe());
@@ -36,7 +36,7 @@ class GateScenarioTest extends WithCluster {
     while (cluster.trace().events().stream().noneMatch(TraceEvent.Saved.class::isInstance)) {
       cluster.runFor(Duration.ofNanos(100_000));
     }
-    cluster.nodeOf("athens").instance.life().cutOff(); // the gate alone: its loop is turned on
+    cluster.nodeOf("athens").instance.life().kill(); // the gate alone: its loop is turned on
     cluster.runFor(Duration.ofMillis(50));
     assertThat(cluster.trace().events())
         .noneMatch(event -> event instanceof TraceEvent.Sent sent && sent.from().equals("athens"))

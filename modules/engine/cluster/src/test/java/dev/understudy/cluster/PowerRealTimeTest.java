@@ -97,15 +97,15 @@ class PowerRealTimeTest extends PowerContract {
   @DisplayName("A crash does not return while one of the victim's messages is being handed over")
   void cutOffWaitsForADelivery() throws InterruptedException {
     Life life = new Probe().instance.life();
-    Thread crash = new Thread(life::cutOff);
-    boolean wasAlive = life.unlessCutOff(() -> {
+    Thread crash = new Thread(life::kill);
+    boolean wasAlive = life.unlessKilled(() -> {
       crash.start();
       cluster.runUntil(() -> crash.getState() != Thread.State.RUNNABLE, LIMIT);
-      return !life.isCutOff();
+      return !life.isKilled();
     });
     crash.join();
     assertThat(wasAlive).isTrue();
-    assertThat(life.unlessCutOff(() -> true)).isFalse();
+    assertThat(life.unlessKilled(() -> true)).isFalse();
   }
 
   @Test
@@ -172,7 +172,7 @@ class PowerRealTimeTest extends PowerContract {
     released.complete(null);
     restart.join();
     shot.join();
-    assertThat(cluster.nodeOf("delphi").instance.life().isCutOff()).isTrue();
+    assertThat(cluster.nodeOf("delphi").instance.life().isKilled()).isTrue();
   }
 
   @Test

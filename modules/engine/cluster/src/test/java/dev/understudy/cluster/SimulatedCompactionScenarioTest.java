@@ -93,7 +93,7 @@ class SimulatedCompactionScenarioTest extends CompactionContract {
         other.runFor(Duration.ofNanos(micros * 1_000));
         long failing = other.begin(new Fault.SyncFails("athens"));
         other.runFor(ofMillis(100));
-        stopped += newest[0].instance.life().isCutOff() ? 1 : 0;
+        stopped += newest[0].instance.life().isKilled() ? 1 : 0;
         other.end(failing);
         other.runFor(ofMillis(100));
         assertThat(newest[0].instance.life().hasStarted()).isTrue();

@@ -28,7 +28,7 @@ class SimulatedNodeScenarioTest extends NodeContract {
 
     @Override
     protected void endOfTurn() {
-      assertThat(instance.life().isCutOff())
+      assertThat(instance.life().isKilled())
           .as("a turn goes on after the crash")
           .isFalse();
     }

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Serves the live pictures of one cluster. Any thread may call it, and no method waits. */
+/** What the live pictures of one cluster read from it. Any thread may call it, and no method waits. */
 public final class ClusterLookout {
   private static final int MAX_ANNOUNCEMENTS = 300;
 
@@ -74,7 +74,7 @@ public final class ClusterLookout {
     losses.put(client, stretches);
   }
 
-  /** Those of the latest audit. */
+  /** The lost writes of this client that the latest audit has found. */
   public synchronized List<LostWrites> lossesOf(String client) {
     return losses.getOrDefault(client, List.of());
   }

@@ -2,7 +2,10 @@ package dev.understudy.cluster.internal.control;
 
 import dev.understudy.cluster.internal.world.ClusterWorld;
 
-/** The parts that do the work of one {@code Cluster}, connected to each other and to their world. */
+/**
+ * The engine's side of one {@code Cluster} object: the parts that do its work, connected to each other
+ * and to their world. It exists as long as that object, across all crashes of nodes.
+ */
 public final class ClusterRuntime {
   public final Events events;
   public final Members members;

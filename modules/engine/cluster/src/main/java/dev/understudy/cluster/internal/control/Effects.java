@@ -198,7 +198,7 @@ final class Effects {
   private Runnable untilRevived(Member member, Runnable healDisk) {
     return () -> {
       healDisk.run();
-      if (!member.client && !member.hasCrashed() && member.node.life().isCutOff()) {
+      if (!member.client && !member.hasCrashed() && member.node.life().isKilled()) {
         faults.end(faults.start(new Fault.Crash(member.name, null)));
       }
     };

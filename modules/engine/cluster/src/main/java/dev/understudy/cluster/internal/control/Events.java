@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-/** What a cluster keeps of its events, and who is told when they end. */
+/** The trace of a cluster, the listeners to its events, and the actions that run when it closes. */
 public final class Events {
   public final Recorder recorder;
   private final ClusterWorld world;
@@ -39,7 +39,10 @@ public final class Events {
     bounded.lift();
   }
 
-  /** It runs in the turns of nodes, but the listeners that it adds are not theirs. */
+  /**
+   * Adds a listener, which runs in the turns of nodes. If it adds further listeners, these belong to
+   * the caller of this method and not to the node, so they outlive that node's crash.
+   */
   public void listen(Consumer<TraceEvent> listener) {
     Objects.requireNonNull(listener);
     ListenerOwner owner = ListenerOwner.current();

@@ -147,7 +147,7 @@ public final class Faults {
         new Fault.Delay(new Fault.Traffic(sender, "", type), UNTIL_HEALED, UNTIL_HEALED, 0);
     String text = "every " + type + " from " + sender + " is held";
     world.atomically(() -> {
-      if (held.begin(type)) {
+      if (held.hold(type)) {
         long number = trace(delay, text, null);
         synchronized (running) {
           running.put(number, new Running(delay, text, () -> held.release(world)));

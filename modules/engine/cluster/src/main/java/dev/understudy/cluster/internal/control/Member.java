@@ -108,7 +108,7 @@ public final class Member {
   public boolean isRunning() {
     return !hasCrashed()
         && node != null
-        && !node.life().isCutOff()
+        && !node.life().isKilled()
         && node.life().hasStarted();
   }
 

@@ -229,7 +229,7 @@ public final class Members {
     Future<?> deployed = deploy(member);
     NodeInstance node = member.node;
     world.launched(deployed, reason -> {
-      node.life().cutOff();
+      node.life().kill();
       recorder.add(new TraceEvent.Noted(
           world.nowNanos(), member.name, "does not start: " + reason.getMessage()));
       if (!isOfDisk(reason)) {
@@ -295,7 +295,7 @@ public final class Members {
           .filter(it ->
               it != null && it.isDeployed() && CallingVerticle.shareLoop(it.context(), verticle))
           .forEach(host -> host.life().end().onComplete(ended -> {
-            if (!life.isCutOff()) {
+            if (!life.isKilled()) {
               stop(member);
             }
           }));

@@ -5,7 +5,7 @@ import dev.understudy.cluster.MemberRole;
 import dev.understudy.cluster.NodeView;
 import dev.understudy.cluster.internal.Listener;
 import dev.understudy.cluster.internal.ListenerOwner;
-import dev.understudy.cluster.internal.control.Deliveries.Delivery;
+import dev.understudy.cluster.internal.control.ListenerBarrier.Notification;
 import dev.understudy.cluster.internal.node.Life;
 import dev.understudy.cluster.internal.node.NodeInstance;
 import dev.understudy.cluster.internal.world.ClusterWorld;
@@ -24,14 +24,14 @@ import java.util.stream.Stream;
 public final class RoleListeners {
   private final ClusterWorld world;
   private final Recorder recorder;
-  private final Deliveries deliveries;
+  private final ListenerBarrier barrier;
   private final AtomicBoolean isListening = new AtomicBoolean();
   private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
 
   RoleListeners(ClusterWorld world, Recorder recorder) {
     this.world = world;
     this.recorder = recorder;
-    deliveries = new Deliveries(world);
+    barrier = new ListenerBarrier(world);
   }
 
   public void add(Member member, Consumer<? super MemberRole> callback) {
@@ -51,10 +51,10 @@ public final class RoleListeners {
 
   /** Waits until the listeners of this node have heard what they were told. */
   void awaitHeard(String name) {
-    List<Delivery> open = of(name).flatMap(each -> each.unheard().stream()).toList();
+    List<Notification> open = of(name).flatMap(each -> each.unheard().stream()).toList();
     List<Context> listening =
         subscriptions.stream().flatMap(each -> each.listener.context().stream()).toList();
-    deliveries.await(open, listening);
+    barrier.await(open, listening);
   }
 
   private Stream<Subscription> of(String name) {
@@ -111,11 +111,11 @@ public final class RoleListeners {
           && !new MemberRole(traced.role(), traced.epoch()).equals(told);
     }
 
-    synchronized Optional<Delivery> unheard() {
+    synchronized Optional<Notification> unheard() {
       return listener
           .context()
           .filter(to -> !heard.isComplete())
-          .map(to -> new Delivery(to, heard));
+          .map(to -> new Notification(to, heard));
     }
 
     /** Reads the role under the lock, so that a late call cannot tell an old one. */

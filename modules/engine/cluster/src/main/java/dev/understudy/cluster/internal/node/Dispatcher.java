@@ -57,7 +57,7 @@ public final class Dispatcher {
   public void replyWhen(Future<? extends Record> answer) {
     String to = Objects.requireNonNull(sender, "replyWhen outside the handler of a message");
     long id = messageId;
-    NodeRuntime runtime = node.runtime();
+    IncarnationRuntime runtime = node.runtime();
     answer.onComplete(
         message -> {
           Record copy = (Record) RecordWalk.copyOf(message); // it waits for a turn

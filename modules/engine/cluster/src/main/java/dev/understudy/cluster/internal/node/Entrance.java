@@ -30,62 +30,69 @@ public final class Entrance {
   private final RetryBrake brake = new RetryBrake();
   private volatile Context loop; // null before the start
   private volatile boolean isClosed;
-  private volatile LastAnswers lastAnswers = LastAnswers.none();
+  private volatile StopGracePeriod gracePeriod = StopGracePeriod.none();
   private final OpenCalls<Call<?>> calls = new OpenCalls<>(); // guarded by this
 
   Entrance(NodeInstance node) {
     this.node = node;
   }
 
-  /** Lets calls in, also into a guest. A loop of retries that was held back now goes on. */
+  /**
+   * Admits calls to the node and its guest. The calls that a loop of retries made before the start
+   * were kept waiting. They fail now, so that the loop tries again.
+   */
   void open(Context context) {
-    LastAnswers ofBoth = LastAnswers.of(node, context);
+    StopGracePeriod ofBoth = StopGracePeriod.of(node, context);
     if (node.guest() != null) {
       node.guest().node().entrance().open(context, ofBoth);
     }
     open(context, ofBoth);
   }
 
-  private void open(Context context, LastAnswers answers) {
+  private void open(Context context, StopGracePeriod grace) {
     synchronized (this) {
       loop = context;
       if (!node.life().end().isComplete()) {
         isClosed = false; // it may have ended with an earlier simulation
-        lastAnswers = answers;
+        gracePeriod = grace;
         if (mayForget()) {
-          calls.beginForgetting();
+          calls.allowForgetting();
         }
       }
     }
     endAll(call -> call.moment == Moment.BEFORE_START);
   }
 
-  /** Comes before the node drops its queued work, which may be all that holds an older call. */
-  void expectEnd() {
+  /**
+   * Keeps the garbage collector from taking any open call, so that each can be told of the node's
+   * end. Call it before the node is killed: {@link OpenCalls} holds older calls only weakly, and the
+   * queued work that the node then drops may be the last strong reference to one.
+   */
+  void keepOpenCalls() {
     if (node.guest() != null) {
-      node.guest().node().entrance().expectEnd();
+      node.guest().node().entrance().keepOpenCalls();
     }
     synchronized (this) {
       calls.keepAll();
     }
   }
 
-  /** The node has stopped by itself, so Vert.x does not call its {@code stop()}. */
-  void expectNoAnswers() {
-    AfterChange.run(lastAnswers::end);
+  /** For a node that has stopped by itself, whose {@code stop()} Vert.x does not call. */
+  void skipGracePeriod() {
+    AfterChange.run(gracePeriod::end);
   }
 
   /** True if the node may still answer in its {@code stop()}. */
-  boolean expectsLastAnswers() {
-    return !lastAnswers.isOver();
+  boolean isInGracePeriod() {
+    return !gracePeriod.isOver();
   }
 
-  /** Notes that a save, or work that may save, came too late for a node that is cut off. */
+  /** Notes that a save, or work that may save, came too late for a node that was killed. */
   void droppedWork() {
-    lastAnswers.onDroppedWork();
+    gracePeriod.onDroppedWork();
   }
 
-  /** Refuses later calls, and ends those that are open after the node's last answers. */
+  /** Refuses later calls, and ends those that are still open after the grace period. */
   void close() {
     synchronized (this) {
       if (isClosed) {
@@ -93,8 +100,8 @@ public final class Entrance {
       }
       isClosed = true;
     }
-    lastAnswers.whenLate(this::endLateCalls); // the change may be what waits for stop()
-    AfterChange.run(() -> lastAnswers.whenOver(() -> endAll(call -> true)));
+    gracePeriod.whenLate(this::endLateCalls); // the change may be what waits for stop()
+    AfterChange.run(() -> gracePeriod.whenOver(() -> endAll(call -> true)));
   }
 
   private void endLateCalls() {
@@ -103,7 +110,7 @@ public final class Entrance {
           .log(
               System.Logger.Level.WARNING,
               "The stop() of '" + node.self() + "' has not finished within "
-                  + LastAnswers.MAX_WAIT.toSeconds() + " s, so its open calls fail now. A stopped"
+                  + StopGracePeriod.LIMIT.toSeconds() + " s, so its open calls fail now. A stopped"
                   + " node handles no message or timer: answer those calls in stop(), and do not"
                   + " wait for them.");
     }
@@ -114,13 +121,13 @@ public final class Entrance {
     return !calls.list().isEmpty();
   }
 
-  /** Does the work of {@link Node#begin}. */
-  public <T> Future<T> begin(Consumer<Promise<T>> action, Ending<T> ending) {
+  /** Runs an action in a turn, and passes its result to the caller once that turn is durable. */
+  public <T> Future<T> submit(Consumer<Promise<T>> action, Ending<T> ending) {
     return call(ending, outside -> {
       Promise<T> inside = node.failures.own.promise();
       inside.future().onComplete(result -> {
         if (outside instanceof Call<T> && isClosed && !hasEnded()) {
-          lastAnswers.addIfDurable(() -> outside.handle(result));
+          gracePeriod.addIfDurable(() -> outside.handle(result));
         } else {
           run(() -> node.runtime().outbox().whenDurable(() -> outside.handle(result)));
         }
@@ -143,7 +150,7 @@ public final class Entrance {
     return promise.future();
   }
 
-  /** Does the work of {@link Node#promiseForCaller}. A node may keep that promise for its start. */
+  /** Does the work of {@link Node#promiseForCaller}. Unlike a call, it is allowed before the start. */
   public <T> Promise<T> promise() {
     return promise(isClosed ? Moment.AFTER_END : Moment.WHILE_RUNNING, Future::failedFuture);
   }
@@ -191,21 +198,23 @@ public final class Entrance {
 
   private void runForOtherThread(Runnable effect) {
     try {
-      if (node.life().isCutOff()) {
+      if (node.life().isKilled()) {
         droppedWork();
       } else {
         effect.run();
       }
     } catch (RuntimeException thrown) {
-      node.runtime().turns.breakOff(thrown); // its caller cannot be told, and relies on the effect
+      node.runtime()
+          .turns
+          .breakOff(thrown); // stops the node: the caller has returned, and relies on it
     }
   }
 
   private boolean hasEnded() {
-    return isClosed && lastAnswers.isOver();
+    return isClosed && gracePeriod.isOver();
   }
 
-  /** No simulated run may depend on the garbage collector. */
+  /** False in a simulation, whose run must not depend on which calls the garbage collector takes. */
   private boolean mayForget() {
     return !node.isPrepared() || !node.world().isSimulated();
   }
@@ -297,14 +306,14 @@ public final class Entrance {
       } else {
         add.run();
       }
-      if (isClosed && expectsLastAnswers() && isOwnCode()) {
+      if (isClosed && isInGracePeriod() && isOwnCode()) {
         CallingVerticle.runOn(loop, this::endBeforeStop);
       }
     }
 
-    /** A call that {@code stop()} listens to cannot wait for it, or each might wait for the other. */
+    /** Ends the call now, because {@code stop()} listens to it and might otherwise wait indefinitely. */
     private void endBeforeStop() {
-      lastAnswers.giveIfDurable(node.runtime().turns);
+      gracePeriod.giveIfDurable(node.runtime().turns);
       end();
     }
 
@@ -352,7 +361,7 @@ public final class Entrance {
       return hasEnded() || moment != Moment.WHILE_RUNNING;
     }
 
-    /** True for the first of the node's answer and its end. The node does not notice that it lost. */
+    /** The node's answer and the node's end race for this call. Returns true to the one that is first. */
     private boolean settle(boolean isEnd) {
       synchronized (Entrance.this) {
         if (isSettled) {

@@ -50,7 +50,7 @@ public final class Guest {
     }
     journal = inHost;
     node.verticle().init(host.context().owner(), host.context());
-    host.life().end().onComplete(ended -> node.life().cutOff(), node.life()::fail);
+    host.life().end().onComplete(ended -> node.life().kill(), node.life()::fail);
     HandlerTable handlers = node.hooks.handlers();
     try {
       node.dispatcher().register(handlers);

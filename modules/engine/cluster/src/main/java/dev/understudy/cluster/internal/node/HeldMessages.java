@@ -19,20 +19,20 @@ public final class HeldMessages {
   private volatile boolean isActive; // spares an ordinary message the locks
 
   /** Returns false if it holds the messages with this simple name already. */
-  public synchronized boolean begin(String type) {
+  public synchronized boolean hold(String type) {
     isActive = true;
     return types.add(type);
   }
 
   /** Returns false if the message takes its usual way, on which a cut link loses it. */
-  boolean take(NodeRuntime sender, Envelope envelope) {
+  boolean take(IncarnationRuntime sender, Envelope envelope) {
     if (!isActive) {
       return false;
     }
     String to = Envelope.nodeOf(envelope.to());
     return !to.equals(sender.name())
         && !sender.world().network().isCut(sender.name(), to)
-        && sender.host.life().unlessCutOff(() -> addIfHeld(envelope));
+        && sender.host.life().unlessKilled(() -> addIfHeld(envelope));
   }
 
   private synchronized boolean addIfHeld(Envelope envelope) {

@@ -7,10 +7,10 @@ import dev.understudy.cluster.trace.TraceEvent;
 
 /** Passes the messages that reach a node to its handlers, its guest or its open questions. */
 final class Inbox {
-  private final NodeRuntime runtime;
+  private final IncarnationRuntime runtime;
   private final Dispatcher dispatcher;
 
-  Inbox(NodeRuntime runtime, Dispatcher dispatcher) {
+  Inbox(IncarnationRuntime runtime, Dispatcher dispatcher) {
     this.runtime = runtime;
     this.dispatcher = dispatcher;
   }

@@ -6,7 +6,7 @@ import io.vertx.core.Promise;
 import java.util.function.BooleanSupplier;
 
 /**
- * Whether an incarnation of a node has crashed, is paused or is slow. Any thread that controls the
+ * Whether an incarnation of a node was killed, is paused or is slow. Any thread that controls the
  * world writes it; {@link Turns} reads it on the node's event loop.
  */
 public final class Life {
@@ -28,7 +28,7 @@ public final class Life {
   static final MemberRole UP = new MemberRole("up", 0);
   public static final MemberRole DOWN = new MemberRole("down", 0);
 
-  private volatile boolean crashed;
+  private volatile boolean killed;
   private final Promise<Throwable> failure = Promise.promise();
   private final Promise<Void> end;
   private volatile boolean started;
@@ -46,35 +46,41 @@ public final class Life {
   }
 
   /**
-   * Ends this incarnation, as a crash does: it takes no further turn, and sends and saves nothing. Only
-   * its {@code stop()} may still run. This is not {@code Cluster.cutOff}, which cuts links.
+   * Ends this incarnation, in a crash or in an orderly stop. It takes no further turn, and sends and
+   * saves nothing. Only its {@code stop()} may still run.
    */
-  public void cutOff() {
-    entrance.expectEnd();
+  public void kill() {
+    entrance.keepOpenCalls();
     synchronized (this) {
-      crashed = true;
+      killed = true;
     }
     announceEnd();
   }
 
-  /** Tells listeners and callers. It suffices after a failed start, and in a closed simulation. */
+  /**
+   * Tells listeners that the node is down, and ends its open calls. It replaces {@link #kill} where
+   * no turn can follow anyway: after a failed start, and in a simulation that has closed.
+   */
   public void announceEnd() {
     end.tryComplete();
     entrance.close();
   }
 
-  /** Takes a short action before {@link #cutOff} returns, or never. False if it fails or is late. */
-  public synchronized boolean unlessCutOff(BooleanSupplier action) {
-    return !crashed && action.getAsBoolean();
+  /**
+   * Runs a short action, during which no other thread can kill the node. Returns the action's result,
+   * or false without running it if the node is already killed.
+   */
+  public synchronized boolean unlessKilled(BooleanSupplier action) {
+    return !killed && action.getAsBoolean();
   }
 
   /** Ends this incarnation because it cannot go on. */
   public void fail(Throwable cause) {
-    entrance.expectEnd();
+    entrance.keepOpenCalls();
     end.tryFail(cause);
     failure.tryComplete(cause);
-    entrance.expectNoAnswers();
-    cutOff();
+    entrance.skipGracePeriod();
+    kill();
   }
 
   /** Completes with the cause if the node stops by itself. */
@@ -87,7 +93,7 @@ public final class Life {
     return end.future();
   }
 
-  /** What a listener may be told: no crash can take back the term of this role. */
+  /** The role to report to listeners. Its term is durable, so no crash can take it back. */
   public MemberRole role() {
     return end().isComplete() ? DOWN : role;
   }
@@ -115,11 +121,11 @@ public final class Life {
     onRole = action;
   }
 
-  public boolean isCutOff() {
-    return crashed;
+  public boolean isKilled() {
+    return killed;
   }
 
-  void begin() {
+  void markStarted() {
     started = true;
   }
 
@@ -128,16 +134,16 @@ public final class Life {
     return started;
   }
 
-  /** Stops the node until it is released. */
-  void hold() {
+  /** The node takes no further turn until {@link #resume}. */
+  void pause() {
     paused = true;
   }
 
-  void release() {
+  void resume() {
     paused = false;
   }
 
-  boolean isHeld() {
+  boolean isPaused() {
     return paused;
   }
 

@@ -22,9 +22,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The engine's side of one {@link Node} object. It does the work of that node's methods, which
- * describe it. It exists as long as the object does, because a caller may come before the start or
- * after a crash. To run, it needs a {@link NodeRuntime}: its own or, as a guest, that of its host.
+ * The engine's side of one {@link Node} object, whose methods delegate to it and are documented
+ * there. It exists as long as that object, because a caller may come before the start or after a
+ * crash. To run, it needs an {@link IncarnationRuntime}: its own or, as a guest, that of its host.
  */
 public final class NodeInstance {
   final NodeHooks hooks;
@@ -36,10 +36,10 @@ public final class NodeInstance {
   private final Dispatcher dispatcher = new Dispatcher(this);
   private final NodeStorage storage = new NodeStorage(this);
   private final MachineView machineView = new MachineView();
-  private volatile NodeInstance predecessor; // stands for this one until it has started
+  private volatile NodeInstance predecessor; // readers see it until this one has started
   private volatile Life life = new Life(failures.ofCallers.promise(), entrance);
 
-  private volatile NodeRuntime runtime; // null until a cluster or a host takes the node
+  private volatile IncarnationRuntime runtime; // null until a cluster or a host takes the node
   private volatile Context context; // null until it is deployed
   private volatile Guest guest;
   private Guest asGuest;
@@ -54,11 +54,11 @@ public final class NodeInstance {
 
   /** Gives the node a runtime of its own. A world deploys it next. */
   public void prepare(NodeSetting setting) {
-    if (life.end().isComplete() && !life.isCutOff()) { // it comes from a simulation that has closed
+    if (life.end().isComplete() && !life.isKilled()) { // it comes from a simulation that has closed
       life = new Life(failures.ofCallers.promise(), entrance);
     }
     storage.use(setting.machine().journal());
-    runtime = new NodeRuntime(this, setting);
+    runtime = new IncarnationRuntime(this, setting);
   }
 
   /** Gives the node the runtime of a host that is starting. Returns false if it has one already. */
@@ -96,11 +96,11 @@ public final class NodeInstance {
     if (guest != null) {
       guest.recover(found);
     }
-    life.begin();
+    life.markStarted();
     predecessor = null; // it may hold a whole log
   }
 
-  /** Names the incarnation that stands for this one until this one has started; null if none does. */
+  /** Sets the earlier incarnation that readers see until this one has started. It may be null. */
   public void succeed(NodeInstance earlier) {
     predecessor = earlier;
   }
@@ -160,7 +160,7 @@ public final class NodeInstance {
     });
   }
 
-  /** Call it in a turn of the node. */
+  /** Replaces the node's interceptor. Call it in a turn of the node. */
   public void intercept(Interceptor other) {
     interceptor = other;
   }
@@ -186,11 +186,13 @@ public final class NodeInstance {
         result.fail(
             new TimeoutException("no answer from " + to + " within " + timeout.toMillis() + " ms"));
       }
-      if (life.isCutOff()) {
-        throw new Failpoints.Reached(Point.AFTER_SAVE); // again, since map and compose catch it
+      if (life.isKilled()) {
+        // A callback of the future may have saved a record and so reached a failpoint. Future.map
+        // and compose swallow the exception that ends the turn there, so it is thrown again.
+        throw new Failpoints.Reached(Point.AFTER_SAVE);
       }
     });
-    return isInTurn() ? inThisTurn(request) : entrance.begin(request, Future::failedFuture);
+    return isInTurn() ? inThisTurn(request) : entrance.submit(request, Future::failedFuture);
   }
 
   private <A> Future<A> inThisTurn(Consumer<Promise<A>> request) {
@@ -230,7 +232,7 @@ public final class NodeInstance {
     runtime.record(new TraceEvent.Noted(runtime.at(), self(), labelled(remark)));
   }
 
-  /** Notes that this node has stopped by itself. A picture shows only hosts. */
+  /** Notes that this node has stopped by itself. Pictures learn it only of a host, as they show no guests. */
   void traceStop(String remark) {
     var note = new TraceEvent.Noted(runtime.at(), self(), labelled(remark));
     if (!isGuest()) {
@@ -319,7 +321,7 @@ public final class NodeInstance {
     return asGuest;
   }
 
-  /** The last one; null if there was none. */
+  /** The role that the node has traced last; null if there was none. */
   public TraceEvent.RoleChanged tracedRole() {
     return tracedRole;
   }
@@ -328,7 +330,7 @@ public final class NodeInstance {
     return verticle;
   }
 
-  public NodeRuntime runtime() {
+  public IncarnationRuntime runtime() {
     return runtime;
   }
 

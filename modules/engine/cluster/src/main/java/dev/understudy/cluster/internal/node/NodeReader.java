@@ -84,7 +84,7 @@ public final class NodeReader implements Peek {
         node.self(),
         setting.incarnation(),
         setting.disk(),
-        node.life().isCutOff(),
+        node.life().isKilled(),
         setting.peers().names);
     return new Glance(identity, role(), null, null, Collections.emptyMap(), null);
   }

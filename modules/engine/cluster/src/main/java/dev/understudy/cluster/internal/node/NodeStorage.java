@@ -167,7 +167,7 @@ public final class NodeStorage {
       });
     } else {
       node.trace("keeps its whole log: " + cause.getMessage());
-      if (!node.life().isCutOff()) {
+      if (!node.life().isKilled()) {
         node.failures.inBackground(cause);
       }
     }
@@ -183,7 +183,7 @@ public final class NodeStorage {
 
   /** False if the node has crashed during this turn, whose rest must not reach the disk. */
   private boolean beginsSave() {
-    if (node.life().isCutOff()) {
+    if (node.life().isKilled()) {
       node.entrance().droppedWork();
       return false;
     }
@@ -192,7 +192,7 @@ public final class NodeStorage {
   }
 
   private void saved(Object what, boolean isEntry) {
-    NodeRuntime runtime = node.runtime();
+    IncarnationRuntime runtime = node.runtime();
     runtime.turns.wrote(isEntry && !node.isGuest()); // only the host's entries may be overtaken
     if (runtime.isTraced()) {
       Object copy = RecordWalk.copyOf(what); // its lists may change later

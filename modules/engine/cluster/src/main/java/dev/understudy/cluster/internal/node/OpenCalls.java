@@ -21,7 +21,7 @@ final class OpenCalls<C> {
   private long nextPlace;
   private boolean forgets;
 
-  void beginForgetting() {
+  void allowForgetting() {
     forgets = true;
   }
 

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * them, so nobody was promised anything.
  */
 public final class Outbox {
-  private final NodeRuntime runtime;
+  private final IncarnationRuntime runtime;
   private final Life life;
   private final List<Envelope> envelopes = new ArrayList<>();
   private final List<Envelope> early = new ArrayList<>(); // to be sent before the flush
@@ -20,7 +20,7 @@ public final class Outbox {
   private final List<Runnable> forNextTurn = new ArrayList<>(); // each adds to a list above
   private MessageIds ids;
 
-  Outbox(NodeRuntime runtime, Life life, MessageIds ids) {
+  Outbox(IncarnationRuntime runtime, Life life, MessageIds ids) {
     this.runtime = runtime;
     this.life = life;
     this.ids = ids;
@@ -85,7 +85,7 @@ public final class Outbox {
   private <T> void add(List<T> ofTurn, T item) {
     if (runtime.turns.isHandling()) {
       ofTurn.add(item);
-    } else if (!life.isCutOff()) {
+    } else if (!life.isKilled()) {
       forNextTurn.add(() -> ofTurn.add(item));
       runtime.turns.demand();
     }
@@ -118,7 +118,7 @@ public final class Outbox {
 
   private void transmit(List<Envelope> leaving) {
     for (Envelope envelope : leaving) {
-      if (life.isCutOff()) { // in real time, by another thread
+      if (life.isKilled()) { // in real time, by another thread
         break;
       }
       runtime.pass(Point.BEFORE_SEND);
@@ -150,7 +150,7 @@ public final class Outbox {
       List<Runnable> due = new ArrayList<>(whenDurable);
       whenDurable.clear();
       for (Runnable action : due) {
-        if (!life.isCutOff()) { // a listener or a callback before it may have crashed the node
+        if (!life.isKilled()) { // a listener or a callback before it may have crashed the node
           action.run();
         }
       }

@@ -10,13 +10,13 @@ import java.util.ArrayDeque;
  * are flushed together, and then its messages leave. Further events wait while the disk is busy.
  *
  * <p>Crashes, pauses and slowness of a node take effect here, in every world. Nothing in this
- * class survives a crash: if one interrupts a turn, nobody was promised anything.
+ * class survives a crash: a turn that is interrupted has not yet acknowledged anything.
  */
 final class Turns {
   /** What the node and its guest have put off until the end of this turn. */
   private final ArrayDeque<Runnable> beforeFlush = new ArrayDeque<>();
 
-  private final NodeRuntime runtime;
+  private final IncarnationRuntime runtime;
   private final NodeInstance node;
   private final Life life;
   private final Outbox outbox;
@@ -32,7 +32,7 @@ final class Turns {
   private Future<Void> flushWhilePaused;
   private boolean isBrokenOff;
 
-  Turns(NodeRuntime runtime, Outbox outbox, Journal journal) {
+  Turns(IncarnationRuntime runtime, Outbox outbox, Journal journal) {
     this.runtime = runtime;
     this.node = runtime.host;
     this.life = node.life();
@@ -42,7 +42,7 @@ final class Turns {
 
   /** Adds an event to the next turn. */
   void add(Runnable event) {
-    if (!life.isCutOff()) {
+    if (!life.isKilled()) {
       waiting.add(event);
       schedule();
     }
@@ -124,7 +124,7 @@ final class Turns {
   }
 
   private boolean isDownOrPaused() {
-    return life.isCutOff() || life.isHeld();
+    return life.isKilled() || life.isPaused();
   }
 
   private void schedule() {
@@ -169,8 +169,8 @@ final class Turns {
 
   private void takeTurn() {
     isDue = false;
-    if (isDownOrPaused()
-        || flushing > 0) { // the last turn may have asked for this one before its flush
+    // The previous turn may have scheduled this one before it began its flush.
+    if (isDownOrPaused() || flushing > 0) {
       return;
     }
     isHandling = true;
@@ -200,7 +200,7 @@ final class Turns {
 
   /** Flushes if the turn has written something. Otherwise its messages can leave at once. */
   private void finish() {
-    if (life.isCutOff()) {
+    if (life.isKilled()) {
       return; // it has crashed during this turn, so its records must not become durable
     }
     outbox.releaseEarly();
@@ -232,9 +232,11 @@ final class Turns {
 
   private void handleWhatWaits() {
     for (int left = life.nanosPerEvent() > 0 ? 1 : waiting.size(); left > 0; left--) {
-      if (life.isCutOff()) {
-        if (node.entrance().expectsLastAnswers()) {
-          break; // they count only if the end of this turn has nothing to save
+      if (life.isKilled()) {
+        if (node.entrance().isInGracePeriod()) {
+          // The node's stop() may answer callers only if nothing is left to save. The end of this
+          // turn may still try to save something, so it must run.
+          break;
         }
         return;
       }
@@ -273,7 +275,7 @@ final class Turns {
   }
 
   private void flushed(Future<Void> flush) {
-    flushWhilePaused = life.isHeld() ? flush : null;
+    flushWhilePaused = life.isPaused() ? flush : null;
     if (isDownOrPaused()) {
       return;
     }

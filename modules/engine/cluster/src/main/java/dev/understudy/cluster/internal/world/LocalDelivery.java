@@ -73,7 +73,7 @@ final class LocalDelivery {
   /** Delivers a message, unless the sender or the receiver has crashed in the meantime. */
   private void arrive(Envelope envelope) {
     NodeInstance sender = running.get(nodeOf(envelope.from()));
-    dropUnless(sender != null && sender.life().unlessCutOff(() -> deliver(envelope)), envelope);
+    dropUnless(sender != null && sender.life().unlessKilled(() -> deliver(envelope)), envelope);
   }
 
   void deliverOrDrop(Envelope envelope) {

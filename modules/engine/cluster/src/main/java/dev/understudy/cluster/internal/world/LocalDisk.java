@@ -11,7 +11,7 @@ final class LocalDisk {
 
   private final Vertx vertx;
   private final Path folder;
-  private LivingDisk now;
+  private RevocableDisk current;
 
   /** A disk in an empty folder. */
   LocalDisk(Vertx vertx, Path folder) {
@@ -20,17 +20,17 @@ final class LocalDisk {
   }
 
   /** Opens the disk for the next incarnation. */
-  synchronized LivingDisk living() {
-    now = new LivingDisk(
+  synchronized RevocableDisk open() {
+    current = new RevocableDisk(
         new RealDisk(vertx, folder),
         () -> Future.future(over -> vertx.setTimer(PAUSE_MILLIS, id -> over.complete())));
-    return now;
+    return current;
   }
 
   /** Closes the files, because the node has crashed or its cluster is closed. */
   synchronized void crash() {
-    if (now != null) { // otherwise its node was refused before it opened the disk
-      now.die();
+    if (current != null) { // otherwise its node was refused before it opened the disk
+      current.revoke();
     }
   }
 }

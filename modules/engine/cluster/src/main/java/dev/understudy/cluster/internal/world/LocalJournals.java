@@ -59,7 +59,7 @@ final class LocalJournals {
     }
     LocalDisk disk = new LocalDisk(vertxOf.apply(node), place);
     disks.put(node, disk);
-    return new WalJournal(disk::living, codec, loss -> disk.crash())
+    return new WalJournal(disk::open, codec, loss -> disk.crash())
         .gathering()
         .reporting(damage -> warn("in " + place + " " + damage));
   }

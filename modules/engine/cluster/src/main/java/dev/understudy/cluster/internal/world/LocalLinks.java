@@ -22,13 +22,13 @@ final class LocalLinks {
   private record UnderWay(long arrivalNanos, long number, Envelope envelope, Runnable arrival) {}
 
   final Network network;
-  private final Context road;
+  private final Context worldContext;
   private final LongSupplier nanos;
   private final Map<Way, Link> links = new LinkedHashMap<>(); // guarded by network
   private long sendingNanos; // guarded by network
 
-  LocalLinks(long seed, Context road, LongSupplier nanos) {
-    this.road = road;
+  LocalLinks(long seed, Context worldContext, LongSupplier nanos) {
+    this.worldContext = worldContext;
     this.nanos = nanos;
     network = new Network(new RandomStream(seed, "network"), () -> sendingNanos);
     network.onDelayEnded(this::hasten);
@@ -91,7 +91,7 @@ final class LocalLinks {
 
     private void arriveAfter(long delayNanos) {
       long millis = Math.max(1, (delayNanos + 999_999) / 1_000_000); // never early
-      road.runOnContext(v -> road.owner().setTimer(millis, id -> arriveDue()));
+      worldContext.runOnContext(v -> worldContext.owner().setTimer(millis, id -> arriveDue()));
     }
 
     /**

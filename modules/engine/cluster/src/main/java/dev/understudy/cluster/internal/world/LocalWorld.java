@@ -53,21 +53,22 @@ import java.util.random.RandomGenerator;
 public final class LocalWorld implements ClusterWorld {
   private static final int LOOPS = 16; // a loop costs nothing until it is used
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final Vertx vertx;
   private final String parent; // the deployment above all nodes; null if this world owns its Vertx
   private final SecureRandom unique = new SecureRandom();
   private final AtomicBoolean isClosing = new AtomicBoolean();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
-  private final Context road; // of no node, so that a crash loses no messages under way
+  private final Context worldContext; // of no node, so that a crash loses no messages under way
   private final long beganNanos = System.nanoTime();
   private final long seed = beganNanos;
   private final LocalDelivery delivery;
   private final Map<String, Duration> skews = new ConcurrentHashMap<>();
   private final LocalLifecycle lifecycle;
   private final Set<Promise<?>> starting = ConcurrentHashMap.newKeySet(); // of deployLater
-  private List<Future<?>> ordered; // the steps of the change in progress, or null; guarded by this
+  private List<Future<?>>
+      stepsOfChange; // the steps of the change in progress, or null; guarded by this
   private final Path folder; // of the nodes' folders; null if journals are in memory
   private final Placement placement; // null if all nodes are here, on the one Vertx
   private final LocalJournals journals;
@@ -99,9 +100,9 @@ public final class LocalWorld implements ClusterWorld {
     this.vertx = vertx;
     journals = new LocalJournals(this, Optional.ofNullable(folder), this::vertxOf);
     failures = new LocalFailures(placement == null);
-    road = LocalVertx.apartFromCaller(vertx, vertx::getOrCreateContext);
-    LocalLinks links = new LocalLinks(seed, road, this::nowNanos);
-    lifecycle = new LocalLifecycle(this::vertxOf, road);
+    worldContext = LocalVertx.apartFromCaller(vertx, vertx::getOrCreateContext);
+    LocalLinks links = new LocalLinks(seed, worldContext, this::nowNanos);
+    lifecycle = new LocalLifecycle(this::vertxOf, worldContext);
     delivery = new LocalDelivery(links, placement, lifecycle.running, this::vertxOf);
   }
 
@@ -285,7 +286,7 @@ public final class LocalWorld implements ClusterWorld {
 
   @Override
   public Context contextForListeners() {
-    return road;
+    return worldContext;
   }
 
   /** Each node has a thread of its own for this, because the syncs need the few workers. */
@@ -322,7 +323,8 @@ public final class LocalWorld implements ClusterWorld {
           "this cluster is closed: " + (placement == null ? "create a new one" : "join again")));
     }
     ListenerOwner caller = ListenerOwner.current(); // a worker is called back on one of our loops
-    road.executeBlocking(prepared::get)
+    worldContext
+        .executeBlocking(prepared::get)
         .compose(this::deployAll)
         .onComplete(result -> starting.remove(started))
         .onComplete(
@@ -351,14 +353,14 @@ public final class LocalWorld implements ClusterWorld {
     List<Future<?>> steps = new ArrayList<>();
     T result;
     synchronized (this) {
-      if (ordered != null) {
+      if (stepsOfChange != null) {
         return change.get(); // as a part of another one
       }
-      ordered = steps;
+      stepsOfChange = steps;
       try {
         result = change.get();
       } finally {
-        ordered = null;
+        stepsOfChange = null;
       }
     }
     if (Context.isOnEventLoopThread()) {
@@ -370,15 +372,15 @@ public final class LocalWorld implements ClusterWorld {
   }
 
   private static void awaitStep(Future<?> step) {
-    LocalFailures.awaitEnd(step, PATIENCE);
+    LocalFailures.awaitEnd(step, TIMEOUT);
     if (step.failed()) {
       throw new Failure("", Kind.DOES_NOT_START, step.cause()).forCaller();
     }
   }
 
   /** Adds a step to the change in progress. A later crash or the end of the world may cancel it. */
-  private void order(Future<?> step) {
-    ordered.add(step.recover(Life.Ended::ignore));
+  private void addStep(Future<?> step) {
+    stepsOfChange.add(step.recover(Life.Ended::ignore));
   }
 
   @Override
@@ -386,18 +388,18 @@ public final class LocalWorld implements ClusterWorld {
     if (isClosing.get() && !Context.isOnEventLoopThread()) {
       throw new IllegalStateException("this cluster is closed: create a new one");
     }
-    order(
+    addStep(
         Future.all(starts.stream().map(each -> each.recover(Life.Ended::ignore)).toList()));
   }
 
   @Override
   public void launched(Future<?> deployment, Consumer<Throwable> onFailure) {
-    order(deployment);
+    addStep(deployment);
   }
 
   @Override
   public void afterLastTurn(String name, Runnable action) {
-    order(lifecycle.then(name, () -> {
+    addStep(lifecycle.then(name, () -> {
       action.run();
       return Future.succeededFuture();
     }));
@@ -410,7 +412,7 @@ public final class LocalWorld implements ClusterWorld {
 
   @Override
   public void crash(String name, NodeInstance node) {
-    order(logged(name, Kind.STOPS, lifecycle.stop(name, node)));
+    addStep(logged(name, Kind.STOPS, lifecycle.stop(name, node)));
   }
 
   @Override
@@ -430,7 +432,7 @@ public final class LocalWorld implements ClusterWorld {
     }
     checkMayWait();
     Future<T> value = node.inspect(reader);
-    LocalFailures.awaitEnd(value, PATIENCE);
+    LocalFailures.awaitEnd(value, TIMEOUT);
     return value.succeeded() ? value.result() : Blocking.await(() -> value); // which throws
   }
 
@@ -464,7 +466,7 @@ public final class LocalWorld implements ClusterWorld {
   public synchronized void after(Duration delay, Runnable action) {
     long millis = Math.max(1, delay.toMillis());
     if (!isClosing.get()) { // a timer of the caller would end with the caller
-      road.runOnContext(v -> vertx.setTimer(
+      worldContext.runOnContext(v -> vertx.setTimer(
           millis,
           id -> atomically(() -> {
             if (!isClosing.get()) {
@@ -482,7 +484,7 @@ public final class LocalWorld implements ClusterWorld {
   @Override
   public <T> T await(Future<T> future) {
     checkMayWait();
-    return failures.await(future, PATIENCE);
+    return failures.await(future, TIMEOUT);
   }
 
   @Override
@@ -504,7 +506,7 @@ public final class LocalWorld implements ClusterWorld {
     long millis = Math.max(1, duration.toMillis());
     Future<Void> over = LocalVertx.apartFromCaller(vertx, () -> vertx.timer(millis));
     failures.await(
-        over.otherwiseEmpty(), PATIENCE.plusMillis(millis)); // a shutdown cancels the timer
+        over.otherwiseEmpty(), TIMEOUT.plusMillis(millis)); // a shutdown cancels the timer
   }
 
   @Override
@@ -537,7 +539,7 @@ public final class LocalWorld implements ClusterWorld {
   /** Ignores a failure, because that of a node has been logged. */
   private static CompletableFuture<?> atMostAMinute(Future<?> step) {
     CompletableFuture<?> ended = step.otherwiseEmpty().toCompletionStage().toCompletableFuture();
-    return ended.completeOnTimeout(null, PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    return ended.completeOnTimeout(null, TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
   private void release() {

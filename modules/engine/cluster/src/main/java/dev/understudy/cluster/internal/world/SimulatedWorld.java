@@ -234,7 +234,7 @@ public final class SimulatedWorld implements ClusterWorld {
 
   @Override
   public void crash(String name, NodeInstance node) {
-    node.life().cutOff();
+    node.life().kill();
     world.node(name).crash();
   }
 
@@ -374,7 +374,7 @@ public final class SimulatedWorld implements ClusterWorld {
     }
   }
 
-  /** The nodes are not cut off, so that the cluster can still be read as it was at its end. */
+  /** The nodes are not killed, so that the cluster can still be read as it was at its end. */
   private void announceEnds() {
     List.copyOf(newest.values()).stream()
         .filter(node -> equals(node.world())) // another cluster may use it by now

@@ -9,38 +9,41 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Lets a node answer its callers in its own {@code stop()}, which Vert.x calls after the node was cut
- * off. Its open calls fail only when that has finished. Any thread may use this class.
+ * The time in which a killed node may still answer its callers, in its own {@code stop()}. Its open
+ * calls fail only when that method has finished. Any thread may use this class.
  */
-final class LastAnswers {
+final class StopGracePeriod {
   /** For a {@code stop()} that never finishes, perhaps because it waits for one of those calls. */
-  static final Duration MAX_WAIT = Duration.ofSeconds(10);
+  static final Duration LIMIT = Duration.ofSeconds(10);
 
   private final Promise<Boolean> over = Promise.promise(); // with true if the time was up
   private final List<Runnable> ifDurable = new ArrayList<>(); // guarded by this
   private volatile boolean hasDroppedWork;
 
-  private LastAnswers() {}
+  private StopGracePeriod() {}
 
-  /** For a node that gives none, so that its calls fail as soon as it is cut off. */
-  static LastAnswers none() {
-    LastAnswers none = new LastAnswers();
+  /** A period that is already over, so that calls fail as soon as the node is killed. */
+  static StopGracePeriod none() {
+    StopGracePeriod none = new StopGracePeriod();
     none.end();
     return none;
   }
 
-  /** Those of a node that starts on this context, and of its guest. A simulation stops no verticle. */
-  static LastAnswers of(NodeInstance host, Context context) {
+  /**
+   * The period of a node that starts on this context, and of its guest. There is none in a
+   * simulation, which never calls {@code stop()}.
+   */
+  static StopGracePeriod of(NodeInstance host, Context context) {
     boolean hasStop =
         hasOwnStop(host) || (host.guest() != null && hasOwnStop(host.guest().node()));
     if (host.world().isSimulated() || !hasStop) {
       return none();
     }
-    LastAnswers answers = new LastAnswers();
-    Runnable giveUp = () -> answers.over.tryComplete(true);
-    host.life().end().onSuccess(cutOff -> host.world().afterEvenIfClosed(MAX_WAIT, giveUp));
-    CallingVerticle.afterStop(context, () -> answers.onStopped(host.runtime().turns));
-    return answers;
+    StopGracePeriod period = new StopGracePeriod();
+    Runnable giveUp = () -> period.over.tryComplete(true);
+    host.life().end().onSuccess(killed -> host.world().afterEvenIfClosed(LIMIT, giveUp));
+    CallingVerticle.afterStop(context, () -> period.onStopped(host.runtime().turns));
+    return period;
   }
 
   private static boolean hasOwnStop(NodeInstance node) {
@@ -87,7 +90,7 @@ final class LastAnswers {
     hasDroppedWork = true;
   }
 
-  /** No flush follows a stop, so those answers count only if none is needed. */
+  /** Gives the answers of {@link #addIfDurable}, unless a flush is missing. None follows a kill. */
   void giveIfDurable(Turns turns) {
     if (turns.isAllDurable() && !hasDroppedWork) {
       takeAnswers().forEach(Runnable::run);

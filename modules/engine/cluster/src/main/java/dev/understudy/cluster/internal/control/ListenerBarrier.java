@@ -13,15 +13,15 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** Waits until listeners on other contexts have heard what they were told, without a deadlock. */
-final class Deliveries {
+final class ListenerBarrier {
   /** A value on its way to a listener. The future completes when the listener has returned. */
-  record Delivery(Context to, Future<Void> heard) {
+  record Notification(Context to, Future<Void> heard) {
     boolean isSimulated() {
       return World.simulates(to.owner());
     }
   }
 
-  /** A listener may wait for something that the caller does only after its own wait. */
+  /** Ends a deadlock, in which a listener waits for something that the caller does afterwards. */
   private static final Duration MAX_WAIT = Duration.ofSeconds(3);
 
   private static final String BLOCKED = "a listener of onRole has not heard of the leader within "
@@ -29,42 +29,43 @@ final class Deliveries {
       + " listener, or on its context.";
 
   private final ClusterWorld world;
-  private final List<Delivery> overdue = new CopyOnWriteArrayList<>(); // each has used up one wait
+  private final List<Notification> overdue =
+      new CopyOnWriteArrayList<>(); // not waited for a second time
 
-  Deliveries(ClusterWorld world) {
+  ListenerBarrier(ClusterWorld world) {
     this.world = world;
   }
 
   /**
-   * Waits for these deliveries. No virtual time passes.
+   * Waits for these notifications. No virtual time passes.
    *
    * @param listening the contexts of all listeners, for which another thread may be waiting
    */
-  void await(List<Delivery> open, List<Context> listening) {
-    if (open.stream().anyMatch(Delivery::isSimulated)) {
+  void await(List<Notification> open, List<Context> listening) {
+    if (open.stream().anyMatch(Notification::isSimulated)) {
       world.runFor(Duration.ZERO);
     }
     if (Context.isOnEventLoopThread()) {
       return; // it runs a simulation, and must not block
     }
     // Two workers must not wait for each other's listeners, nor one for its own.
-    boolean holdsUpListeners = listening.stream()
+    boolean isOnListenersWorker = listening.stream()
         .anyMatch(
             context -> !context.isEventLoopContext() && CallingVerticle.isOnThreadOf(context));
     overdue.removeIf(late -> late.heard().isComplete());
     awaitAll(open.stream()
         .filter(each -> !each.isSimulated())
-        .filter(each -> each.to().isEventLoopContext() || !holdsUpListeners)
+        .filter(each -> each.to().isEventLoopContext() || !isOnListenersWorker)
         .filter(each -> overdue.stream().noneMatch(late -> late.to().equals(each.to())))
         .toList());
   }
 
-  private void awaitAll(List<Delivery> deliveries) {
-    CountDownLatch left = new CountDownLatch(deliveries.size());
-    deliveries.forEach(each -> each.heard().onComplete(done -> left.countDown()));
+  private void awaitAll(List<Notification> notifications) {
+    CountDownLatch left = new CountDownLatch(notifications.size());
+    notifications.forEach(each -> each.heard().onComplete(done -> left.countDown()));
     try {
       if (!left.await(MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
-        overdue.addAll(deliveries);
+        overdue.addAll(notifications);
         System.getLogger(Cluster.class.getName()).log(System.Logger.Level.WARNING, BLOCKED);
       }
     } catch (InterruptedException interrupted) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("real-time")
 @Timeout(600)
-class LivingDiskRealTimeTest {
+class RevocableDiskRealTimeTest {
   @TempDir
   private Path folder;
 
@@ -34,7 +34,7 @@ class LivingDiskRealTimeTest {
   @DisplayName("Of a life that has ended nothing reaches the disk, and the next one finds the rest")
   void ended() {
     RealDisk disk = loop.disk(folder);
-    LivingDisk first = new LivingDisk(disk);
+    RevocableDisk first = new RevocableDisk(disk);
     DiskFile file = first.open("journal");
     file.append(Buffer.buffer("written"));
     loop.await(file::sync);
@@ -42,7 +42,7 @@ class LivingDiskRealTimeTest {
     file.append(Buffer.buffer(" only"));
     Future<Void> underWay = atOnce(() -> {
       Future<Void> sync = file.sync();
-      first.die();
+      first.revoke();
       return sync;
     });
     file.append(Buffer.buffer(" never"));
@@ -54,7 +54,7 @@ class LivingDiskRealTimeTest {
     file.close();
     assertThatThrownBy(() -> first.open("another")).hasMessageContaining("no file another");
 
-    LivingDisk next = new LivingDisk(disk);
+    RevocableDisk next = new RevocableDisk(disk);
     assertThat(next.list()).containsExactly("journal");
     DiskFile found = next.open("journal");
     assertThat(found.read(0, (int) found.size())).hasToString("written only");

@@ -17,7 +17,7 @@ import io.vertx.core.eventbus.EventBus;
  * Timers} add events to the {@link Turns}, which handle them, flush the journal, and then empty the
  * {@link Outbox}. A {@link Guest} runs on the runtime of its host.
  */
-public final class NodeRuntime {
+public final class IncarnationRuntime {
   final NodeInstance host;
   public final Safeguards safeguards;
   final Inbox inbox;
@@ -34,7 +34,7 @@ public final class NodeRuntime {
   private final Promise<Void> started = Promise.promise(); // when the first turn is durable
   private volatile boolean isListening;
 
-  NodeRuntime(NodeInstance host, NodeSetting setting) {
+  IncarnationRuntime(NodeInstance host, NodeSetting setting) {
     this.host = host;
     this.setting = setting;
     session = world().newSession(name());
@@ -49,7 +49,10 @@ public final class NodeRuntime {
     questions = new Questions(outbox, timers);
   }
 
-  /** Recovers the journal, and takes the first turn. Among processes, the folder is checked between the two. */
+  /**
+   * Recovers the journal, and takes the first turn. In a distributed world, the placement checks the
+   * data folder between the two.
+   */
   Future<Void> start(PlacedNode placed) {
     return setting
         .machine()
@@ -85,7 +88,7 @@ public final class NodeRuntime {
     }
   }
 
-  /** True while a start in real time waits for the first turn. A simulated one needs no answer. */
+  /** True in real time until the first turn is durable. Always false in a simulation. */
   boolean isStarting() {
     return !world().isSimulated() && !started.future().isComplete();
   }
@@ -101,7 +104,7 @@ public final class NodeRuntime {
     return isListening;
   }
 
-  /** Takes a message among processes, where a second event bus would only add a hop. */
+  /** Takes a message directly, without the event bus. A distributed world uses it to save a hop. */
   public void arrive(Envelope envelope) {
     host.context().runOnContext(v -> inbox.add(envelope));
   }
@@ -115,11 +118,11 @@ public final class NodeRuntime {
 
   /** Takes no further turn until {@link #resume}. */
   public void pause() {
-    host.life().hold();
+    host.life().pause();
   }
 
   public void resume() {
-    host.life().release();
+    host.life().resume();
     runIfDeployed(turns::resume);
   }
 
@@ -139,7 +142,7 @@ public final class NodeRuntime {
   void pass(Point point) {
     if (setting.faults().failpoints().reach(point)) {
       Failpoints.Reached crash = new Failpoints.Reached(point);
-      turns.breakOff(crash); // a future may catch it, and what then follows is no failure
+      turns.breakOff(crash); // first, because a future may catch the exception and go on
       throw crash;
     }
   }

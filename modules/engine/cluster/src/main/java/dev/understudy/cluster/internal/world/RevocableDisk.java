@@ -11,31 +11,31 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * A real disk as seen by one incarnation of a node. After a crash it changes nothing, and
- * operations under way complete nothing, as if the process had been killed. The next incarnation
+ * The access of one incarnation of a node to a real disk. A crash revokes it: it then changes no file,
+ * and no sync in flight completes, as if the process had been killed. The next incarnation
  * has the files to itself and finds what was written, flushed or not.
  */
-final class LivingDisk implements Disk {
-  private static final int UNPACED = 4 << 20; // bytes of a snapshot
+final class RevocableDisk implements Disk {
+  private static final int MAX_UNPACED_BYTES = 4 << 20; // of a snapshot
 
   private final Disk disk;
   private final Supplier<Future<Void>> pause;
   private final List<DiskFile> opened = new ArrayList<>();
-  private boolean isDead; // guarded by this, like every access to the disk
+  private boolean isRevoked; // guarded by this, like every access to the disk
 
-  LivingDisk(Disk disk) {
+  RevocableDisk(Disk disk) {
     this(disk, Future::succeededFuture);
   }
 
   /** Pauses after each block of a large snapshot, which leaves the loop and the disk to the log. */
-  LivingDisk(Disk disk, Supplier<Future<Void>> pause) {
+  RevocableDisk(Disk disk, Supplier<Future<Void>> pause) {
     this.disk = disk;
     this.pause = pause;
   }
 
   /** Ends the access of this incarnation, because the node has crashed. */
-  synchronized void die() {
-    isDead = true;
+  synchronized void revoke() {
+    isRevoked = true;
     opened.forEach(DiskFile::close);
     opened.clear();
   }
@@ -47,13 +47,13 @@ final class LivingDisk implements Disk {
 
   @Override
   public synchronized DiskFile open(String name) {
-    if (isDead && !disk.exists(name)) {
+    if (isRevoked && !disk.exists(name)) {
       throw new IllegalArgumentException(
           "there is no file " + name + ", and a crashed node cannot create it");
     }
     DiskFile file = disk.open(name);
     opened.add(file);
-    return new LivingFile(file);
+    return new RevocableFile(file);
   }
 
   @Override
@@ -63,31 +63,31 @@ final class LivingDisk implements Disk {
 
   @Override
   public synchronized void delete(String name) {
-    if (!isDead) {
+    if (!isRevoked) {
       disk.delete(name);
     }
   }
 
   @Override
   public synchronized void rename(String from, String to) {
-    if (!isDead) {
+    if (!isRevoked) {
       disk.rename(from, to);
     }
   }
 
   @Override
   public synchronized Future<Void> syncDirectory() {
-    return isDead ? never() : unlessDead(disk.syncDirectory());
+    return isRevoked ? never() : unlessRevoked(disk.syncDirectory());
   }
 
-  private synchronized boolean isDead() {
-    return isDead;
+  private synchronized boolean isRevoked() {
+    return isRevoked;
   }
 
-  private Future<Void> unlessDead(Future<Void> sync) {
+  private Future<Void> unlessRevoked(Future<Void> sync) {
     Promise<Void> heard = Promise.promise();
     sync.onComplete(done -> {
-      if (!isDead()) {
+      if (!isRevoked()) {
         heard.handle(done);
       }
     });
@@ -98,15 +98,15 @@ final class LivingDisk implements Disk {
     return Promise.<Void>promise().future();
   }
 
-  /** A file of it. */
-  private final class LivingFile extends ForwardingFile {
-    LivingFile(DiskFile file) {
+  /** A file that was opened through this disk. */
+  private final class RevocableFile extends ForwardingFile {
+    RevocableFile(DiskFile file) {
       super(file);
     }
 
     @Override
     public void read(long offset, ByteBuffer into) {
-      synchronized (LivingDisk.this) {
+      synchronized (RevocableDisk.this) {
         if (opened.contains(file)) {
           file.read(offset, into);
         }
@@ -115,8 +115,8 @@ final class LivingDisk implements Disk {
 
     @Override
     public void append(ByteBuffer bytes) {
-      synchronized (LivingDisk.this) {
-        if (!isDead) {
+      synchronized (RevocableDisk.this) {
+        if (!isRevoked) {
           file.append(bytes);
         }
       }
@@ -124,8 +124,8 @@ final class LivingDisk implements Disk {
 
     @Override
     public void reserve(int bytes) {
-      synchronized (LivingDisk.this) {
-        if (!isDead) {
+      synchronized (RevocableDisk.this) {
+        if (!isRevoked) {
           file.reserve(bytes);
         }
       }
@@ -133,19 +133,19 @@ final class LivingDisk implements Disk {
 
     @Override
     public Future<Void> sync() {
-      synchronized (LivingDisk.this) {
-        if (isDead) {
+      synchronized (RevocableDisk.this) {
+        if (isRevoked) {
           return never();
         }
-        boolean isPaced = file.size() > UNPACED && name().endsWith(".snap.tmp");
-        return unlessDead(isPaced ? file.sync().compose(synced -> pause.get()) : file.sync());
+        boolean isPaced = file.size() > MAX_UNPACED_BYTES && name().endsWith(".snap.tmp");
+        return unlessRevoked(isPaced ? file.sync().compose(synced -> pause.get()) : file.sync());
       }
     }
 
     @Override
     public void truncate(long size) {
-      synchronized (LivingDisk.this) {
-        if (!isDead) {
+      synchronized (RevocableDisk.this) {
+        if (!isRevoked) {
           file.truncate(size);
         }
       }
@@ -153,8 +153,8 @@ final class LivingDisk implements Disk {
 
     @Override
     public void rewrite(long offset) {
-      synchronized (LivingDisk.this) {
-        if (!isDead) {
+      synchronized (RevocableDisk.this) {
+        if (!isRevoked) {
           file.rewrite(offset);
         }
       }
@@ -162,7 +162,7 @@ final class LivingDisk implements Disk {
 
     @Override
     public void close() {
-      synchronized (LivingDisk.this) {
+      synchronized (RevocableDisk.this) {
         if (opened.remove(file)) {
           file.close();
         }
