@@ -8,7 +8,6 @@ import dev.understudy.cluster.Envelope;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.internal.BackupClient;
-import dev.understudy.cluster.internal.ListedProcess;
 import dev.understudy.cluster.internal.control.EngineAccess;
 import dev.understudy.raft.RaftServer;
 import dev.understudy.replication.lesson.LogReplica;
@@ -103,14 +102,15 @@ record MemberReading(
 
   /** The name of the node that reads this cluster for backups. */
   static String nameIn(Cluster cluster) {
-    if (!(cluster.placement().orElse(null) instanceof ListedProcess here)) {
+    if (cluster.placement().isEmpty()) {
       return BackupClient.NAME;
     }
-    if (!cluster.members().contains(here.process())) {
-      throw new IllegalStateException("no backup was made, because " + here.process()
+    String process = cluster.placement().get().process();
+    if (!cluster.members().contains(process)) {
+      throw new IllegalStateException("no backup was made, because " + process
           + " has no data: make it in the process of one of " + cluster.members());
     }
-    return here.process() + "/" + BackupClient.NAME;
+    return process + "/" + BackupClient.NAME;
   }
 
   /** True for the read with which a backup marks its moment. */

@@ -17,6 +17,19 @@ public interface Placement {
   /** The names of all members, in the same order in every process. */
   List<String> members();
 
+  /** The listed processes that are not members, such as a storage. */
+  default List<String> attached() {
+    return List.of();
+  }
+
+  /** The name of this process. */
+  String process();
+
+  /** Empty if the cluster is not founded yet, or this process does not know which one it is. */
+  default String clusterId() {
+    return "";
+  }
+
   /** The Vertx on which this node of this process runs. */
   Vertx vertx(String node);
 
@@ -26,6 +39,11 @@ public interface Placement {
    * @throws IllegalArgumentException if the node belongs to another process
    */
   Optional<Path> folder(String node);
+
+  /** The folder for the journal of a node that is attached here; empty in a client's process. */
+  default Optional<Path> folderOfAttached(String node) {
+    return Optional.empty();
+  }
 
   /** How often this node has started in all processes so far, this time included. */
   int nextIncarnation(String node);
@@ -82,6 +100,11 @@ public interface Placement {
   /** The version of this library on each member, when it was last heard. */
   default SortedMap<String, String> versions() {
     return Collections.emptySortedMap();
+  }
+
+  /** The processes to which this one's messages are dropped. */
+  default List<String> cuts() {
+    return List.of();
   }
 
   /** The number of messages that this process has dropped, outgoing and incoming. */

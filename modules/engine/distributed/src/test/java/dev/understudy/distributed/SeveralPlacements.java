@@ -57,6 +57,11 @@ public final class SeveralPlacements implements Placement {
   }
 
   @Override
+  public String process() {
+    throw new UnsupportedOperationException("this placement stands for several processes");
+  }
+
+  @Override
   public Vertx vertx(String node) {
     return byName.get(node).vertx(node);
   }

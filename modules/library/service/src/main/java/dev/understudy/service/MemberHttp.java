@@ -3,8 +3,8 @@ package dev.understudy.service;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
+import dev.understudy.cluster.Placement;
 import dev.understudy.cluster.internal.Leaderless;
-import dev.understudy.cluster.internal.ListedProcess;
 import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.JoinOptions;
 import dev.understudy.distributed.MemberProcess;
@@ -138,7 +138,7 @@ public final class MemberHttp {
 
   /** A member with an empty folder has only its list to tell. */
   private String clusterId(Cluster here) {
-    String id = here.placement().orElse(null) instanceof ListedProcess it ? it.clusterId() : "";
+    String id = here.placement().map(Placement::clusterId).orElse("");
     return id.isEmpty() ? options.cluster().identity().id() : id;
   }
 

@@ -2,7 +2,7 @@ package dev.understudy.service;
 
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Node;
-import dev.understudy.cluster.internal.ListedProcess;
+import dev.understudy.cluster.Placement;
 import dev.understudy.distributed.MemberProcess;
 import dev.understudy.distributed.RunningMember;
 import dev.understudy.http.Exchange;
@@ -76,9 +76,9 @@ final class StatusRoutes {
       certificate.ifPresent(
           own -> json.put("certificateExpires", own.getNotAfter().toInstant().toString()));
       member.cluster().placement().ifPresent(it -> json.put("versions", it.versions()));
-      if (member.cluster().placement().orElse(null) instanceof ListedProcess here
-          && !here.cuts().isEmpty()) {
-        json.put("cutTo", here.cuts());
+      List<String> cuts = member.cluster().placement().map(Placement::cuts).orElse(List.of());
+      if (!cuts.isEmpty()) {
+        json.put("cutTo", cuts);
       }
       exchange.send(200, json.put("warnings", warnings()));
     });
