@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +48,13 @@ class AllowListTest {
 
   private static String withMethod(String body) {
     return TinyExercise.with("return 0; } void other() throws Exception { " + body);
+  }
+
+  @Test
+  @DisplayName("The methods that Cluster inherits are allowed like its own")
+  void inheritedByCluster() {
+    String body = "Cluster c = Cluster.simulated(1); c.members().forEach(c::crash); c.heal();";
+    assertThat(problems(tiny, IMPORTS + withMethod(body))).isEmpty();
   }
 
   @ParameterizedTest

@@ -88,11 +88,14 @@ class CellValuesTest {
       "Source is cut out with its Javadoc and overloads, and a wrong name lists the right ones")
   void source() {
     assertThat(Display.source(Cluster.class, "heal").text()).isEqualTo("""
-        // Cluster.java
+        // BreakableCluster.java
         /** Ends all network faults. */
         public void heal() {
           runtime.faults.heal();
         }""");
+    assertThat(Display.source(Cluster.class, "runFor", "await", "now").text().lines())
+        .filteredOn(line -> line.startsWith("//"))
+        .containsExactly("// Cluster.java", "// ReadableCluster.java");
     assertThat(Display.source(Cluster.class, "local").text()).contains("local()", "local(Path");
     assertThat(Display.source(NodeView.Entry.class).text())
         .contains("record Entry")

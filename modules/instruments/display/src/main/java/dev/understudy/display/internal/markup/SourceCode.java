@@ -10,10 +10,13 @@ import com.sun.source.util.Trees;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Modifier;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
@@ -21,11 +24,13 @@ import javax.tools.ToolProvider;
 
 /** Cuts declarations out of the source file that the build puts into the jar of a class. */
 public final class SourceCode {
+  private final Class<?> type;
   private final String text;
   private final Trees trees;
   private final CompilationUnitTree file;
 
-  private SourceCode(String text) throws IOException {
+  private SourceCode(Class<?> type, String text) throws IOException {
+    this.type = type;
     this.text = text;
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     if (compiler == null) {
@@ -44,49 +49,83 @@ public final class SourceCode {
     file = task.parse().iterator().next();
   }
 
-  /** The members with these names, each with its Javadoc; without names, the whole class. */
+  /**
+   * The members with these names, each with its Javadoc; without names, the whole class. A comment
+   * names their file. As in the Javadoc, the members of a hidden superclass count as the class's own.
+   */
   public static String of(Class<?> type, List<String> names) {
+    SourceCode own = read(type);
+    if (names.isEmpty()) {
+      return own.heading() + own.textOf(own.declarationOf(type));
+    }
+    List<SourceCode> sources = Stream.concat(
+            Stream.of(own), hiddenSuperclasses(type).map(SourceCode::read))
+        .toList();
+    StringJoiner shown = new StringJoiner("\n\n");
+    String lastHeading = "";
+    for (String name : names) {
+      SourceCode source = declaring(name, sources);
+      shown.add(
+          (source.heading().equals(lastHeading) ? "" : source.heading()) + source.textOf(name));
+      lastHeading = source.heading();
+    }
+    return shown.toString();
+  }
+
+  private static Stream<Class<?>> hiddenSuperclasses(Class<?> type) {
+    return Stream.iterate(
+        type.getSuperclass(),
+        parent -> parent != null && !Modifier.isPublic(parent.getModifiers()),
+        Class::getSuperclass);
+  }
+
+  private static SourceCode read(Class<?> type) {
     String path = type.getNestHost().getName().replace('.', '/') + ".java";
     try (InputStream in = type.getResourceAsStream("/META-INF/sources/" + path)) {
       if (in == null || type.getCanonicalName() == null) {
         throw new IllegalArgumentException("the source of '" + type.getSimpleName()
             + "' is not available: name a class of the course's modules, such as RaftNode");
       }
-      SourceCode source = new SourceCode(new String(in.readAllBytes(), StandardCharsets.UTF_8));
-      ClassTree declared = source.declarationOf(type);
-      return names.isEmpty()
-          ? source.textOf(declared)
-          : names.stream()
-              .flatMap(name -> named(declared.getMembers(), name, type).stream())
-              .map(source::textOf)
-              .collect(Collectors.joining("\n\n"));
+      return new SourceCode(type, new String(in.readAllBytes(), StandardCharsets.UTF_8));
     } catch (IOException failed) {
       throw new UncheckedIOException("cannot read " + path, failed);
     }
   }
 
-  private ClassTree declarationOf(Class<?> type) {
-    Class<?> outer = type.getDeclaringClass();
-    List<? extends Tree> siblings =
-        outer == null ? file.getTypeDecls() : declarationOf(outer).getMembers();
-    return (ClassTree) named(siblings, type.getSimpleName(), type).get(0);
+  /** The first of these sources that has a member with this name. */
+  private static SourceCode declaring(String name, List<SourceCode> sources) {
+    for (SourceCode source : sources) {
+      if (source.members().map(SourceCode::nameOf).anyMatch(name::equals)) {
+        return source;
+      }
+    }
+    String known = sources.stream()
+        .flatMap(SourceCode::members)
+        .map(SourceCode::nameOf)
+        .filter(other -> other.matches("\\w+"))
+        .distinct()
+        .sorted()
+        .collect(Collectors.joining(", "));
+    throw new IllegalArgumentException(
+        sources.get(0).type.getSimpleName() + " declares no '" + name + "': choose from " + known);
   }
 
-  private static List<? extends Tree> named(
-      List<? extends Tree> members, String name, Class<?> owner) {
-    List<? extends Tree> found =
-        members.stream().filter(member -> nameOf(member).equals(name)).toList();
-    if (found.isEmpty()) {
-      String known = members.stream()
-          .map(SourceCode::nameOf)
-          .filter(other -> other.matches("\\w+"))
-          .distinct()
-          .sorted()
-          .collect(Collectors.joining(", "));
-      throw new IllegalArgumentException(
-          owner.getSimpleName() + " declares no '" + name + "': choose from " + known);
-    }
-    return found;
+  private String heading() {
+    return "// " + type.getNestHost().getSimpleName() + ".java\n";
+  }
+
+  private Stream<Tree> members() {
+    return List.<Tree>copyOf(declarationOf(type).getMembers()).stream();
+  }
+
+  private ClassTree declarationOf(Class<?> nested) {
+    Class<?> outer = nested.getDeclaringClass();
+    List<? extends Tree> siblings =
+        outer == null ? file.getTypeDecls() : declarationOf(outer).getMembers();
+    return (ClassTree) siblings.stream()
+        .filter(sibling -> nameOf(sibling).equals(nested.getSimpleName()))
+        .findFirst()
+        .orElseThrow();
   }
 
   private static String nameOf(Tree member) {
@@ -96,6 +135,14 @@ public final class SourceCode {
       return field.getName().toString();
     }
     return member instanceof ClassTree nested ? nested.getSimpleName().toString() : "";
+  }
+
+  /** All members with this name. */
+  private String textOf(String name) {
+    return members()
+        .filter(member -> nameOf(member).equals(name))
+        .map(this::textOf)
+        .collect(Collectors.joining("\n\n"));
   }
 
   /** Whole lines, so that a comment at the end of the last one is included. */
