@@ -5,8 +5,6 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.fault.Fault.Point;
-import dev.understudy.cluster.trace.Recorder.Keep;
-import dev.understudy.projects.backups.BackupMessage.Change;
 import dev.understudy.projects.backups.BackupMessage.GetObject;
 import dev.understudy.projects.backups.BackupMessage.PutObject;
 import dev.understudy.projects.backups.History.Version;
@@ -18,7 +16,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -28,40 +25,41 @@ final class Stage {
   private static final int RECALL_LEVEL = 3;
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final Duration ALMOST_A_DAY = Contract.DAY.minusMillis(2); // timers round up
-  private static final int BURST = 6; // the most changes in a burst
 
   final Run run;
 
-  private final Cluster cluster;
   private final int level;
   private final Consumer<String> say;
   private final Aim aim;
-  private final boolean isTraced;
+  private final ClientTraffic traffic;
   private RandomStream random;
-  private boolean isNearEnd;
   private Duration suspect = Duration.ZERO; // a fault may have damaged the history of this time
 
   Stage(Cluster cluster, Supplier<Node> store, int level, Consumer<String> say) {
-    this.cluster = cluster;
     this.level = level;
     this.say = say;
     run = new Run(cluster, store, say);
     aim = new Aim(run, say);
-    isTraced = !cluster.trace().events().isEmpty();
+    traffic = new ClientTraffic(cluster, run, say);
     run.vault.maxBytes = level >= Level.BUDGET ? Contract.MAX_VAULT_BYTES : Long.MAX_VALUE;
   }
 
   void play(List<Move> moves) {
     for (int i = 0; i < moves.size(); i++) {
       Move move = moves.get(i);
-      random = new RandomStream(move.seed(), "load");
-      isNearEnd = moves.stream().skip(i + 1L).mapToInt(Move::minutes).sum() < 48 * 60;
+      drawFrom(new RandomStream(move.seed(), "load"));
+      traffic.setNearEnd(moves.stream().skip(i + 1L).mapToInt(Move::minutes).sum() < 48 * 60);
       run.workload.load = move.load();
-      traffic(Duration.ofMinutes(move.minutes()));
-      random = new RandomStream(move.seed(), "scene");
+      traffic.flow(Duration.ofMinutes(move.minutes()));
+      drawFrom(new RandomStream(move.seed(), "scene"));
       scriptOf(move.scene()).run();
       aim.clear();
     }
+  }
+
+  private void drawFrom(RandomStream next) {
+    random = next;
+    traffic.drawFrom(next);
   }
 
   private Runnable scriptOf(Scene scene) {
@@ -103,7 +101,7 @@ final class Stage {
   }
 
   private void crash() {
-    burst();
+    traffic.burst();
     run.idle(Duration.ofMillis(random.nextBoolean() ? 0 : random.nextInt(3000)));
     run.strike(false);
     armInATurn(3, "in the middle of its start");
@@ -114,22 +112,22 @@ final class Stage {
 
   private void crashInAWrite() {
     int changes = random.nextInt(3) == 0 ? Contract.MAX_CHANGES_PER_WRITE : 3;
-    makeRoom(changes);
+    traffic.makeRoom(changes);
     armInATurn(3, "in the middle of a write");
-    write(changes);
+    traffic.write(changes);
     run.disarm();
     audit();
   }
 
   private void loss() {
-    burst();
+    traffic.burst();
     run.idle(Duration.ofMillis(random.nextInt(random.nextBoolean() ? 1000 : 30_000)));
     loseDisk();
     aftershock();
   }
 
   private void lossWhenSafe() {
-    burst();
+    traffic.burst();
     loseDiskWhenSafe();
   }
 
@@ -137,29 +135,29 @@ final class Stage {
   private void lossInAStream() {
     int seconds = 4 + random.nextInt(6);
     int writes = 66 / seconds + 1;
-    makeRoom(writes);
+    traffic.makeRoom(writes);
     for (int i = 0; i < writes; i++) {
       run.idle(Duration.ofSeconds(seconds));
-      write(1);
+      traffic.write(1);
     }
     loseDisk();
   }
 
   /** No new write reminds the store of those that it had not shipped. */
   private void lossAfterACrash() {
-    burst();
+    traffic.burst();
     run.strike(false);
     loseDiskWhenSafe();
   }
 
   /** Writes just before and after a whole minute. */
   private void recalls() {
-    makeRoom(2);
+    traffic.makeRoom(2);
     Duration minute = run.minuteOf(run.now()).plus(MINUTE).plus(MINUTE);
     run.idleUntil(minute.minusMillis(100 + random.nextInt(800)), () -> false);
-    write(1);
+    traffic.write(1);
     run.idleUntil(minute.plusMillis(20 + random.nextInt(800)), () -> false);
-    write(1);
+    traffic.write(1);
     run.recall(minute);
     run.idle(Contract.SAFE_AFTER);
     run.strike(random.nextBoolean());
@@ -193,8 +191,8 @@ final class Stage {
 
   private void emptyDay() {
     while (!run.history.latest().state().isEmpty()) {
-      makeRoom(Contract.MAX_CHANGES_PER_WRITE);
-      delete(0, Contract.MAX_CHANGES_PER_WRITE);
+      traffic.makeRoom(Contract.MAX_CHANGES_PER_WRITE);
+      traffic.delete(0, Contract.MAX_CHANGES_PER_WRITE);
     }
     loseDiskWhenSafe();
     idleDay();
@@ -202,16 +200,16 @@ final class Stage {
 
   private void mishapInAnUpload() {
     for (int i = 0; i < 6; i++) {
-      makeRoom(BURST);
+      traffic.makeRoom(ClientTraffic.BURST);
       aim.mishap(Aim.atUpload(random, 1 + i / 3), random);
-      burst();
+      traffic.burst();
       run.idleUntil(run.now().plus(Contract.SAFE_AFTER), aim::hasHit);
       afterAMishap(i % 3);
     }
   }
 
   private void mishapInARestore() {
-    burst();
+    traffic.burst();
     run.idle(Contract.SAFE_AFTER);
     for (int i = 0; i < 3; i++) {
       aim.mishap(aim.atRestore(random), random);
@@ -229,7 +227,7 @@ final class Stage {
   private void hoursOfMishaps() {
     say.accept("for six hours, requests to the vault and their answers are often lost or late");
     aim.mishaps(new RandomStream(random.nextLong(), "mishaps"));
-    traffic(Duration.ofHours(6));
+    traffic.flow(Duration.ofHours(6));
     lossWhenSafe();
   }
 
@@ -243,9 +241,9 @@ final class Stage {
   }
 
   private void lossBeforeARetry() {
-    makeRoom(1);
+    traffic.makeRoom(1);
     aim.lossBeforeARetry(1 + random.nextInt(3) / 2);
-    write(1);
+    traffic.write(1);
     run.idleUntil(run.now().plus(MINUTE.multipliedBy(2)), aim::hasHit);
     aim.clear();
     audit();
@@ -261,7 +259,7 @@ final class Stage {
   }
 
   private void blowInARestore() {
-    burst();
+    traffic.burst();
     run.idle(Contract.SAFE_AFTER);
     aim.blow(aim.atRestore(random), random.nextInt(4) == 0);
     loseDisk();
@@ -282,14 +280,14 @@ final class Stage {
       aim.clear();
       audit();
     }
-    traffic(Duration.ofMinutes(random.nextInt(120)));
+    traffic.flow(Duration.ofMinutes(random.nextInt(120)));
     loseDiskWhenSafe();
   }
 
   private void blowInAnUpload() {
-    makeRoom(BURST);
+    traffic.makeRoom(ClientTraffic.BURST);
     aim.blow(Aim.atUpload(random, 4), random.nextInt(3) > 0);
-    burst();
+    traffic.burst();
     run.idleUntil(run.now().plus(Contract.SAFE_AFTER), aim::hasHit);
     aim.clear();
     audit();
@@ -309,9 +307,9 @@ final class Stage {
   /** The largest write takes longest to upload and to prune, and is the most likely to be split. */
   private void largestWrites() {
     run.workload.load = Load.BULK;
-    makeRoom(Contract.MAX_CHANGES_PER_WRITE);
+    traffic.makeRoom(Contract.MAX_CHANGES_PER_WRITE);
     aim.blow(Aim.atUpload(random, 1), true);
-    write(Contract.MAX_CHANGES_PER_WRITE);
+    traffic.write(Contract.MAX_CHANGES_PER_WRITE);
     run.idle(Contract.HOUR);
     writeWithAMishap(Contract.MAX_CHANGES_PER_WRITE, Contract.MAX_CHANGES_PER_HOUR);
     run.idleUntil(run.history.latest().done().plus(Contract.DAY), () -> false);
@@ -327,11 +325,11 @@ final class Stage {
 
   /** The uploads have their 60 s and no more, whatever else the store is doing. */
   private void writeWithAMishap(int firstChanges, int allChanges) {
-    makeRoom(allChanges);
+    traffic.makeRoom(allChanges);
     aim.lose(request -> true, () -> {});
-    write(firstChanges);
+    traffic.write(firstChanges);
     for (int i = firstChanges; i < allChanges; i++) {
-      write(1);
+      traffic.write(1);
     }
     loseDiskWhenSafe();
     aim.clear();
@@ -351,7 +349,7 @@ final class Stage {
     trouble.accept(rotten.name());
     run.recall(Collections.max(List.of(oldestMinute(), run.minuteOf(rotten.since()))));
     if (random.nextBoolean()) {
-      traffic(end.minus(run.now()));
+      traffic.flow(end.minus(run.now()));
     }
     run.idleUntil(end, () -> false);
     aim.clear();
@@ -373,8 +371,8 @@ final class Stage {
 
   /** No write follows, so the object stays the last that a check reaches. */
   private void rotOfTheNewest() {
-    makeRoom(1);
-    write(1);
+    traffic.makeRoom(1);
+    traffic.write(1);
     await(PutObject.class::isInstance);
     run.vault.items().stream()
         .filter(item -> !item.content().isEmpty())
@@ -399,7 +397,7 @@ final class Stage {
   }
 
   private Item beginRot(boolean awaitsCheck) {
-    traffic(run.crashedAt().plus(Contract.HOUR).minus(run.now()));
+    traffic.flow(run.crashedAt().plus(Contract.HOUR).minus(run.now()));
     Item victim = aim.victim(random);
     if (victim != null && awaitsCheck) {
       await(new GetObject(victim.name())::equals);
@@ -412,24 +410,24 @@ final class Stage {
   private void badDelete() {
     int later = random.nextBoolean() ? 5 : 0;
     int doomed = Contract.MAX_CHANGES_PER_WRITE - later;
-    makeRoom(2 * Contract.MAX_CHANGES_PER_WRITE);
+    traffic.makeRoom(2 * Contract.MAX_CHANGES_PER_WRITE);
     run.idle(MINUTE.multipliedBy(2));
     Duration good = run.minuteOf(run.now().minusSeconds(1));
     int keys = run.history.latest().state().size();
     if (keys <= doomed) {
       return;
     }
-    delete(random.nextInt(keys - doomed), doomed);
+    traffic.delete(random.nextInt(keys - doomed), doomed);
     for (int i = 0; i < later; i++) {
       run.idle(Contract.HOUR);
-      write(1);
+      traffic.write(1);
     }
     run.idle(Duration.ofHours(6L - later));
     if (random.nextInt(3) == 0) {
       loseDisk();
     }
     Duration bad = run.minuteOf(run.now());
-    makeRoom(Contract.MAX_CHANGES_PER_WRITE);
+    traffic.makeRoom(Contract.MAX_CHANGES_PER_WRITE);
     switch (random.nextInt(4)) {
       case 0 -> armInATurn(4, "in the middle of the rewind");
       case 1 -> aim.blow(Aim.atUpload(random, 3), true);
@@ -452,8 +450,8 @@ final class Stage {
   /** Whatever the last fault left in the vault must not mix with new writes. */
   private void aftershock() {
     if (random.nextInt(3) > 0) {
-      makeRoom(1);
-      write(1);
+      traffic.makeRoom(1);
+      traffic.write(1);
     }
     if (random.nextInt(4) == 0) {
       run.strike(false);
@@ -515,82 +513,13 @@ final class Stage {
     return run.minuteOf(edge.isNegative() ? Duration.ZERO : edge).plus(MINUTE);
   }
 
-  /** Three writes within a few seconds. */
-  private void burst() {
-    makeRoom(BURST);
-    int gapMillis = random.nextBoolean() ? 300 : 4000;
-    for (int i = 0; i < 3; i++) {
-      run.idle(Duration.ofMillis(random.nextInt(gapMillis)));
-      write(1 + random.nextInt(2));
-    }
-  }
-
   /** Ordinary traffic until the vault executes this request. It leaves room for one change. */
   private void await(Predicate<Record> cue) {
     aim.watch(cue, request -> say.accept("the vault executes " + request));
-    traffic(Contract.REPAIR_LIMIT, aim::hasHit, 1);
+    traffic.flow(Contract.REPAIR_LIMIT, aim::hasHit, 1);
   }
 
   private void trafficUntilHit() {
-    traffic(Duration.ofHours(8), aim::hasHit, 0);
-  }
-
-  private void traffic(Duration duration) {
-    traffic(duration, () -> false, 0);
-  }
-
-  /** Writes as much as the contract allows, and now and then much at once. */
-  private void traffic(Duration duration, BooleanSupplier isOver, int spareChanges) {
-    Duration end = run.now().plus(duration);
-    Load load = run.workload.load;
-    int maxGapMillis = (load == Load.FULL ? 14 : 34) * 60_000; // for each change
-    Version before = run.history.latest();
-    while (run.now().compareTo(end) < 0 && !isOver.getAsBoolean()) {
-      // The events of a month would fill the memory.
-      boolean isNearBudget = run.vault.bytes() > run.vault.maxBytes * 0.97;
-      trace(isNearBudget || isNearEnd);
-      int changes = switch (load) {
-        case FULL -> 1;
-        case BULK -> random.nextBoolean() ? 5 : Contract.MAX_CHANGES_PER_WRITE;
-        default ->
-          random.nextInt(60) == 0 ? Contract.MAX_CHANGES_PER_WRITE : 1 + random.nextInt(4) / 3;
-      };
-      boolean isSoon = load == Load.BULK || random.nextInt(4) == 0;
-      Duration wish = run.now().plusMillis(random.nextInt(isSoon ? 2000 : changes * maxGapMillis));
-      Duration next = Collections.max(List.of(wish, run.workload.roomFor(changes + spareChanges)));
-      run.idleUntil(Collections.min(List.of(next, end)), isOver);
-      if (next.compareTo(end) < 0 && !isOver.getAsBoolean()) {
-        if (run.history.latest().equals(before)) {
-          say.accept("the client begins to write now and then");
-        }
-        run.write(run.workload.draw(random, changes, run.now()));
-      }
-    }
-    trace(true);
-  }
-
-  private void trace(boolean keeps) {
-    if (isTraced) {
-      cluster.keep(keeps ? Keep.EVENTS : Keep.NOTHING);
-    }
-  }
-
-  private void makeRoom(int changes) {
-    run.idleUntil(run.workload.roomFor(changes), () -> false);
-  }
-
-  private void delete(int skipped, int count) {
-    List<Change> changes = run.history.latest().state().keySet().stream()
-        .skip(skipped)
-        .limit(count)
-        .map(key -> new Change(key, null))
-        .toList();
-    say.accept("the client deletes " + changes.size() + " keys");
-    run.write(changes);
-  }
-
-  private void write(int changes) {
-    say.accept("the client changes " + (changes == 1 ? "1 key" : changes + " keys"));
-    run.write(run.workload.draw(random, changes, run.now()));
+    traffic.flow(Duration.ofHours(8), aim::hasHit, 0);
   }
 }
