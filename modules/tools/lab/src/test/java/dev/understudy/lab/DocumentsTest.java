@@ -7,18 +7,37 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The links of the documents. */
+/** The links of the documents, and the list of the engine's packages. */
 @Tag("checks")
 class DocumentsTest {
   @Test
   @DisplayName("Each file and heading that a document points to is there")
   void links() throws IOException {
     assertThat(new DeadLinks(ROOT).in(DOCUMENTS.keySet())).isEmpty();
+  }
+
+  @Test
+  @DisplayName(
+      "The page on the architecture has a row for each package of the engine, and for no other")
+  void enginePackages() {
+    List<String> packages =
+        TidyTest.only("modules/engine/[^/]+/src/main/java/.*\\.java").keySet().stream()
+            .map(path -> path.replaceAll(".*/dev/understudy/|/[^/]*$", "").replace('/', '.'))
+            .distinct()
+            .toList();
+    List<String> rows = Pattern.compile("(?m)^\\| `([a-z.]+)` \\|")
+        .matcher(DOCUMENTS.get("docs/ARCHITECTURE.md"))
+        .results()
+        .map(row -> row.group(1))
+        .toList();
+    assertThat(rows).isNotEmpty().containsExactlyInAnyOrderElementsOf(packages);
   }
 
   @Test
