@@ -10,7 +10,7 @@ import java.time.Duration;
  * The methods of a {@link Cluster} that break and repair it. {@link #begin} takes any {@link Fault};
  * the others are shortcuts for the common ones.
  */
-abstract sealed class BreakableCluster extends ReadableCluster permits Cluster {
+public abstract sealed class BreakableCluster extends ReadableCluster permits Cluster {
   BreakableCluster(ClusterWorld world) {
     super(world);
   }

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The methods of a {@link Cluster} that read its nodes and its trace. No virtual time passes in them. */
-abstract sealed class ReadableCluster permits BreakableCluster {
+public abstract sealed class ReadableCluster permits BreakableCluster {
   final ClusterWorld world;
   final ClusterRuntime runtime;
 

@@ -10,7 +10,6 @@ import com.sun.source.util.Trees;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.lang.reflect.Modifier;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -51,7 +50,7 @@ public final class SourceCode {
 
   /**
    * The members with these names, each with its Javadoc; without names, the whole class. A comment
-   * names their file. As in the Javadoc, the members of a hidden superclass count as the class's own.
+   * names their file. The members of a sealed superclass count as the class's own, as in {@code Cluster}.
    */
   public static String of(Class<?> type, List<String> names) {
     SourceCode own = read(type);
@@ -59,7 +58,7 @@ public final class SourceCode {
       return own.heading() + own.textOf(own.declarationOf(type));
     }
     List<SourceCode> sources = Stream.concat(
-            Stream.of(own), hiddenSuperclasses(type).map(SourceCode::read))
+            Stream.of(own), sealedSuperclasses(type).map(SourceCode::read))
         .toList();
     StringJoiner shown = new StringJoiner("\n\n");
     String lastHeading = "";
@@ -72,11 +71,9 @@ public final class SourceCode {
     return shown.toString();
   }
 
-  private static Stream<Class<?>> hiddenSuperclasses(Class<?> type) {
+  private static Stream<Class<?>> sealedSuperclasses(Class<?> type) {
     return Stream.iterate(
-        type.getSuperclass(),
-        parent -> parent != null && !Modifier.isPublic(parent.getModifiers()),
-        Class::getSuperclass);
+        type.getSuperclass(), parent -> parent != null && parent.isSealed(), Class::getSuperclass);
   }
 
   private static SourceCode read(Class<?> type) {
