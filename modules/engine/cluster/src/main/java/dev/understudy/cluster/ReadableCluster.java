@@ -32,11 +32,6 @@ public abstract sealed class ReadableCluster permits BreakableCluster {
     return runtime.members.names();
   }
 
-  /** Where the nodes run; empty if all are in this process. */
-  public Optional<Placement> placement() {
-    return world.placement();
-  }
-
   /** True if the cluster runs in virtual time. */
   public boolean isSimulated() {
     return world.isSimulated();
@@ -103,7 +98,9 @@ public abstract sealed class ReadableCluster permits BreakableCluster {
   @Override
   public String toString() {
     try {
-      return placement().isPresent() ? "a cluster of " + members() : view().toString();
+      return world.placement().isPresent()
+          ? "a cluster of " + members()
+          : view().toString();
     } catch (RuntimeException unreadable) {
       return "a cluster of " + members() + ", which cannot be read: " + unreadable.getMessage();
     }

@@ -311,7 +311,7 @@ public final class Entrance {
       }
     }
 
-    /** Ends the call now, because {@code stop()} listens to it and might otherwise wait indefinitely. */
+    /** Ends the call now, because {@code stop()} listens to it and might wait indefinitely. */
     private void endBeforeStop() {
       gracePeriod.giveIfDurable(node.runtime().turns);
       end();
@@ -361,7 +361,7 @@ public final class Entrance {
       return hasEnded() || moment != Moment.WHILE_RUNNING;
     }
 
-    /** The node's answer and the node's end race for this call. Returns true to the one that is first. */
+    /** The node's answer and its end race for this call. Returns true to the first of them. */
     private boolean settle(boolean isEnd) {
       synchronized (Entrance.this) {
         if (isSettled) {

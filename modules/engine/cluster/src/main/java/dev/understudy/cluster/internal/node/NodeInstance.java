@@ -232,7 +232,7 @@ public final class NodeInstance {
     runtime.record(new TraceEvent.Noted(runtime.at(), self(), labelled(remark)));
   }
 
-  /** Notes that this node has stopped by itself. Pictures learn it only of a host, as they show no guests. */
+  /** Notes that this node has stopped by itself. Live pictures are told unless it is a guest. */
   void traceStop(String remark) {
     var note = new TraceEvent.Noted(runtime.at(), self(), labelled(remark));
     if (!isGuest()) {

@@ -381,7 +381,7 @@ abstract sealed class RealTimeWorld implements ClusterWorld permits LocalWorld, 
         .thenCompose(left -> closed);
   }
 
-  /** Called when no node is left. It must lead to a call of {@link #release}. */
+  /** Closes the Vertx once no node is left. An override must also lead to {@link #release}. */
   CompletionStage<Void> leaveVertx() {
     return atMostAMinute(LocalVertx.apartFromCaller(vertx, vertx::close)).thenRun(this::release);
   }
