@@ -24,7 +24,7 @@ public abstract sealed class BreakableCluster extends ReadableCluster permits Cl
    *     world
    */
   public long begin(Fault fault) {
-    return runtime.faults.begin(fault);
+    return core.faults.begin(fault);
   }
 
   /**
@@ -32,19 +32,19 @@ public abstract sealed class BreakableCluster extends ReadableCluster permits Cl
    * reason starts while time passes.
    */
   public void end(long fault) {
-    runtime.faults.end(fault);
+    core.faults.end(fault);
   }
 
   /** Ends all network faults. */
   public void heal() {
-    runtime.faults.heal();
+    core.faults.heal();
   }
 
   // Faults of nodes
 
   /** Crashes a node. It loses its memory, and data that it had not flushed may be lost. */
   public void crash(String name) {
-    runtime.faults.crash(name);
+    core.faults.crash(name);
   }
 
   /**
@@ -52,7 +52,7 @@ public abstract sealed class BreakableCluster extends ReadableCluster permits Cl
    * crash ends. It may be repeated, so it is the outlet for a power switch.
    */
   public void powerOff(String name) {
-    runtime.faults.powerOff(name);
+    core.faults.powerOff(name);
   }
 
   /**
@@ -60,7 +60,7 @@ public abstract sealed class BreakableCluster extends ReadableCluster permits Cl
    * has started: see {@link #isRunning} and {@link #failure}.
    */
   public void restart(String name) {
-    runtime.faults.restart(name);
+    core.faults.restart(name);
   }
 
   /**
@@ -68,46 +68,46 @@ public abstract sealed class BreakableCluster extends ReadableCluster permits Cl
    * further one once something else has restarted the node. A client stays down.
    */
   public void reboot(String name, Duration down) {
-    runtime.faults.reboot(name, down);
+    core.faults.reboot(name, down);
   }
 
   /** Destroys the disk of a crashed node, which then restarts with an empty one. */
   public void loseDisk(String name) {
-    runtime.faults.loseDisk(name);
+    core.faults.loseDisk(name);
   }
 
   /** Pauses a node until it is resumed. The node does not notice. */
   public void pause(String name) {
-    runtime.faults.pause(name);
+    core.faults.pause(name);
   }
 
   /** Pauses a node for this long. */
   public void pause(String name, Duration duration) {
-    runtime.faults.pause(name, duration);
+    core.faults.pause(name, duration);
   }
 
   /** Resumes a paused node. It now handles everything that became due in the meantime. */
   public void resume(String name) {
-    runtime.faults.resume(name);
+    core.faults.resume(name);
   }
 
   /** Makes a node take this long for each event; zero restores full speed. */
   public void slow(String name, Duration perEvent) {
-    runtime.members.running(name);
-    runtime.faults.set("slow " + name, !perEvent.isZero(), () -> new Fault.Slow(name, perEvent));
+    core.members.running(name);
+    core.faults.set("slow " + name, !perEvent.isZero(), () -> new Fault.Slow(name, perEvent));
   }
 
   /** Sets a node's wall clock off by this much; zero corrects it. */
   public void skew(String name, Duration by) {
-    runtime.members.get(name);
-    runtime.faults.set("skew " + name, !by.isZero(), () -> new Fault.Skew(name, by));
+    core.members.get(name);
+    core.faults.set("skew " + name, !by.isZero(), () -> new Fault.Skew(name, by));
   }
 
   // Faults of the network
 
   /** Cuts all links of a node, in both directions. */
   public void isolate(String name) {
-    runtime.faults.replace("alone " + name, new Fault.Isolate(name));
+    core.faults.replace("alone " + name, new Fault.Isolate(name));
   }
 
   /**
@@ -116,12 +116,12 @@ public abstract sealed class BreakableCluster extends ReadableCluster permits Cl
    * Replaces the partition of an earlier call.
    */
   public void partition(String... groups) {
-    runtime.faults.partition(groups);
+    core.faults.partition(groups);
   }
 
   /** Cuts a member off from the other members. It still reaches clients and attached nodes. */
   public void cutOff(String member) {
-    runtime.faults.cutOff(member);
+    core.faults.cutOff(member);
   }
 
   /**
@@ -129,33 +129,33 @@ public abstract sealed class BreakableCluster extends ReadableCluster permits Cl
    * overtake them. They arrive in their order, even if the sender has crashed by then.
    */
   public void hold(String sender, Class<? extends Record> type) {
-    runtime.faults.hold(sender, Require.given("type", type).getSimpleName());
+    core.faults.hold(sender, Require.given("type", type).getSimpleName());
   }
 
   /** Loses everything that {@code from} sends to {@code to}. The way back stays open. */
   public void cut(String from, String to) {
-    runtime.faults.cut(from, to);
+    core.faults.cut(from, to);
   }
 
   /** Undoes a {@link #cut} between these nodes. */
   public void mend(String from, String to) {
-    runtime.faults.mend(from, to);
+    core.faults.mend(from, to);
   }
 
   /** Loses each message with this probability; 0 ends it. */
   public void lose(double probability) {
-    runtime.faults.set("loss", probability != 0, () -> new Fault.Loss(Traffic.ALL, probability));
+    core.faults.set("loss", probability != 0, () -> new Fault.Loss(Traffic.ALL, probability));
   }
 
   /** Duplicates each message with this probability; 0 ends it. */
   public void duplicate(double probability) {
-    runtime.faults.set(
+    core.faults.set(
         "duplication", probability != 0, () -> new Fault.Duplication(Traffic.ALL, probability));
   }
 
   /** Allows messages of one link to overtake each other. That happens only if latencies vary. */
   public void reorder(boolean allowed) {
-    runtime.faults.set("reordering", allowed, () -> new Fault.Reordering(Traffic.ALL));
+    core.faults.set("reordering", allowed, () -> new Fault.Reordering(Traffic.ALL));
   }
 
   /** The network, to set latencies. A fault that begins here does not appear in the trace. */

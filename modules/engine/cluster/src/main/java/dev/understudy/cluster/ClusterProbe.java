@@ -43,12 +43,12 @@ public final class ClusterProbe {
 
   /** The names of all nodes, clients included, in the order in which they joined. */
   public List<String> names() {
-    return cluster.runtime.members.all().stream().map(member -> member.name).toList();
+    return cluster.core.members.all().stream().map(member -> member.name).toList();
   }
 
   /** The faults in effect, by the number that {@link Cluster#end} takes. */
   public Map<Long, Fault> faults() {
-    return cluster.runtime.faults.byNumber();
+    return cluster.core.faults.byNumber();
   }
 
   /** The messages in the network, those of one sender in the order of sending. */
@@ -69,14 +69,14 @@ public final class ClusterProbe {
   /** Fires a timer in the node's next turn, as if its time were up. Does nothing if it is not set. */
   public void expire(String node, String timer) {
     if (cluster.isRunning(node)) {
-      cluster.runtime.members.get(node).node().runtime().timers().expire(timer);
+      cluster.core.members.get(node).node().runtime().timers().expire(timer);
     }
   }
 
   /** The monotonic clock of a node, which may drift. */
   public Duration clock(String node) {
     return Duration.ofNanos(
-        cluster.world.nanosOf(cluster.runtime.members.get(node).name).getAsLong());
+        cluster.world.nanosOf(cluster.core.members.get(node).name).getAsLong());
   }
 
   /** The time left on each timer of a node by its own clock; none if the node is down. */
@@ -84,7 +84,7 @@ public final class ClusterProbe {
     SortedMap<String, Duration> left = new TreeMap<>();
     if (cluster.isRunning(node)) {
       cluster
-          .runtime
+          .core
           .members
           .get(node)
           .node()
@@ -99,6 +99,6 @@ public final class ClusterProbe {
   /** True if the node is running and has a handler for messages like this one. */
   public boolean handles(String node, Record message) {
     return cluster.isRunning(node)
-        && cluster.runtime.members.get(node).node().dispatcher().handles(message);
+        && cluster.core.members.get(node).node().dispatcher().handles(message);
   }
 }

@@ -15,11 +15,11 @@ import java.util.function.Function;
 /** The methods of a {@link Cluster} that read its nodes and its trace. No virtual time passes in them. */
 public abstract sealed class ReadableCluster permits BreakableCluster {
   final ClusterWorld world;
-  final ClusterRuntime runtime;
+  final ClusterRuntime core;
 
   ReadableCluster(ClusterWorld world) {
     this.world = world;
-    runtime = new ClusterRuntime(world);
+    core = new ClusterRuntime(world);
   }
 
   /** The time since this cluster was created. */
@@ -29,7 +29,7 @@ public abstract sealed class ReadableCluster permits BreakableCluster {
 
   /** The names of the members, in the order in which they were started. */
   public List<String> members() {
-    return runtime.members.names();
+    return core.members.names();
   }
 
   /** True if the cluster runs in virtual time. */
@@ -39,12 +39,12 @@ public abstract sealed class ReadableCluster permits BreakableCluster {
 
   /** False while a node is down or starting, and after a disk error has made it stop. */
   public boolean isRunning(String name) {
-    return runtime.members.get(name).isRunning();
+    return core.members.get(name).isRunning();
   }
 
   /** Why a node has stopped by itself, such as a full disk or a refused folder; else empty. */
   public Optional<Throwable> failure(String name) {
-    return Optional.ofNullable(runtime.members.get(name).node().life().failure().result());
+    return Optional.ofNullable(core.members.get(name).node().life().failure().result());
   }
 
   /**
@@ -52,7 +52,7 @@ public abstract sealed class ReadableCluster permits BreakableCluster {
    * first. One that was replaced counts until it finds out.
    */
   public List<String> leaders() {
-    return runtime.inspector.leaders();
+    return core.inspector.leaders();
   }
 
   /**
@@ -63,13 +63,13 @@ public abstract sealed class ReadableCluster permits BreakableCluster {
    * @throws IllegalStateException if the node has not started yet
    */
   public <S extends Record> S state(String name, Class<S> type) {
-    return runtime.inspector.state(name, type);
+    return core.inspector.state(name, type);
   }
 
   /** The same for a state machine whose state is no record, as in {@code state(name, Map.class)}. */
   public <S> S state(CharSequence name, Class<S> type) {
     // With a String, this method would have the same erased parameters as the one for records.
-    return runtime.inspector.state(name.toString(), type);
+    return core.inspector.state(name.toString(), type);
   }
 
   /**
@@ -77,7 +77,7 @@ public abstract sealed class ReadableCluster permits BreakableCluster {
    * reader should copy a collection that it returns.
    */
   public <N extends Node, T> T read(String name, Class<N> type, Function<? super N, T> reader) {
-    return runtime.inspector.read(name, type, reader);
+    return core.inspector.read(name, type, reader);
   }
 
   /**
@@ -86,12 +86,12 @@ public abstract sealed class ReadableCluster permits BreakableCluster {
    * @throws IllegalArgumentException if no node has this class, whether it runs or not
    */
   public <N extends Node, T> Map<String, T> read(Class<N> type, Function<? super N, T> reader) {
-    return runtime.inspector.read(type, reader);
+    return core.inspector.read(type, reader);
   }
 
   /** The nodes and the faults as they are now. */
   public ClusterView view() {
-    return new ClusterView(now(), runtime.inspector.views(), runtime.faults.inWords());
+    return new ClusterView(now(), core.inspector.views(), core.faults.inWords());
   }
 
   /** The {@link #view} as text. A cluster of processes, whose data may be private, names its members. */
@@ -111,7 +111,7 @@ public abstract sealed class ReadableCluster permits BreakableCluster {
    * name. Call it while the node is not flushing, or after {@link Cluster#runFor}.
    */
   public List<SetAside> setAside(String name) {
-    return runtime.members.get(name).journal().setAside();
+    return core.members.get(name).journal().setAside();
   }
 
   /**
@@ -121,7 +121,7 @@ public abstract sealed class ReadableCluster permits BreakableCluster {
    * @throws UnsupportedOperationException in real time
    */
   public long diskBytes(String name) {
-    return world.disk(runtime.members.get(name).name).disk().used();
+    return world.disk(core.members.get(name).name).disk().used();
   }
 
   // The trace
@@ -135,13 +135,13 @@ public abstract sealed class ReadableCluster permits BreakableCluster {
    * @see Trace#hasShortenedHistory
    */
   public Trace trace() {
-    return runtime.events.trace();
+    return core.events.trace();
   }
 
   /** Adds a remark to the trace, on the lane of this node: what a test did to it, for example. */
   public void note(String name, String remark) {
-    runtime.members.checkKnown(name);
-    runtime.events.recorder.add(new TraceEvent.Noted(now().toNanos(), name, remark));
+    core.members.checkKnown(name);
+    core.events.recorder.add(new TraceEvent.Noted(now().toNanos(), name, remark));
   }
 
   /**
@@ -150,7 +150,7 @@ public abstract sealed class ReadableCluster permits BreakableCluster {
    * keep(EVENTS)}, a check says "unknown" instead of "linearizable".
    */
   public void keep(Recorder.Keep much) {
-    runtime.events.keep(much);
+    core.events.keep(much);
   }
 
   /**
@@ -159,6 +159,6 @@ public abstract sealed class ReadableCluster permits BreakableCluster {
    * flushed records are not reported. In real time the event loops of the nodes call the listener.
    */
   public void listen(Consumer<TraceEvent> listener) {
-    runtime.events.listen(listener);
+    core.events.listen(listener);
   }
 }

@@ -86,7 +86,7 @@ public final class SteadyWriter {
       throw new IllegalStateException(
           "'" + name + "' has nobody to write to: start the members first");
     }
-    for (Member member : cluster.runtime.members.all()) {
+    for (Member member : cluster.core.members.all()) {
       if (member.lastStarted() != null
           && member.lastStarted().verticle() instanceof MachineHost host) {
         host.checkHasKeys("a SteadyWriter");

@@ -65,7 +65,7 @@ abstract class PowerContract {
   }
 
   int starts(String name) {
-    return cluster.world.change(() -> cluster.runtime.members.get(name).incarnation());
+    return cluster.world.change(() -> cluster.core.members.get(name).incarnation());
   }
 
   void awaitStart(String name, int number) {
@@ -131,7 +131,7 @@ abstract class PowerContract {
       assertThat(cluster.isRunning("athens")).isFalse();
       cluster.restart("athens");
     }
-    assertThat(cluster.runtime.faults.byNumber()).isEmpty();
+    assertThat(cluster.core.faults.byNumber()).isEmpty();
     assertThat(wordsOf("athens")).containsExactly("kept");
   }
 
@@ -148,7 +148,7 @@ abstract class PowerContract {
     assertThat(List.of("athens", "bob")).noneMatch(cluster::isRunning);
     cluster.loseDisk("athens");
     cluster.restart("athens");
-    assertThat(cluster.runtime.faults.byNumber()).isEmpty();
+    assertThat(cluster.core.faults.byNumber()).isEmpty();
     assertThat(wordsOf("athens")).isEmpty();
   }
 

@@ -91,7 +91,7 @@ class CellValuesTest {
         // BreakableCluster.java
         /** Ends all network faults. */
         public void heal() {
-          runtime.faults.heal();
+          core.faults.heal();
         }""");
     assertThat(Display.source(Cluster.class, "runFor", "await", "now").text().lines())
         .filteredOn(line -> line.startsWith("//"))
