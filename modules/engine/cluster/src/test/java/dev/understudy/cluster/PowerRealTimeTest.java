@@ -95,7 +95,7 @@ class PowerRealTimeTest extends PowerContract {
 
   @Test
   @DisplayName("A crash does not return while one of the victim's messages is being handed over")
-  void cutOffWaitsForADelivery() throws InterruptedException {
+  void killWaitsForADelivery() throws InterruptedException {
     Life life = new Probe().instance.life();
     Thread crash = new Thread(life::kill);
     boolean wasAlive = life.unlessKilled(() -> {

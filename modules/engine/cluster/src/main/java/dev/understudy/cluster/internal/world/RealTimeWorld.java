@@ -366,6 +366,7 @@ abstract sealed class RealTimeWorld implements ClusterWorld permits LocalWorld, 
   }
 
   @Override
+  @SuppressWarnings("FutureReturnValueIgnored") // the promise gets its result or failure
   public Future<Void> shutdown() {
     Promise<Void> done = promiseForCaller(failures.ofCallers);
     AfterChange.of(this::end).whenComplete(done::complete);
