@@ -26,8 +26,8 @@ record Link(Setup setup, Duration at, List<Move> moves) {
    *
    * @param mission "" for free play
    * @param nodes the number of members; 0 for the game's usual one
-   * @param order messages first if the link names none; a {@link Replay} has its own
-   * @param offload fixed if the link names none; a {@link Replay} has its own
+   * @param order seeded if the link names none; a {@link Replay} has its own
+   * @param offload seeded if the link names none; a {@link Replay} has its own
    */
   record Setup(
       String game, String mission, long seed, int nodes, WakeOrder order, OffloadTime offload) {}
@@ -54,8 +54,8 @@ record Link(Setup setup, Duration at, List<Move> moves) {
         fields.getOrDefault("mission", ""),
         number(fields.getOrDefault("seed", "1")),
         number(fields.getOrDefault("nodes", "0")),
-        WakeOrder.of(fields.getOrDefault("order", WakeOrder.MESSAGES_FIRST.word())),
-        OffloadTime.of(fields.getOrDefault("offload", OffloadTime.FIXED.word())));
+        WakeOrder.of(fields.getOrDefault("order", WakeOrder.SEEDED.word())),
+        OffloadTime.of(fields.getOrDefault("offload", OffloadTime.SEEDED.word())));
     return new Link(setup, at, moves);
   }
 

@@ -83,7 +83,7 @@ public final class RecordedMissions {
           .getBytes());
       long endMillis = LiveRun.LONGEST.toMillis();
       for (String game : games) {
-        Link whole = Link.parse("mission=%s&game=%s&nodes=%s&seed=%s&order=seeded&at=%s&moves=%s"
+        Link whole = Link.parse("mission=%s&game=%s&nodes=%s&seed=%s&at=%s&moves=%s"
             .formatted(
                 mission.name(),
                 game,

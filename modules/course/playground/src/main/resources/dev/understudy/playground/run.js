@@ -23,10 +23,8 @@ export class Run {
     this.seed = link.get('seed') ?? this.mission?.seed ?? 1;
     this.nodes = Number(link.get('nodes') ?? this.mission?.nodes ?? this.game.sizes[0] ?? 0);
     this.moves = (isRecorded ? this.mission.solution : link.get('moves') ?? '').split(',').filter(Boolean);
-    // A link with moves or an order keeps its run: the server plays the older rule for each field that it lacks.
-    const unnamed = this.moves.length || link.has('order') || this.game.isReplay ? '' : 'seeded';
-    this.order = link.get('order') ?? unnamed;
-    this.offload = link.get('offload') ?? unnamed;
+    this.order = link.get('order') ?? 'seeded';
+    this.offload = link.get('offload') ?? 'seeded';
     this.harmsOriginal = isRecorded || undefined; // until the server has played originalLink
     this.goTo(Number(link.get('at') ?? (this.game.isReplay ? END : 0)) || 0);
   }

@@ -201,14 +201,12 @@ class PlaygroundBrowserTest {
 
   @Test
   @DisplayName(
-      "A new link records the wake order and the offload time, and an older one gains none")
+      "A link records the wake order and the offload time")
   void wakeOrder() throws Exception {
     open("game=bully&at=900&moves=500:pause:athens");
-    assertThat(rememberedLink()).contains("seed=1&at=900");
-    open("game=bully&at=900");
     assertThat(rememberedLink()).contains("seed=1&order=seeded&offload=seeded&at=900");
-    open("game=bully&order=seeded&at=900");
-    assertThat(rememberedLink()).contains("seed=1&order=seeded&at=900");
+    open("game=bully&order=messages-first&at=900");
+    assertThat(rememberedLink()).contains("seed=1&order=messages-first&offload=seeded&at=900");
   }
 
   private static String rememberedLink() throws Exception {

@@ -56,27 +56,27 @@ class PlaygroundTest {
   }
 
   @Test
-  @DisplayName("A link without a wake order has the fixed one, as in release 1.2")
+  @DisplayName("A link has the seeded wake order unless it names the other")
   void wakeOrder() {
     String link = "game=bully&at=2000&moves=500:pause:athens,1500:resume:athens";
     assertThat(table.scene(link).hash())
-        .isEqualTo("7111883104173355424")
-        .isNotEqualTo(table.scene(link + "&order=seeded").hash());
+        .isEqualTo(table.scene(link + "&order=seeded").hash())
+        .isNotEqualTo(table.scene(link + "&order=messages-first").hash());
   }
 
   @Test
-  @DisplayName("A link without an offload time has the fixed one, and so has its cell")
+  @DisplayName("A link has the seeded offload time unless it names the other, and so has its cell")
   void offloadTime(@TempDir Path folder) throws IOException {
     String node = Table.node("offload(() -> \"done\", job -> traceRole(job.result(), 1));");
     Path file = Files.writeString(folder.resolve("Mine.java"), node);
-    String old = "game=yours&order=seeded&at=1000";
+    String link = "game=yours&at=1000";
     try (Table own = new Table(Guest.node(file), Table.PATIENCE)) {
-      assertThat(own.scene(old).hash())
-          .isEqualTo(own.scene(old + "&offload=fixed").hash())
-          .isNotEqualTo(own.scene(old + "&offload=seeded").hash());
-      assertThat(own.playground.asJava(Link.parse(old))).contains("(OffloadTime.FIXED)");
-      assertThat(own.playground.asJava(Link.parse(old + "&offload=seeded")))
-          .contains("(OffloadTime.SEEDED)");
+      assertThat(own.scene(link).hash())
+          .isEqualTo(own.scene(link + "&offload=seeded").hash())
+          .isNotEqualTo(own.scene(link + "&offload=fixed").hash());
+      assertThat(own.playground.asJava(Link.parse(link))).contains("(OffloadTime.SEEDED)");
+      assertThat(own.playground.asJava(Link.parse(link + "&offload=fixed")))
+          .contains("(OffloadTime.FIXED)");
     }
   }
 

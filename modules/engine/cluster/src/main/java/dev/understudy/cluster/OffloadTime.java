@@ -6,8 +6,7 @@ import java.util.Locale;
  * How long the work of {@link Node#offload} takes in a simulation. A run in which no node offloads
  * work is the same with both values.
  *
- * <p>{@link Cluster#offloadTime} sets it for one cluster, and {@code -Dunderstudy.offloadTime=fixed}
- * for all clusters of a JVM.
+ * <p>{@link Cluster#offloadTime} sets it for a cluster.
  */
 public enum OffloadTime {
   /**
@@ -17,22 +16,9 @@ public enum OffloadTime {
   SEEDED,
 
   /**
-   * Every job takes 400 ms, as up to release 1.3. This hides the mistake of a node that does not
-   * expect a result so early. A schedule, link or replay line that names no time has this one.
+   * Every job takes 400 ms. This hides the mistake of a node that does not expect a result so early.
    */
   FIXED;
-
-  /** The system property that sets the default. */
-  public static final String PROPERTY = "understudy.offloadTime";
-
-  /**
-   * The time of a new cluster: that of {@code -Dunderstudy.offloadTime}, or else {@link #SEEDED}.
-   *
-   * @throws IllegalArgumentException if the property has another value than a {@link #word}
-   */
-  public static OffloadTime byDefault() {
-    return parse("-D" + PROPERTY, System.getProperty(PROPERTY, SEEDED.word()));
-  }
 
   /**
    * The value with this {@link #word}.
@@ -40,21 +26,17 @@ public enum OffloadTime {
    * @throws IllegalArgumentException if there is none
    */
   public static OffloadTime of(String word) {
-    return parse("the offload time", word);
-  }
-
-  /** Its name in properties, files and links: {@code seeded} or {@code fixed}. */
-  public String word() {
-    return name().toLowerCase(Locale.ROOT);
-  }
-
-  private static OffloadTime parse(String source, String word) {
     for (OffloadTime time : values()) {
       if (time.word().equals(word)) {
         return time;
       }
     }
     throw new IllegalArgumentException(
-        source + " is '" + word + "': give " + SEEDED.word() + " or " + FIXED.word());
+        "the offload time is '" + word + "': give " + SEEDED.word() + " or " + FIXED.word());
+  }
+
+  /** Its name in options, files and links: {@code seeded} or {@code fixed}. */
+  public String word() {
+    return name().toLowerCase(Locale.ROOT);
   }
 }

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-@Isolated("sets a system property")
 class OffloadTimeTest {
   private static final int JOBS = 50;
 
@@ -75,11 +74,6 @@ class OffloadTimeTest {
     return run(cluster, JOBS).athens().millis;
   }
 
-  @AfterEach
-  void clearProperty() {
-    System.clearProperty(OffloadTime.PROPERTY);
-  }
-
   @Test
   @DisplayName("A job takes from 1 to 400 ms, and about half of the jobs take at most 10 ms")
   void range() {
@@ -135,18 +129,5 @@ class OffloadTimeTest {
     assertThat(millis(Cluster.simulated(1).offloadTime(OffloadTime.FIXED)))
         .hasSize(JOBS)
         .containsOnly(400L);
-  }
-
-  @Test
-  @DisplayName("One property fixes the time in all clusters, and a wrong value is refused")
-  void property() {
-    System.setProperty(OffloadTime.PROPERTY, "fixed");
-    assertThat(millis(Cluster.simulated(1))).containsOnly(400L);
-    assertThat(millis(Cluster.simulated(1).offloadTime(OffloadTime.SEEDED)))
-        .anyMatch(millis -> millis < 400);
-    System.setProperty(OffloadTime.PROPERTY, "old");
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> Cluster.simulated(1))
-        .withMessage("-Dunderstudy.offloadTime is 'old': give seeded or fixed");
   }
 }

@@ -51,10 +51,7 @@ public record Batch(Subject subject, List<Result> results) {
       problems.add(new Report(subject, run.schedule(), run.violation().orElseThrow())
           .with(
               "again",
-              "./lab soak " + subject.name() + " --seeds 1 --seed "
-                  + run.schedule().seed() + " --wake-order "
-                  + run.schedule().wakeOrder().word() + " --offload-time "
-                  + run.schedule().offloadTime().word())
+              "./lab soak " + subject.name() + " --seeds 1 --seed " + run.schedule().seed())
           .text());
     }
     neverSeen()

@@ -95,10 +95,10 @@ class OffloadScheduleTest {
   }
 
   @Test
-  @DisplayName("The replay line of a batch records the offload time")
+  @DisplayName("The replay line of a batch needs only the seed")
   void replayLine() {
     assertThat(Batch.of(new KeeperSubject(Keeper.Hasty::new), 1, 30).problems())
         .isNotEmpty()
-        .allMatch(problem -> problem.contains(" --wake-order seeded --offload-time seeded\n"));
+        .allMatch(problem -> problem.matches("(?s).*lab soak keeper --seeds 1 --seed \\d+\n.*"));
   }
 }

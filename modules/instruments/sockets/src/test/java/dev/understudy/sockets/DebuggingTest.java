@@ -59,40 +59,39 @@ class DebuggingTest {
     assertThat(report()).endsWith(run);
     assertThat(played).containsOnly(seed);
 
-    System.setProperty("understudy.seed", "1_KILL.7.0.1.1");
+    System.setProperty("understudy.seed", "1_v2_KILL.7.0.1.1");
     assertThatThrownBy(this::report).hasMessageContaining("give a whole number");
   }
 
   @Test
-  @DisplayName(
-      "A line of release 1.2 still finds its step, and a fault that finds none is warned of")
-  void released() {
+  @DisplayName("A line of another format is refused, and a fault that finds no step is warned of")
+  void otherLines() {
     System.setProperty("understudy.seed", "1_KILL.0.1udip9k.2.900");
-    assertThat(report())
-        .contains("just after it received from paris: GET /")
-        .endsWith("=" + System.getProperty("understudy.seed"));
+    assertThatThrownBy(this::report).hasMessageContaining("give a whole number");
     System.setProperty("understudy.seed", "1_v2_KILL.0.1udip9k.2.900");
     assertThat(report()).contains("only 0 of the 1 faults");
   }
 
   @ParameterizedTest
-  @CsvSource({"_, false", "_v2_, false", "-seeded_v2_, true"})
+  @CsvSource({"_v2_, false", "-seeded_v2_, true"})
   @DisplayName("After a pause, a timer overtakes a message only in a line that names that order")
   void wakeOrder(String marks, boolean overtakes) {
-    List<World> worlds = new ArrayList<>();
+    List<String> seen = new ArrayList<>();
     WorldChaos<?> search = WorldChaos.of(world -> {
-      worlds.add(world);
-      world
-          .node("rome")
-          .run(vertx ->
-              Stage.answering(vertx, "rome").listen(80).map(it -> vertx.setTimer(50, timer -> {})));
-      return Stage.get(world.vertx(), "rome");
+      seen.clear();
+      world.node("rome").run(vertx -> {
+        vertx.setTimer(50, timer -> seen.add("timer"));
+        return vertx.eventBus().consumer("rome", news -> seen.add("message")).completion();
+      });
+      return world.vertx().setTimer(20, timer -> world.vertx().eventBus().send("rome", "news"));
     });
+    List<String> first = new ArrayList<>();
     for (int seed = 1; seed <= 10; seed++) {
       System.setProperty("understudy.seed", seed + marks + "PAUSE.0.0.0.100");
       search.faults("rome").search(1).assertKept();
+      first.add(seen.get(0));
     }
-    assertThat(worlds.stream().anyMatch(World::hasTimerOvertaken)).isEqualTo(overtakes);
+    assertThat(first.contains("timer")).isEqualTo(overtakes);
   }
 
   @Test

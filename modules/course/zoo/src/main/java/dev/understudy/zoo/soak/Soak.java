@@ -45,8 +45,8 @@ public final class Soak {
   private final Consumer<String> progress;
   private final SoakFigures figures;
   private final SortedMap<String, Integer> failures = new TreeMap<>(); // by subject and invariant
-  private WakeOrder wakeOrder = WakeOrder.byDefault();
-  private OffloadTime offloadTime = OffloadTime.byDefault();
+  private WakeOrder wakeOrder = WakeOrder.SEEDED;
+  private OffloadTime offloadTime = OffloadTime.SEEDED;
 
   /**
    * Creates a soak.

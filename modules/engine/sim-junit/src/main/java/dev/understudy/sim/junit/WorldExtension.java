@@ -1,9 +1,7 @@
 package dev.understudy.sim.junit;
 
 import dev.understudy.sim.HttpDiagram;
-import dev.understudy.sim.WakeOrder;
 import dev.understudy.sim.World;
-import dev.understudy.sim.internal.ReplaySeed;
 import dev.understudy.sim.internal.StepLog;
 import io.vertx.core.eventbus.DeliveryContext;
 import java.io.IOException;
@@ -41,19 +39,21 @@ final class WorldExtension implements TestTemplateInvocationContextProvider {
   @Override
   public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(
       ExtensionContext context) {
-    List<ReplaySeed> seeds = seeds(context.getRequiredTestMethod().getAnnotation(WorldTest.class));
-    Fingerprint first = new Fingerprint(seeds.get(0).number());
+    List<Long> seeds = seeds(context.getRequiredTestMethod().getAnnotation(WorldTest.class));
+    Fingerprint first = new Fingerprint(seeds.get(0));
     List<TestTemplateInvocationContext> runs = new ArrayList<>();
-    seeds.forEach(seed -> runs.add(new Run(seed, "seed " + seed.number(), first)));
+    seeds.forEach(seed -> runs.add(new Run(seed, "seed " + seed, first)));
     runs.add(1, new Run(seeds.get(0), "seed " + first.repeatedSeed + " again", first));
     return runs.stream();
   }
 
-  private static List<ReplaySeed> seeds(WorldTest test) {
+  private static List<Long> seeds(WorldTest test) {
     String only = System.getProperty(PROPERTY);
     if (only != null) {
+      refuseOtherWakeOrder();
       try {
-        return List.of(ReplaySeed.parse(only.split("_", 2)[0])); // a search adds its faults
+        // A search adds its wake order and its faults.
+        return List.of(Long.parseLong(only.replaceFirst("(-seeded)?(_.*)?$", "")));
       } catch (NumberFormatException wrong) {
         throw new ExtensionConfigurationException(
             "-D" + PROPERTY + " must be a whole number but is '" + only
@@ -66,8 +66,16 @@ final class WorldExtension implements TestTemplateInvocationContextProvider {
     }
     return Stream.iterate(test.firstSeed(), seed -> seed + 1)
         .limit(test.seeds())
-        .map(seed -> new ReplaySeed(seed, WakeOrder.byDefault()))
         .toList();
+  }
+
+  /** Up to release 1.6.0 this property changed the run, and the replay line did not say so. */
+  private static void refuseOtherWakeOrder() {
+    if ("messages-first".equals(System.getProperty("understudy.wakeOrder"))) {
+      throw new ExtensionConfigurationException("-Dunderstudy.wakeOrder has no effect, so this"
+          + " seed may play another run: remove the property, and begin the test with"
+          + " world.wakeOrder(WakeOrder.MESSAGES_FIRST)");
+    }
   }
 
   /** The fingerprint of the first run, and the first seed with which this test has failed. */
@@ -97,7 +105,7 @@ final class WorldExtension implements TestTemplateInvocationContextProvider {
     }
   }
 
-  private record Run(ReplaySeed seed, String name, Fingerprint fingerprint)
+  private record Run(long seed, String name, Fingerprint fingerprint)
       implements TestTemplateInvocationContext {
     @Override
     public String getDisplayName(int invocationIndex) {
@@ -116,16 +124,14 @@ final class WorldExtension implements TestTemplateInvocationContextProvider {
           AfterEachCallback,
           TestExecutionExceptionHandler {
     private final long seed;
-    private final WakeOrder order;
     private final Fingerprint fingerprint;
     private final Deque<String> lastMessages = new ArrayDeque<>();
     private World world;
     private StepLog steps; // null unless this run is compared with another
     private boolean hasSockets;
 
-    OneWorld(ReplaySeed seed, Fingerprint fingerprint) {
-      this.seed = seed.number();
-      this.order = seed.order();
+    OneWorld(long seed, Fingerprint fingerprint) {
+      this.seed = seed;
       this.fingerprint = fingerprint;
     }
 
@@ -137,7 +143,7 @@ final class WorldExtension implements TestTemplateInvocationContextProvider {
     @Override
     public World resolveParameter(ParameterContext parameter, ExtensionContext context) {
       if (world == null) {
-        world = World.fromSeed(seed).wakeOrder(order);
+        world = World.fromSeed(seed);
         steps = fingerprint.record(world);
         hasSockets = enableSockets(world);
         world.vertx().eventBus().addInboundInterceptor(this::remember);
@@ -195,7 +201,7 @@ final class WorldExtension implements TestTemplateInvocationContextProvider {
         throw failure; // a failed assumption skips the test
       }
       String replay =
-          "\nreplay: -D" + PROPERTY + "=" + (world == null ? seed : ReplaySeed.of(world));
+          "\nreplay: -D" + PROPERTY + "=" + seed;
       if (fingerprint.failedSeed != null && fingerprint.failedSeed == seed) {
         throw new TestAbortedException("the failure of seed " + seed + " is reported already");
       }

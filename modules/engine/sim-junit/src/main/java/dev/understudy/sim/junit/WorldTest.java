@@ -16,9 +16,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>{@code @BeforeEach} and {@code @AfterEach} methods that take a {@code World} get the same one
  * as the test. It is closed after them.
  *
- * <p>A failure names its seed; {@code -Dunderstudy.seed=17} runs only seed 17. If an overdue timer
- * ran ahead of a message, the line says {@code 17-seeded}: a number alone is played with {@link
- * dev.understudy.sim.WakeOrder#MESSAGES_FIRST}.
+ * <p>A failure names its seed; {@code -Dunderstudy.seed=17} runs only seed 17. It has the same run
+ * alone as among the others.
  *
  * <p>With the module {@code understudy-sockets}, the world has sockets from its start, and a failure
  * draws its HTTP requests and answers into {@code target/diagrams}. {@code -Dunderstudy.diagrams}

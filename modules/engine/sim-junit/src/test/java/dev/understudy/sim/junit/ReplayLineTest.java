@@ -1,7 +1,7 @@
 package dev.understudy.sim.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import dev.understudy.sim.WakeOrder;
 import dev.understudy.sim.World;
@@ -13,8 +13,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.platform.testkit.engine.EngineTestKit;
+import org.junit.platform.testkit.engine.Events;
 
-@Isolated("sets system properties that every world reads")
+@Isolated("sets system properties that every @WorldTest reads")
 class ReplayLineTest {
   private static final String SEED = "understudy.seed";
 
@@ -39,7 +41,7 @@ class ReplayLineTest {
   @AfterEach
   void clearProperties() {
     System.clearProperty(SEED);
-    System.clearProperty(WakeOrder.PROPERTY);
+    System.clearProperty("understudy.wakeOrder");
   }
 
   private static List<String> failures() {
@@ -47,28 +49,25 @@ class ReplayLineTest {
   }
 
   @Test
-  @DisplayName("A replay line records the wake order, and a number alone puts the messages first")
-  void recordsTheOrder() {
+  @DisplayName("A seed has the same run alone and among many, also with the suffix of 1.6.0")
+  void aloneAndAmongMany() {
     String failure = failures().get(0);
-    String seed = failure.replaceFirst("(?s).*replay: -Dunderstudy.seed=(\\S+).*", "$1");
-    System.setProperty(SEED, seed);
-    assertThat(failures()).containsExactly(failure);
-
-    System.setProperty(SEED, seed.replace("-seeded", ""));
-    assertThat(failures()).isEmpty();
-
-    System.setProperty(WakeOrder.PROPERTY, "seeded");
-    assertThat(failures()).containsExactly(failure);
+    String seed = failure.replaceFirst("(?s).*replay: -Dunderstudy.seed=(\\d+).*", "$1");
+    for (String suffix : List.of("", "-seeded", "-seeded_v2_KILL.0.0.1.1")) {
+      System.setProperty(SEED, seed + suffix);
+      assertThat(failures()).as(suffix).containsExactly(failure);
+    }
   }
 
   @Test
-  @DisplayName("One property puts the messages first in all worlds, and a wrong value is refused")
-  void oneSetting() {
-    System.setProperty(WakeOrder.PROPERTY, "messages-first");
-    assertThat(failures()).isEmpty();
-
-    System.setProperty(WakeOrder.PROPERTY, "old");
-    assertThatThrownBy(() -> World.fromSeed(1))
-        .hasMessage("-Dunderstudy.wakeOrder is 'old': give seeded or messages-first");
+  @DisplayName("A replay is refused if it counts on a property for its wake order")
+  void formerProperty() {
+    System.setProperty(SEED, "1");
+    System.setProperty("understudy.wakeOrder", "messages-first");
+    Events containers = EngineTestKit.engine("junit-jupiter")
+        .selectors(selectClass(ExpectsTheMessageFirst.class))
+        .execute()
+        .containerEvents();
+    assertThat(WorldExtensionTest.failures(containers)).singleElement().asString().contains("begin the test with world.wakeOrder");
   }
 }

@@ -283,7 +283,7 @@ public final class DrillCommand implements Callable<Integer> {
         protocol.map(DrillCommand::memberClass).orElse("Replica"),
         kind,
         EnumNames.named("victim", victim, Victim.values()),
-        wakeOrder.value(seeds.isSingle() && kind == Failure.PAUSE, console));
+        wakeOrder.value());
   }
 
   private static String memberClass(FailoverDrill.Protocol protocol) {

@@ -38,6 +38,6 @@ record DrillTask(
   String replay(long seed) {
     return "./lab drill --mode " + typedMode + takeover + " --failure " + EnumNames.word(failure)
         + " --victim " + EnumNames.word(victim) + " --seed " + seed
-        + (failure == Failure.PAUSE ? " --wake-order " + wakeOrder.word() : "");
+        + (wakeOrder == WakeOrder.SEEDED ? "" : " --wake-order " + wakeOrder.word());
   }
 }

@@ -83,8 +83,8 @@ public final class SoakCommand implements Callable<Integer> {
   @Option(
       names = "--offload-time",
       paramLabel = "TIME",
-      description = "how long a node's offloaded work takes: seeded, or fixed at 400 ms; unless"
-          + " given, fixed for the run of one --seed, and otherwise seeded")
+      description = "how long a node's offloaded work takes: seeded, or fixed at 400 ms; seeded"
+          + " unless given")
   private String offloadTime;
 
   @Option(
@@ -134,8 +134,9 @@ public final class SoakCommand implements Callable<Integer> {
         failure -> keep(failure, folder),
         console::tell,
         first);
-    soak.wakeOrder(wakeOrder.value(isReplay(), console));
+    soak.wakeOrder(wakeOrder.value());
     soak.offloadTime(offloadTime());
+    warnOfEarlierLine();
     Duration length =
         Duration.ofMillis((long) ((minutes == null ? MOST_MINUTES : minutes) * 60_000));
     try (Stoppable stoppable = new Stoppable(interruption)) {
@@ -164,19 +165,18 @@ public final class SoakCommand implements Callable<Integer> {
             "--minutes ended after " + figures.completeSeeds() + " of " + seeds + " seeds");
   }
 
-  /** Whether the options are those of a subject's replay line. */
-  private boolean isReplay() {
-    boolean isOneRun = names.size() == 1 && seed != null && seeds != null && seeds == 1;
-    return isOneRun && named(scenarios, Scenario::name).isEmpty();
+  private OffloadTime offloadTime() {
+    return offloadTime == null
+        ? OffloadTime.SEEDED
+        : EnumNames.named("offload time", offloadTime, OffloadTime.values());
   }
 
-  /** A replay line that names no time is from a release that had only the fixed one. */
-  private OffloadTime offloadTime() {
-    if (offloadTime != null) {
-      return EnumNames.named("offload time", offloadTime, OffloadTime.values());
+  /** The replay lines of releases before 2.0.0 named the offload time, and today's do not. */
+  private void warnOfEarlierLine() {
+    if (offloadTime != null && seed != null && seeds != null && seeds == 1) {
+      console.tell("lab: if this line is from a release before 2.0.0, its seed may now draw other"
+          + " faults. Run it in that release, and give the schedule that it saves to ./lab replay");
     }
-    boolean isChosen = System.getProperty(OffloadTime.PROPERTY) != null;
-    return isReplay() && !isChosen ? OffloadTime.FIXED : OffloadTime.byDefault();
   }
 
   private void check() {

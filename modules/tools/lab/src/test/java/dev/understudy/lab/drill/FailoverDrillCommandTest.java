@@ -124,11 +124,13 @@ class FailoverDrillCommandTest extends InEmptyProject {
   }
 
   @Test
-  @DisplayName("The replay line of a pause records the wake order; without one, messages are first")
+  @DisplayName("One seed has the wake order of many, and a replay line names any other")
   void wakeOrder() {
-    assertThat(task("--seeds 1").replay(7)).endsWith("--seed 7 --wake-order seeded");
-    assertThat(task("--seed 7 --wake-order seeded").wakeOrder()).isEqualTo(WakeOrder.SEEDED);
-    assertThat(task("--seed 7").wakeOrder()).isEqualTo(WakeOrder.MESSAGES_FIRST);
+    assertThat(task("--seed 7")).isEqualTo(task("--seeds 9"));
+    assertThat(task("--seed 7 --wake-order seeded")).isEqualTo(task("--seeds 9"));
+    assertThat(task("--seeds 9").replay(7)).endsWith("--seed 7");
+    assertThat(task("--seeds 9 --wake-order messages-first").replay(7))
+        .endsWith("--seed 7 --wake-order messages-first");
   }
 
   private static DrillTask task(String options) {

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import picocli.CommandLine;
 
-@Isolated("sets a system property")
 class SoakOffloadTest extends InEmptyProject {
   private static final class Worker extends Node {
     long millis;
@@ -106,11 +105,6 @@ class SoakOffloadTest extends InEmptyProject {
     return timing.millis().get(7L);
   }
 
-  @AfterEach
-  void clearProperty() {
-    System.clearProperty(OffloadTime.PROPERTY);
-  }
-
   @Test
   @DisplayName("A soak names an exception that it passed over, and still holds")
   void passedOver() throws InterruptedException {
@@ -127,23 +121,13 @@ class SoakOffloadTest extends InEmptyProject {
   }
 
   @Test
-  @DisplayName(
-      "A replay line repeats its run, and one that names no offload time has the fixed one")
-  void replayLine() {
-    assertThat(millisOfSeed7("--seeds 1 --wake-order seeded --offload-time seeded"))
+  @DisplayName("A seed has the same offload time alone and among many, unless the option differs")
+  void aloneAndAmongMany() {
+    assertThat(millisOfSeed7("--seeds 1"))
         .isEqualTo(millisOfSeed7("--seeds 2"))
+        .isEqualTo(millisOfSeed7("--seeds 1 --wake-order seeded --offload-time seeded"))
         .isLessThan(400);
-    assertThat(millisOfSeed7("--seeds 1 --wake-order seeded")).isEqualTo(400);
-    assertThat(millisOfSeed7("--seeds 2 --offload-time fixed")).isEqualTo(400);
-  }
-
-  @Test
-  @DisplayName("Without the option, the property decides")
-  void property() {
-    System.setProperty(OffloadTime.PROPERTY, "seeded");
-    assertThat(millisOfSeed7("--seeds 1")).isLessThan(400);
-    System.setProperty(OffloadTime.PROPERTY, "fixed");
-    assertThat(millisOfSeed7("--seeds 2")).isEqualTo(400);
+    assertThat(millisOfSeed7("--seeds 1 --offload-time fixed")).isEqualTo(400);
   }
 
   @Test

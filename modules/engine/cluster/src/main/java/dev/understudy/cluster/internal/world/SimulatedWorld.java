@@ -67,7 +67,7 @@ public final class SimulatedWorld implements ClusterWorld {
   private final Map<String, NodeInstance> newest = new LinkedHashMap<>(); // by name
   private final Set<Runnable> dueAtClose = new LinkedHashSet<>();
   private boolean isClosed;
-  private OffloadTime offloadTime = OffloadTime.byDefault();
+  private OffloadTime offloadTime = OffloadTime.SEEDED;
 
   /** Controls this world step by step; null while it runs by itself. */
   private Stepper steps;

@@ -4,6 +4,7 @@ import dev.understudy.chaos.StorylineRun;
 import dev.understudy.chaos.Violation;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.sim.SimulatedNode;
+import dev.understudy.sim.WakeOrder;
 import dev.understudy.sim.World;
 import dev.understudy.sockets.WorldChaos.Mishap;
 import dev.understudy.sockets.internal.search.SearchPlan.Promise;
@@ -39,7 +40,7 @@ final class WorldRun<S> {
   Throwable thrown;
 
   private final SearchPlan<S> plan;
-  private final ReplayLine.Rules rules;
+  private final WakeOrder order;
   private final List<String> nodes; // those of the set-up
   private final World world;
   private final List<Outage> outages;
@@ -49,9 +50,9 @@ final class WorldRun<S> {
   private final Supervisor supervisor;
   private final Map<String, Mishap> inForce = new TreeMap<>(); // by node
 
-  private WorldRun(SearchPlan<S> plan, ReplayLine.Rules rules, World world, List<Outage> outages) {
+  private WorldRun(SearchPlan<S> plan, WakeOrder order, World world, List<Outage> outages) {
     this.plan = plan;
-    this.rules = rules;
+    this.order = order;
     this.world = world;
     this.outages = outages;
     inside = plan.inside().apply(world);
@@ -74,29 +75,29 @@ final class WorldRun<S> {
   /** Plays the outages in a new world. */
   static <S> WorldRun<S> play(
       SearchPlan<S> plan,
-      ReplayLine.Rules rules,
+      WakeOrder order,
       long seed,
       List<Outage> outages,
       Consumer<World> observer) {
-    return run(plan, rules, seed, outages, observer, WorldRun::play);
+    return run(plan, order, seed, outages, observer, WorldRun::play);
   }
 
   /** Plays only the time of the faults, and without any, to learn the steps of the targets. */
-  static <S> WorldRun<S> rehearse(SearchPlan<S> plan, ReplayLine.Rules rules, long seed) {
+  static <S> WorldRun<S> rehearse(SearchPlan<S> plan, WakeOrder order, long seed) {
     return run(
-        plan, rules, seed, List.of(), world -> {}, run -> run.runUntil(run.faultsEnd, () -> false));
+        plan, order, seed, List.of(), world -> {}, run -> run.runUntil(run.faultsEnd, () -> false));
   }
 
   private static <S> WorldRun<S> run(
       SearchPlan<S> plan,
-      ReplayLine.Rules rules,
+      WakeOrder order,
       long seed,
       List<Outage> outages,
       Consumer<World> observer,
       Consumer<WorldRun<S>> plot) {
-    try (World world = World.fromSeed(seed).wakeOrder(rules.order()).withSockets()) {
+    try (World world = World.fromSeed(seed).wakeOrder(order).withSockets()) {
       observer.accept(world);
-      WorldRun<S> run = new WorldRun<>(plan, rules, world, outages);
+      WorldRun<S> run = new WorldRun<>(plan, order, world, outages);
       try {
         plot.accept(run);
       } catch (SearchPlan.UnfitTarget unfit) {
@@ -116,7 +117,7 @@ final class WorldRun<S> {
 
   /** The value of {@code -Dunderstudy.seed} that plays this run. */
   ReplayLine line() {
-    return new ReplayLine(world.seed(), rules, outages);
+    return new ReplayLine(world.seed(), order, outages);
   }
 
   /** For a replay that keeps its promises, perhaps only because the service now takes other steps. */
@@ -164,7 +165,7 @@ final class WorldRun<S> {
       if (step.verb() != NodeStep.Verb.RAN) {
         busyTargets.add(step.node());
       }
-      List<String> kind = rules.kindOf(step, nodes);
+      List<String> kind = step.kind(nodes);
       int count = steps.get(step.node()).merge(kind, 1, Integer::sum);
       outages.stream()
           .filter(outage -> outage.kind() == kind.hashCode() && outage.count() == count)

@@ -7,6 +7,7 @@ import dev.understudy.chaos.Violation;
 import dev.understudy.chaos.internal.Unexpected;
 import dev.understudy.cluster.ClusterView;
 import dev.understudy.sim.RandomStream;
+import dev.understudy.sim.WakeOrder;
 import dev.understudy.sim.internal.StepLog;
 import dev.understudy.sockets.internal.traffic.NodeStep;
 import java.util.ArrayList;
@@ -27,23 +28,23 @@ public final class WorldSearch<S> {
   private record Failed(long seed, List<Outage> outages, Violation violation) {}
 
   private final SearchPlan<S> plan;
-  private final ReplayLine.Rules rules;
+  private final WakeOrder order;
 
-  private WorldSearch(SearchPlan<S> plan, ReplayLine.Rules rules) {
+  private WorldSearch(SearchPlan<S> plan, WakeOrder order) {
     this.plan = plan;
-    this.rules = rules;
+    this.order = order;
   }
 
   /** Plays this many seeds, or else what the JVM's option names. */
   public static Findings of(SearchPlan<?> plan, int seeds) {
     String chosen = System.getProperty(ReplayLine.PROPERTY);
     if (chosen == null) {
-      return new WorldSearch<>(plan, ReplayLine.Rules.current())
+      return new WorldSearch<>(plan, WakeOrder.SEEDED)
           .search(LongStream.rangeClosed(1, seeds), null);
     }
     ReplayLine line = ReplayLine.parse(chosen, plan.targets().size());
     Findings findings =
-        new WorldSearch<>(plan, line.rules()).search(LongStream.of(line.seed()), line.outages());
+        new WorldSearch<>(plan, line.order()).search(LongStream.of(line.seed()), line.outages());
     var unused = findings.report(); // plays the shrunk run
     return findings;
   }
@@ -99,7 +100,7 @@ public final class WorldSearch<S> {
       long count = random.nextLong(plan.length().toMillis());
       long longest = (plan.length().toMillis() - count) / (random.nextBoolean() ? 1 : 20);
       if (random.nextBoolean()) {
-        rehearsal = rehearsal == null ? WorldRun.rehearse(plan, rules, seed) : rehearsal;
+        rehearsal = rehearsal == null ? WorldRun.rehearse(plan, order, seed) : rehearsal;
         tally.addRehearsal(rehearsal);
         Map<List<String>, Integer> steps =
             rehearsal.steps.get(plan.targets().get(target).node());
@@ -120,12 +121,12 @@ public final class WorldSearch<S> {
   }
 
   private WorldRun<S> play(long seed, List<Outage> outages) {
-    return WorldRun.play(plan, rules, seed, outages, world -> {});
+    return WorldRun.play(plan, order, seed, outages, world -> {});
   }
 
   private WorldRun<S> playInFull(long seed, List<Outage> outages) {
     return WorldRun.play(
-        plan, rules, seed, outages, world -> plan.inside().apply(world).log().keepMore());
+        plan, order, seed, outages, world -> plan.inside().apply(world).log().keepMore());
   }
 
   private WorldRun<S> shrink(Failed failed, List<String> warnings) {
@@ -170,9 +171,9 @@ public final class WorldSearch<S> {
   private IllegalStateException notRepeatable(
       Failed failed, List<Outage> outages, List<String> warnings) {
     List<StepLog> runs = new ArrayList<>();
-    WorldRun.play(plan, rules, failed.seed(), outages, world -> runs.add(new StepLog(world)));
+    WorldRun.play(plan, order, failed.seed(), outages, world -> runs.add(new StepLog(world)));
     WorldRun<S> last =
-        WorldRun.play(plan, rules, failed.seed(), outages, world -> runs.add(new StepLog(world)));
+        WorldRun.play(plan, order, failed.seed(), outages, world -> runs.add(new StepLog(world)));
     return new IllegalStateException("seed " + failed.seed() + " broke the promise \""
         + failed.violation().words() + "\" once, but not when it was played again. Its faults: "
         + last.faults + ". Two more runs were compared. " + runs.get(0).comparedTo(runs.get(1))
