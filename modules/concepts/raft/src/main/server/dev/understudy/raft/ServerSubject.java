@@ -48,8 +48,6 @@ public record ServerSubject(boolean losesDisks) implements Subject {
   @Override
   public Budget budget() {
     Budget budget = Budget.all()
-        .with(Fault.PauseAt.class)
-        .with(Fault.PowerOff.class)
         .without(Fault.BitRot.class, "recovery cuts a rotten last record as if it were a torn one");
     return losesDisks ? budget : budget.without(Fault.DiskLost.class, "it may hit the only voter");
   }

@@ -3,8 +3,6 @@ package dev.understudy.chaos;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.fault.Fault.BitRot;
 import dev.understudy.cluster.fault.Fault.DiskLost;
-import dev.understudy.cluster.fault.Fault.PauseAt;
-import dev.understudy.cluster.fault.Fault.PowerOff;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -18,12 +16,6 @@ import java.util.stream.Stream;
  */
 public final class Budget {
   private static final List<Class<? extends Fault>> EVERY = List.copyOf(permitted());
-
-  /**
-   * Kinds that were added later. Including them by default would change the schedules of all seeds.
-   */
-  private static final List<Class<? extends Fault>> ON_REQUEST =
-      List.of(PauseAt.class, PowerOff.class);
 
   private final Map<Class<? extends Fault>, String> left = new LinkedHashMap<>();
 
@@ -49,19 +41,12 @@ public final class Budget {
     return kinds;
   }
 
-  /**
-   * All kinds except {@link PauseAt} and {@link PowerOff}, which a subject adds with {@link #with}.
-   * This way the seeds of other subjects still give the same schedules as before these kinds
-   * existed.
-   */
+  /** Every kind of fault. */
   public static Budget all() {
-    Budget all = new Budget();
-    ON_REQUEST.forEach(
-        kind -> all.left.put(kind, "the module's chaos subject does not ask for it"));
-    return all;
+    return new Budget();
   }
 
-  /** A copy with a kind that {@link #all} leaves out. */
+  /** A copy that covers a kind again, which {@link #without} has left out. */
   public Budget with(Class<? extends Fault> kind) {
     Budget more = new Budget();
     more.left.putAll(left);

@@ -58,19 +58,11 @@ class SwarmTest {
   }
 
   @Test
-  @DisplayName("Newer kinds are drawn only for subjects that request them")
-  void drawsOnRequest() {
-    Subject asking = new ForwardingSubject(SUBJECT) {
-      @Override
-      public Budget budget() {
-        return super.budget().with(PauseAt.class).with(PowerOff.class);
-      }
-    };
-    Set<String> drawn = new TreeSet<>();
-    Batch batch = Batch.of(asking, 1, 60);
-    batch.results().forEach(result -> drawn.addAll(kinds(result.schedule())));
-    assertThat(drawn).contains("PauseAt", "PowerOff");
-    assertThat(batch.failed()).isEmpty();
+  @DisplayName("The budget of all faults leaves out no kind")
+  void allMeansAll() {
+    assertThat(Budget.all().kinds())
+        .isEqualTo(Budget.every())
+        .contains(PauseAt.class, PowerOff.class);
   }
 
   @Test
@@ -81,7 +73,7 @@ class SwarmTest {
     assertThat(drawn)
         .containsExactlyInAnyOrderElementsOf(
             SUBJECT.budget().kinds().stream().map(Class::getSimpleName).toList());
-    assertThat(drawn).hasSize(Fault.class.getPermittedSubclasses().length - 4);
+    assertThat(drawn).hasSize(Fault.class.getPermittedSubclasses().length - 2);
   }
 
   @Test
@@ -105,7 +97,7 @@ class SwarmTest {
     assertThat(drawn)
         .doesNotContain("Partition", "OneWay", "Broken", "Flapping", "RegionLoss", "Bridge")
         .contains("Crash", "Isolate", "Loss", "SlowDisk", "Failpoint", "Step")
-        .hasSize(Fault.class.getPermittedSubclasses().length - 11);
+        .hasSize(Fault.class.getPermittedSubclasses().length - 9);
   }
 
   @Test

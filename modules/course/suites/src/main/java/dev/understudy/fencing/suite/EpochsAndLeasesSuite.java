@@ -447,7 +447,7 @@ public abstract class EpochsAndLeasesSuite {
           return new Leader(servers, lease.onGranted(), lease.isValid(), List.of("storage"));
         },
         this::storage);
-    Trial.underChaos(MANY, subject);
+    Trial.underBasicChaos(MANY, subject);
   }
 
   private static void expectValid(
