@@ -200,8 +200,7 @@ class PlaygroundBrowserTest {
   }
 
   @Test
-  @DisplayName(
-      "A link records the wake order and the offload time")
+  @DisplayName("A link records the wake order and the offload time")
   void wakeOrder() throws Exception {
     open("game=bully&at=900&moves=500:pause:athens");
     assertThat(rememberedLink()).contains("seed=1&order=seeded&offload=seeded&at=900");

@@ -51,7 +51,8 @@ public record Batch(Subject subject, List<Result> results) {
       problems.add(new Report(subject, run.schedule(), run.violation().orElseThrow())
           .with(
               "again",
-              "./lab soak " + subject.name() + " --seeds 1 --seed " + run.schedule().seed())
+              "./lab soak " + subject.name() + " --seeds 1 --seed "
+                  + run.schedule().seed())
           .text());
     }
     neverSeen()

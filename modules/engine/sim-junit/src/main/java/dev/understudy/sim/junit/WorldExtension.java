@@ -200,8 +200,7 @@ final class WorldExtension implements TestTemplateInvocationContextProvider {
       if (failure instanceof TestAbortedException) {
         throw failure; // a failed assumption skips the test
       }
-      String replay =
-          "\nreplay: -D" + PROPERTY + "=" + seed;
+      String replay = "\nreplay: -D" + PROPERTY + "=" + seed;
       if (fingerprint.failedSeed != null && fingerprint.failedSeed == seed) {
         throw new TestAbortedException("the failure of seed " + seed + " is reported already");
       }

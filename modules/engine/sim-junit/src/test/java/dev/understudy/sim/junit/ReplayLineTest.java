@@ -3,7 +3,6 @@ package dev.understudy.sim.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
-import dev.understudy.sim.WakeOrder;
 import dev.understudy.sim.World;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -68,6 +67,9 @@ class ReplayLineTest {
         .selectors(selectClass(ExpectsTheMessageFirst.class))
         .execute()
         .containerEvents();
-    assertThat(WorldExtensionTest.failures(containers)).singleElement().asString().contains("begin the test with world.wakeOrder");
+    assertThat(WorldExtensionTest.failures(containers))
+        .singleElement()
+        .asString()
+        .contains("begin the test with world.wakeOrder");
   }
 }

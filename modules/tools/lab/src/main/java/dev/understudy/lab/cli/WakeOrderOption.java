@@ -8,7 +8,8 @@ public final class WakeOrderOption {
   @Option(
       names = "--wake-order",
       paramLabel = "ORDER",
-      description = "what a node runs first after a pause: seeded or messages-first; seeded unless given")
+      description =
+          "what a node runs first after a pause: seeded or messages-first; seeded unless given")
   private String word = WakeOrder.SEEDED.word();
 
   public WakeOrder value() {

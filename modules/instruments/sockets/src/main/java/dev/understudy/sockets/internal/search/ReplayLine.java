@@ -1,12 +1,8 @@
 package dev.understudy.sockets.internal.search;
 
 import dev.understudy.sim.WakeOrder;
-import dev.understudy.sim.internal.ReplaySeed;
-import dev.understudy.sockets.internal.traffic.Event;
-import dev.understudy.sockets.internal.traffic.NodeStep;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -46,7 +42,9 @@ record ReplayLine(long seed, WakeOrder order, List<Outage> outages) {
 
   @Override
   public String toString() {
-    return seed + (order == WakeOrder.SEEDED ? SEEDED : "") + FORMAT
+    return seed
+        + (order == WakeOrder.SEEDED ? SEEDED : "")
+        + FORMAT
         + String.join("_", outages.stream().map(Outage::code).toList());
   }
 }
