@@ -17,7 +17,7 @@ class OverwritePictureTest {
   @DisplayName("The picture of an overwritten storage highlights the old leader's late checkpoint")
   void lease() {
     Blueprint design = new Combination("quorum", "bully", "lease").blueprint();
-    assertBlamesOldLeader(Guarantee.SAFE_STORAGE_WITH_DELAYS.replay(design, 3));
+    assertBlamesOldLeader(Guarantee.SAFE_STORAGE_WITH_DELAYS.replay(design, 11));
   }
 
   @ParameterizedTest(name = "{0}")

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.sim.World;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,11 +80,11 @@ class DebuggingTest {
     List<String> seen = new ArrayList<>();
     WorldChaos<?> search = WorldChaos.of(world -> {
       seen.clear();
-      world.node("rome").run(vertx -> {
+      Context rome = world.node("rome").run(vertx -> {
         vertx.setTimer(50, timer -> seen.add("timer"));
-        return vertx.eventBus().consumer("rome", news -> seen.add("message")).completion();
+        return Future.succeededFuture(vertx.getOrCreateContext());
       });
-      return world.vertx().setTimer(20, timer -> world.vertx().eventBus().send("rome", "news"));
+      return world.vertx().setTimer(20, timer -> rome.runOnContext(news -> seen.add("message")));
     });
     List<String> first = new ArrayList<>();
     for (int seed = 1; seed <= 10; seed++) {

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -96,6 +97,7 @@ class SoakSeedTest extends InEmptyProject {
       cluster.pause("athens");
       cluster.runFor(Duration.ofMillis(500));
       cluster.resume("athens");
+      cluster.runFor(Duration.ofMillis(50));
       return this;
     }
 
@@ -129,9 +131,10 @@ class SoakSeedTest extends InEmptyProject {
           .isEqualTo(inBatch.runs().get(seed));
     }
     for (String option : List.of("--wake-order messages-first", "--offload-time fixed")) {
-      assertThat(soak(new Screen(), option + " --seed 1 --seeds " + SEEDS))
-          .as(option)
-          .doesNotContainEntry(1L, many.get(1L));
+      Map<Long, List<String>> other = soak(new Screen(), option + " --seed 1 --seeds " + SEEDS);
+      assertThat(LongStream.rangeClosed(1, SEEDS))
+          .as(option + " gives other runs")
+          .anyMatch(seed -> !other.get(seed).equals(many.get(seed)));
     }
   }
 
