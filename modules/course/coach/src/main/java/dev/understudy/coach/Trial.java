@@ -76,16 +76,18 @@ public final class Trial {
     underChaos(many, subject, subject.budget());
   }
 
+  /** The same with only the {@link #basicFaults} of the subject's budget. */
+  public static void underBasicChaos(int many, Subject subject) {
+    underChaos(many, subject, basicFaults(subject.budget()));
+  }
+
   /**
-   * The same without {@link PauseAt} and {@link PowerOff}, for an exercise whose mark depends on
+   * This budget without {@link PauseAt} and {@link PowerOff}, for an exercise whose mark depends on
    * crashes and on pauses between turns, but not on these finer forms of them.
    */
-  public static void underBasicChaos(int many, Subject subject) {
+  public static Budget basicFaults(Budget budget) {
     String reason = "the exercise is not marked by it";
-    underChaos(
-        many,
-        subject,
-        subject.budget().without(PauseAt.class, reason).without(PowerOff.class, reason));
+    return budget.without(PauseAt.class, reason).without(PowerOff.class, reason);
   }
 
   private static void underChaos(int many, Subject subject, Budget budget) {

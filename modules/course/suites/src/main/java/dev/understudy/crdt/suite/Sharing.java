@@ -4,13 +4,14 @@ import dev.understudy.chaos.Budget;
 import dev.understudy.chaos.Sometimes;
 import dev.understudy.chaos.Subject;
 import dev.understudy.cluster.Cluster;
+import dev.understudy.coach.Trial;
 import dev.understudy.sim.RandomStream;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Replicas of a value, changed at random under every kind of fault.
+ * Replicas of a value, changed at random under crashes, pauses and faults of networks, clocks and disks.
  *
  * @param acts the changes that replicas make
  * @param draw draws one of them
@@ -35,7 +36,7 @@ record Sharing(
 
   @Override
   public Budget budget() {
-    return Budget.all();
+    return Trial.basicFaults(Budget.all());
   }
 
   @Override

@@ -91,7 +91,7 @@ public abstract class TwoCrdtsSuite {
   @Tag("counter")
   @DisplayName("Under random faults, every replica has the sum of the changes that reached it")
   void countsUnderChaos() {
-    Trial.underBasicChaos(MANY, Counting.subject(counter()));
+    Trial.underChaos(MANY, Counting.subject(counter()));
   }
 
   @Test
@@ -210,6 +210,6 @@ public abstract class TwoCrdtsSuite {
   @Tag("basket")
   @DisplayName("Under random faults, every basket has what must be in it, and nothing else")
   void shopsUnderChaos() {
-    Trial.underBasicChaos(MANY, Shopping.subject(basket()));
+    Trial.underChaos(MANY, Shopping.subject(basket()));
   }
 }

@@ -10,6 +10,7 @@ import dev.understudy.cluster.ClientMessage;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.fault.Fault.BitRot;
 import dev.understudy.cluster.fault.Fault.DiskLost;
+import dev.understudy.coach.Trial;
 import dev.understudy.replica.Replica;
 import dev.understudy.replication.Entry;
 import dev.understudy.replication.standby.StandbyMessage;
@@ -58,7 +59,9 @@ record CascadingStandbySubject(CascadingStandbySuite suite) implements Subject {
 
   @Override
   public Budget budget() {
-    return Budget.all().without(DiskLost.class, KEPT).without(BitRot.class, KEPT);
+    return Trial.basicFaults(Budget.all())
+        .without(DiskLost.class, KEPT)
+        .without(BitRot.class, KEPT);
   }
 
   @Override

@@ -343,6 +343,6 @@ public abstract class CascadingStandbySuite extends FeedingSuite {
   @Tag("survives-chaos")
   @DisplayName("Through all faults there is no circle, and in the end all hold the leader's log")
   void chaos() {
-    Trial.underBasicChaos(MANY, new CascadingStandbySubject(this));
+    Trial.underChaos(MANY, new CascadingStandbySubject(this));
   }
 }

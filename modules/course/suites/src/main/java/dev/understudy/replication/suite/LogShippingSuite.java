@@ -512,7 +512,7 @@ public abstract class LogShippingSuite {
   @Tag("survives-chaos")
   @DisplayName("Through lost, doubled and late messages, pauses and crashes no promise is broken")
   void chaos() {
-    Trial.underBasicChaos(MANY, new LogShippingSubject(this));
+    Trial.underChaos(MANY, new LogShippingSubject(this));
   }
 
   private static void write(Cluster cluster, int many) {

@@ -381,7 +381,7 @@ public abstract class SemiSyncAndSyncSuite extends AcknowledgementSuite {
   @DisplayName("Through all faults SEMI_SYNC acknowledges nothing that no follower's disk has,"
       + " unless it says so")
   void semiSyncUnderChaos() {
-    Trial.underBasicChaos(MANY, new SemiSyncAndSyncSubject(this, Mode.SEMI_SYNC));
+    Trial.underChaos(MANY, new SemiSyncAndSyncSubject(this, Mode.SEMI_SYNC));
   }
 
   @Test
@@ -389,6 +389,6 @@ public abstract class SemiSyncAndSyncSuite extends AcknowledgementSuite {
   @Tag("survives-chaos")
   @DisplayName("Through all faults SYNC acknowledges nothing that a member in sync lacks")
   void syncUnderChaos() {
-    Trial.underBasicChaos(MANY, new SemiSyncAndSyncSubject(this, Mode.SYNC));
+    Trial.underChaos(MANY, new SemiSyncAndSyncSubject(this, Mode.SYNC));
   }
 }
