@@ -1,9 +1,9 @@
 package dev.understudy.activeactive;
 
 import dev.understudy.activeactive.ActiveActiveMessage.Update;
-import dev.understudy.cluster.live.Glance;
+import dev.understudy.cluster.live.InspectedNode;
+import dev.understudy.cluster.live.NodeSummary;
 import dev.understudy.cluster.live.Notice;
-import dev.understudy.cluster.live.Peek;
 import dev.understudy.cluster.live.Reporter;
 import dev.understudy.cluster.trace.TraceEvent;
 import java.util.ArrayDeque;
@@ -33,7 +33,7 @@ sealed class ConflictReporter implements Reporter {
 
   /** What a node has for a key. */
   private record Shown(List<Version> kept, List<String> values, boolean isMerged)
-      implements Glance.Value {
+      implements NodeSummary.Value {
     @Override
     public boolean isPresent() {
       return !values.isEmpty();
@@ -41,7 +41,7 @@ sealed class ConflictReporter implements Reporter {
 
     @Override
     public String toString() {
-      return values.isEmpty() ? Glance.NO_VALUE : String.join(" | ", values);
+      return values.isEmpty() ? NodeSummary.NO_VALUE : String.join(" | ", values);
     }
   }
 
@@ -53,11 +53,11 @@ sealed class ConflictReporter implements Reporter {
   private VersionVector known = VersionVector.EMPTY;
 
   @Override
-  public Optional<Glance> describe(Peek inspected, List<String> keys) {
+  public Optional<NodeSummary> describe(InspectedNode inspected, List<String> keys) {
     if (!(inspected.node() instanceof ActiveActiveNode node)) {
       return Optional.empty();
     }
-    Map<String, Glance.Value> values = new LinkedHashMap<>();
+    Map<String, NodeSummary.Value> values = new LinkedHashMap<>();
     for (String key : keys) {
       List<Version> kept = List.copyOf(node.keptVersions(key));
       values.put(
@@ -81,7 +81,7 @@ sealed class ConflictReporter implements Reporter {
   }
 
   @Override
-  public void onSummary(Glance summary, long atNanos, Consumer<Notice> picture) {
+  public void onSummary(NodeSummary summary, long atNanos, Consumer<Notice> picture) {
     for (String key : keys()) {
       for (Accepted write : List.copyOf(writes.getOrDefault(key, List.of()))) {
         boolean wasHere = write.node().equals(summary.name()) && write.atNanos() < atNanos;
@@ -123,7 +123,7 @@ sealed class ConflictReporter implements Reporter {
   }
 
   private static String lossOf(Accepted write) {
-    String value = Objects.requireNonNullElse(write.version().value(), Glance.NO_VALUE);
+    String value = Objects.requireNonNullElse(write.version().value(), NodeSummary.NO_VALUE);
     return write.node() + " has dropped a write that it took: "
         + write.version().key() + " = " + value;
   }

@@ -2,7 +2,7 @@ package dev.understudy.blueprint;
 
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.internal.node.Interceptor;
-import dev.understudy.cluster.internal.node.NodeInstance;
+import dev.understudy.cluster.internal.node.NodeCore;
 import dev.understudy.replication.Entry;
 import java.time.Duration;
 import java.util.List;
@@ -22,9 +22,9 @@ abstract class LineageGuard implements Interceptor {
   /** Saved before and after the entries of a backup, because a crash may keep only some of them. */
   record Restoring(boolean isInProgress) {}
 
-  final NodeInstance node;
+  final NodeCore node;
 
-  LineageGuard(NodeInstance node) {
+  LineageGuard(NodeCore node) {
     this.node = node;
   }
 

@@ -6,7 +6,7 @@ import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Log;
 import dev.understudy.cluster.NodeView;
 import dev.understudy.cluster.internal.RefusalTag;
-import dev.understudy.cluster.internal.node.NodeInstance;
+import dev.understudy.cluster.internal.node.NodeCore;
 import dev.understudy.cluster.trace.TraceEvent.RoleChanged;
 import dev.understudy.replication.Entry;
 import dev.understudy.storage.Command;
@@ -28,7 +28,7 @@ final class LogQuota {
   /** An entry that is not applied yet, and what it may add then. */
   private record Pending(long index, long bytes, long appended) {}
 
-  private final NodeInstance node;
+  private final NodeCore node;
   private final Log<Entry> log;
   private final LongSupplier commitIndex;
   private final Stores stores;
@@ -43,7 +43,7 @@ final class LogQuota {
   private long lastWriteIndex; // no later entry is a write
   private boolean hasWarned;
 
-  LogQuota(NodeInstance node, Log<Entry> log, LongSupplier commitIndex, Stores stores) {
+  LogQuota(NodeCore node, Log<Entry> log, LongSupplier commitIndex, Stores stores) {
     this.node = node;
     this.log = log;
     this.commitIndex = commitIndex;

@@ -1,6 +1,6 @@
 package dev.understudy.blueprint;
 
-import dev.understudy.cluster.internal.node.NodeInstance;
+import dev.understudy.cluster.internal.node.NodeCore;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -20,7 +20,7 @@ final class MemoryLimit {
   private MemoryLimit() {}
 
   /** An eighth of the maximum heap. Members that share a JVM get at most three eighths together. */
-  static long bytesOf(NodeInstance member) {
+  static long bytesOf(NodeCore member) {
     if (member.world().isSimulated()) {
       return SIMULATED_BYTES;
     }
@@ -30,14 +30,14 @@ final class MemoryLimit {
   }
 
   /** How to get a higher limit. Only a member in its own process keeps its data across a restart of the JVM. */
-  static String howToRaise(NodeInstance member) {
+  static String howToRaise(NodeCore member) {
     if (hasOwnProcess(member)) {
       return "restart the members with a larger heap (-Xmx)";
     }
     return "make a full backup on a disk, and restore it on Cluster.local() in a JVM with a larger heap (-Xmx)";
   }
 
-  private static boolean hasOwnProcess(NodeInstance member) {
+  private static boolean hasOwnProcess(NodeCore member) {
     return !member.world().members().isEmpty();
   }
 

@@ -1,7 +1,7 @@
 package dev.understudy.election;
 
-import dev.understudy.cluster.live.Glance;
-import dev.understudy.cluster.live.Peek;
+import dev.understudy.cluster.live.InspectedNode;
+import dev.understudy.cluster.live.NodeSummary;
 import dev.understudy.cluster.live.Reporter;
 import java.util.List;
 import java.util.Optional;
@@ -12,11 +12,11 @@ sealed class BullyReporter implements Reporter {
   public static final class Provider extends BullyReporter {}
 
   @Override
-  public Optional<Glance> describe(Peek inspected, List<String> keys) {
+  public Optional<NodeSummary> describe(InspectedNode inspected, List<String> keys) {
     if (inspected.node() instanceof BullyNode) {
       return Optional.of(inspected.below(BullyNode.class).summary());
     } else if (inspected.node() instanceof TermBullyNode) {
-      Peek subclass = inspected.below(TermBullyNode.class);
+      InspectedNode subclass = inspected.below(TermBullyNode.class);
       return Optional.of(subclass.summary().inTerms().withLog(subclass.log()));
     }
     return Optional.empty();

@@ -1,10 +1,10 @@
 package dev.understudy.fencing;
 
-import dev.understudy.cluster.live.Glance;
-import dev.understudy.cluster.live.Glance.Duty;
-import dev.understudy.cluster.live.Glance.Service;
+import dev.understudy.cluster.live.InspectedNode;
+import dev.understudy.cluster.live.NodeSummary;
+import dev.understudy.cluster.live.NodeSummary.Duty;
+import dev.understudy.cluster.live.NodeSummary.Service;
 import dev.understudy.cluster.live.Notice;
-import dev.understudy.cluster.live.Peek;
 import dev.understudy.cluster.live.Reporter;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.fencing.LeaseMessage.Renew;
@@ -23,7 +23,7 @@ sealed class FenceReporter implements Reporter {
   private final FenceNews news = FenceNews.withEachWrite();
 
   @Override
-  public Optional<Glance> describe(Peek inspected, List<String> keys) {
+  public Optional<NodeSummary> describe(InspectedNode inspected, List<String> keys) {
     if (inspected.node() instanceof PowerSwitch power) {
       String machines = String.join(", ", power.state().switchingOff());
       return onDuty(
@@ -45,7 +45,7 @@ sealed class FenceReporter implements Reporter {
 
   /** A student's fence is known by its messages, and may have the fields of the exercise. */
   @Override
-  public Optional<Glance> describeUnknown(Peek inspected) {
+  public Optional<NodeSummary> describeUnknown(InspectedNode inspected) {
     if (inspected.handles(new Write(0, 0))) {
       return ofStorage(
           inspected, inspected.field("highestEpoch") instanceof Long epoch ? epoch : 0);
@@ -64,25 +64,26 @@ sealed class FenceReporter implements Reporter {
   }
 
   @Override
-  public void onSummary(Glance summary, long atNanos, Consumer<Notice> picture) {
+  public void onSummary(NodeSummary summary, long atNanos, Consumer<Notice> picture) {
     if (summary.duty() != null && !summary.node().isDown()) {
       news.onDuty(summary.name(), summary.duty(), atNanos, picture);
     }
   }
 
-  private static Optional<Glance> ofStorage(Peek inspected, long highestEpoch) {
+  private static Optional<NodeSummary> ofStorage(InspectedNode inspected, long highestEpoch) {
     String words = highestEpoch > 0 ? "highest epoch: " + highestEpoch : "stores writes";
     return onDuty(inspected, new Duty(Service.FENCED_STORAGE, words));
   }
 
-  private static Optional<Glance> ofLeaseServer(Peek inspected, String holder, Duration expiry) {
+  private static Optional<NodeSummary> ofLeaseServer(
+      InspectedNode inspected, String holder, Duration expiry) {
     boolean isHeld = !holder.isEmpty() && inspected.now().compareTo(expiry) < 0;
     String words = isHeld ? holder + " holds the lease" : "no lease is granted";
     return onDuty(
         inspected, new Duty(Service.LEASE_SERVER, words, holder, expiry.minus(inspected.now())));
   }
 
-  private static Optional<Glance> onDuty(Peek inspected, Duty duty) {
+  private static Optional<NodeSummary> onDuty(InspectedNode inspected, Duty duty) {
     return Optional.of(inspected.summary().withDuty(duty));
   }
 }

@@ -1,8 +1,8 @@
 package dev.understudy.raft;
 
-import dev.understudy.cluster.live.Glance;
+import dev.understudy.cluster.live.InspectedNode;
 import dev.understudy.cluster.live.LogShape;
-import dev.understudy.cluster.live.Peek;
+import dev.understudy.cluster.live.NodeSummary;
 import dev.understudy.cluster.live.Reporter;
 import dev.understudy.cluster.live.WriteTally;
 import java.util.List;
@@ -16,13 +16,14 @@ sealed class RaftReporter implements Reporter {
   public static final class Provider extends RaftReporter {}
 
   @Override
-  public Optional<Glance> describe(Peek inspected, List<String> keys) {
+  public Optional<NodeSummary> describe(InspectedNode inspected, List<String> keys) {
     return inspected.node() instanceof RaftNode node
         ? Optional.of(summary(inspected, node, index -> tallied(node.log.get(index))))
         : Optional.empty();
   }
 
-  static Glance summary(Peek inspected, RaftNode node, LongFunction<WriteTally.Entry> entryAt) {
+  static NodeSummary summary(
+      InspectedNode inspected, RaftNode node, LongFunction<WriteTally.Entry> entryAt) {
     return inspected
         .below(RaftNode.class)
         .summary()

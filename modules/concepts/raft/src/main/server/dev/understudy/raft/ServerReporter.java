@@ -1,7 +1,7 @@
 package dev.understudy.raft;
 
-import dev.understudy.cluster.live.Glance;
-import dev.understudy.cluster.live.Peek;
+import dev.understudy.cluster.live.InspectedNode;
+import dev.understudy.cluster.live.NodeSummary;
 import dev.understudy.cluster.live.Reporter;
 import dev.understudy.cluster.live.WriteTally;
 import java.util.List;
@@ -13,7 +13,7 @@ sealed class ServerReporter implements Reporter {
   public static final class Provider extends ServerReporter {}
 
   @Override
-  public Optional<Glance> describe(Peek inspected, List<String> keys) {
+  public Optional<NodeSummary> describe(InspectedNode inspected, List<String> keys) {
     return inspected.node() instanceof RaftServer server
         ? Optional.of(RaftReporter.summary(inspected, server, index -> tallied(server, index)))
         : Optional.empty();

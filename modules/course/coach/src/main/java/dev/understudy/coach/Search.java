@@ -3,7 +3,7 @@ package dev.understudy.coach;
 import dev.understudy.chaos.Schedule;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.OffloadTime;
-import dev.understudy.cluster.internal.PassedOver;
+import dev.understudy.cluster.internal.ToleratedExceptions;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.sim.WakeOrder;
 import java.util.List;
@@ -115,7 +115,7 @@ final class Search implements AutoCloseable {
 
   /** Plays the runs of the seeds from 1 to {@code seeds}, or of those that were requested. */
   void play(int seeds, Runs runs) {
-    PassedOver.runAndLog(() -> playSeeds(seeds, runs));
+    ToleratedExceptions.runAndLog(() -> playSeeds(seeds, runs));
   }
 
   private void playSeeds(int seeds, Runs runs) {

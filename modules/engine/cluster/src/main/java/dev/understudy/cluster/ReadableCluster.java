@@ -1,6 +1,6 @@
 package dev.understudy.cluster;
 
-import dev.understudy.cluster.internal.control.ClusterRuntime;
+import dev.understudy.cluster.internal.control.ClusterCore;
 import dev.understudy.cluster.internal.world.ClusterWorld;
 import dev.understudy.cluster.trace.Recorder;
 import dev.understudy.cluster.trace.Trace;
@@ -15,11 +15,11 @@ import java.util.function.Function;
 /** The methods of a {@link Cluster} that read its nodes and its trace. No virtual time passes in them. */
 public abstract sealed class ReadableCluster permits BreakableCluster {
   final ClusterWorld world;
-  final ClusterRuntime core;
+  final ClusterCore core;
 
   ReadableCluster(ClusterWorld world) {
     this.world = world;
-    core = new ClusterRuntime(world);
+    core = new ClusterCore(world);
   }
 
   /** The time since this cluster was created. */

@@ -1,6 +1,6 @@
 package dev.understudy.cluster;
 
-import dev.understudy.cluster.internal.node.NodeInstance;
+import dev.understudy.cluster.internal.node.NodeCore;
 import dev.understudy.storage.Command;
 import io.vertx.core.Future;
 
@@ -14,9 +14,9 @@ import io.vertx.core.Future;
  * latest after twice that: a read has then failed, and the outcome of a write is unknown.
  */
 public final class Resident {
-  private final NodeInstance node;
+  private final NodeCore node;
 
-  Resident(NodeInstance node) {
+  Resident(NodeCore node) {
     this.node = node;
   }
 

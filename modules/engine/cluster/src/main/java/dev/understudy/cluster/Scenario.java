@@ -1,6 +1,6 @@
 package dev.understudy.cluster;
 
-import dev.understudy.cluster.internal.MarkedStory;
+import dev.understudy.cluster.internal.StoryWithCaveats;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.sim.SimulationFailure;
 import java.util.Optional;
@@ -39,12 +39,12 @@ public record Scenario(String name, String moral, Story story) {
   /** This scenario, marked as one that real time cannot show. The reason follows "because". */
   public Scenario onlyInVirtualTime(String reason) {
     return new Scenario(
-        name, moral, MarkedStory.of(this).onlyInVirtualTime(Require.given("reason", reason)));
+        name, moral, StoryWithCaveats.of(this).onlyInVirtualTime(Require.given("reason", reason)));
   }
 
   /** Why this scenario needs virtual time; empty if it also plays on {@link Cluster#local()}. */
   public Optional<String> whyVirtualTime() {
-    return MarkedStory.of(this).whyVirtualTime();
+    return StoryWithCaveats.of(this).whyVirtualTime();
   }
 
   /** Plays this scenario in virtual time; the same seed gives the same run. */

@@ -3,7 +3,7 @@ package dev.understudy.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.internal.control.EngineAccess;
-import dev.understudy.cluster.live.Peek;
+import dev.understudy.cluster.live.InspectedNode;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +30,11 @@ class NodeReaderTest {
           "athens");
       copies[0] = 0;
       for (int look = 0; look < 10; look++) {
-        assertThat(EngineAccess.of(cluster).look(Peek::summary).get(0).result().name())
+        assertThat(EngineAccess.of(cluster)
+                .look(InspectedNode::summary)
+                .get(0)
+                .result()
+                .name())
             .isEqualTo("athens");
       }
     }

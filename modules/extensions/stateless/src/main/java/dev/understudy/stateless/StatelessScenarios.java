@@ -10,7 +10,7 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
-import dev.understudy.cluster.protocol.Harm;
+import dev.understudy.cluster.protocol.DesignWeakness;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.stateless.StatelessMessage.Work;
@@ -47,15 +47,15 @@ public final class StatelessScenarios {
             "asked-again-once",
             "Retried under the same number, a command is applied once, despite losses and a crash",
             StatelessScenarios::askedAgain),
-        Harm.OUTAGE.shownBy(new Scenario(
+        DesignWeakness.OUTAGE.shownBy(new Scenario(
             "database-crashes",
             "While the only database is down nothing works, however many API nodes there are",
             StatelessScenarios::databaseCrashes)),
-        Harm.LOSS.shownBy(new Scenario(
+        DesignWeakness.LOSS.shownBy(new Scenario(
             "database-loses-disk",
             "If the only database loses its disk, all that it had acknowledged is gone",
             StatelessScenarios::databaseLosesDisk)),
-        Harm.DAMAGE.shownBy(new Scenario(
+        DesignWeakness.DAMAGE.shownBy(new Scenario(
             "pressed-twice",
             "Retried under a new number, a command is applied twice: nothing identifies it",
             StatelessScenarios::pressedTwice)));

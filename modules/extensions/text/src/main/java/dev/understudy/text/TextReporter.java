@@ -1,8 +1,8 @@
 package dev.understudy.text;
 
-import dev.understudy.cluster.live.Glance;
+import dev.understudy.cluster.live.InspectedNode;
 import dev.understudy.cluster.live.LogShape;
-import dev.understudy.cluster.live.Peek;
+import dev.understudy.cluster.live.NodeSummary;
 import dev.understudy.cluster.live.Reporter;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +13,7 @@ sealed class TextReporter implements Reporter {
   public static final class Provider extends TextReporter {}
 
   @Override
-  public Optional<Glance> describe(Peek inspected, List<String> keys) {
+  public Optional<NodeSummary> describe(InspectedNode inspected, List<String> keys) {
     if (inspected.node() instanceof TextNode node) {
       return Optional.of(
           inspected.below(TextNode.class).summary().withLog(LogShape.of(node.log, delta -> 0)));

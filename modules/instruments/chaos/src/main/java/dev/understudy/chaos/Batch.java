@@ -1,7 +1,7 @@
 package dev.understudy.chaos;
 
 import dev.understudy.chaos.ChaosRun.Result;
-import dev.understudy.cluster.internal.PassedOver;
+import dev.understudy.cluster.internal.ToleratedExceptions;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +28,7 @@ public record Batch(Subject subject, List<Result> results) {
   public static Batch of(Subject subject, long firstSeed, int count) {
     return new Batch(
         subject,
-        PassedOver.loggedAfter(() -> LongStream.range(firstSeed, firstSeed + count)
+        ToleratedExceptions.loggedAfter(() -> LongStream.range(firstSeed, firstSeed + count)
             .mapToObj(seed -> ChaosRun.of(subject, Swarm.draw(subject, seed), Keep.NOTHING))
             .toList()));
   }

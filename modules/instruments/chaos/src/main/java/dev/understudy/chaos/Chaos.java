@@ -11,7 +11,7 @@ import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.fault.Fault;
-import dev.understudy.cluster.internal.PassedOver;
+import dev.understudy.cluster.internal.ToleratedExceptions;
 import dev.understudy.cluster.internal.Traces;
 import dev.understudy.storage.Command;
 import java.time.Duration;
@@ -182,8 +182,8 @@ public final class Chaos {
 
   /** Plays the seeds from 1 to {@code seeds}, at most 100,000. The same seeds give the same runs. */
   public Findings search(int seeds) {
-    ChaosSubject subject = PassedOver.ignoredIn(() -> new ChaosSubject(this));
-    return new PassedOver().during(() -> playSchedules(seeds, subject));
+    ChaosSubject subject = ToleratedExceptions.ignoredIn(() -> new ChaosSubject(this));
+    return new ToleratedExceptions().during(() -> playSchedules(seeds, subject));
   }
 
   private Findings playSchedules(int seeds, ChaosSubject subject) {
@@ -208,7 +208,7 @@ public final class Chaos {
    * @param story gets an empty cluster, and returns whether the promise was kept
    */
   public static Findings seeds(int seeds, String promise, Predicate<Cluster> story) {
-    return new PassedOver().during(() -> playStories(seeds, promise, story));
+    return new ToleratedExceptions().during(() -> playStories(seeds, promise, story));
   }
 
   private static Findings playStories(int seeds, String promise, Predicate<Cluster> story) {

@@ -1,7 +1,7 @@
 package dev.understudy.chaos;
 
 import dev.understudy.chaos.internal.Undecided;
-import dev.understudy.cluster.internal.PassedOver;
+import dev.understudy.cluster.internal.ToleratedExceptions;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.display.ClusterPicture;
 import dev.understudy.display.Display;
@@ -24,7 +24,7 @@ public final class Findings implements Rendered {
   private final List<String> bounds;
   private final List<Violation> violations;
   private final List<String> passedOver =
-      PassedOver.ofSearch().map(PassedOver::sentences).orElse(List.of());
+      ToleratedExceptions.ofSearch().map(ToleratedExceptions::sentences).orElse(List.of());
   private final Supplier<BrokenRun> shrinker;
   private Supplier<String> events; // null unless the search tells them in words
   private BrokenRun shrunk; // null until it is needed
@@ -180,7 +180,7 @@ public final class Findings implements Rendered {
 
   private BrokenRun shrunk() {
     if (shrunk == null) {
-      shrunk = PassedOver.ignoredIn(shrinker);
+      shrunk = ToleratedExceptions.ignoredIn(shrinker);
     }
     return shrunk;
   }

@@ -1,6 +1,6 @@
 package dev.understudy.chaos;
 
-import dev.understudy.cluster.internal.PassedOver;
+import dev.understudy.cluster.internal.ToleratedExceptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -29,7 +29,7 @@ public final class Shrinker<T> {
    */
   public Shrinker(Function<T, List<T>> simpler, Predicate<List<T>> fails, int mostTries) {
     this.simpler = simpler;
-    this.fails = steps -> PassedOver.ignoredIn(() -> fails.test(steps));
+    this.fails = steps -> ToleratedExceptions.ignoredIn(() -> fails.test(steps));
     this.mostTries = mostTries;
   }
 

@@ -1,7 +1,7 @@
 package dev.understudy.chaos;
 
 import dev.understudy.cluster.fault.Fault;
-import dev.understudy.cluster.internal.PassedOver;
+import dev.understudy.cluster.internal.ToleratedExceptions;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,12 +54,12 @@ public final class Shrinking {
         .orElseThrow(() -> new IllegalArgumentException(
             "seed " + failed.schedule().seed() + " broke no promise: nothing to shrink"));
     List<Violation> found = new ArrayList<>(List.of(broken));
-    Predicate<Schedule> fails =
-        candidate -> PassedOver.ignoredIn(() -> ChaosRun.of(subject, candidate, Keep.NOTHING))
-            .violation()
-            .filter(broken::isLike)
-            .map(found::add)
-            .isPresent();
+    Predicate<Schedule> fails = candidate -> ToleratedExceptions.ignoredIn(
+            () -> ChaosRun.of(subject, candidate, Keep.NOTHING))
+        .violation()
+        .filter(broken::isLike)
+        .map(found::add)
+        .isPresent();
     Shrinking shrinking = new Shrinking(subject, failed.schedule(), mostTries, fails);
     shrinking.shrink();
     return new Shrunk(shrinking.smallest, found.get(found.size() - 1), shrinking.tries);

@@ -6,7 +6,7 @@ import dev.understudy.chaos.store.StoreLevel;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Outcome;
-import dev.understudy.cluster.internal.PassedOver;
+import dev.understudy.cluster.internal.ToleratedExceptions;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.sim.SimulationFailure;
@@ -35,7 +35,7 @@ final class StoreSearch {
       Supplier<? extends Node> factory, UnaryOperator<Storyline<?>> addDemand, List<String> names) {
     this.factory = factory;
     this.addDemand = addDemand;
-    hasRegisters = PassedOver.ignoredIn(() -> rejectsAppend(factory, names));
+    hasRegisters = ToleratedExceptions.ignoredIn(() -> rejectsAppend(factory, names));
   }
 
   static Findings ofAllLevels(
@@ -44,7 +44,7 @@ final class StoreSearch {
     for (StoreLevel level : EnumSet.range(StoreLevel.ONE_NODE, StoreLevel.FIVE_NODES)) {
       search.draw(level, level.names(), level.runs());
     }
-    return new PassedOver().during(search::play);
+    return new ToleratedExceptions().during(search::play);
   }
 
   static Findings of(
@@ -54,7 +54,7 @@ final class StoreSearch {
       List<String> names) {
     StoreSearch search = new StoreSearch(factory, addDemand, names);
     search.draw(StoreLevel.CLOCKS, names, runs);
-    return new PassedOver().during(search::play);
+    return new ToleratedExceptions().during(search::play);
   }
 
   private static boolean rejectsAppend(Supplier<? extends Node> factory, List<String> names) {

@@ -4,9 +4,9 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.NodeView;
 import dev.understudy.cluster.internal.LostWrites;
-import dev.understudy.cluster.internal.control.ClusterLookout;
 import dev.understudy.cluster.internal.control.EngineAccess;
-import dev.understudy.cluster.live.Glance;
+import dev.understudy.cluster.internal.control.PictureSource;
+import dev.understudy.cluster.live.NodeSummary;
 import dev.understudy.cluster.live.Notice;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.display.internal.live.AlarmRow;
@@ -37,11 +37,11 @@ final class Observer {
   private static final Duration TIMEOUT = Duration.ofSeconds(2); // for a node that is stuck
 
   /** The summaries that were asked for at one time. */
-  private record Round(long at, List<Glance> summaries) {}
+  private record Round(long at, List<NodeSummary> summaries) {}
 
   private final Cluster cluster;
   private final Executor soon;
-  private final ClusterLookout lookout;
+  private final PictureSource pictures;
   private final Reporters reporters = new Reporters();
   private final Story story; // guarded by this
   private final Queue<Object> unread =
@@ -57,10 +57,10 @@ final class Observer {
   Observer(Cluster cluster, Executor soon) {
     this.soon = soon;
     this.cluster = cluster;
-    lookout = EngineAccess.of(cluster);
+    pictures = EngineAccess.of(cluster);
     refuseOtherProcesses();
-    story = new Story(lookout.endings());
-    lookout.listen(this::take);
+    story = new Story(pictures.endings());
+    pictures.listen(this::take);
     if (!cluster
         .members()
         .isEmpty()) { // a turn that began before we listened ends, and so is in the trace
@@ -152,8 +152,9 @@ final class Observer {
 
   /** In virtual time. No event tells of a role in a field, so that needs a look after each turn. */
   private synchronized void lookIfDue() {
-    List<Glance.Role> roles = latest.summaries().stream().map(Glance::role).toList();
-    boolean hasRoleInField = roles.stream().noneMatch(Glance.Role::isTraced)
+    List<NodeSummary.Role> roles =
+        latest.summaries().stream().map(NodeSummary::role).toList();
+    boolean hasRoleInField = roles.stream().noneMatch(NodeSummary.Role::isTraced)
         && roles.stream().anyMatch(role -> !role.name().isEmpty());
     boolean isDue = cluster.now().minusNanos(latest.at()).compareTo(Alarms.POLL_INTERVAL) >= 0;
     if (isDue || hasRoleInField || latest.summaries().isEmpty()) {
@@ -165,10 +166,10 @@ final class Observer {
   /** All nodes answer the rounds in the same order. One that throws or is stuck is left out. */
   private CompletableFuture<Round> askNodes() {
     long at;
-    List<Future<Glance>> answers;
+    List<Future<NodeSummary>> answers;
     synchronized (asking) {
       at = cluster.now().toNanos();
-      answers = lookout.look(reporters.reader());
+      answers = pictures.look(reporters.reader());
     }
     CompletableFuture<Void> ended = new CompletableFuture<>();
     Future.join(answers).onComplete(all -> ended.complete(null));
@@ -180,7 +181,7 @@ final class Observer {
 
   /** Reads the trace, and each earlier announcement at its place in it. */
   private void readPast() {
-    lookout.onAnnouncement(unread::add);
+    pictures.onAnnouncement(unread::add);
     List<TraceEvent> past = cluster.trace().events();
     Set<Object> queued = Collections.newSetFromMap(new IdentityHashMap<>());
     queued.addAll(unread);
@@ -202,7 +203,7 @@ final class Observer {
       reporters.onEvent(event, story::onNotice);
       story.read(event);
       if (event instanceof TraceEvent.Noted note && LostWrites.in(note.remark()).isPresent()) {
-        story.onLosses(note.node(), lookout.lossesOf(note.node()));
+        story.onLosses(note.node(), pictures.lossesOf(note.node()));
       }
     } else if (next instanceof Notice notice) {
       story.onNotice(notice);

@@ -1,6 +1,6 @@
 package dev.understudy.explorer;
 
-import dev.understudy.cluster.internal.PassedOver;
+import dev.understudy.cluster.internal.ToleratedExceptions;
 import dev.understudy.explorer.Report.Ending;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -99,7 +99,7 @@ public final class Search {
    *     single cluster, because a node's {@code state()} does not contain everything that matters
    */
   public Report run() {
-    return PassedOver.loggedAfter(this::explore);
+    return ToleratedExceptions.loggedAfter(this::explore);
   }
 
   private Report explore() {

@@ -3,7 +3,7 @@ package dev.understudy.recovery;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
-import dev.understudy.cluster.protocol.Harm;
+import dev.understudy.cluster.protocol.DesignWeakness;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -18,19 +18,19 @@ public final class RecoveryScenarios {
   /** All of them, by name. */
   public static List<Scenario> all() {
     return List.of(
-        Harm.LOSS
+        DesignWeakness.LOSS
             .shownBy(new Scenario(
                 "five-backups",
                 "Five ways to restore a database, none ever tried: only a copy made by chance is left",
                 RecoveryScenarios::asItWas))
             .onlyInVirtualTime("it takes three weeks"),
-        Harm.LOSS
+        DesignWeakness.LOSS
             .shownBy(new Scenario(
                 "five-backups-verified",
                 "The same night with one archive that is restored every day: minutes are lost, not hours",
                 RecoveryScenarios::withVerifiedBackups))
             .onlyInVirtualTime("it takes three weeks"),
-        Harm.LOSS
+        DesignWeakness.LOSS
             .shownBy(new Scenario(
                 "restore-in-five-steps",
                 "An outage is detect, provision, restore, verify and switch; one of them grows with the data",

@@ -4,7 +4,7 @@ import dev.understudy.checker.DrillReport.Distribution;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
-import dev.understudy.cluster.protocol.Harm;
+import dev.understudy.cluster.protocol.DesignWeakness;
 import java.time.Duration;
 import java.util.List;
 
@@ -15,7 +15,7 @@ public final class StandbyScenarios {
   /** All of them, by name. */
   public static List<Scenario> all() {
     return List.of(
-        Harm.LOSS.shownBy(new Scenario(
+        DesignWeakness.LOSS.shownBy(new Scenario(
             "cold-standby",
             "Cold: a new machine is restored from the last backup; all writes since then are lost",
             cluster -> drill(cluster, StandbyKind.COLD))),
@@ -27,13 +27,13 @@ public final class StandbyScenarios {
             "lost-disk",
             "The leader's disk is lost: an in-sync member at home takes over without loss",
             cluster -> drill(cluster, Disaster.DISK)),
-        Harm.LOSS
+        DesignWeakness.LOSS
             .shownBy(new Scenario(
                 "lost-everything",
                 "Both regions are lost: only the last backup is left, to be restored in a third place",
                 cluster -> drill(cluster, Disaster.EVERYTHING)))
             .onlyInVirtualTime("it takes over ten minutes"),
-        Harm.LOSS.shownBy(new Scenario(
+        DesignWeakness.LOSS.shownBy(new Scenario(
             "lost-region",
             "The home region is lost: the standby abroad lacks only what was still on the WAN",
             cluster -> drill(cluster, Disaster.REGION))),
@@ -41,7 +41,7 @@ public final class StandbyScenarios {
             "sync-abroad",
             "An in-sync member abroad would lose nothing, but each write waits for a round trip",
             StandbyScenarios::syncAbroad),
-        Harm.LOSS.shownBy(new Scenario(
+        DesignWeakness.LOSS.shownBy(new Scenario(
             "warm-standby",
             "Warm: an asynchronous standby lacks the writes under way, and waits for a decision",
             cluster -> drill(cluster, StandbyKind.WARM))));

@@ -11,7 +11,7 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
-import dev.understudy.cluster.protocol.Harm;
+import dev.understudy.cluster.protocol.DesignWeakness;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
@@ -31,7 +31,7 @@ public final class ActiveActiveScenarios {
   /** All of them, by name. */
   public static List<Scenario> all() {
     return List.of(
-        Harm.LOSS.shownBy(new Scenario(
+        DesignWeakness.LOSS.shownBy(new Scenario(
             "cart-wall-clock",
             "Last writer wins, says the clock that is ahead: later items vanish from the cart",
             cluster -> oneClockAhead(cluster, LastWriterWins.BY_WALL_CLOCK, List.of("apples")))),
@@ -46,11 +46,11 @@ public final class ActiveActiveScenarios {
             "cart-siblings",
             "Two carts were filled during a partition: both are kept until a client merges them",
             ActiveActiveScenarios::siblings),
-        Harm.DAMAGE.shownBy(new Scenario(
+        DesignWeakness.DAMAGE.shownBy(new Scenario(
             "cart-item-returns",
             "A merge that unites two carts brings back what was removed from one of them",
             ActiveActiveScenarios::itemReturns)),
-        Harm.OUTAGE.shownBy(new Scenario(
+        DesignWeakness.OUTAGE.shownBy(new Scenario(
             "cart-shards",
             "Keys divided among primaries: no conflicts, but a node that fails takes its keys along",
             ActiveActiveScenarios::shards)));

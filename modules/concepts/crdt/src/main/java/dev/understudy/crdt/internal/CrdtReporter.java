@@ -1,7 +1,7 @@
 package dev.understudy.crdt.internal;
 
-import dev.understudy.cluster.live.Glance;
-import dev.understudy.cluster.live.Peek;
+import dev.understudy.cluster.live.InspectedNode;
+import dev.understudy.cluster.live.NodeSummary;
 import dev.understudy.cluster.live.Reporter;
 import dev.understudy.crdt.GCounter;
 import dev.understudy.crdt.GSet;
@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 public final class CrdtReporter implements Reporter {
   private static final int MAX_ELEMENTS = 200;
 
-  private record Shown(Record value) implements Glance.Value {
+  private record Shown(Record value) implements NodeSummary.Value {
     @Override
     public boolean isPresent() {
       return !LwwRegister.EMPTY.equals(value);
@@ -44,7 +44,7 @@ public final class CrdtReporter implements Reporter {
   }
 
   @Override
-  public Optional<Glance> describe(Peek inspected, List<String> keys) {
+  public Optional<NodeSummary> describe(InspectedNode inspected, List<String> keys) {
     return inspected.node() instanceof MergingNode<?> node
         ? Optional.of(inspected
             .below(MergingNode.class)
@@ -59,7 +59,7 @@ public final class CrdtReporter implements Reporter {
     } else if (value instanceof PnCounter counter) {
       return text(counter.value());
     } else if (value instanceof LwwRegister register) {
-      return register.equals(LwwRegister.EMPTY) ? Glance.NO_VALUE : register.value();
+      return register.equals(LwwRegister.EMPTY) ? NodeSummary.NO_VALUE : register.value();
     } else if (value instanceof MvRegister register) {
       return text(register.values());
     } else if (value instanceof GSet set) {

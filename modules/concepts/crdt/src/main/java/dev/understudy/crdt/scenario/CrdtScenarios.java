@@ -4,7 +4,7 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
-import dev.understudy.cluster.protocol.Harm;
+import dev.understudy.cluster.protocol.DesignWeakness;
 import dev.understudy.crdt.CrdtNode;
 import dev.understudy.crdt.GCounter;
 import dev.understudy.crdt.LwwRegister;
@@ -34,7 +34,7 @@ public final class CrdtScenarios {
             "shared-basket",
             "Two replicas of a basket are changed during a partition, and both changes survive",
             CrdtScenarios::basket),
-        Harm.LOSS.shownBy(new Scenario(
+        DesignWeakness.LOSS.shownBy(new Scenario(
             "shared-basket-last-writer-wins",
             "The same basket as one value with a timestamp: an item that was added is lost",
             CrdtScenarios::lastWriterWins)),

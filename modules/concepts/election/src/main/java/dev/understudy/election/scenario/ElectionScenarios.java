@@ -4,7 +4,7 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
-import dev.understudy.cluster.protocol.Harm;
+import dev.understudy.cluster.protocol.DesignWeakness;
 import dev.understudy.cluster.trace.TraceEvent.Sent;
 import dev.understudy.election.BullyMessage.Heartbeat;
 import dev.understudy.election.BullyNode;
@@ -40,11 +40,11 @@ public final class ElectionScenarios {
             "flapping-node-terms",
             "A node that has just started listens first: one failure, one new coordinator",
             cluster -> flapping(cluster, () -> new TermBullyNode(TIMEOUT), 1)),
-        Harm.TWO_LEADERS.shownBy(new Scenario(
+        DesignWeakness.TWO_LEADERS.shownBy(new Scenario(
             "two-coordinators",
             "A node that is cut off briefly has not failed: there are two coordinators at once",
             cluster -> twoCoordinators(cluster, () -> new BullyNode(TIMEOUT), HIGHEST))),
-        Harm.TWO_LEADERS.shownBy(new Scenario(
+        DesignWeakness.TWO_LEADERS.shownBy(new Scenario(
             "two-coordinators-terms",
             "With terms there are still two coordinators, but everybody can tell the later one",
             cluster -> twoCoordinators(cluster, () -> new TermBullyNode(TIMEOUT), "delphi"))));

@@ -1,6 +1,6 @@
 package dev.understudy.fencing.internal;
 
-import dev.understudy.cluster.live.Glance.Duty;
+import dev.understudy.cluster.live.NodeSummary.Duty;
 import dev.understudy.cluster.live.Notice;
 import dev.understudy.cluster.live.Notice.Kind;
 import dev.understudy.cluster.trace.TraceEvent;

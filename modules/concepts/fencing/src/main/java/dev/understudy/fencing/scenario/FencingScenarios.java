@@ -5,7 +5,7 @@ import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.fault.Fault.Traffic;
-import dev.understudy.cluster.protocol.Harm;
+import dev.understudy.cluster.protocol.DesignWeakness;
 import dev.understudy.fencing.FencedStorage;
 import dev.understudy.fencing.Lease;
 import dev.understudy.fencing.LeaseServer;
@@ -27,11 +27,11 @@ public final class FencingScenarios {
   /** All of them, by name. */
   public static List<Scenario> all() {
     return List.of(
-        Harm.DAMAGE.shownBy(new Scenario(
+        DesignWeakness.DAMAGE.shownBy(new Scenario(
             "fencing-late-write",
             "A lease does not stop a write that is already on its way; the storage can refuse it",
             FencingScenarios::lateWrite)),
-        Harm.DAMAGE.shownBy(new Scenario(
+        DesignWeakness.DAMAGE.shownBy(new Scenario(
             "fencing-power-switch-lies",
             "If STONITH turns off the wrong machine, only a second fence prevents damage",
             FencingScenarios::powerSwitchLies)),

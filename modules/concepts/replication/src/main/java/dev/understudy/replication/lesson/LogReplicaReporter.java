@@ -1,8 +1,8 @@
 package dev.understudy.replication.lesson;
 
-import dev.understudy.cluster.live.Glance;
+import dev.understudy.cluster.live.InspectedNode;
 import dev.understudy.cluster.live.LogShape;
-import dev.understudy.cluster.live.Peek;
+import dev.understudy.cluster.live.NodeSummary;
 import dev.understudy.cluster.live.Reporter;
 import dev.understudy.cluster.live.WriteTally;
 import dev.understudy.replication.Entry;
@@ -15,7 +15,7 @@ sealed class LogReplicaReporter implements Reporter {
   public static final class Provider extends LogReplicaReporter {}
 
   @Override
-  public Optional<Glance> describe(Peek inspected, List<String> keys) {
+  public Optional<NodeSummary> describe(InspectedNode inspected, List<String> keys) {
     if (inspected.node() instanceof LogReplica node) {
       return Optional.of(inspected
           .below(LogReplica.class)

@@ -7,7 +7,7 @@ import dev.understudy.chaos.Subject;
 import dev.understudy.chaos.Swarm;
 import dev.understudy.cluster.OffloadTime;
 import dev.understudy.cluster.Scenario;
-import dev.understudy.cluster.internal.PassedOver;
+import dev.understudy.cluster.internal.ToleratedExceptions;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.sim.WakeOrder;
@@ -121,7 +121,7 @@ public final class Soak {
 
   private Callable<Runnable> world(Supplier<Runnable> run) {
     return () -> {
-      PassedOver passedOver = new PassedOver();
+      ToleratedExceptions passedOver = new ToleratedExceptions();
       Runnable takeResult = passedOver.during(run);
       return () -> {
         figures.addPassedOver(passedOver);

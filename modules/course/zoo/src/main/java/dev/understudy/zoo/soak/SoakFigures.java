@@ -7,7 +7,7 @@ import dev.understudy.chaos.ChaosRun;
 import dev.understudy.chaos.Subject;
 import dev.understudy.chaos.internal.Undecided;
 import dev.understudy.cluster.Scenario;
-import dev.understudy.cluster.internal.PassedOver;
+import dev.understudy.cluster.internal.ToleratedExceptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ public final class SoakFigures {
   private final SortedMap<String, Long> runs = new TreeMap<>();
   private final SortedMap<String, SortedMap<String, Long>> seen = new TreeMap<>();
   private final List<String> failures = new ArrayList<>();
-  private final PassedOver passedOver = new PassedOver();
+  private final ToleratedExceptions passedOver = new ToleratedExceptions();
   private long seeds;
   private long worlds;
   private long undecided;
@@ -86,7 +86,7 @@ public final class SoakFigures {
     simulated = simulated.plus(duration);
   }
 
-  void addPassedOver(PassedOver ofWorld) {
+  void addPassedOver(ToleratedExceptions ofWorld) {
     passedOver.addAll(ofWorld);
   }
 

@@ -20,10 +20,10 @@ public interface Reporter {
    *
    * @param keys those whose values the picture wants to know
    */
-  Optional<Glance> describe(Peek inspected, List<String> keys);
+  Optional<NodeSummary> describe(InspectedNode inspected, List<String> keys);
 
   /** Like {@link #describe}, for a node whose class no lesson knows. */
-  default Optional<Glance> describeUnknown(Peek inspected) {
+  default Optional<NodeSummary> describeUnknown(InspectedNode inspected) {
     return Optional.empty();
   }
 
@@ -31,7 +31,7 @@ public interface Reporter {
   default void onEvent(TraceEvent event, Consumer<Notice> picture) {}
 
   /** Reads what {@link #describe} has found, at this time or a little later. */
-  default void onSummary(Glance summary, long atNanos, Consumer<Notice> picture) {}
+  default void onSummary(NodeSummary summary, long atNanos, Consumer<Notice> picture) {}
 
   /** A few keys whose values are worth showing, the most important first. */
   default List<String> keys() {

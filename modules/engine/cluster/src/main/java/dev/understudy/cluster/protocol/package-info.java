@@ -8,7 +8,7 @@
  *   <li>{@link NodeDownException} is the failure of a call into a node that does not run.
  *   <li>{@link ImmutableRecord} and {@link PersistentCollection} mark values that need no copy when
  *       they are sent or saved.
- *   <li>{@link Harm} says what a scenario lets go wrong on purpose.
+ *   <li>{@link DesignWeakness} says what a scenario lets go wrong on purpose.
  * </ul>
  */
 package dev.understudy.cluster.protocol;

@@ -3,7 +3,7 @@ package dev.understudy.detection.scenario;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
-import dev.understudy.cluster.protocol.Harm;
+import dev.understudy.cluster.protocol.DesignWeakness;
 import dev.understudy.detection.FailureDetector;
 import dev.understudy.detection.FixedTimeout;
 import dev.understudy.detection.HealthChecker;
@@ -24,7 +24,7 @@ public final class DetectionScenarios {
   /** All of them, by name. */
   public static List<Scenario> all() {
     return List.of(
-        Harm.OUTAGE.shownBy(new Scenario(
+        DesignWeakness.OUTAGE.shownBy(new Scenario(
             "alive-is-not-ready",
             "A server that loads its data is alive: if you restart it each time, it is never ready",
             DetectionScenarios::aliveIsNotReady)),

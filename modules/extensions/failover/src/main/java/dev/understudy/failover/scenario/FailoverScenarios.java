@@ -5,7 +5,7 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
-import dev.understudy.cluster.protocol.Harm;
+import dev.understudy.cluster.protocol.DesignWeakness;
 import dev.understudy.failover.Orchestrator.Failover;
 import dev.understudy.failover.Switchover;
 import dev.understudy.failover.drill.Deployment;
@@ -31,7 +31,7 @@ public final class FailoverScenarios {
             "automatic-failover",
             "Two of three observers suspect the leader; it is fenced and replaced, its client goes on",
             cluster -> automatic(cluster, Rerouting.LOAD_BALANCER)),
-        Harm.OUTAGE.shownBy(new Scenario(
+        DesignWeakness.OUTAGE.shownBy(new Scenario(
             "failover-behind-dns",
             "The new leader is ready, but the client uses the old address until it expires",
             cluster -> automatic(cluster, Rerouting.DNS))),

@@ -7,7 +7,7 @@ import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
 import dev.understudy.cluster.fault.Fault.Loss;
 import dev.understudy.cluster.fault.Fault.Traffic;
-import dev.understudy.cluster.protocol.Harm;
+import dev.understudy.cluster.protocol.DesignWeakness;
 import dev.understudy.quorum.Keeper;
 import dev.understudy.quorum.Ring;
 import dev.understudy.quorum.Rules;
@@ -33,11 +33,11 @@ public final class QuorumScenarios {
   /** All of them, by name. */
   public static List<Scenario> all() {
     List<Scenario> all = new ArrayList<>(List.of(
-        Harm.DAMAGE.shownBy(new Scenario(
+        DesignWeakness.DAMAGE.shownBy(new Scenario(
             "quorum-deleted",
             "A delete that outlives its tombstone is undone by the node that missed it",
             QuorumScenarios::deleted)),
-        Harm.STALE_READ.shownBy(new Scenario(
+        DesignWeakness.STALE_READ.shownBy(new Scenario(
             "quorum-half-written",
             "One read sees a write that failed half-way, the next does not, despite read repair",
             cluster -> halfWritten(cluster, Repair.LATER))),
@@ -49,7 +49,7 @@ public final class QuorumScenarios {
             "quorum-meets",
             "R + W > N: whichever node is unreachable, a read sees every acknowledged write",
             QuorumScenarios::meets),
-        Harm.STALE_READ.shownBy(new Scenario(
+        DesignWeakness.STALE_READ.shownBy(new Scenario(
             "quorum-misses",
             "R + W <= N: a read may miss an acknowledged write, and nobody notices",
             QuorumScenarios::misses)),
@@ -61,7 +61,7 @@ public final class QuorumScenarios {
             "quorum-retry",
             "A write that is retried at another node does not overwrite what came in between",
             QuorumScenarios::retry),
-        Harm.STALE_READ.shownBy(new Scenario(
+        DesignWeakness.STALE_READ.shownBy(new Scenario(
             "quorum-sloppy",
             "A sloppy quorum accepts writes on both sides of a partition, and reads miss them",
             QuorumScenarios::sloppy))));

@@ -5,7 +5,7 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
-import dev.understudy.cluster.protocol.Harm;
+import dev.understudy.cluster.protocol.DesignWeakness;
 import dev.understudy.replica.Replica;
 import dev.understudy.replication.Entry;
 import dev.understudy.replication.Mode;
@@ -28,7 +28,7 @@ public final class TreeScenarios {
             "cascade",
             "The middle of a chain fails: the leaf follows another replica, from its own position",
             TreeScenarios::middleDies),
-        Harm.LOSS.shownBy(new Scenario(
+        DesignWeakness.LOSS.shownBy(new Scenario(
             "cascade-diverged",
             "Entries that an asynchronous failover lost are removed from every standby of the tree",
             TreeScenarios::failover)),

@@ -6,7 +6,7 @@ import dev.understudy.chaos.Failure;
 import dev.understudy.chaos.Schedule;
 import dev.understudy.chaos.Subject;
 import dev.understudy.chaos.Violation;
-import dev.understudy.cluster.internal.PassedOver;
+import dev.understudy.cluster.internal.ToleratedExceptions;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +43,7 @@ public record Hunt(int searches, int mostSeeds, int mostTries) {
 
   /** Hunts for one exhibit. */
   public Quarry of(Exhibit exhibit) {
-    return PassedOver.loggedAfter(() -> hunt(exhibit));
+    return ToleratedExceptions.loggedAfter(() -> hunt(exhibit));
   }
 
   private Quarry hunt(Exhibit exhibit) {
@@ -112,7 +112,7 @@ public record Hunt(int searches, int mostSeeds, int mostTries) {
    * All broken promises of a subject with {@code count} seeds, beginning with {@code firstSeed}.
    */
   public static List<Finding> all(Subject subject, Exhibit.Draw draw, long firstSeed, int count) {
-    return PassedOver.loggedAfter(() -> LongStream.range(firstSeed, firstSeed + count)
+    return ToleratedExceptions.loggedAfter(() -> LongStream.range(firstSeed, firstSeed + count)
         .mapToObj(seed -> run(subject, draw.of(subject, seed)))
         .filter(result -> result.violation().isPresent())
         .map(failed -> shrunk(subject, failed, MOST_TRIES))

@@ -7,7 +7,7 @@ import dev.understudy.checker.file.JsonLines;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Scenario;
-import dev.understudy.cluster.protocol.Harm;
+import dev.understudy.cluster.protocol.DesignWeakness;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.display.DiagramOptions;
@@ -184,7 +184,7 @@ public final class SimCommand implements Callable<Integer> {
     lines.addAll(Timeline.of(run.trace()));
     lines.add("");
     if (run.verdict().holds()) {
-      String warning = Harm.of(scenario)
+      String warning = DesignWeakness.of(scenario)
           .map(harm -> ", and shows a design that can " + harm.words())
           .orElse("");
       lines.add("The run went as the lesson says" + warning + ".");

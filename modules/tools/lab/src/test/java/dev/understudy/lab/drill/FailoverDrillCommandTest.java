@@ -10,8 +10,6 @@ import dev.understudy.lab.Screen;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Interruption;
-import dev.understudy.replication.ReplicationDrill;
-import dev.understudy.sim.WakeOrder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

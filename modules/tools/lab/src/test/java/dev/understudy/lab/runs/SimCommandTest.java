@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
-import dev.understudy.cluster.protocol.Harm;
+import dev.understudy.cluster.protocol.DesignWeakness;
 import dev.understudy.fencing.FencedStorage;
 import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.cli.Exit;
@@ -154,7 +154,7 @@ class SimCommandTest extends InEmptyProject {
     List<Scenario> all = Lessons.scenarios();
     assertThat(all)
         .filteredOn(one -> one.moral().matches(".*\\b(lost|gone|vanish|lacks|drops)\\b.*"))
-        .filteredOn(one -> Harm.of(one).orElse(null) != Harm.LOSS)
+        .filteredOn(one -> DesignWeakness.of(one).orElse(null) != DesignWeakness.LOSS)
         .extracting(Scenario::name)
         .containsExactly("lost-disk"); // a disk is lost, and no write
   }

@@ -2,7 +2,7 @@ package dev.understudy.cluster.internal.control;
 
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
-import dev.understudy.cluster.internal.node.NodeInstance;
+import dev.understudy.cluster.internal.node.NodeCore;
 import dev.understudy.storage.Disk;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -13,21 +13,20 @@ import java.util.function.Function;
  * it is loaded.
  */
 public final class EngineAccess {
-  private static final AtomicReference<Function<Node, NodeInstance>> NODES =
-      new AtomicReference<>();
-  private static final AtomicReference<Function<Cluster, ClusterRuntime>> CLUSTERS =
+  private static final AtomicReference<Function<Node, NodeCore>> NODES = new AtomicReference<>();
+  private static final AtomicReference<Function<Cluster, ClusterCore>> CLUSTERS =
       new AtomicReference<>();
 
   private EngineAccess() {}
 
   /** Lets a class that does one job for a node act as that node, once it has started. */
-  public static NodeInstance of(Node node) {
+  public static NodeCore of(Node node) {
     return NODES.get().apply(node);
   }
 
   /** What a live picture can learn about a cluster. */
-  public static ClusterLookout of(Cluster cluster) {
-    return CLUSTERS.get().apply(cluster).lookout;
+  public static PictureSource of(Cluster cluster) {
+    return CLUSTERS.get().apply(cluster).pictures;
   }
 
   /** The participant with this name; throws if there is none. */
@@ -40,11 +39,11 @@ public final class EngineAccess {
     return CLUSTERS.get().apply(cluster).world.disk(name).disk();
   }
 
-  public static void openNodes(Function<Node, NodeInstance> field) {
+  public static void openNodes(Function<Node, NodeCore> field) {
     NODES.compareAndSet(null, field);
   }
 
-  public static void openClusters(Function<Cluster, ClusterRuntime> field) {
+  public static void openClusters(Function<Cluster, ClusterCore> field) {
     CLUSTERS.compareAndSet(null, field);
   }
 }

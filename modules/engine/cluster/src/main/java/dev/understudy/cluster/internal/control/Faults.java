@@ -7,7 +7,7 @@ import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.internal.live.Endings;
 import dev.understudy.cluster.internal.live.PowerOutlet;
 import dev.understudy.cluster.internal.node.HeldMessages;
-import dev.understudy.cluster.internal.node.NodeInstance;
+import dev.understudy.cluster.internal.node.NodeCore;
 import dev.understudy.cluster.internal.world.ClusterWorld;
 import dev.understudy.cluster.trace.Recorder;
 import java.time.Duration;
@@ -321,7 +321,7 @@ public final class Faults {
   void revive(Member member, Runnable launch) {
     member.crash = 0;
     forget(member, fault -> fault instanceof Fault.DiskLost);
-    NodeInstance crashed = member.node;
+    NodeCore crashed = member.node;
     launch.run();
     if (member.node == crashed && !crashed.life().failure().isComplete()) {
       String why = "'" + member.name + "' stays down, because its factory returned the node that"

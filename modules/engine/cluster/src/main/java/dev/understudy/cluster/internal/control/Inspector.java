@@ -4,7 +4,7 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.ClusterView;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.NodeView;
-import dev.understudy.cluster.internal.node.NodeInstance;
+import dev.understudy.cluster.internal.node.NodeCore;
 import dev.understudy.cluster.internal.node.NodeReader;
 import dev.understudy.cluster.internal.world.ClusterWorld;
 import dev.understudy.cluster.trace.TraceEvent.RoleChanged;
@@ -30,7 +30,7 @@ public final class Inspector {
   }
 
   public <N extends Node, T> T read(String name, Class<N> type, Function<? super N, T> reader) {
-    NodeInstance node = members.get(name).lastStarted();
+    NodeCore node = members.get(name).lastStarted();
     N found = hostOrGuest(node, type);
     if (found == null) {
       throw new IllegalArgumentException(
@@ -59,7 +59,7 @@ public final class Inspector {
   }
 
   /** Null if neither has this type. */
-  private static <N extends Node> N hostOrGuest(NodeInstance node, Class<N> type) {
+  private static <N extends Node> N hostOrGuest(NodeCore node, Class<N> type) {
     if (type.isInstance(node.verticle())) {
       return type.cast(node.verticle());
     }
@@ -68,7 +68,7 @@ public final class Inspector {
 
   /** The state with this type: that of a node, or else of its guest, or else of its state machine. */
   public <S> S state(String name, Class<S> type) {
-    NodeInstance node = members.get(name).node;
+    NodeCore node = members.get(name).node;
     if (!node.life().hasStarted()) {
       throw new IllegalStateException("'" + name
           + "' has not started, so it has no state: let time pass until isRunning(\"" + name
@@ -85,7 +85,7 @@ public final class Inspector {
   }
 
   /** Stops at the first that has the type, because a copy of a machine's state may be large. */
-  private static List<Object> statesUpTo(Class<?> type, NodeInstance node) {
+  private static List<Object> statesUpTo(Class<?> type, NodeCore node) {
     List<Object> states = new ArrayList<>();
     states.add(node.verticle().state());
     if (states.stream().noneMatch(type::isInstance) && node.guest() != null) {
@@ -165,7 +165,7 @@ public final class Inspector {
   }
 
   private NodeView view(Member member) {
-    NodeInstance node = member.lastStarted();
+    NodeCore node = member.lastStarted();
     NodeView.Status status = member.status();
     return world.inspect(node, () -> NodeReader.read(node, status));
   }

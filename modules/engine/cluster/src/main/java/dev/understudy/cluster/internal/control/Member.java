@@ -6,7 +6,7 @@ import dev.understudy.cluster.internal.journal.Journal;
 import dev.understudy.cluster.internal.node.Failpoints;
 import dev.understudy.cluster.internal.node.HeldMessages;
 import dev.understudy.cluster.internal.node.MessageIds;
-import dev.understudy.cluster.internal.node.NodeInstance;
+import dev.understudy.cluster.internal.node.NodeCore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +35,7 @@ public final class Member {
   final boolean client;
   volatile Supplier<? extends Node> factory;
   volatile Journal journal;
-  volatile NodeInstance node;
+  volatile NodeCore node;
   MessageIds ids; // shared by all nodes, unless each has its own
   int incarnation;
   int disk = 1; // how many it has had, this one included
@@ -67,7 +67,7 @@ public final class Member {
   }
 
   /** The current incarnation; null until the first one is created. */
-  public NodeInstance node() {
+  public NodeCore node() {
     return node;
   }
 
@@ -120,7 +120,7 @@ public final class Member {
   }
 
   /** The current incarnation or, until that has loaded its data, the one before it. */
-  public NodeInstance lastStarted() {
+  public NodeCore lastStarted() {
     return node == null ? null : node.lastStarted();
   }
 

@@ -11,7 +11,7 @@ import dev.understudy.cluster.internal.live.Endings;
 import dev.understudy.cluster.internal.node.Leaderships;
 import dev.understudy.cluster.internal.node.Life;
 import dev.understudy.cluster.internal.node.MessageIds;
-import dev.understudy.cluster.internal.node.NodeInstance;
+import dev.understudy.cluster.internal.node.NodeCore;
 import dev.understudy.cluster.internal.node.NodeSetting;
 import dev.understudy.cluster.internal.node.Peers;
 import dev.understudy.cluster.internal.world.ClusterWorld;
@@ -127,7 +127,7 @@ public final class Members {
   public Optional<Client> client(String name) {
     return Optional.ofNullable(find(name))
         .map(Member::node)
-        .map(NodeInstance::verticle)
+        .map(NodeCore::verticle)
         .filter(Client.class::isInstance)
         .map(Client.class::cast);
   }
@@ -227,7 +227,7 @@ public final class Members {
    */
   void relaunch(Member member) {
     Future<?> deployed = deploy(member);
-    NodeInstance node = member.node;
+    NodeCore node = member.node;
     world.launched(deployed, reason -> {
       node.life().kill();
       recorder.add(new TraceEvent.Noted(
@@ -266,7 +266,7 @@ public final class Members {
    * Adds and starts a member of the fixed list, or else a client, without waiting. It ends with the
    * calling verticle.
    */
-  public Future<?> deployLater(String name, NodeInstance node) {
+  public Future<?> deployLater(String name, NodeCore node) {
     Member.Part part = world.members().contains(name) ? Member.Part.MEMBER : Member.Part.CLIENT;
     ListenerOwner owner = ListenerOwner.current();
     return world.deployLater(() -> {
@@ -302,7 +302,7 @@ public final class Members {
     }
   }
 
-  private static NodeInstance unused(NodeInstance node) {
+  private static NodeCore unused(NodeCore node) {
     if (node.isPrepared()) {
       throw new IllegalStateException("'" + node.self() + "' has run before: deploy a new node");
     }
@@ -310,7 +310,7 @@ public final class Members {
   }
 
   /** Stops a client. Its name is free afterwards if the next start would be a new session. */
-  public Future<Void> undeploy(NodeInstance node) {
+  public Future<Void> undeploy(NodeCore node) {
     Member member = !node.isPrepared() ? null : find(node.self());
     if (member == null || member.node != node || !member.client) {
       return Future.failedFuture(new IllegalArgumentException(
@@ -333,8 +333,8 @@ public final class Members {
     return world.deploy(member.name, incarnate(member));
   }
 
-  private NodeInstance incarnate(Member member) {
-    NodeInstance node = EngineAccess.of(member.factory.get());
+  private NodeCore incarnate(Member member) {
+    NodeCore node = EngineAccess.of(member.factory.get());
     if (node.asGuest() != null) {
       throw new IllegalArgumentException("'" + member.name + "' was given " + node.asGuest()
           + " of '" + node.self() + "': create a new node for each member and each start");

@@ -7,7 +7,7 @@ import dev.understudy.cluster.internal.Listener;
 import dev.understudy.cluster.internal.ListenerOwner;
 import dev.understudy.cluster.internal.control.ListenerBarrier.Notification;
 import dev.understudy.cluster.internal.node.Life;
-import dev.understudy.cluster.internal.node.NodeInstance;
+import dev.understudy.cluster.internal.node.NodeCore;
 import dev.understudy.cluster.internal.world.ClusterWorld;
 import dev.understudy.cluster.trace.Recorder;
 import dev.understudy.cluster.trace.TraceEvent;
@@ -74,7 +74,7 @@ public final class RoleListeners {
   }
 
   private void refresh(Subscription subscription) {
-    NodeInstance node = subscription.member.node;
+    NodeCore node = subscription.member.node;
     if (node != null && subscription.follows(node)) {
       node.life().onRole(() -> refresh(node.self()));
       node.life().end().onComplete(ended -> refresh(subscription));
@@ -86,7 +86,7 @@ public final class RoleListeners {
   private final class Subscription {
     final Member member;
     final Listener<MemberRole> listener;
-    private NodeInstance followed; // the incarnation whose end is watched
+    private NodeCore followed; // the incarnation whose end is watched
     private volatile MemberRole told;
     private Future<Void> heard = Future.succeededFuture(); // the last role that it was told
 
@@ -96,14 +96,14 @@ public final class RoleListeners {
     }
 
     /** True the first time that it sees this incarnation. */
-    synchronized boolean follows(NodeInstance node) {
+    synchronized boolean follows(NodeCore node) {
       boolean isNew = followed != node;
       followed = node;
       return isNew;
     }
 
     boolean isBehind() {
-      NodeInstance node = member.node;
+      NodeCore node = member.node;
       TraceEvent.RoleChanged traced = node == null ? null : node.tracedRole();
       return traced != null
           && member.status() == NodeView.Status.UP

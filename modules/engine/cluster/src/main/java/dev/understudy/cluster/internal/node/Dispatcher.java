@@ -6,12 +6,12 @@ import java.util.Objects;
 
 /** Runs the handler of a message, and meanwhile knows where a reply goes. */
 public final class Dispatcher {
-  private final NodeInstance node;
+  private final NodeCore node;
   private HandlerTable handlers; // null before the start
   private String sender; // of the message that is being handled; null if none is
   private long messageId;
 
-  Dispatcher(NodeInstance node) {
+  Dispatcher(NodeCore node) {
     this.node = node;
   }
 

@@ -26,14 +26,14 @@ public final class Entrance {
   /** Turns the end of the node into the result of a call. */
   public interface Ending<T> extends Function<NodeDownException, Future<T>> {}
 
-  private final NodeInstance node;
+  private final NodeCore node;
   private final RetryBrake brake = new RetryBrake();
   private volatile Context loop; // null before the start
   private volatile boolean isClosed;
   private volatile StopGracePeriod gracePeriod = StopGracePeriod.none();
   private final OpenCalls<Call<?>> calls = new OpenCalls<>(); // guarded by this
 
-  Entrance(NodeInstance node) {
+  Entrance(NodeCore node) {
     this.node = node;
   }
 

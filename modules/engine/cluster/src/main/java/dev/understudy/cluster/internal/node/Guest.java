@@ -19,13 +19,13 @@ public final class Guest {
   }
 
   private final String name;
-  private final NodeInstance node;
+  private final NodeCore node;
   private final Consumer<String> onRole;
   private GuestJournal journal; // null until it has a host
   private String roleInField = ""; // at the end of the last turn
   private boolean hasReported; // in this turn
 
-  public Guest(String name, NodeInstance node, Consumer<String> onRole) {
+  public Guest(String name, NodeCore node, Consumer<String> onRole) {
     this.name = name;
     this.node = node;
     this.onRole = onRole;
@@ -35,12 +35,12 @@ public final class Guest {
     return name;
   }
 
-  public NodeInstance node() {
+  public NodeCore node() {
     return node;
   }
 
   /** Connects the guest to a host that is starting, or throws if they cannot run together. */
-  Guest moveInto(NodeInstance host) {
+  Guest moveInto(NodeCore host) {
     GuestJournal inHost = new GuestJournal(this, host.storage().journal());
     if (!node.prepareAsGuest(this, host, inHost)) {
       throw refusedBy(
@@ -61,7 +61,7 @@ public final class Guest {
     return this;
   }
 
-  private void checkFits(NodeInstance host) {
+  private void checkFits(NodeCore host) {
     if (node.dispatcher().handlers().guest() != null) {
       throw cannot("host another node");
     }
@@ -125,7 +125,7 @@ public final class Guest {
         this + " cannot " + action + ": make it the host, or run it as a node of its own");
   }
 
-  private IllegalStateException refusedBy(NodeInstance host, String reason) {
+  private IllegalStateException refusedBy(NodeCore host, String reason) {
     return new IllegalStateException(
         this + " cannot run in " + host.verticle().getClass().getName() + ", because " + reason);
   }

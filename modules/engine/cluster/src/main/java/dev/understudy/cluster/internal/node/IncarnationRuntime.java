@@ -18,7 +18,7 @@ import io.vertx.core.eventbus.EventBus;
  * {@link Outbox}. A {@link Guest} runs on the runtime of its host.
  */
 public final class IncarnationRuntime {
-  final NodeInstance host;
+  final NodeCore host;
   public final Safeguards safeguards;
   final Inbox inbox;
   final Turns turns;
@@ -34,7 +34,7 @@ public final class IncarnationRuntime {
   private final Promise<Void> started = Promise.promise(); // when the first turn is durable
   private volatile boolean isListening;
 
-  IncarnationRuntime(NodeInstance host, NodeSetting setting) {
+  IncarnationRuntime(NodeCore host, NodeSetting setting) {
     this.host = host;
     this.setting = setting;
     session = world().newSession(name());

@@ -26,9 +26,9 @@ final class NodeFailures {
   /** For the futures of code that calls the node. */
   final Callbacks ofCallers = new Callbacks(this::report);
 
-  private final NodeInstance node;
+  private final NodeCore node;
 
-  NodeFailures(NodeInstance node) {
+  NodeFailures(NodeCore node) {
     this.node = node;
   }
 

@@ -3,9 +3,9 @@ package dev.understudy.cluster.internal.node;
 import dev.understudy.cluster.Log;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.NodeView;
-import dev.understudy.cluster.live.Glance;
+import dev.understudy.cluster.live.InspectedNode;
 import dev.understudy.cluster.live.LogShape;
-import dev.understudy.cluster.live.Peek;
+import dev.understudy.cluster.live.NodeSummary;
 import dev.understudy.cluster.live.WriteTally;
 import dev.understudy.cluster.trace.TraceEvent.RoleChanged;
 import java.time.Duration;
@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  * view shows all of the state, so it looks there. A picture prefers the node's own fields, because the
  * state may copy all of its data, and needs names only for nodes without a reporter.
  */
-public final class NodeReader implements Peek {
+public final class NodeReader implements InspectedNode {
   private static final String ROLE = "role";
   private static final String LOG = "log";
   private static final String EPOCH = "epoch";
@@ -45,19 +45,18 @@ public final class NodeReader implements Peek {
     }
   };
 
-  private final NodeInstance node;
+  private final NodeCore node;
   private final Map<Class<?>, Class<?>> seenStates; // by the class of node; from earlier looks
   private final Supplier<WriteTally> tally;
   private final Class<? extends Node> known; // its fields are not read
   private Record state; // null until this look needs it
 
-  public NodeReader(
-      NodeInstance node, Map<Class<?>, Class<?>> seenStates, Supplier<WriteTally> tally) {
+  public NodeReader(NodeCore node, Map<Class<?>, Class<?>> seenStates, Supplier<WriteTally> tally) {
     this(node, seenStates, tally, Node.class);
   }
 
   private NodeReader(
-      NodeInstance node,
+      NodeCore node,
       Map<Class<?>, Class<?>> seenStates,
       Supplier<WriteTally> tally,
       Class<? extends Node> known) {
@@ -73,20 +72,20 @@ public final class NodeReader implements Peek {
   }
 
   @Override
-  public Peek below(Class<? extends Node> ours) {
+  public InspectedNode below(Class<? extends Node> ours) {
     return new NodeReader(node, seenStates, tally, ours);
   }
 
   @Override
-  public Glance summary() {
+  public NodeSummary summary() {
     NodeSetting.Identity setting = node.identity();
-    var identity = new Glance.Identity(
+    var identity = new NodeSummary.Identity(
         node.self(),
         setting.incarnation(),
         setting.disk(),
         node.life().isKilled(),
         setting.peers().names);
-    return new Glance(identity, role(), null, null, Collections.emptyMap(), null);
+    return new NodeSummary(identity, role(), null, null, Collections.emptyMap(), null);
   }
 
   @Override
@@ -122,16 +121,17 @@ public final class NodeReader implements Peek {
     return node.now();
   }
 
-  private Glance.Role role() {
+  private NodeSummary.Role role() {
     boolean saysTerm = saysTerm(this::has);
     RoleChanged traced = node.tracedRole();
     if (traced != null) {
-      return new Glance.Role(traced.role(), traced.epoch(), true, saysTerm);
+      return new NodeSummary.Role(traced.role(), traced.epoch(), true, saysTerm);
     }
     Object role = find(ROLE);
     return role == null
-        ? new Glance.Role("", 0, false, saysTerm)
-        : new Glance.Role(inWords(role.toString()), termIn(this::find).orElse(0L), false, saysTerm);
+        ? new NodeSummary.Role("", 0, false, saysTerm)
+        : new NodeSummary.Role(
+            inWords(role.toString()), termIn(this::find).orElse(0L), false, saysTerm);
   }
 
   private boolean has(String name) {
@@ -166,7 +166,7 @@ public final class NodeReader implements Peek {
   }
 
   /** Must be called while none of the node's handlers is running. */
-  public static NodeView read(NodeInstance node, NodeView.Status status) {
+  public static NodeView read(NodeCore node, NodeView.Status status) {
     Map<String, Object> fields = new LinkedHashMap<>();
     if (node.life().hasStarted()) {
       Record state = node.verticle().state();
@@ -202,7 +202,7 @@ public final class NodeReader implements Peek {
         hasEpoch ? "epoch" : "term");
   }
 
-  private static String headlineOfGuest(NodeInstance guest) {
+  private static String headlineOfGuest(NodeCore guest) {
     NodeView view = read(guest, NodeView.Status.UP);
     return view.role().isEmpty()
         ? guest.verticle().getClass().getSimpleName() + " has reported no role with traceRole"

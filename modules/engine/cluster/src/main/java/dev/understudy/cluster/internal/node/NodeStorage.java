@@ -24,11 +24,11 @@ import java.util.stream.Stream;
  * at once, and tells the {@link Turns} that this turn needs a flush.
  */
 public final class NodeStorage {
-  private final NodeInstance node;
+  private final NodeCore node;
   private Journal journal; // null until the node is prepared
   private Journal.Recovered recovered; // what was durable, while onStart runs
 
-  NodeStorage(NodeInstance node) {
+  NodeStorage(NodeCore node) {
     this.node = node;
   }
 

@@ -21,14 +21,14 @@ import java.util.ArrayDeque;
 public final class ResidentClient {
   private record Asked(long number, Command command, Promise<Outcome<String>> promise) {}
 
-  private final NodeInstance node;
+  private final NodeCore node;
   private final String name;
   private final ArrayDeque<Asked> asked = new ArrayDeque<>(); // volatile, oldest first
   private long sequence; // volatile: the next incarnation's resident has another name
   private long overdue; // volatile: asked up to here before the deadline was set; 0 if none is set
 
   /** Creates a client with this name, by which members identify its operations. */
-  ResidentClient(NodeInstance node, String name) {
+  ResidentClient(NodeCore node, String name) {
     this.node = node;
     this.name = name;
   }

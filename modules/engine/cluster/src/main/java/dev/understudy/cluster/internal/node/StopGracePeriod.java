@@ -33,7 +33,7 @@ final class StopGracePeriod {
    * The period of a node that starts on this context, and of its guest. There is none in a
    * simulation, which never calls {@code stop()}.
    */
-  static StopGracePeriod of(NodeInstance host, Context context) {
+  static StopGracePeriod of(NodeCore host, Context context) {
     boolean hasStop =
         hasOwnStop(host) || (host.guest() != null && hasOwnStop(host.guest().node()));
     if (host.world().isSimulated() || !hasStop) {
@@ -46,7 +46,7 @@ final class StopGracePeriod {
     return period;
   }
 
-  private static boolean hasOwnStop(NodeInstance node) {
+  private static boolean hasOwnStop(NodeCore node) {
     try {
       return node.verticle().getClass().getMethod("stop").getDeclaringClass() != Node.class;
     } catch (NoSuchMethodException impossible) {

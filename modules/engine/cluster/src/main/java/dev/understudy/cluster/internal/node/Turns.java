@@ -17,7 +17,7 @@ final class Turns {
   private final ArrayDeque<Runnable> beforeFlush = new ArrayDeque<>();
 
   private final IncarnationRuntime runtime;
-  private final NodeInstance node;
+  private final NodeCore node;
   private final Life life;
   private final Outbox outbox;
   private final Journal journal;

@@ -4,7 +4,7 @@ import dev.understudy.cluster.Envelope;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.internal.journal.Journal;
 import dev.understudy.cluster.internal.node.AfterChange;
-import dev.understudy.cluster.internal.node.NodeInstance;
+import dev.understudy.cluster.internal.node.NodeCore;
 import dev.understudy.cluster.internal.node.NodeWorld;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -95,10 +95,10 @@ public interface ClusterWorld extends NodeWorld, AutoCloseable {
   }
 
   /** Creates nodes, which may take a while, and deploys them. The caller does not wait. */
-  Future<?> deployLater(Supplier<List<NodeInstance>> prepared);
+  Future<?> deployLater(Supplier<List<NodeCore>> prepared);
 
   /** Deploys nodes that are prepared; the future completes when all have started. */
-  default Future<?> deployAll(List<NodeInstance> nodes) {
+  default Future<?> deployAll(List<NodeCore> nodes) {
     List<Future<?>> starts =
         nodes.stream().<Future<?>>map(it -> deploy(it.self(), it)).toList();
     return starts.size() == 1 ? starts.get(0) : Future.all(starts);
@@ -113,7 +113,7 @@ public interface ClusterWorld extends NodeWorld, AutoCloseable {
   }
 
   /** Stops a node for good. The caller does not wait. */
-  Future<Void> undeploy(String name, NodeInstance node);
+  Future<Void> undeploy(String name, NodeCore node);
 
   /** Like {@link #close}, but the caller does not wait. */
   Future<Void> shutdown();
@@ -122,7 +122,7 @@ public interface ClusterWorld extends NodeWorld, AutoCloseable {
   Journal newJournal(String node, boolean isClient);
 
   /** Deploys a node; the future completes when it has started. */
-  Future<?> deploy(String name, NodeInstance node);
+  Future<?> deploy(String name, NodeCore node);
 
   /**
    * Waits for a deployment or lets it continue in the background. A failure is thrown or reported.
@@ -132,17 +132,17 @@ public interface ClusterWorld extends NodeWorld, AutoCloseable {
   /** Throws an {@link IllegalArgumentException} if this world cannot cause this fault. */
   void check(Fault fault);
 
-  void crash(String name, NodeInstance node);
+  void crash(String name, NodeCore node);
 
-  void pause(String name, NodeInstance node);
+  void pause(String name, NodeCore node);
 
-  void resume(String name, NodeInstance node);
+  void resume(String name, NodeCore node);
 
   /** Reads the state of a node while none of its handlers is running. */
-  <T> T inspect(NodeInstance node, Supplier<T> reader);
+  <T> T inspect(NodeCore node, Supplier<T> reader);
 
   /** Like {@link #inspect}, for a node that has started, and without waiting. */
-  default <T> Future<T> inspectLater(NodeInstance node, Supplier<T> reader) {
+  default <T> Future<T> inspectLater(NodeCore node, Supplier<T> reader) {
     return Future.succeededFuture(reader.get());
   }
 

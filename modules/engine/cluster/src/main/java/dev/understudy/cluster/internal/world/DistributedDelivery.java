@@ -3,7 +3,7 @@ package dev.understudy.cluster.internal.world;
 import dev.understudy.cluster.ConnectionRefused;
 import dev.understudy.cluster.Envelope;
 import dev.understudy.cluster.Placement;
-import dev.understudy.cluster.internal.node.NodeInstance;
+import dev.understudy.cluster.internal.node.NodeCore;
 import dev.understudy.cluster.internal.world.LocalLinks.Way;
 import java.util.Map;
 
@@ -14,7 +14,7 @@ final class DistributedDelivery extends LocalDelivery {
 
   private final Placement placement;
 
-  DistributedDelivery(LocalLinks links, Map<String, NodeInstance> running, Placement placement) {
+  DistributedDelivery(LocalLinks links, Map<String, NodeCore> running, Placement placement) {
     super(links, running, placement::vertx);
     this.placement = placement;
   }
@@ -61,7 +61,7 @@ final class DistributedDelivery extends LocalDelivery {
   }
 
   @Override
-  void handOver(NodeInstance receiver, Envelope envelope) {
+  void handOver(NodeCore receiver, Envelope envelope) {
     if (receiver.life().hasStarted()) {
       receiver.runtime().arrive(envelope);
     } else {

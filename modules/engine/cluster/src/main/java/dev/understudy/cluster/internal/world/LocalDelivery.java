@@ -1,7 +1,7 @@
 package dev.understudy.cluster.internal.world;
 
 import dev.understudy.cluster.Envelope;
-import dev.understudy.cluster.internal.node.NodeInstance;
+import dev.understudy.cluster.internal.node.NodeCore;
 import dev.understudy.cluster.internal.world.ClusterWorld.DropListener;
 import dev.understudy.cluster.internal.world.LocalLinks.Way;
 import dev.understudy.sim.internal.DropReason;
@@ -18,7 +18,7 @@ import java.util.function.Function;
  * DistributedDelivery} adds the receivers in other processes.
  */
 sealed class LocalDelivery permits DistributedDelivery {
-  final Map<String, NodeInstance> running;
+  final Map<String, NodeCore> running;
   volatile DropListener dropListener = (envelope, reason) -> {};
 
   private final String id = "understudy." + UUID.randomUUID(); // worlds may share an event bus
@@ -27,8 +27,7 @@ sealed class LocalDelivery permits DistributedDelivery {
   private final LocalLinks links;
   private final Function<String, Vertx> homes;
 
-  LocalDelivery(
-      LocalLinks links, Map<String, NodeInstance> running, Function<String, Vertx> homes) {
+  LocalDelivery(LocalLinks links, Map<String, NodeCore> running, Function<String, Vertx> homes) {
     this.links = links;
     this.running = running;
     this.homes = homes;
@@ -69,7 +68,7 @@ sealed class LocalDelivery permits DistributedDelivery {
 
   /** Delivers a message, unless the sender or the receiver has crashed in the meantime. */
   private void arrive(Envelope envelope) {
-    NodeInstance sender = running.get(nodeOf(envelope.from()));
+    NodeCore sender = running.get(nodeOf(envelope.from()));
     dropUnless(sender != null && sender.life().unlessKilled(() -> deliver(envelope)), envelope);
   }
 
@@ -91,7 +90,7 @@ sealed class LocalDelivery permits DistributedDelivery {
   /** Delivers a message that has passed the network already, here or in another process. */
   final boolean deliverHere(Envelope envelope) {
     String to = envelope.to();
-    NodeInstance node = running.get(nodeOf(to));
+    NodeCore node = running.get(nodeOf(to));
     if (node == null
         || !node.runtime().isListening()
         || !(to.equals(node.self()) || to.startsWith(node.sessionName()))) {
@@ -101,7 +100,7 @@ sealed class LocalDelivery permits DistributedDelivery {
     return true;
   }
 
-  void handOver(NodeInstance receiver, Envelope envelope) {
+  void handOver(NodeCore receiver, Envelope envelope) {
     busOf(receiver.self()).send(address(receiver.self()), envelope, options);
   }
 

@@ -7,7 +7,7 @@ import dev.understudy.cluster.internal.diagnostics.Failure;
 import dev.understudy.cluster.internal.diagnostics.Failure.Kind;
 import dev.understudy.cluster.internal.node.AfterChange;
 import dev.understudy.cluster.internal.node.Life;
-import dev.understudy.cluster.internal.node.NodeInstance;
+import dev.understudy.cluster.internal.node.NodeCore;
 import dev.understudy.sim.Network;
 import dev.understudy.sim.RandomStream;
 import dev.understudy.sim.internal.Blocking;
@@ -158,7 +158,7 @@ abstract sealed class RealTimeWorld implements ClusterWorld permits LocalWorld, 
   }
 
   @Override
-  public Future<?> deploy(String name, NodeInstance node) {
+  public Future<?> deploy(String name, NodeCore node) {
     return logged(name, Kind.DOES_NOT_START, lifecycle.start(name, node))
         .recover(cause -> Future.failedFuture(new IllegalStateException(
             "'" + name + "' does not start: " + cause.getMessage(), cause)));
@@ -169,7 +169,7 @@ abstract sealed class RealTimeWorld implements ClusterWorld permits LocalWorld, 
   }
 
   @Override
-  public Future<?> deployLater(Supplier<List<NodeInstance>> prepared) {
+  public Future<?> deployLater(Supplier<List<NodeCore>> prepared) {
     Promise<Object> started = promiseForCaller(failures.ofCallers);
     starting.add(started); // first, so that either this call or the release sees the other
     if (isClosing.get()) {
@@ -195,7 +195,7 @@ abstract sealed class RealTimeWorld implements ClusterWorld permits LocalWorld, 
   }
 
   @Override
-  public Future<Void> undeploy(String name, NodeInstance node) {
+  public Future<Void> undeploy(String name, NodeCore node) {
     return lifecycle.stop(name, node);
   }
 
@@ -261,22 +261,22 @@ abstract sealed class RealTimeWorld implements ClusterWorld permits LocalWorld, 
   }
 
   @Override
-  public void crash(String name, NodeInstance node) {
+  public void crash(String name, NodeCore node) {
     addStep(logged(name, Kind.STOPS, lifecycle.stop(name, node)));
   }
 
   @Override
-  public void pause(String name, NodeInstance node) {
+  public void pause(String name, NodeCore node) {
     node.runtime().pause();
   }
 
   @Override
-  public void resume(String name, NodeInstance node) {
+  public void resume(String name, NodeCore node) {
     node.runtime().resume();
   }
 
   @Override
-  public <T> T inspect(NodeInstance node, Supplier<T> reader) {
+  public <T> T inspect(NodeCore node, Supplier<T> reader) {
     if (!node.life().hasStarted() || closed.isDone()) {
       return reader.get();
     }
@@ -287,7 +287,7 @@ abstract sealed class RealTimeWorld implements ClusterWorld permits LocalWorld, 
   }
 
   @Override
-  public <T> Future<T> inspectLater(NodeInstance node, Supplier<T> reader) {
+  public <T> Future<T> inspectLater(NodeCore node, Supplier<T> reader) {
     return closed.isDone() ? Future.succeededFuture(reader.get()) : node.inspect(reader);
   }
 

@@ -11,7 +11,7 @@ import dev.understudy.cluster.internal.diagnostics.Failure;
 import dev.understudy.cluster.internal.diagnostics.Failure.Kind;
 import dev.understudy.cluster.internal.journal.Journal;
 import dev.understudy.cluster.internal.journal.WalJournal;
-import dev.understudy.cluster.internal.node.NodeInstance;
+import dev.understudy.cluster.internal.node.NodeCore;
 import dev.understudy.sim.Network;
 import dev.understudy.sim.RandomStream;
 import dev.understudy.sim.World;
@@ -64,7 +64,7 @@ public final class SimulatedWorld implements ClusterWorld {
   private final Map<String, RandomStream> offloads = new TreeMap<>(); // by node
   private final Map<String, Long> offloadsEnd = new TreeMap<>(); // in nanoseconds of each node
 
-  private final Map<String, NodeInstance> newest = new LinkedHashMap<>(); // by name
+  private final Map<String, NodeCore> newest = new LinkedHashMap<>(); // by name
   private final Set<Runnable> dueAtClose = new LinkedHashSet<>();
   private boolean isClosed;
   private OffloadTime offloadTime = OffloadTime.SEEDED;
@@ -169,7 +169,7 @@ public final class SimulatedWorld implements ClusterWorld {
   }
 
   @Override
-  public Future<?> deployLater(Supplier<List<NodeInstance>> prepared) {
+  public Future<?> deployLater(Supplier<List<NodeCore>> prepared) {
     enter();
     if (isClosed) {
       return Future.failedFuture(
@@ -188,7 +188,7 @@ public final class SimulatedWorld implements ClusterWorld {
   }
 
   @Override
-  public Future<Void> undeploy(String name, NodeInstance node) {
+  public Future<Void> undeploy(String name, NodeCore node) {
     if (!isClosed) {
       atomically(() -> crash(name, node));
     }
@@ -216,7 +216,7 @@ public final class SimulatedWorld implements ClusterWorld {
   }
 
   @Override
-  public Future<?> deploy(String name, NodeInstance node) {
+  public Future<?> deploy(String name, NodeCore node) {
     if (steps != null) {
       steps.starts(name);
     }
@@ -233,23 +233,23 @@ public final class SimulatedWorld implements ClusterWorld {
   public void check(Fault fault) {}
 
   @Override
-  public void crash(String name, NodeInstance node) {
+  public void crash(String name, NodeCore node) {
     node.life().kill();
     world.node(name).crash();
   }
 
   @Override
-  public void pause(String name, NodeInstance node) {
+  public void pause(String name, NodeCore node) {
     world.node(name).pause();
   }
 
   @Override
-  public void resume(String name, NodeInstance node) {
+  public void resume(String name, NodeCore node) {
     world.node(name).resume();
   }
 
   @Override
-  public <T> T inspect(NodeInstance node, Supplier<T> reader) {
+  public <T> T inspect(NodeCore node, Supplier<T> reader) {
     return reader.get();
   }
 

@@ -2,7 +2,7 @@ package dev.understudy.cluster.internal.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.understudy.cluster.internal.node.NodeInstance;
+import dev.understudy.cluster.internal.node.NodeCore;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -18,7 +18,7 @@ class AbandonedStartRealTimeTest {
   void abandoned() throws InterruptedException {
     LocalWorld world = new LocalWorld();
     CountDownLatch isPreparing = new CountDownLatch(1);
-    CompletableFuture<List<NodeInstance>> never = new CompletableFuture<>();
+    CompletableFuture<List<NodeCore>> never = new CompletableFuture<>();
     Future<?> first = world.deployLater(() -> {
       isPreparing.countDown();
       return never.join();

@@ -1,6 +1,6 @@
 package dev.understudy.display.internal.live;
 
-import dev.understudy.cluster.live.Glance;
+import dev.understudy.cluster.live.NodeSummary;
 import dev.understudy.display.internal.live.Spans.Span;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ public final class Copies {
   }
 
   /** Takes new summaries, and returns the keys that have begun or ceased to differ. */
-  List<KeyCopies> update(long at, List<Glance> summaries, boolean isDisturbed) {
+  List<KeyCopies> update(long at, List<NodeSummary> summaries, boolean isDisturbed) {
     compare(summaries);
     List<KeyCopies> news = new ArrayList<>();
     for (KeyCopies copies : byKey.values()) {
@@ -66,8 +66,9 @@ public final class Copies {
       periodCount++;
     } else if (!differ() && isOpen) {
       periods.replaceLast(periods.last().until(at));
-      wereMerged =
-          news.stream().flatMap(it -> it.values.values().stream()).allMatch(Glance.Value::isMerged);
+      wereMerged = news.stream()
+          .flatMap(it -> it.values.values().stream())
+          .allMatch(NodeSummary.Value::isMerged);
     }
   }
 
@@ -138,9 +139,9 @@ public final class Copies {
   }
 
   /** Values may be large, so those that have not changed are not compared again. */
-  private void compare(List<Glance> summaries) {
-    Map<String, Map<String, Glance.Value>> found = new LinkedHashMap<>(); // by key and node
-    for (Glance summary : summaries) {
+  private void compare(List<NodeSummary> summaries) {
+    Map<String, Map<String, NodeSummary.Value>> found = new LinkedHashMap<>(); // by key and node
+    for (NodeSummary summary : summaries) {
       summary
           .values()
           .forEach((key, value) -> found

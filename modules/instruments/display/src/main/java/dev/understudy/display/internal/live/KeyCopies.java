@@ -1,6 +1,6 @@
 package dev.understudy.display.internal.live;
 
-import dev.understudy.cluster.live.Glance;
+import dev.understudy.cluster.live.NodeSummary;
 import dev.understudy.display.internal.markup.Text;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -14,11 +14,11 @@ final class KeyCopies {
   private static final int MAX_WIDTH = 40; // in ems
 
   final String key;
-  final Map<String, Glance.Value> values; // by node
+  final Map<String, NodeSummary.Value> values; // by node
   final boolean differ;
   private final Map<String, String> texts = new LinkedHashMap<>(); // by node
 
-  KeyCopies(String key, Map<String, Glance.Value> values) {
+  KeyCopies(String key, Map<String, NodeSummary.Value> values) {
     this.key = key;
     this.values = values;
     Object any = values.values().iterator().next();

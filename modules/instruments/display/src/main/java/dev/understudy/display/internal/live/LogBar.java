@@ -1,8 +1,8 @@
 package dev.understudy.display.internal.live;
 
 import dev.understudy.cluster.NodeView;
-import dev.understudy.cluster.live.Glance;
 import dev.understudy.cluster.live.LogShape;
+import dev.understudy.cluster.live.NodeSummary;
 import dev.understudy.display.internal.markup.Text;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,11 +37,11 @@ record LogBar(Unit unit, long length, Amount data, long behind, long toDrop) {
       this.many = many;
     }
 
-    static Unit of(List<Glance> nodesWithLogs) {
+    static Unit of(List<NodeSummary> nodesWithLogs) {
       return nodesWithLogs.stream().allMatch(it -> it.data() != null) ? WRITES : ENTRIES;
     }
 
-    LogShape logOf(Glance node) {
+    LogShape logOf(NodeSummary node) {
       return this == WRITES ? node.data().writes() : node.log();
     }
 
@@ -51,11 +51,11 @@ record LogBar(Unit unit, long length, Amount data, long behind, long toDrop) {
   }
 
   /** Takes a node that has a log, and all nodes. */
-  static LogBar of(Glance node, List<Glance> all) {
-    List<Glance> group = groupOf(node, all);
+  static LogBar of(NodeSummary node, List<NodeSummary> all) {
+    List<NodeSummary> group = groupOf(node, all);
     Unit unit = Unit.of(group);
     LogShape log = unit.logOf(node);
-    Optional<Glance> leader = group.stream()
+    Optional<NodeSummary> leader = group.stream()
         .filter(it -> NodeView.isLeading(it.role().name()) && !it.node().isDown())
         .filter(it -> it.role().term() >= log.lastTerm())
         .max(Comparator.comparingLong(it -> it.role().term()));
@@ -74,7 +74,7 @@ record LogBar(Unit unit, long length, Amount data, long behind, long toDrop) {
   }
 
   /** While each write has a key of its own, the picture needs only one word for both. */
-  private static Amount dataOf(Glance node, List<Glance> group) {
+  private static Amount dataOf(NodeSummary node, List<NodeSummary> group) {
     Unit unit = Unit.of(group);
     boolean countsKeys = unit == Unit.WRITES
         && group.stream().allMatch(it -> it.data().keys().isPresent())
@@ -86,7 +86,7 @@ record LogBar(Unit unit, long length, Amount data, long behind, long toDrop) {
   }
 
   /** This node and its peers, as far as they have logs. */
-  static List<Glance> groupOf(Glance node, List<Glance> all) {
+  static List<NodeSummary> groupOf(NodeSummary node, List<NodeSummary> all) {
     return all.stream()
         .filter(it -> it.log() != null)
         .filter(it -> it.name().equals(node.name()) || node.node().peers().contains(it.name()))
@@ -115,11 +115,11 @@ record LogBar(Unit unit, long length, Amount data, long behind, long toDrop) {
   }
 
   /** Logs without a leader and without terms need not be copies of each other. */
-  private static Optional<Glance> mostRecent(List<Glance> group) {
+  private static Optional<NodeSummary> mostRecent(List<NodeSummary> group) {
     return group.stream()
         .filter(it -> it.log().lastTerm() > 0)
         .max(Comparator.comparing(
-            Glance::log,
+            NodeSummary::log,
             Comparator.comparingLong(LogShape::lastTerm).thenComparingLong(LogShape::length)));
   }
 }

@@ -1,7 +1,7 @@
 package dev.understudy.display.internal.live;
 
-import dev.understudy.cluster.live.Glance;
 import dev.understudy.cluster.live.LogShape;
+import dev.understudy.cluster.live.NodeSummary;
 import dev.understudy.cluster.live.Notice;
 import dev.understudy.display.internal.live.Story.News;
 import java.util.List;
@@ -17,7 +17,7 @@ final class Logs {
   }
 
   /** Present if the node no longer has the end of the log that it had in the last summary. */
-  Optional<Notice> dropped(NodeRow node, Glance seen) {
+  Optional<Notice> dropped(NodeRow node, NodeSummary seen) {
     if (!node.hasLog() || seen.log() == null) {
       return Optional.empty();
     }

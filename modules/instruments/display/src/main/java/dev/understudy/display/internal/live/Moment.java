@@ -1,6 +1,6 @@
 package dev.understudy.display.internal.live;
 
-import dev.understudy.cluster.live.Glance.Service;
+import dev.understudy.cluster.live.NodeSummary.Service;
 import dev.understudy.display.internal.live.Story.News;
 import dev.understudy.display.internal.markup.Text;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.understudy.display.internal.live;
 
 import dev.understudy.cluster.NodeView;
-import dev.understudy.cluster.live.Glance;
+import dev.understudy.cluster.live.NodeSummary;
 import dev.understudy.display.internal.live.Spans.Span;
 import java.util.Optional;
 
@@ -32,7 +32,7 @@ final class NodeRow {
   final Marks work = new Marks(); // whom a storage or a lease server has served
   final Lag lag = new Lag();
   final Volume volume = new Volume();
-  Glance summary; // null until it has answered, and while it has no disk
+  NodeSummary summary; // null until it has answered, and while it has no disk
   Waking waking; // null unless it is a replaced leader whose pause has just ended
   boolean lacksOldData; // from the loss of its disk until it has caught up
   int incarnation;
@@ -85,8 +85,10 @@ final class NodeRow {
   }
 
   /** What it does for the members; empty unless it is a fence or a storage. */
-  Optional<Glance.Duty> duty() {
-    return Optional.ofNullable(summary).filter(it -> it.role().name().isEmpty()).map(Glance::duty);
+  Optional<NodeSummary.Duty> duty() {
+    return Optional.ofNullable(summary)
+        .filter(it -> it.role().name().isEmpty())
+        .map(NodeSummary::duty);
   }
 
   boolean hasLog() {

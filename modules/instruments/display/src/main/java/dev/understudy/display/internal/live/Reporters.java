@@ -1,8 +1,8 @@
 package dev.understudy.display.internal.live;
 
-import dev.understudy.cluster.live.Glance;
+import dev.understudy.cluster.live.InspectedNode;
+import dev.understudy.cluster.live.NodeSummary;
 import dev.understudy.cluster.live.Notice;
-import dev.understudy.cluster.live.Peek;
 import dev.understudy.cluster.live.Reporter;
 import dev.understudy.cluster.trace.TraceEvent;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ public final class Reporters {
     all.forEach(reporter -> reporter.onEvent(event, picture));
   }
 
-  public void onSummary(Glance summary, long at, Consumer<Notice> picture) {
+  public void onSummary(NodeSummary summary, long at, Consumer<Notice> picture) {
     all.forEach(reporter -> reporter.onSummary(summary, at, picture));
   }
 
@@ -62,7 +62,7 @@ public final class Reporters {
   }
 
   /** Asks every node for the same keys. A node that no lesson knows shows its role and its log. */
-  public Function<Peek, Glance> reader() {
+  public Function<InspectedNode, NodeSummary> reader() {
     List<String> wanted = keys;
     return inspected -> all.stream()
         .flatMap(reporter -> reporter.describe(inspected, wanted).stream())

@@ -10,7 +10,7 @@ import dev.understudy.cluster.internal.Traces;
 import dev.understudy.cluster.internal.TypedKey;
 import dev.understudy.cluster.internal.live.Endings;
 import dev.understudy.cluster.internal.live.Endings.Stonith;
-import dev.understudy.cluster.live.Glance;
+import dev.understudy.cluster.live.NodeSummary;
 import dev.understudy.cluster.live.Notice;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.cluster.trace.TraceEvent.FaultKind;
@@ -128,11 +128,11 @@ public final class Story {
   }
 
   /** Takes from the first summaries what the trace does not say, and so has no known time. */
-  public void complete(long at, List<Glance> summaries) {
+  public void complete(long at, List<NodeSummary> summaries) {
     advanceTo(at);
-    for (Glance seen : summaries) {
+    for (NodeSummary seen : summaries) {
       NodeRow node = node(seen.name());
-      Glance.Role role = seen.role();
+      NodeSummary.Role role = seen.role();
       if (node.roles.last().from() > at && node.hasChanged()) {
         continue; // an event has overtaken the summary
       }
@@ -147,7 +147,7 @@ public final class Story {
     }
   }
 
-  public void onSummaries(long at, List<Glance> summaries) {
+  public void onSummaries(long at, List<NodeSummary> summaries) {
     advanceTo(at);
     summaries.forEach(this::onSummary);
     boolean isDisturbed = !faults.isEmpty()
@@ -220,7 +220,7 @@ public final class Story {
     return news.all(this::term, tellsOfLeaders);
   }
 
-  List<Glance> summaries() {
+  List<NodeSummary> summaries() {
     return nodes.values().stream()
         .map(node -> node.summary)
         .filter(Objects::nonNull)
@@ -310,12 +310,12 @@ public final class Story {
     }
   }
 
-  private void onSummary(Glance seen) {
+  private void onSummary(NodeSummary seen) {
     NodeRow node = node(seen.name());
     if (node.is(NodeRow.NO_DISK) || seen.node().incarnation() < node.incarnation) {
       return; // the node no longer has what was in that memory
     }
-    Glance.Role role = seen.role();
+    NodeSummary.Role role = seen.role();
     if (role.saysTerm() && role.term() > 0) {
       termName = "term";
     }

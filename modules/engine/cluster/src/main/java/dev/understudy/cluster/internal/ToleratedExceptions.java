@@ -11,9 +11,9 @@ import java.util.function.Supplier;
  * The exceptions that failed no run, with one sentence for each class and line. A search collects
  * them from all clusters that its thread creates. They never change a run. Any thread may add one.
  */
-public final class PassedOver {
+public final class ToleratedExceptions {
   private static final int MAX_PLACES = 100;
-  private static final ThreadLocal<PassedOver> OF_SEARCH = new ThreadLocal<>();
+  private static final ThreadLocal<ToleratedExceptions> OF_SEARCH = new ThreadLocal<>();
 
   private record Tally(String firstWords, long times) {
     Tally plus(Tally later) {
@@ -29,7 +29,7 @@ public final class PassedOver {
   private long elsewhere;
 
   /** The collection of the search that this thread is running. */
-  public static Optional<PassedOver> ofSearch() {
+  public static Optional<ToleratedExceptions> ofSearch() {
     return Optional.ofNullable(OF_SEARCH.get());
   }
 
@@ -38,7 +38,7 @@ public final class PassedOver {
     if (ofSearch().isPresent()) {
       return search.get();
     }
-    PassedOver passed = new PassedOver();
+    ToleratedExceptions passed = new ToleratedExceptions();
     try {
       return passed.during(search);
     } finally {
@@ -57,12 +57,12 @@ public final class PassedOver {
 
   /** Plays runs again whose exceptions were counted already. */
   public static <T> T ignoredIn(Supplier<T> replays) {
-    return new PassedOver().during(replays);
+    return new ToleratedExceptions().during(replays);
   }
 
   /** Runs a search, whose clusters report to this collection instead of the log. */
   public <T> T during(Supplier<T> search) {
-    Optional<PassedOver> outer = ofSearch();
+    Optional<ToleratedExceptions> outer = ofSearch();
     OF_SEARCH.set(this);
     try {
       return search.get();
@@ -87,7 +87,7 @@ public final class PassedOver {
   }
 
   /** Adds the exceptions of a search that has ended. */
-  public synchronized void addAll(PassedOver ended) {
+  public synchronized void addAll(ToleratedExceptions ended) {
     ended.byPlace.forEach(this::add);
     elsewhere += ended.elsewhere;
   }

@@ -3,12 +3,12 @@ package dev.understudy.cluster.internal.control;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.internal.LostWrites;
 import dev.understudy.cluster.internal.live.Endings;
-import dev.understudy.cluster.internal.node.NodeInstance;
+import dev.understudy.cluster.internal.node.NodeCore;
 import dev.understudy.cluster.internal.node.NodeReader;
 import dev.understudy.cluster.internal.world.ClusterWorld;
-import dev.understudy.cluster.live.Glance;
+import dev.understudy.cluster.live.InspectedNode;
+import dev.understudy.cluster.live.NodeSummary;
 import dev.understudy.cluster.live.Notice;
-import dev.understudy.cluster.live.Peek;
 import dev.understudy.cluster.live.WriteTally;
 import dev.understudy.cluster.trace.Recorder;
 import dev.understudy.cluster.trace.TraceEvent;
@@ -25,10 +25,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** What the live pictures of one cluster read from it. Any thread may call it, and no method waits. */
-public final class ClusterLookout {
+public final class PictureSource {
   private static final int MAX_ANNOUNCEMENTS = 300;
 
-  private record Tallied(NodeInstance start, WriteTally tally) {}
+  private record Tallied(NodeCore start, WriteTally tally) {}
 
   private final ClusterWorld world;
   private final Members members;
@@ -40,17 +40,17 @@ public final class ClusterLookout {
   private final List<Consumer<Notice>> listeners = new ArrayList<>(); // guarded by this
   private final Map<String, List<LostWrites>> losses = new LinkedHashMap<>(); // guarded by this
 
-  ClusterLookout(ClusterWorld world, Members members, Recorder recorder) {
+  PictureSource(ClusterWorld world, Members members, Recorder recorder) {
     this.world = world;
     this.members = members;
     this.recorder = recorder;
   }
 
   /** Runs the reader on the event loop of each node that has started and is no client. */
-  public List<Future<Glance>> look(Function<Peek, Glance> reader) {
-    List<Future<Glance>> summaries = new ArrayList<>();
+  public List<Future<NodeSummary>> look(Function<InspectedNode, NodeSummary> reader) {
+    List<Future<NodeSummary>> summaries = new ArrayList<>();
     for (Member member : members.all()) {
-      NodeInstance node = member.lastStarted();
+      NodeCore node = member.lastStarted();
       if (!member.client && node != null && node.life().hasStarted()) {
         summaries.add(read(
             node, () -> reader.apply(new NodeReader(node, seenStates, () -> tallyOf(node)))));
@@ -94,7 +94,7 @@ public final class ClusterLookout {
     listeners.add(listener);
   }
 
-  private WriteTally tallyOf(NodeInstance node) {
+  private WriteTally tallyOf(NodeCore node) {
     return tallies
         .compute(
             node.self(),
@@ -103,7 +103,7 @@ public final class ClusterLookout {
         .tally();
   }
 
-  private Future<Glance> read(NodeInstance node, Supplier<Glance> reader) {
+  private Future<NodeSummary> read(NodeCore node, Supplier<NodeSummary> reader) {
     try {
       return world.inspectLater(node, reader);
     } catch (RuntimeException | AssertionError thrown) { // a picture must not fail a run

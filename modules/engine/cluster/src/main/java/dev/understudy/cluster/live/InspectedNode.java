@@ -4,17 +4,17 @@ import dev.understudy.cluster.Node;
 import java.time.Duration;
 
 /** A node between two of its turns. It is valid only while {@link Reporter#describe} runs. */
-public interface Peek {
+public interface InspectedNode {
   Node node();
 
   /**
    * A view that looks up names only in the fields that a subclass has added to this class of ours, and
    * never in the state. The {@link Reporter} of that class knows the rest.
    */
-  Peek below(Class<? extends Node> known);
+  InspectedNode below(Class<? extends Node> known);
 
   /** The node with its traced role, or else that in its field {@code role}. */
-  Glance summary();
+  NodeSummary summary();
 
   /** The field {@code log} of the node or else of its state, which may be slow; null if there is none. */
   LogShape log();

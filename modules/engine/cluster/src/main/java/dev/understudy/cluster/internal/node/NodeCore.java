@@ -26,7 +26,7 @@ import java.util.function.Supplier;
  * there. It exists as long as that object, because a caller may come before the start or after a
  * crash. To run, it needs an {@link IncarnationRuntime}: its own or, as a guest, that of its host.
  */
-public final class NodeInstance {
+public final class NodeCore {
   final NodeHooks hooks;
   final NodeFailures failures = new NodeFailures(this);
   Interceptor interceptor = Interceptor.NONE;
@@ -36,7 +36,7 @@ public final class NodeInstance {
   private final Dispatcher dispatcher = new Dispatcher(this);
   private final NodeStorage storage = new NodeStorage(this);
   private final MachineView machineView = new MachineView();
-  private volatile NodeInstance predecessor; // readers see it until this one has started
+  private volatile NodeCore predecessor; // readers see it until this one has started
   private volatile Life life = new Life(failures.ofCallers.promise(), entrance);
 
   private volatile IncarnationRuntime runtime; // null until a cluster or a host takes the node
@@ -45,7 +45,7 @@ public final class NodeInstance {
   private Guest asGuest;
   private volatile TraceEvent.RoleChanged tracedRole;
 
-  public NodeInstance(Node verticle, NodeHooks hooks) {
+  public NodeCore(Node verticle, NodeHooks hooks) {
     this.verticle = verticle;
     this.hooks = hooks;
   }
@@ -62,7 +62,7 @@ public final class NodeInstance {
   }
 
   /** Gives the node the runtime of a host that is starting. Returns false if it has one already. */
-  synchronized boolean prepareAsGuest(Guest role, NodeInstance host, Journal journal) {
+  synchronized boolean prepareAsGuest(Guest role, NodeCore host, Journal journal) {
     if (isPrepared()) {
       return false;
     }
@@ -101,13 +101,13 @@ public final class NodeInstance {
   }
 
   /** Sets the earlier incarnation that readers see until this one has started. It may be null. */
-  public void succeed(NodeInstance earlier) {
+  public void succeed(NodeCore earlier) {
     predecessor = earlier;
   }
 
   /** This incarnation, unless it has not started yet and an earlier one has. */
-  public NodeInstance lastStarted() {
-    NodeInstance earlier = predecessor;
+  public NodeCore lastStarted() {
+    NodeCore earlier = predecessor;
     return earlier == null || life.hasStarted() ? this : earlier;
   }
 

@@ -12,7 +12,7 @@ import java.util.Map;
  * @param values by key, or under "" if the node is one value
  * @param duty null unless the node serves the members
  */
-public record Glance(
+public record NodeSummary(
     Identity node,
     Role role,
     LogShape log,
@@ -69,32 +69,32 @@ public record Glance(
   }
 
   /** With this role, unless the node has traced one. */
-  public Glance orRole(String name, long term) {
+  public NodeSummary orRole(String name, long term) {
     return role.isTraced() ? this : withRole(new Role(name, term, false, role.saysTerm()));
   }
 
   /** For a node that calls its epochs terms. */
-  public Glance inTerms() {
+  public NodeSummary inTerms() {
     return withRole(new Role(role.name(), role.term(), role.isTraced(), true));
   }
 
-  public Glance withLog(LogShape other) {
-    return new Glance(node, role, other, data, values, duty);
+  public NodeSummary withLog(LogShape other) {
+    return new NodeSummary(node, role, other, data, values, duty);
   }
 
-  public Glance withData(WriteTally.Count other) {
-    return new Glance(node, role, log, other, values, duty);
+  public NodeSummary withData(WriteTally.Count other) {
+    return new NodeSummary(node, role, log, other, values, duty);
   }
 
-  public Glance withValues(Map<String, Value> others) {
-    return new Glance(node, role, log, data, others, duty);
+  public NodeSummary withValues(Map<String, Value> others) {
+    return new NodeSummary(node, role, log, data, others, duty);
   }
 
-  public Glance withDuty(Duty other) {
-    return new Glance(node, role, log, data, values, other);
+  public NodeSummary withDuty(Duty other) {
+    return new NodeSummary(node, role, log, data, values, other);
   }
 
-  private Glance withRole(Role other) {
-    return new Glance(node, other, log, data, values, duty);
+  private NodeSummary withRole(Role other) {
+    return new NodeSummary(node, other, log, data, values, duty);
   }
 }
