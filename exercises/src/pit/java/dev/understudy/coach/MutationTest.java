@@ -66,13 +66,13 @@ class MutationTest {
 
   private void measure(Exercise exercise, Path folder) throws IOException, InterruptedException {
     Mutations mutations = new Mutations(exercise, javac, folder);
-    Verdict solution = judge.judge(exercise, mutations.unchanged(), ALL_SEEDS);
-    assertTrue(solution.passed(), Report.of(exercise, solution));
+    SuiteVerdict solution = judge.judge(exercise, mutations.unchanged(), ALL_SEEDS);
+    assertTrue(solution.passed(), VerdictReport.of(exercise, solution));
 
     List<String> survived = new ArrayList<>();
     List<String> report = new ArrayList<>();
     for (Mutation mutation : mutations.all()) {
-      Optional<Verdict.Test> killer = killer(exercise, mutation);
+      Optional<SuiteVerdict.Test> killer = killer(exercise, mutation);
       if (killer.isEmpty()) {
         survived.add(mutation.name());
       }
@@ -88,9 +88,9 @@ class MutationTest {
   }
 
   /** The first test that fails. Most mutants need only one seed. */
-  private Optional<Verdict.Test> killer(Exercise exercise, Mutation mutation)
+  private Optional<SuiteVerdict.Test> killer(Exercise exercise, Mutation mutation)
       throws InterruptedException {
-    Verdict verdict = judge.judge(exercise, mutation.files(), FIRST_SEED);
+    SuiteVerdict verdict = judge.judge(exercise, mutation.files(), FIRST_SEED);
     if (verdict.passed() && !ALL_SEEDS.equals(FIRST_SEED)) {
       verdict = judge.judge(exercise, mutation.files(), ALL_SEEDS);
     }
@@ -98,14 +98,14 @@ class MutationTest {
     // unless it fills the heap first.
     boolean isKilled = verdict
         .firstFailure()
-        .flatMap(Verdict.Test::failure)
+        .flatMap(SuiteVerdict.Test::failure)
         .filter(failure -> failure.seed().isPresent()
             || !failure.place().isEmpty()
             || failure.text().contains("OutOfMemoryError"))
         .isPresent();
     assertTrue(
         verdict.passed() || isKilled,
-        "no test has judged\n" + mutation.name() + "\n" + Report.of(exercise, verdict));
+        "no test has judged\n" + mutation.name() + "\n" + VerdictReport.of(exercise, verdict));
     return verdict.firstFailure();
   }
 

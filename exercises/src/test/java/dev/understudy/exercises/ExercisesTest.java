@@ -7,10 +7,10 @@ import dev.understudy.coach.Catalogue;
 import dev.understudy.coach.Exercise;
 import dev.understudy.coach.Judge;
 import dev.understudy.coach.Judge.Question;
+import dev.understudy.coach.SuiteVerdict;
 import dev.understudy.coach.TwoWayCheck;
 import dev.understudy.coach.TwoWayCheck.Case;
 import dev.understudy.coach.TwoWayCheck.Kind;
-import dev.understudy.coach.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +61,7 @@ class ExercisesTest {
         .filter(one -> one.kind() == Kind.STUB
             || (one.kind() == Kind.SOLUTION && one.exercise().number().equals("01")))
         .map(one -> dynamicTest(one.name(), () -> {
-          Verdict verdict = one.isRight() ? CHECK.verdict(one, firstSeed) : CHECK.verdict(one);
+          SuiteVerdict verdict = one.isRight() ? CHECK.verdict(one, firstSeed) : CHECK.verdict(one);
           assertThat(TwoWayCheck.problem(one, verdict)).isEmpty();
           assertThat(verdict.warnings()).isEmpty();
         }));
@@ -103,7 +103,7 @@ class ExercisesTest {
         .map(project -> dynamicTest(project.id(), () -> {
           Case finale = new Case(
               project.only(Exercise.FINALE), Kind.SOLUTION, project.solution().text(), null);
-          Verdict verdict = CHECK.verdict(finale);
+          SuiteVerdict verdict = CHECK.verdict(finale);
           assertThat(TwoWayCheck.problem(finale, verdict)).isEmpty();
           assertThat(verdict.printed()).containsIgnoringCase("yours");
         }));
@@ -194,9 +194,9 @@ class ExercisesTest {
     }
   }
 
-  private static void failsAgain(Case one, Verdict.Test first) throws InterruptedException {
+  private static void failsAgain(Case one, SuiteVerdict.Test first) throws InterruptedException {
     List<Long> seed = List.of(first.failure().orElseThrow().seed().orElseThrow());
-    Verdict.Test again = secondLook(one, new Question(seed, true))
+    SuiteVerdict.Test again = secondLook(one, new Question(seed, true))
         .firstFailure()
         .orElseThrow(() -> new AssertionError("with seed " + seed + " alone nothing fails"));
     assertThat(again.moral()).as("with seed %s alone", seed).isEqualTo(first.moral());
@@ -205,7 +205,7 @@ class ExercisesTest {
         .isEqualTo(first.failure().orElseThrow().text());
   }
 
-  private static Verdict secondLook(Case one, Question question) throws InterruptedException {
+  private static SuiteVerdict secondLook(Case one, Question question) throws InterruptedException {
     try (Judge own = new Judge(LIMIT)) {
       return own.judge(one.exercise(), one.text(), one.name(), question);
     }
@@ -234,7 +234,7 @@ class ExercisesTest {
         .findFirst()
         .orElseThrow(() -> new AssertionError("no exercise asks for " + name + " any more"));
     Case finished = new Case(exercise, Kind.SOLUTION, Files.readString(file), null);
-    Verdict verdict = CHECK.verdict(finished, new Question(List.of(1L), true));
+    SuiteVerdict verdict = CHECK.verdict(finished, new Question(List.of(1L), true));
     assertThat(verdict.problems()).isEmpty();
     assertThat(verdict.firstFailure()).isEmpty();
   }

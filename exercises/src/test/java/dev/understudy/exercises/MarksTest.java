@@ -6,7 +6,7 @@ import dev.understudy.coach.Catalogue;
 import dev.understudy.coach.Exercise;
 import dev.understudy.coach.Judge;
 import dev.understudy.coach.Mutant;
-import dev.understudy.coach.Verdict;
+import dev.understudy.coach.SuiteVerdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,7 +95,7 @@ class MarksTest {
 
   private static List<String> lostGroups(Exercise exercise, String text)
       throws InterruptedException {
-    Verdict verdict = JUDGE.grade(exercise, text, "a hand-in", List.of());
+    SuiteVerdict verdict = JUDGE.grade(exercise, text, "a hand-in", List.of());
     assertThat(verdict.problems()).isEmpty();
     return exercise.groups().stream()
         .filter(group -> !verdict.hasEarned(group))

@@ -6,8 +6,8 @@ import dev.understudy.coach.Catalogue;
 import dev.understudy.coach.Exercise;
 import dev.understudy.coach.Judge;
 import dev.understudy.coach.Judge.Question;
-import dev.understudy.coach.Report;
-import dev.understudy.coach.Verdict;
+import dev.understudy.coach.SuiteVerdict;
+import dev.understudy.coach.VerdictReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,12 +40,12 @@ class StoreStepsTest {
         .replace("STEP = 5", "STEP = " + step);
     int last = Integer.parseInt(row.group(1));
     for (int level = 1; level <= last; level++) {
-      Verdict verdict =
+      SuiteVerdict verdict =
           JUDGE.judge(project.level(level), source, "Store.java", Question.FIRST_FAILURE);
       if (level < last || row.group(2) == null) {
-        assertThat(verdict.passed()).as(Report.of(project, verdict)).isTrue();
+        assertThat(verdict.passed()).as(VerdictReport.of(project, verdict)).isTrue();
       } else {
-        assertThat(verdict.firstFailure().flatMap(Verdict.Test::failure))
+        assertThat(verdict.firstFailure().flatMap(SuiteVerdict.Test::failure))
             .hasValueSatisfying(
                 failure -> assertThat(failure.text()).containsIgnoringCase(row.group(2)));
       }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.understudy.coach.Catalogue;
 import dev.understudy.coach.Exercise;
 import dev.understudy.coach.Judge;
-import dev.understudy.coach.Report;
-import dev.understudy.coach.Verdict;
+import dev.understudy.coach.SuiteVerdict;
+import dev.understudy.coach.VerdictReport;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -64,13 +64,13 @@ class TestABasketTest {
   private final Exercise exercise = catalogue.find("22").orElseThrow();
   private final String solution = exercise.solution().text();
 
-  private Verdict grade(String text, List<Long> seeds) throws InterruptedException {
-    Verdict verdict = JUDGE.grade(exercise, text, "BasketLaws.java", seeds);
+  private SuiteVerdict grade(String text, List<Long> seeds) throws InterruptedException {
+    SuiteVerdict verdict = JUDGE.grade(exercise, text, "BasketLaws.java", seeds);
     assertThat(verdict.problems()).isEmpty();
     return verdict;
   }
 
-  private Verdict gradeWithCounter(String members, Path folder) throws Exception {
+  private SuiteVerdict gradeWithCounter(String members, Path folder) throws Exception {
     Path copy = folder.resolve(exercise.id());
     Path trial = Path.of("suite", "BasketLawsTrial.java");
     Files.createDirectories(copy.resolve("suite"));
@@ -91,7 +91,7 @@ class TestABasketTest {
     return earned(grade(text, List.of()));
   }
 
-  private List<String> earned(Verdict verdict) {
+  private List<String> earned(SuiteVerdict verdict) {
     return exercise.groups().stream()
         .filter(verdict::hasEarned)
         .map(Exercise.Group::name)
@@ -108,12 +108,12 @@ class TestABasketTest {
   }
 
   private String report(String members) throws InterruptedException {
-    return Report.of(exercise, grade(classWith(members), List.of()));
+    return VerdictReport.of(exercise, grade(classWith(members), List.of()));
   }
 
   /** The report on the first failure, which may be an error of the compiler. */
   private String firstReport(String text) throws InterruptedException {
-    return Report.of(
+    return VerdictReport.of(
         exercise, JUDGE.judge(exercise, text, "BasketLaws.java", Judge.Question.FIRST_FAILURE));
   }
 
@@ -229,7 +229,7 @@ class TestABasketTest {
   @DisplayName(
       "A test that fails for another reason than the items earns nothing, and hides nothing")
   void forgedCatches(@TempDir Path folder) throws Exception {
-    Verdict verdict = gradeWithCounter("""
+    SuiteVerdict verdict = gradeWithCounter("""
         @Test void counts() throws Exception { assert count("counts") <= 2; }
         @Test void looks() {
           show();
@@ -238,7 +238,7 @@ class TestABasketTest {
         """, folder);
 
     assertThat(earned(verdict)).containsExactly("idempotent");
-    assertThat(Report.of(exercise, verdict))
+    assertThat(VerdictReport.of(exercise, verdict))
         .contains("counts: its failure does not count", "looks: its failure does not count");
   }
 
@@ -300,10 +300,10 @@ class TestABasketTest {
         }
         """);
     try (Judge judge = new Judge(Duration.ofSeconds(20))) {
-      Verdict verdict = judge.grade(exercise, text, "BasketLaws.java", List.of());
+      SuiteVerdict verdict = judge.grade(exercise, text, "BasketLaws.java", List.of());
 
       assertThat(earned(verdict)).containsExactly("returns", "idempotent");
-      assertThat(Report.of(exercise, verdict)).contains("skipped spins: it does not end");
+      assertThat(VerdictReport.of(exercise, verdict)).contains("skipped spins: it does not end");
     }
   }
 
@@ -365,7 +365,7 @@ class TestABasketTest {
   @Tag("thorough")
   @DisplayName("The model alone catches all, and shows the same shrunk samples each time")
   void repeats() throws InterruptedException {
-    Verdict first = grade(only("agrees"), List.of());
+    SuiteVerdict first = grade(only("agrees"), List.of());
 
     assertThat(first.passed()).isTrue();
     assertThat(first.printed().lines().filter(line -> line.contains("shrunk sample: [r")))

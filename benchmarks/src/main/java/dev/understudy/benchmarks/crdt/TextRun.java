@@ -4,8 +4,8 @@ import dev.understudy.text.SharedText;
 import dev.understudy.text.SharedText.Operation;
 import dev.understudy.text.Text;
 import dev.understudy.text.TextCodec;
-import dev.understudy.text.trace.Trace;
-import dev.understudy.text.trace.Trace.Patch;
+import dev.understudy.text.trace.EditingTrace;
+import dev.understudy.text.trace.EditingTrace.Patch;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
@@ -24,9 +24,9 @@ public final class TextRun {
 
   /** Reads a trace without characters outside the Basic Multilingual Plane. */
   public TextRun(Path file) throws IOException {
-    Trace trace;
+    EditingTrace trace;
     try (InputStream in = Files.newInputStream(file)) {
-      trace = Trace.read(in).get(0);
+      trace = EditingTrace.read(in).get(0);
     }
     endContent = trace.endContent();
     patches =

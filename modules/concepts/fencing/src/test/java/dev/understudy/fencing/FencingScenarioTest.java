@@ -6,10 +6,10 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.ScenarioContract;
 import dev.understudy.cluster.fault.Fault;
+import dev.understudy.fencing.scenario.FencingOperator;
 import dev.understudy.fencing.scenario.FencingScenarios;
 import dev.understudy.fencing.scenario.Lead;
 import dev.understudy.fencing.scenario.Leader;
-import dev.understudy.fencing.scenario.Operator;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -68,7 +68,8 @@ class FencingScenarioTest extends ScenarioContract {
       cluster.attach(
           () -> new PowerSwitch(delay, machine -> cluster.begin(new Fault.Crash(machine, null))),
           "power");
-      Operator operator = cluster.join("operator", new Operator(List.of("power"), confirmations));
+      FencingOperator operator =
+          cluster.join("operator", new FencingOperator(List.of("power"), confirmations));
       operator.replaceBy("athens");
       cluster.runFor(delay);
       cluster.partition("athens", "operator byzantium");

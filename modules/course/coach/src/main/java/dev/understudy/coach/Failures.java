@@ -1,7 +1,7 @@
 package dev.understudy.coach;
 
 import dev.understudy.chaos.internal.Evidence;
-import dev.understudy.coach.Verdict.Failure;
+import dev.understudy.coach.SuiteVerdict.Failure;
 import dev.understudy.display.Display;
 import dev.understudy.display.SpaceTimeDiagram;
 import java.util.Arrays;

@@ -154,7 +154,7 @@ public final class Judge implements AutoCloseable {
    * @param shownAs the name of its file in compiler errors
    * @throws ExerciseException if anything other than the class is wrong
    */
-  public Verdict judge(Exercise exercise, String text, String shownAs, Question question)
+  public SuiteVerdict judge(Exercise exercise, String text, String shownAs, Question question)
       throws InterruptedException {
     return judge(exercise, compiled(exercise, text, shownAs), question);
   }
@@ -163,7 +163,7 @@ public final class Judge implements AutoCloseable {
    * Judges a class with these parts from the learner's earlier exercises in place of ours. Groups that the
    * exercise has lost by {@link Exercise#only} do not run.
    */
-  public Verdict judgeWith(
+  public SuiteVerdict judgeWith(
       List<Foundation> parts, Exercise exercise, String text, String shownAs, Question question)
       throws InterruptedException {
     ClassFiles files = (javac, folder) -> {
@@ -180,7 +180,7 @@ public final class Judge implements AutoCloseable {
   }
 
   /** Judges class files, which need not come from a source. */
-  Verdict judge(Exercise exercise, ClassFiles files, Question question)
+  SuiteVerdict judge(Exercise exercise, ClassFiles files, Question question)
       throws InterruptedException {
     return run(exercise, files, question, List.of(), Set.of(), Purpose.REPORT, "");
   }
@@ -189,14 +189,14 @@ public final class Judge implements AutoCloseable {
    * Plays one run once, with no search and no shrinking before it. The verdict has only its test.
    * It has a problem if the run holds although nothing was edited since its report.
    *
-   * @param run the {@link Verdict.Failure#run} of an earlier verdict
+   * @param run the {@link SuiteVerdict.Failure#run} of an earlier verdict
    * @throws ExerciseException if this exercise has no such run
    */
-  public Verdict replay(Exercise exercise, String text, String shownAs, String run)
+  public SuiteVerdict replay(Exercise exercise, String text, String shownAs, String run)
       throws InterruptedException {
     RunName name = RunName.parse(run);
     ClassFiles files = compiled(exercise, text, shownAs);
-    Verdict verdict = run(
+    SuiteVerdict verdict = run(
         exercise,
         files,
         Question.FIRST_FAILURE,
@@ -211,7 +211,7 @@ public final class Judge implements AutoCloseable {
   }
 
   /** Finds the first test that fails with this seed, and spends no time on explaining it. */
-  Verdict glance(Exercise exercise, String text, long seed) throws InterruptedException {
+  SuiteVerdict glance(Exercise exercise, String text, long seed) throws InterruptedException {
     ClassFiles files = compiled(exercise, text, exercise.className() + ".java");
     return run(
         exercise,
@@ -224,7 +224,7 @@ public final class Judge implements AutoCloseable {
   }
 
   /** Runs only the tests that it takes to tell which groups a class earns. */
-  Verdict judgeGroups(Exercise exercise, String text, String shownAs, List<Long> seeds)
+  SuiteVerdict judgeGroups(Exercise exercise, String text, String shownAs, List<Long> seeds)
       throws InterruptedException {
     ClassFiles files = compiled(exercise, text, shownAs);
     Question all = new Question(seeds, false);
@@ -236,11 +236,11 @@ public final class Judge implements AutoCloseable {
    * which no failure names. If the class ends or blocks its JVM, the remaining groups get a new one.
    * A group that fails only through a function with a group of its own is earned.
    */
-  public Verdict grade(Exercise exercise, String text, String shownAs, List<Long> secretSeeds)
+  public SuiteVerdict grade(Exercise exercise, String text, String shownAs, List<Long> secretSeeds)
       throws InterruptedException {
     ClassFiles files = compiled(exercise, text, shownAs);
-    Verdict verdict = gradeAllBut(Set.of(), exercise, files, secretSeeds);
-    Set<String> failed = verdict.groupsWith(Verdict.Result.FAILED);
+    SuiteVerdict verdict = gradeAllBut(Set.of(), exercise, files, secretSeeds);
+    Set<String> failed = verdict.groupsWith(SuiteVerdict.Result.FAILED);
     List<String> slips =
         Substitutes.groupsOf(exercise).stream().filter(failed::contains).toList();
     failed.removeAll(slips);
@@ -256,12 +256,12 @@ public final class Judge implements AutoCloseable {
     return verdict.regradedBy(gradeAllBut(settled, exercise, withOurs, secretSeeds), slips);
   }
 
-  private Verdict gradeAllBut(
+  private SuiteVerdict gradeAllBut(
       Set<String> groups, Exercise exercise, ClassFiles files, List<Long> secretSeeds)
       throws InterruptedException {
     Question all = new Question(List.of(), false);
     Set<String> skipped = new TreeSet<>(groups);
-    Verdict verdict = run(exercise, files, all, secretSeeds, skipped, Purpose.MARK, "");
+    SuiteVerdict verdict = run(exercise, files, all, secretSeeds, skipped, Purpose.MARK, "");
     for (int runs = 1;
         runs < exercise.groups().size() && verdict.hasUndecidedGroups(groups);
         runs++) {
@@ -276,7 +276,7 @@ public final class Judge implements AutoCloseable {
     return new Source(exercise, text, shownAs, Origin.of(exercise, text));
   }
 
-  private Verdict run(
+  private SuiteVerdict run(
       Exercise exercise,
       ClassFiles files,
       Question question,
@@ -292,7 +292,7 @@ public final class Judge implements AutoCloseable {
       Compilation compilation = write(files, witness.javac(), classes);
       if (!compilation.problems().isEmpty()) {
         stays = keepsJvm;
-        return Verdict.problem(compilation.problems(), "");
+        return SuiteVerdict.problem(compilation.problems(), "");
       }
       Duration allowed = exercise.isProject() ? limit.multipliedBy(LIMITS_PER_RUN) : limit;
       Order order = new Order(
@@ -314,9 +314,9 @@ public final class Judge implements AutoCloseable {
           allowed.toMillis(),
           exercise.isProject(),
           !keepsJvm);
-      Verdict verdict = witness.hear(order, allowed);
+      SuiteVerdict verdict = witness.hear(order, allowed);
       stays = witness.isFree() && verdict.problems().isEmpty();
-      return new Verdict(
+      return new SuiteVerdict(
           verdict.tests(),
           verdict.problems(),
           verdict.printed(),

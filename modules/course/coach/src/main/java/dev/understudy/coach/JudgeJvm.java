@@ -1,7 +1,7 @@
 package dev.understudy.coach;
 
 import dev.understudy.cluster.Cluster;
-import dev.understudy.coach.Verdict.Failure;
+import dev.understudy.coach.SuiteVerdict.Failure;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

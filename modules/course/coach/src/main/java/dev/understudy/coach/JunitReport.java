@@ -1,8 +1,8 @@
 package dev.understudy.coach;
 
-import dev.understudy.coach.Verdict.Failure;
-import dev.understudy.coach.Verdict.Result;
-import dev.understudy.coach.Verdict.Test;
+import dev.understudy.coach.SuiteVerdict.Failure;
+import dev.understudy.coach.SuiteVerdict.Result;
+import dev.understudy.coach.SuiteVerdict.Test;
 import dev.understudy.coach.internal.FailureText;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -56,12 +56,13 @@ final class JunitReport implements InvocationInterceptor {
       Result result = thrown.isPresent() ? Result.FAILED : Result.PASSED;
       Test test = new Test(run.moral(0), run.group(0), result, Optional.empty());
       List<String> warnings = thrown.isPresent() ? List.of() : workspace.warnings();
-      Verdict verdict = origin.explain(
-          new Verdict(List.of(test), List.of(), "", warnings, List.of()), name.origin());
+      SuiteVerdict verdict = origin.explain(
+          new SuiteVerdict(List.of(test), List.of(), "", warnings, List.of()), name.origin());
       if (!verdict.problems().isEmpty()) {
-        throw new AssertionError(Report.warnings(warnings) + verdict.problems().get(0));
+        throw new AssertionError(
+            VerdictReport.warnings(warnings) + verdict.problems().get(0));
       }
-      System.out.print(Report.warnings(verdict.warnings()));
+      System.out.print(VerdictReport.warnings(verdict.warnings()));
       if (thrown.isPresent()) {
         throw of(thrown.get(), suite, run.moral(0), search);
       }
@@ -73,14 +74,14 @@ final class JunitReport implements InvocationInterceptor {
     Failure failure = Failures.of(thrown, className, moral, search.running());
     StringBuilder text = new StringBuilder(FailureText.plain(failure.text()));
     text.append(failure.place().isEmpty() ? "" : "\nat " + failure.place()).append("\n\n");
-    text.append(Report.events(failure))
-        .append(Report.warnings(Workspace.of(suite).warnings()));
+    text.append(VerdictReport.events(failure))
+        .append(VerdictReport.warnings(Workspace.of(suite).warnings()));
     if (!failure.picture().isEmpty()) {
       text.append("picture  ").append(save(failure, className + "-" + RunName.digest(moral)));
     }
     TrialOf exercise = suite.getAnnotation(TrialOf.class);
     if (exercise != null && !failure.run().isEmpty()) {
-      text.append("\nreplay   ").append(Report.replay(exercise.value(), failure));
+      text.append("\nreplay   ").append(VerdictReport.replay(exercise.value(), failure));
       text.append("\ndebug    paste that line into ").append(className).append("Replay.java");
     }
     return new AssertionError(text.toString(), thrown.getCause());

@@ -23,7 +23,7 @@ record Origin(String version, String source) {
   }
 
   /** Adds to the verdict of a replay what the learner must know about the origin of its line. */
-  Verdict explain(Verdict replay, Origin reported) {
+  SuiteVerdict explain(SuiteVerdict replay, Origin reported) {
     if (!version.equals(reported.version)) {
       return replay.withWarning("this line is from version " + reported.version
           + " of the course, and version " + version + " may play another run for it");

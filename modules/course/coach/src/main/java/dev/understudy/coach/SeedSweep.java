@@ -33,7 +33,7 @@ public record SeedSweep(Case source, int seeds, List<String> failures, String pr
     Optional<Exercise> lastFailed = Optional.empty(); // its group is tried first
     String promise = "";
     for (long seed = 1; seed <= seeds; seed++) {
-      Verdict verdict = judge.glance(lastFailed.orElse(all), source.text(), seed);
+      SuiteVerdict verdict = judge.glance(lastFailed.orElse(all), source.text(), seed);
       if (verdict.passed() && lastFailed.isPresent()) {
         verdict = judge.glance(all, source.text(), seed);
       }
@@ -41,7 +41,7 @@ public record SeedSweep(Case source, int seeds, List<String> failures, String pr
         throw new ExerciseException(source.name() + ": " + verdict.problems().get(0));
       }
       if (!verdict.passed()) {
-        Verdict.Test failed = verdict.firstFailure().orElseThrow();
+        SuiteVerdict.Test failed = verdict.firstFailure().orElseThrow();
         promise = failures.isEmpty() ? promiseIn(failed.failure().orElseThrow().text()) : promise;
         failures.add(source.isRight() ? failed.group() + " with seed " + seed : failed.group());
         lastFailed = Optional.of(all.only(failed.group()));

@@ -81,7 +81,7 @@ public final class Stories implements AutoCloseable {
     LISTENER.set(told::add);
     try {
       Optional<String> failure =
-          suite.run(test, exercise.className(), "").map(Verdict.Failure::text);
+          suite.run(test, exercise.className(), "").map(SuiteVerdict.Failure::text);
       return new Result(
           suite.moral(test), told.stream().reduce((earlier, later) -> later), failure);
     } finally {

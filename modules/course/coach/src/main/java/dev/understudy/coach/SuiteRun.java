@@ -1,6 +1,6 @@
 package dev.understudy.coach;
 
-import dev.understudy.coach.Verdict.Failure;
+import dev.understudy.coach.SuiteVerdict.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -5,9 +5,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.understudy.coach.Verdict.Failure;
-import dev.understudy.coach.Verdict.Result;
-import dev.understudy.coach.Verdict.Test;
+import dev.understudy.coach.SuiteVerdict.Failure;
+import dev.understudy.coach.SuiteVerdict.Result;
+import dev.understudy.coach.SuiteVerdict.Test;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -116,7 +116,7 @@ final class Testimony {
    * @param ending how the JVM ended, in case the report does not say
    * @param jvmOutput what the JVM itself has printed, which is shown in that case
    */
-  static Verdict read(List<JsonNode> lines, String ending, String jvmOutput) {
+  static SuiteVerdict read(List<JsonNode> lines, String ending, String jvmOutput) {
     List<Test> tests = new ArrayList<>();
     int running = -1;
     boolean isDone = false;
@@ -141,14 +141,14 @@ final class Testimony {
       }
     }
     if (isDone) {
-      return new Verdict(tests, List.of(), printed, List.of(), pictures);
+      return new SuiteVerdict(tests, List.of(), printed, List.of(), pictures);
     }
     if (running < 0) {
-      return new Verdict(tests, List.of(broke.text()), printed);
+      return new SuiteVerdict(tests, List.of(broke.text()), printed);
     }
     Test test = tests.get(running);
     tests.set(running, new Test(test.moral(), test.group(), Result.FAILED, Optional.of(broke)));
-    return new Verdict(tests, List.of(), printed);
+    return new SuiteVerdict(tests, List.of(), printed);
   }
 
   /** Parses a line without its key. An invalid one was cut off by the end of the JVM. */

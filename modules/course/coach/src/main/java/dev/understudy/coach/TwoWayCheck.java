@@ -1,7 +1,7 @@
 package dev.understudy.coach;
 
 import dev.understudy.coach.Judge.Question;
-import dev.understudy.coach.Verdict.Test;
+import dev.understudy.coach.SuiteVerdict.Test;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -81,7 +81,7 @@ public final class TwoWayCheck implements AutoCloseable {
    * what is wrong.
    */
   public Optional<String> problem(Case one) throws InterruptedException {
-    Verdict verdict = verdict(one);
+    SuiteVerdict verdict = verdict(one);
     Optional<String> problem = problem(one, verdict);
     if (problem.isPresent() || one.kind() != Kind.MUTANT || one.isRight()) {
       return problem;
@@ -90,8 +90,10 @@ public final class TwoWayCheck implements AutoCloseable {
     Judge judge = take();
     try {
       String run = failed.failure().orElseThrow().run();
-      Verdict again = judge.replay(one.exercise().onOurSolution(), one.text(), one.name(), run);
-      return Optional.of("its replay is another run:\n" + Report.ofReplay(one.exercise(), again))
+      SuiteVerdict again =
+          judge.replay(one.exercise().onOurSolution(), one.text(), one.name(), run);
+      return Optional.of(
+              "its replay is another run:\n" + VerdictReport.ofReplay(one.exercise(), again))
           .filter(other -> !again.tests().equals(List.of(failed)));
     } finally {
       giveBack(judge);
@@ -103,16 +105,16 @@ public final class TwoWayCheck implements AutoCloseable {
    * at the first of each group. Both get all seeds only if the first seed does not show the
    * expected verdict.
    */
-  public Verdict verdict(Case one) throws InterruptedException {
+  public SuiteVerdict verdict(Case one) throws InterruptedException {
     if (one.isRight()) {
       return verdict(one, new Question(List.of(), false));
     }
-    Verdict quick = refusal(one, List.of(1L));
+    SuiteVerdict quick = refusal(one, List.of(1L));
     boolean isFinal = one.exercise().isProject() || problem(one, quick).isEmpty();
     return isFinal ? quick : refusal(one, List.of());
   }
 
-  private Verdict refusal(Case one, List<Long> seeds) throws InterruptedException {
+  private SuiteVerdict refusal(Case one, List<Long> seeds) throws InterruptedException {
     if (one.kind() == Kind.MUTANT) {
       return verdict(one, new Question(seeds, true));
     }
@@ -125,7 +127,7 @@ public final class TwoWayCheck implements AutoCloseable {
   }
 
   /** Judges a case with these options. */
-  public Verdict verdict(Case one, Question question) throws InterruptedException {
+  public SuiteVerdict verdict(Case one, Question question) throws InterruptedException {
     Judge judge = take();
     try {
       return judge.judge(one.exercise().onOurSolution(), one.text(), one.name(), question);
@@ -169,11 +171,11 @@ public final class TwoWayCheck implements AutoCloseable {
   }
 
   /** What is wrong with this verdict for the case; empty if it is the expected one. */
-  public static Optional<String> problem(Case one, Verdict verdict) {
+  public static Optional<String> problem(Case one, SuiteVerdict verdict) {
     if (one.isRight()) {
       return verdict.passed()
           ? groupsProblem(one.exercise(), verdict)
-          : Optional.of("the solution does not pass\n" + Report.of(one.exercise(), verdict));
+          : Optional.of("the solution does not pass\n" + VerdictReport.of(one.exercise(), verdict));
     }
     if (verdict.passed()) {
       return Optional.of("it passes the suite, which must refuse it");
@@ -185,7 +187,7 @@ public final class TwoWayCheck implements AutoCloseable {
             "no test of the suite has judged it: " + String.join("\n", verdict.problems())));
   }
 
-  private static Optional<String> pointsProblem(Case one, Verdict verdict) {
+  private static Optional<String> pointsProblem(Case one, SuiteVerdict verdict) {
     return one.exercise().groups().stream()
         .filter(group -> one.kind() == Kind.STUB && group.points() > 0 && verdict.hasEarned(group))
         .map(group -> "it earns the " + group.points() + " points of the group " + group.name()
@@ -197,7 +199,7 @@ public final class TwoWayCheck implements AutoCloseable {
    * Checks that every test belongs to a group and every group has tests; otherwise points could not
    * be earned.
    */
-  private static Optional<String> groupsProblem(Exercise exercise, Verdict verdict) {
+  private static Optional<String> groupsProblem(Exercise exercise, SuiteVerdict verdict) {
     List<String> groups = exercise.groups().stream().map(Exercise.Group::name).toList();
     for (Test test : verdict.tests()) {
       if (!groups.contains(test.group())) {
@@ -216,7 +218,7 @@ public final class TwoWayCheck implements AutoCloseable {
    */
   private static Optional<String> textProblem(Case one, Test test) {
     String text =
-        Report.failure(one.exercise(), test, test.failure().orElseThrow().text());
+        VerdictReport.failure(one.exercise(), test, test.failure().orElseThrow().text());
     Optional<Long> seed = test.failure().orElseThrow().seed();
     if (seed.isEmpty()) {
       return Optional.of("its failure names no seed:\n" + text);

@@ -77,7 +77,7 @@ final class Witness implements AutoCloseable {
   }
 
   /** Runs a job, and returns its verdict. */
-  Verdict hear(Order order, Duration limit) throws InterruptedException {
+  SuiteVerdict hear(Order order, Duration limit) throws InterruptedException {
     isFree = false;
     boolean hasOrder = give(order);
     // The JVM ends itself at the time limit. If it cannot, it is killed after some more time.

@@ -20,7 +20,7 @@ class GradingRealTimeTest {
   @TempDir
   private Path folder;
 
-  private static Verdict grade(Exercise exercise, String line) throws InterruptedException {
+  private static SuiteVerdict grade(Exercise exercise, String line) throws InterruptedException {
     try (Judge judge = new Judge(Duration.ofMinutes(10))) {
       return judge.grade(exercise, TinyExercise.with(line), "Tiny.java", List.of(4711L));
     }
@@ -29,18 +29,19 @@ class GradingRealTimeTest {
   @Test
   @Tag("thorough")
   void aCrashCostsOnlyItsGroupAndTheUsualSeedsStillRun() throws InterruptedException {
-    Verdict verdict =
+    SuiteVerdict verdict =
         grade(TinyExercise.in(folder), "if (number == 3) Outside.endJvm(); return 0;");
     assertThat(verdict.tests())
-        .extracting(Verdict.Test::result)
-        .containsExactly(Verdict.Result.FAILED, Verdict.Result.NOT_RUN, Verdict.Result.FAILED);
+        .extracting(SuiteVerdict.Test::result)
+        .containsExactly(
+            SuiteVerdict.Result.FAILED, SuiteVerdict.Result.NOT_RUN, SuiteVerdict.Result.FAILED);
     assertThat(verdict.tests().get(2).failure().orElseThrow().seed()).contains(1L);
   }
 
   @Test
   @Tag("thorough")
   void aSecretSeedRunsAfterTheThreeUsualOnesAndIsNotTold() throws InterruptedException {
-    Verdict verdict = grade(
+    SuiteVerdict verdict = grade(
         TinyExercise.in(folder),
         "class Calls { static int count; } return ++Calls.count == 4 ? 0 : 2 * number;");
     assertThat(verdict.firstFailure().orElseThrow().toString())
@@ -76,17 +77,17 @@ class GradingRealTimeTest {
   void whatASubmissionPutsIntoAReportIsBounded() throws InterruptedException {
     String shout = "\"\\u001b[2J\\ud800\" + \"x\".repeat(5_000_000)";
     Exercise tiny = TinyExercise.in(folder);
-    Verdict thrown = grade(tiny, "throw new IllegalStateException(" + shout + ");");
-    Verdict uncompiled = grade(tiny, "return " + "x".repeat(50_000) + ";");
-    for (Verdict verdict : List.of(thrown, uncompiled)) {
+    SuiteVerdict thrown = grade(tiny, "throw new IllegalStateException(" + shout + ");");
+    SuiteVerdict uncompiled = grade(tiny, "return " + "x".repeat(50_000) + ";");
+    for (SuiteVerdict verdict : List.of(thrown, uncompiled)) {
       Grades grades = new Grades(List.of(new Grades.Grade(tiny, verdict, "Tiny.java", List.of())));
-      assertThat(Report.of(tiny, verdict)).hasSizeLessThan(20_000).doesNotContain("\u001b");
+      assertThat(VerdictReport.of(tiny, verdict)).hasSizeLessThan(20_000).doesNotContain("\u001b");
       assertThat(new SubmissionGrades(
                   List.of("pat"), List.of(grades), List.of(), List.of(List.of()), List.of())
               .csv())
           .hasSizeLessThan(1_000);
     }
-    assertThat(Report.of(tiny, thrown)).contains("[seed 1,");
+    assertThat(VerdictReport.of(tiny, thrown)).contains("[seed 1,");
   }
 
   @Test
@@ -101,8 +102,8 @@ class GradingRealTimeTest {
 
   @Test
   void theTableOfAChaosRunHidesItsSeedToo() {
-    var failure =
-        new Verdict.Failure("seed      4711, noticed", Optional.of(4711L), "", "", "seed 4711", "");
+    var failure = new SuiteVerdict.Failure(
+        "seed      4711, noticed", Optional.of(4711L), "", "", "seed 4711", "");
     assertThat(failure.hiding(List.of(4711L)).toString()).doesNotContain("4711");
   }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.coach.Judge.Question;
-import dev.understudy.coach.Verdict.Result;
+import dev.understudy.coach.SuiteVerdict.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,28 +30,28 @@ class JudgeRealTimeTest {
   @TempDir
   private Path folder;
 
-  private Verdict judge(String text) throws InterruptedException {
+  private SuiteVerdict judge(String text) throws InterruptedException {
     return judge(text, LIMIT, Question.FIRST_FAILURE);
   }
 
-  private Verdict judge(String text, Duration limit, Question question)
+  private SuiteVerdict judge(String text, Duration limit, Question question)
       throws InterruptedException {
     try (Judge judge = new Judge(limit)) {
       return judge.judge(TinyExercise.in(folder), text, "yours/Tiny.java", question);
     }
   }
 
-  private static List<Result> results(Verdict verdict) {
-    return verdict.tests().stream().map(Verdict.Test::result).toList();
+  private static List<Result> results(SuiteVerdict verdict) {
+    return verdict.tests().stream().map(SuiteVerdict.Test::result).toList();
   }
 
   @Test
   @DisplayName("A correct class passes every test, even if it prints something")
   void passes() throws InterruptedException {
-    Verdict verdict = judge(TinyExercise.with("System.out.print(number); return 2 * number;"));
+    SuiteVerdict verdict = judge(TinyExercise.with("System.out.print(number); return 2 * number;"));
     assertThat(verdict.passed()).isTrue();
     assertThat(verdict.printed()).as("of the last run").isEqualTo("1000");
-    assertThat(Report.of(TinyExercise.in(folder), verdict))
+    assertThat(VerdictReport.of(TinyExercise.in(folder), verdict))
         .contains("passed, all 3 tests", "it printed:\n  1000");
   }
 
@@ -60,10 +60,10 @@ class JudgeRealTimeTest {
   @DisplayName(
       "The first failure ends the run; its text has moral, promise, seed, events and command")
   void stopsAtFirst() throws InterruptedException {
-    Verdict verdict = judge(TinyExercise.with("return Math.min(7, 2 * number);"));
+    SuiteVerdict verdict = judge(TinyExercise.with("return Math.min(7, 2 * number);"));
     assertThat(results(verdict)).containsExactly(Result.PASSED, Result.FAILED, Result.NOT_RUN);
     assertThat(verdict.passed()).isFalse();
-    assertThat(Report.of(TinyExercise.in(folder), verdict))
+    assertThat(VerdictReport.of(TinyExercise.in(folder), verdict))
         .contains("test 2 of 3 failed:")
         .contains("Twice four is eight")
         .contains("T4 twice 4 is 8 — but it is 7 [seed 1, virtual time 0.000000 s]")
@@ -75,7 +75,7 @@ class JudgeRealTimeTest {
   @DisplayName("On request it continues after a failure, and uses the given seeds")
   void goesOn() throws InterruptedException {
     Question question = new Question(List.of(17L), false);
-    Verdict verdict =
+    SuiteVerdict verdict =
         judge(TinyExercise.with("return number == 4 ? 7 : 2 * number;"), LIMIT, question);
     assertThat(results(verdict)).containsExactly(Result.PASSED, Result.FAILED, Result.PASSED);
     assertThat(verdict.firstFailure().orElseThrow().failure().orElseThrow().seed())
@@ -87,11 +87,11 @@ class JudgeRealTimeTest {
   @Test
   @DisplayName("Compiler errors are shown as javac prints them, with file and line")
   void compileError() throws InterruptedException {
-    Verdict verdict = judge(TinyExercise.with("retrun number;"));
+    SuiteVerdict verdict = judge(TinyExercise.with("retrun number;"));
     assertThat(verdict.passed()).isFalse();
     assertThat(verdict.problems().get(0)).startsWith("yours/Tiny.java:3: error: ");
     assertThat(verdict.problems().get(0)).contains("\n    retrun number;\n").contains("^");
-    assertThat(Report.of(TinyExercise.in(folder), verdict)).contains("not passed");
+    assertThat(VerdictReport.of(TinyExercise.in(folder), verdict)).contains("not passed");
   }
 
   @Test
@@ -100,7 +100,7 @@ class JudgeRealTimeTest {
   void otherPackage() throws InterruptedException {
     for (String text :
         List.of("package mine;\n" + TinyExercise.with("return 0;"), "class Other {}")) {
-      Verdict verdict = judge(text);
+      SuiteVerdict verdict = judge(text);
       assertThat(verdict.problems()).hasSize(1);
       assertThat(verdict.problems().get(0))
           .startsWith("yours/Tiny.java: the suite finds no class Tiny that it can use")
@@ -113,10 +113,10 @@ class JudgeRealTimeTest {
   @DisplayName("An infinite loop is ended, and its line is reported")
   void endlessLoop() throws InterruptedException {
     String text = TinyExercise.with("while (number == 3) {} return 2 * number;");
-    Verdict verdict = judge(text);
+    SuiteVerdict verdict = judge(text);
 
     assertThat(results(verdict)).containsExactly(Result.FAILED, Result.NOT_RUN, Result.NOT_RUN);
-    assertThat(Report.of(TinyExercise.in(folder), verdict))
+    assertThat(VerdictReport.of(TinyExercise.in(folder), verdict))
         .contains(
             "has computed for 4 s, and has not returned: look for an infinite loop\n  at Tiny.java:3",
             "--replay");
@@ -130,9 +130,9 @@ class JudgeRealTimeTest {
         + " cluster.outsider(\"a\"); record Tick() {}"
         + " while (true) { cluster.tell(\"b\", \"a\", new Tick());"
         + " cluster.runFor(java.time.Duration.ofMillis(5)); } }); return 0;");
-    Verdict verdict = judge(text, Duration.ofSeconds(6), Question.FIRST_FAILURE);
+    SuiteVerdict verdict = judge(text, Duration.ofSeconds(6), Question.FIRST_FAILURE);
 
-    assertThat(Report.of(TinyExercise.in(folder), verdict))
+    assertThat(VerdictReport.of(TinyExercise.in(folder), verdict))
         .contains("it still ran after 6 s")
         .doesNotContain("loop", "--replay");
   }
@@ -143,8 +143,8 @@ class JudgeRealTimeTest {
   void timeLimit() throws InterruptedException {
     Question all = new Question(List.of(), false);
     String busy = "while (number == 4) {} return ";
-    Verdict first = judge(TinyExercise.with(busy + "6;"), Duration.ofSeconds(3), all);
-    Verdict second = judge(TinyExercise.with(busy + "0;"), Duration.ofSeconds(3), all);
+    SuiteVerdict first = judge(TinyExercise.with(busy + "6;"), Duration.ofSeconds(3), all);
+    SuiteVerdict second = judge(TinyExercise.with(busy + "0;"), Duration.ofSeconds(3), all);
 
     assertThat(first.tests().get(1).failure().orElseThrow().text())
         .contains("still ran after 3 s")
@@ -156,14 +156,14 @@ class JudgeRealTimeTest {
 
   @Test
   void aMergeConflictIsTheOnlyProblem() throws InterruptedException {
-    Verdict verdict =
+    SuiteVerdict verdict =
         judge(TinyExercise.with("\n<<<<<<< ours\nreturn 1;\n=======\n>>>>>>> theirs\n"));
     assertThat(verdict.problems()).singleElement().asString().contains("merge conflict in line 4");
   }
 
   @Test
   void aMissingClassIsExplainedInTheFirstLineOfItsError() throws InterruptedException {
-    Verdict verdict =
+    SuiteVerdict verdict =
         judge(TinyExercise.with("new Helper(); return Times.TWO * Outer.Inner.ONE * numbr;"));
     assertThat(verdict.problems())
         .map(problem -> problem.lines().findFirst().orElseThrow().contains("only this one file"))
@@ -173,10 +173,10 @@ class JudgeRealTimeTest {
   @Test
   @Tag("thorough")
   void aSleepingClassIsStoppedBeforeTheTimeLimit() throws InterruptedException {
-    Verdict verdict = judge(
+    SuiteVerdict verdict = judge(
         TinyExercise.with(
             "while (true) { try { synchronized (this) { wait(200); } } catch (InterruptedException e) { return 0; } }"));
-    assertThat(Report.of(TinyExercise.in(folder), verdict))
+    assertThat(VerdictReport.of(TinyExercise.in(folder), verdict))
         .contains("your code sleeps", "at Tiny.java:3")
         .doesNotContain("still ran");
   }
@@ -199,9 +199,9 @@ class JudgeRealTimeTest {
   @Tag("thorough")
   @DisplayName("A class whose JVM ends has not passed, whatever the exit status")
   void endOfJvm() throws InterruptedException {
-    Verdict verdict = judge(TinyExercise.with("Outside.endJvm(); return 2 * number;"));
+    SuiteVerdict verdict = judge(TinyExercise.with("Outside.endJvm(); return 2 * number;"));
     assertThat(results(verdict)).containsExactly(Result.FAILED, Result.NOT_RUN, Result.NOT_RUN);
-    assertThat(Report.of(TinyExercise.in(folder), verdict))
+    assertThat(VerdictReport.of(TinyExercise.in(folder), verdict))
         .contains("its JVM ended (status 0) before the suite was done");
   }
 
@@ -225,7 +225,7 @@ class JudgeRealTimeTest {
   @Tag("thorough")
   @DisplayName("Excessive output is truncated, and does not block the class")
   void flood() throws InterruptedException {
-    Verdict verdict = judge(
+    SuiteVerdict verdict = judge(
         TinyExercise.with(
             "for (int i = 0; i < 300; i++) System.out.print(\"x\".repeat(10_000)); return 2 * number;"));
     assertThat(verdict.passed()).isTrue();
@@ -238,13 +238,13 @@ class JudgeRealTimeTest {
   @DisplayName(
       "The judge survives exceptions, infinite recursion, and threads that are left behind")
   void otherMischief() throws InterruptedException {
-    Verdict thrown = judge(TinyExercise.with("int[] one = {1}; return one[7];"));
-    assertThat(Report.of(TinyExercise.in(folder), thrown))
+    SuiteVerdict thrown = judge(TinyExercise.with("int[] one = {1}; return one[7];"));
+    assertThat(VerdictReport.of(TinyExercise.in(folder), thrown))
         .contains("ArrayIndexOutOfBoundsException: Index 7")
         .contains("at Tiny.java:3");
-    Verdict deep = judge(TinyExercise.with("return twice(number) + 1;"));
-    assertThat(Report.of(TinyExercise.in(folder), deep)).contains("StackOverflowError");
-    Verdict threads =
+    SuiteVerdict deep = judge(TinyExercise.with("return twice(number) + 1;"));
+    assertThat(VerdictReport.of(TinyExercise.in(folder), deep)).contains("StackOverflowError");
+    SuiteVerdict threads =
         judge(TinyExercise.with("Outside.inThread(() -> { while (true) {} }); return 2 * number;"));
     assertThat(threads.passed()).isTrue();
   }
@@ -317,19 +317,20 @@ class JudgeRealTimeTest {
     String wrong = TinyExercise.with(pid + "return 0;");
     String ends = TinyExercise.with(pid + "Outside.endJvm(); return 0;");
     try (Judge judge = Judge.keepingItsJvm(LIMIT)) {
-      Verdict first = judge.judge(tiny, right, "right", new Question(List.of(17L, 18L), false));
+      SuiteVerdict first =
+          judge.judge(tiny, right, "right", new Question(List.of(17L, 18L), false));
       assertThat(first.passed()).isTrue();
       assertThat(processes(first)).hasSize(6);
-      Verdict second = judge.judge(tiny, wrong, "wrong", Question.FIRST_FAILURE);
+      SuiteVerdict second = judge.judge(tiny, wrong, "wrong", Question.FIRST_FAILURE);
       assertThat(results(second)).containsExactly(Result.FAILED, Result.NOT_RUN, Result.NOT_RUN);
       assertThat(second.firstFailure().orElseThrow().failure().orElseThrow().seed())
           .contains(1L);
       assertThat(processes(second)).hasSize(1).isSubsetOf(processes(first));
       assertThat(judge.judge(tiny, "no java", "none", Question.FIRST_FAILURE).problems())
           .isNotEmpty();
-      Verdict ended = judge.judge(tiny, ends, "ends", Question.FIRST_FAILURE);
-      assertThat(Report.of(tiny, ended)).contains("its JVM ended (status 0)");
-      Verdict last = judge.judge(tiny, right, "right", Question.FIRST_FAILURE);
+      SuiteVerdict ended = judge.judge(tiny, ends, "ends", Question.FIRST_FAILURE);
+      assertThat(VerdictReport.of(tiny, ended)).contains("its JVM ended (status 0)");
+      SuiteVerdict last = judge.judge(tiny, right, "right", Question.FIRST_FAILURE);
       assertThat(last.passed()).isTrue();
       assertThat(processes(last)).hasSize(1).doesNotContainAnyElementsOf(processes(first));
     }
@@ -344,9 +345,10 @@ class JudgeRealTimeTest {
     String pid = "System.out.print(Outside.pid() + \" \"); return 2 * number;";
     String spins = "if (number > 4) Outside.inThread(() -> { while (true) {} }); ";
     try (Judge judge = Judge.forWatching(LIMIT)) {
-      Verdict first = judge.judge(tiny, TinyExercise.with(spins + pid), "", Question.FIRST_FAILURE);
-      Verdict second = judge.judge(tiny, TinyExercise.with(pid), "", Question.FIRST_FAILURE);
-      assertThat(List.of(first, second)).allMatch(Verdict::passed);
+      SuiteVerdict first =
+          judge.judge(tiny, TinyExercise.with(spins + pid), "", Question.FIRST_FAILURE);
+      SuiteVerdict second = judge.judge(tiny, TinyExercise.with(pid), "", Question.FIRST_FAILURE);
+      assertThat(List.of(first, second)).allMatch(SuiteVerdict::passed);
       assertThat(processes(second)).doesNotContainAnyElementsOf(processes(first));
     }
   }
@@ -359,13 +361,13 @@ class JudgeRealTimeTest {
     String threeRuns = "int[] run = {0}; Outside.play(3, cluster -> {"
         + " System.out.print(++run[0]); if (run[0] == 2) throw new AssertionError(); }); return 0;";
     try (Judge judge = Judge.forWatching(LIMIT)) {
-      Verdict verdict = judge.judge(
+      SuiteVerdict verdict = judge.judge(
           TinyExercise.in(folder), TinyExercise.with(threeRuns), "", Question.FIRST_FAILURE);
       assertThat(verdict.printed()).isEqualTo("2");
     }
   }
 
-  private static List<String> processes(Verdict verdict) {
+  private static List<String> processes(SuiteVerdict verdict) {
     return List.of(verdict.printed().strip().split(" "));
   }
 
@@ -382,7 +384,7 @@ class JudgeRealTimeTest {
         + " return watches == 1 ? 2 * number : 0;");
     try (Judge judge = Judge.keepingItsJvm(LIMIT)) {
       for (int time = 1; time <= 2; time++) {
-        Verdict verdict = judge.judge(tiny, text, "watched", Question.FIRST_FAILURE);
+        SuiteVerdict verdict = judge.judge(tiny, text, "watched", Question.FIRST_FAILURE);
         assertThat(verdict.passed()).as("time %s", time).isTrue();
       }
     }

@@ -2,8 +2,8 @@ package dev.understudy.coach;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.understudy.coach.Verdict.Failure;
-import dev.understudy.coach.Verdict.Result;
+import dev.understudy.coach.SuiteVerdict.Failure;
+import dev.understudy.coach.SuiteVerdict.Result;
 import dev.understudy.coach.internal.FailureText;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,8 +22,8 @@ class LastScreenTest {
   /** The last 16 rows of a terminal with 80 columns. */
   private static String screen(Exercise exercise, Optional<Failure> failure, String printed) {
     Result result = failure.isPresent() ? Result.FAILED : Result.PASSED;
-    Verdict.Test test = new Verdict.Test("It doubles", "level1", result, failure);
-    String report = Report.of(exercise, new Verdict(List.of(test), List.of(), printed));
+    SuiteVerdict.Test test = new SuiteVerdict.Test("It doubles", "level1", result, failure);
+    String report = VerdictReport.of(exercise, new SuiteVerdict(List.of(test), List.of(), printed));
     assertThat(report).doesNotContain("\033", "\r");
     List<String> rows = report
         .replace("\t", " ".repeat(8))

@@ -24,7 +24,7 @@ class ProjectRealTimeTest {
   @TempDir
   private Path folder;
 
-  private static Verdict judge(Exercise project, String line) throws InterruptedException {
+  private static SuiteVerdict judge(Exercise project, String line) throws InterruptedException {
     return JUDGE.judge(project, TinyExercise.with(line), "Tiny.java", Question.FIRST_FAILURE);
   }
 
@@ -33,7 +33,7 @@ class ProjectRealTimeTest {
   @Tag("later-jdk")
   void eachLevelEarnsItsPointsAndAFailureIsShrunkToOneMove() throws InterruptedException {
     Exercise project = TinyProject.in(folder);
-    assertThat(Report.of(project, judge(project, WRONG_WHEN_LARGE)))
+    assertThat(VerdictReport.of(project, judge(project, WRONG_WHEN_LARGE)))
         .contains("passed  Level 1: small\nFAILED  Level 2: large", "P1 tiny: 30 of 100 points.")
         .containsOnlyOnce("it is asked for")
         .contains("We promised \"it doubles\"", "./lab exercises run p1 --replay ");
@@ -42,7 +42,7 @@ class ProjectRealTimeTest {
 
   @Test
   void anExceptionGetsItsLine() throws InterruptedException {
-    Verdict verdict = judge(TinyProject.in(folder), "return number / (number - number);");
+    SuiteVerdict verdict = judge(TinyProject.in(folder), "return number / (number - number);");
     assertThat(verdict.firstFailure().orElseThrow().failure().orElseThrow().place())
         .isEqualTo("Tiny.java:3");
   }
@@ -63,7 +63,7 @@ class ProjectRealTimeTest {
         + " static final java.util.List<int[]> CALLS = java.util.Collections.singletonList(cell());"
         + " void unused() {";
     Exercise level = TinyProject.in(folder).only("level1");
-    Verdict verdict =
+    SuiteVerdict verdict =
         JUDGE.grade(level, TinyExercise.with(wrongAfterTheUsualRuns), "Tiny.java", List.of(4711L));
     assertThat(verdict.firstFailure().orElseThrow().toString())
         .contains("a secret seed")

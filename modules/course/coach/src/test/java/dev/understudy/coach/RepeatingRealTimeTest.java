@@ -26,25 +26,25 @@ class RepeatingRealTimeTest {
     tiny = TinyExercise.in(folder);
   }
 
-  private Verdict judge(String text) throws InterruptedException {
+  private SuiteVerdict judge(String text) throws InterruptedException {
     return JUDGE.judge(tiny, text, "Tiny.java", Question.FIRST_FAILURE);
   }
 
-  private static String line(Verdict verdict) {
+  private static String line(SuiteVerdict verdict) {
     return verdict.firstFailure().orElseThrow().failure().orElseThrow().run();
   }
 
   private String replay(String text, String line) throws InterruptedException {
-    return Report.ofReplay(tiny, JUDGE.replay(tiny, text, "Tiny.java", line));
+    return VerdictReport.ofReplay(tiny, JUDGE.replay(tiny, text, "Tiny.java", line));
   }
 
   @Test
   @DisplayName("A false assert fails a run and its replay, and costs no points")
   void asserts() throws InterruptedException {
     String text = TinyExercise.with("assert number < 4 : \"too big\"; return 2 * number;");
-    Verdict verdict = judge(text);
+    SuiteVerdict verdict = judge(text);
 
-    assertThat(Report.of(tiny, verdict)).contains("too big", "at Tiny.java:3");
+    assertThat(VerdictReport.of(tiny, verdict)).contains("too big", "at Tiny.java:3");
     assertThat(replay(text, line(verdict))).contains("this run fails", "too big");
     assertThat(JUDGE.grade(tiny, text, "Tiny.java", List.of()).passed()).isTrue();
   }
@@ -53,9 +53,9 @@ class RepeatingRealTimeTest {
   @DisplayName("A replay says 'now' only after an edit, and otherwise names the static field")
   void staticField() throws InterruptedException {
     String text = TinyExercise.with("return 2 * number + calls++; } static int calls; {");
-    Verdict verdict = judge(text);
+    SuiteVerdict verdict = judge(text);
 
-    assertThat(Report.of(tiny, verdict)).contains("Tiny.java:3: calls is static");
+    assertThat(VerdictReport.of(tiny, verdict)).contains("Tiny.java:3: calls is static");
     assertThat(replay(text.replace("\n", "\r\n"), line(verdict)))
         .contains("calls is static", "Nothing was edited", "not passed");
     assertThat(replay(RIGHT, line(verdict))).contains("keeps all promises now");

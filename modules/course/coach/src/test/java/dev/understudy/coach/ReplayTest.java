@@ -8,7 +8,7 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Node;
-import dev.understudy.coach.Verdict.Failure;
+import dev.understudy.coach.SuiteVerdict.Failure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.understudy.coach;
 
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.understudy.coach.Verdict.Failure;
+import dev.understudy.coach.SuiteVerdict.Failure;
 import java.util.Optional;
 
 /** Runs the body of a test as a judge does: first the search, and then a replay of its failure. */

@@ -69,7 +69,7 @@ class TrialTest {
           }
           throw new InvariantBroken("X1 writes stay", "one is gone, not v200").about("v77");
         }));
-    Verdict.Failure shown = Failures.of(failure, "Yours", "E00", Optional.empty());
+    SuiteVerdict.Failure shown = Failures.of(failure, "Yours", "E00", Optional.empty());
     assertThat(shown.lastEvents())
         .containsSubsequence("v77", "is tampered with")
         .doesNotContain("v7]", "v200");

@@ -12,7 +12,7 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Node;
-import dev.understudy.coach.Verdict.Failure;
+import dev.understudy.coach.SuiteVerdict.Failure;
 import dev.understudy.sim.RandomStream;
 import java.util.List;
 import java.util.Optional;

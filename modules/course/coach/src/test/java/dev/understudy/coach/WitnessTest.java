@@ -47,7 +47,7 @@ class WitnessTest {
     assertThat(hear(input, report.formatted("")).passed()).isFalse();
   }
 
-  private Verdict hear(OutputStream input, String output) throws InterruptedException {
+  private SuiteVerdict hear(OutputStream input, String output) throws InterruptedException {
     return new Witness(folder, new Ended(input, new Late(output)))
         .hear(lastOrder(), Duration.ofMinutes(1));
   }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.coach.Exercise;
-import dev.understudy.coach.Verdict;
+import dev.understudy.coach.SuiteVerdict;
 import dev.understudy.coach.instructor.Feedback;
 import dev.understudy.coach.instructor.Grades;
 import dev.understudy.coach.instructor.SubmissionGrades;
@@ -329,11 +329,11 @@ class AccessibilityBrowserTest {
         List.of(new Exercise.Group("a", "One vote", 1)),
         List.of(),
         Optional.empty());
-    Verdict.Failure failure =
-        new Verdict.Failure("Two leaders", Optional.of(1L), "", trace.text(), picture.svg(), "");
-    Verdict.Test test =
-        new Verdict.Test("One leader", "a", Verdict.Result.FAILED, Optional.of(failure));
-    Verdict verdict = new Verdict(List.of(test), List.of(), "");
+    SuiteVerdict.Failure failure = new SuiteVerdict.Failure(
+        "Two leaders", Optional.of(1L), "", trace.text(), picture.svg(), "");
+    SuiteVerdict.Test test =
+        new SuiteVerdict.Test("One leader", "a", SuiteVerdict.Result.FAILED, Optional.of(failure));
+    SuiteVerdict verdict = new SuiteVerdict(List.of(test), List.of(), "");
     Grades grades =
         new Grades(List.of(new Grades.Grade(exercise, verdict, "Voter.java", List.of())));
     Feedback.in(folder.resolve("feedback"))

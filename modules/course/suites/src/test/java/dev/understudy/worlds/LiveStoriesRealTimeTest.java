@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.coach.Exercise;
 import dev.understudy.coach.Judge;
-import dev.understudy.coach.Verdict;
+import dev.understudy.coach.SuiteVerdict;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -28,7 +28,7 @@ class LiveStoriesRealTimeTest {
   void solution(String number) throws InterruptedException {
     Exercise exercise = LiveStoriesTest.EXERCISES.find(number).orElseThrow().onOurSolution();
     try (Judge judge = new Judge(Duration.ofMinutes(10))) {
-      Verdict verdict = judge.judge(
+      SuiteVerdict verdict = judge.judge(
           exercise.only(Exercise.FINALE),
           exercise.solution().text(),
           "our solution",

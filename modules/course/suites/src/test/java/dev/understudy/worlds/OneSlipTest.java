@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.coach.Exercise;
 import dev.understudy.coach.Judge;
-import dev.understudy.coach.Verdict;
+import dev.understudy.coach.SuiteVerdict;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -62,16 +62,16 @@ class OneSlipTest {
   }
 
   private static String lostGroups(Exercise exercise, String text) throws InterruptedException {
-    Verdict verdict = grade(exercise, text);
+    SuiteVerdict verdict = grade(exercise, text);
     return exercise.groups().stream()
         .filter(group -> !verdict.hasEarned(group))
         .map(Exercise.Group::name)
         .collect(Collectors.joining(" "));
   }
 
-  private static Verdict grade(Exercise exercise, String text) throws InterruptedException {
+  private static SuiteVerdict grade(Exercise exercise, String text) throws InterruptedException {
     try (Judge judge = new Judge(Duration.ofMinutes(10))) {
-      Verdict verdict = judge.grade(exercise, text, "a hand-in", List.of());
+      SuiteVerdict verdict = judge.grade(exercise, text, "a hand-in", List.of());
       assertThat(verdict.problems()).isEmpty();
       return verdict;
     }

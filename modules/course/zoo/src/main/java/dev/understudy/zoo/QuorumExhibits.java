@@ -13,11 +13,11 @@ import dev.understudy.cluster.fault.Fault.Traffic;
 import dev.understudy.quorum.Keeper;
 import dev.understudy.quorum.Rules;
 import dev.understudy.sim.RandomStream;
-import dev.understudy.zoo.quorum.AcknowledgesBeforeFlush;
 import dev.understudy.zoo.quorum.AnswersTooEarly;
 import dev.understudy.zoo.quorum.DropsTombstonesEarly;
 import dev.understudy.zoo.quorum.ForgetsHints;
 import dev.understudy.zoo.quorum.HashesKeysOnly;
+import dev.understudy.zoo.quorum.KeeperAcksBeforeFlush;
 import dev.understudy.zoo.quorum.NewVersionForRetry;
 import dev.understudy.zoo.quorum.NewestByArrival;
 import dev.understudy.zoo.quorum.SnapshotsWithoutPromises;
@@ -37,7 +37,7 @@ final class QuorumExhibits {
 
   static List<Exhibit> all() {
     return List.of(
-        keeper("Z14.5", AcknowledgesBeforeFlush::new, "K1")
+        keeper("Z14.5", KeeperAcksBeforeFlush::new, "K1")
             .drawnBy(QuorumExhibits::powerCuts)
             .does("acknowledges a copy before its disk has it")
             .needs("power cut of all nodes at once", "etcd issue 14370"),

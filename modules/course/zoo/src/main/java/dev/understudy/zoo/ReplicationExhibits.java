@@ -6,7 +6,6 @@ import dev.understudy.replica.Replica;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Operator;
 import dev.understudy.zoo.replica.AcknowledgesAlone;
-import dev.understudy.zoo.replica.AcknowledgesBeforeFlush;
 import dev.understudy.zoo.replica.AcknowledgesByTheOldMode;
 import dev.understudy.zoo.replica.AdmitsWhoIsBehind;
 import dev.understudy.zoo.replica.AnswersBeforeFlush;
@@ -15,6 +14,7 @@ import dev.understudy.zoo.replica.CommitsEarlierEpochs;
 import dev.understudy.zoo.replica.CountsLostDisks;
 import dev.understudy.zoo.replica.CutsToCommitted;
 import dev.understudy.zoo.replica.DecidesTooSoon;
+import dev.understudy.zoo.replica.FollowerAcksBeforeFlush;
 import dev.understudy.zoo.replica.ForgetsSessions;
 import dev.understudy.zoo.replica.GoesOnSilently;
 import dev.understudy.zoo.replica.HalfIsEnough;
@@ -65,7 +65,7 @@ final class ReplicationExhibits {
             .drawnBy(Failovers::often)
             .does("takes half of the members for a majority")
             .needs("partition", "a counterexample that Alloy found for Elasticsearch"),
-        replica("Z14.3", Mode.QUORUM, AcknowledgesBeforeFlush::new, "R1")
+        replica("Z14.3", Mode.QUORUM, FollowerAcksBeforeFlush::new, "R1")
             .drawnBy(Failovers::often)
             .does("acknowledges an entry before its disk has it")
             .needs("crash", "etcd issue 14370"),

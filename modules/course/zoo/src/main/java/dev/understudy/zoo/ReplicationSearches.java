@@ -5,7 +5,7 @@ import dev.understudy.replica.Replica;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Operator;
 import dev.understudy.zoo.replica.AcknowledgesAlone;
-import dev.understudy.zoo.replica.AcknowledgesBeforeFlush;
+import dev.understudy.zoo.replica.FollowerAcksBeforeFlush;
 import dev.understudy.zoo.replica.PromotesStalest;
 import dev.understudy.zoo.replica.ReplicaSearch;
 import dev.understudy.zoo.replica.standby.FollowsAnybody;
@@ -31,7 +31,7 @@ final class ReplicationSearches {
         ReplicaSearch.of(
             "acknowledges-before-flush",
             "broken twin Z14: a follower says that its disk holds what it does not hold yet",
-            AcknowledgesBeforeFlush::new,
+            FollowerAcksBeforeFlush::new,
             Operator::new),
         TreeSearch.of(
             "follows-anybody",

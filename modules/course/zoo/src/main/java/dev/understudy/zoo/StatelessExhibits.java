@@ -5,7 +5,7 @@ import dev.understudy.chaos.hunt.ExhibitEntry;
 import dev.understudy.stateless.Database;
 import dev.understudy.stateless.LoadBalancer;
 import dev.understudy.zoo.stateless.AcceptsOlder;
-import dev.understudy.zoo.stateless.AcknowledgesBeforeFlush;
+import dev.understudy.zoo.stateless.DatabaseAcksBeforeFlush;
 import dev.understudy.zoo.stateless.ForgetsResult;
 import dev.understudy.zoo.stateless.NeverRetries;
 import dev.understudy.zoo.stateless.NoSessionTable;
@@ -22,7 +22,7 @@ final class StatelessExhibits {
 
   static List<Exhibit> all() {
     return List.of(
-        database("Z14.4", AcknowledgesBeforeFlush::new, "X3")
+        database("Z14.4", DatabaseAcksBeforeFlush::new, "X3")
             .drawnBy(Restarts::often)
             .does("answers before the write is durable")
             .needs("crash of the database", "etcd issue 14370"),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.RecordCodec;
 import dev.understudy.sim.RandomStream;
-import dev.understudy.zoo.crdt.chaos.Kind;
+import dev.understudy.zoo.crdt.chaos.CrdtKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -36,8 +36,8 @@ class CrdtLawsTest {
   }
 
   @Provide
-  Arbitrary<Kind<?>> kinds() {
-    return Arbitraries.of(Kind.ALL);
+  Arbitrary<CrdtKind<?>> kinds() {
+    return Arbitraries.of(CrdtKind.ALL);
   }
 
   /**
@@ -45,14 +45,14 @@ class CrdtLawsTest {
    * deltas.
    */
   private record Run<S extends Record & Crdt<S>>(List<S> last, List<S> values, List<S> deltas) {
-    static <S extends Record & Crdt<S>> Run<S> of(Kind<S> kind, List<Step> steps) {
+    static <S extends Record & Crdt<S>> Run<S> of(CrdtKind<S> kind, List<Step> steps) {
       List<S> initial = Collections.nCopies(3, kind.initial());
       Run<S> run = new Run<>(new ArrayList<>(initial), new ArrayList<>(initial), new ArrayList<>());
       steps.forEach(step -> run.play(kind, step));
       return run;
     }
 
-    private void play(Kind<S> kind, Step step) {
+    private void play(CrdtKind<S> kind, Step step) {
       S value = last.get(step.replica());
       S other;
       if (step.isChange()) {
@@ -77,7 +77,7 @@ class CrdtLawsTest {
   @Property
   @Label("D2 Merge is commutative, associative and idempotent, and a value only grows")
   void merge(
-      @ForAll("kinds") Kind<?> kind,
+      @ForAll("kinds") CrdtKind<?> kind,
       @ForAll("steps") List<Step> steps,
       @ForAll("numbers") List<Integer> three) {
     checkMerge(kind, steps, three);
@@ -89,7 +89,7 @@ class CrdtLawsTest {
   }
 
   private static <S extends Record & Crdt<S>> void checkMerge(
-      Kind<S> kind, List<Step> steps, List<Integer> three) {
+      CrdtKind<S> kind, List<Step> steps, List<Integer> three) {
     Run<S> run = Run.of(kind, steps);
     S a = run.any(three.get(0));
     S b = run.any(three.get(1));
@@ -103,12 +103,12 @@ class CrdtLawsTest {
   @Property
   @Label("D1, D6 The deltas, in any order and repeated, have the same result as the whole values")
   void deltas(
-      @ForAll("kinds") Kind<?> kind, @ForAll("steps") List<Step> steps, @ForAll long order) {
+      @ForAll("kinds") CrdtKind<?> kind, @ForAll("steps") List<Step> steps, @ForAll long order) {
     checkDeltas(kind, steps, order);
   }
 
   private static <S extends Record & Crdt<S>> void checkDeltas(
-      Kind<S> kind, List<Step> steps, long order) {
+      CrdtKind<S> kind, List<Step> steps, long order) {
     Run<S> run = Run.of(kind, steps);
     S fromValues = run.last().stream().reduce(kind.initial(), S::merge);
     RandomStream random = new RandomStream(order, "order");
@@ -126,11 +126,11 @@ class CrdtLawsTest {
 
   @Property(tries = 200)
   @Label("A value is unchanged after a conversion to JSON and back")
-  void json(@ForAll("kinds") Kind<?> kind, @ForAll("steps") List<Step> steps) {
+  void json(@ForAll("kinds") CrdtKind<?> kind, @ForAll("steps") List<Step> steps) {
     checkJson(kind, steps);
   }
 
-  private static <S extends Record & Crdt<S>> void checkJson(Kind<S> kind, List<Step> steps) {
+  private static <S extends Record & Crdt<S>> void checkJson(CrdtKind<S> kind, List<Step> steps) {
     RecordCodec codec = new RecordCodec();
     S value = Run.of(kind, steps).last().get(0);
     CrdtNode.Gossip gossip = new CrdtNode.Gossip(value);

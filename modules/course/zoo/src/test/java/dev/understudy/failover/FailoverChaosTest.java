@@ -7,7 +7,7 @@ import dev.understudy.chaos.Subject;
 import dev.understudy.failover.drill.FailoverRun;
 import dev.understudy.failover.drill.FailoverRun.Result;
 import dev.understudy.failover.drill.Fencing;
-import dev.understudy.failover.drill.Trouble;
+import dev.understudy.failover.drill.LeaderFault;
 import dev.understudy.replication.Mode;
 import dev.understudy.zoo.failover.chaos.FailoverProtocol;
 import java.time.Duration;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class FailoverChaosTest {
   private static final int SEEDS = Integer.getInteger("understudy.chaos.seeds", 20);
 
-  private static Result play(long seed, Fencing fencing, Trouble trouble) {
+  private static Result play(long seed, Fencing fencing, LeaderFault trouble) {
     try (FailoverRun run = new FailoverRun(seed, Mode.QUORUM, fencing)) {
       return run.play(trouble);
     }
@@ -32,7 +32,7 @@ class FailoverChaosTest {
     int served = 0;
     for (int seed = 1; seed <= SEEDS; seed++) {
       Fencing fencing = seed % 2 == 0 ? Fencing.EPOCH : Fencing.STONITH;
-      Result result = play(seed, fencing, Trouble.CHAOS);
+      Result result = play(seed, fencing, LeaderFault.CHAOS);
       assertThat(result.isDamaged())
           .as("damage with " + fencing + ", seed " + seed)
           .isFalse();
@@ -56,7 +56,7 @@ class FailoverChaosTest {
   @DisplayName("O7 A crashed leader is replaced within two seconds")
   void recoveryTime() {
     for (int seed = 1; seed <= 20; seed++) {
-      assertThat(play(seed, Fencing.EPOCH, Trouble.CRASH).recovery())
+      assertThat(play(seed, Fencing.EPOCH, LeaderFault.CRASH).recovery())
           .as("recovery with seed " + seed)
           .isLessThan(Duration.ofSeconds(2));
     }
@@ -65,6 +65,6 @@ class FailoverChaosTest {
   @Test
   @DisplayName("Without a fence the same day damages the shared storage")
   void withoutFence() {
-    assertThat(play(1, Fencing.NONE, Trouble.PARTITION).isDamaged()).isTrue();
+    assertThat(play(1, Fencing.NONE, LeaderFault.PARTITION).isDamaged()).isTrue();
   }
 }

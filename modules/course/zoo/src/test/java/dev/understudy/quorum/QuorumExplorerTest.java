@@ -8,8 +8,8 @@ import dev.understudy.explorer.Counterexample;
 import dev.understudy.explorer.Report;
 import dev.understudy.explorer.Report.Ending;
 import dev.understudy.explorer.Search;
-import dev.understudy.zoo.quorum.AcknowledgesBeforeFlush;
 import dev.understudy.zoo.quorum.AnswersTooEarly;
+import dev.understudy.zoo.quorum.KeeperAcksBeforeFlush;
 import dev.understudy.zoo.quorum.KeeperSearch;
 import java.util.List;
 import java.util.function.Function;
@@ -49,7 +49,7 @@ class QuorumExplorerTest {
   @Test
   @DisplayName("Z14 Who says what its disk does not hold yet loses it to one crash")
   void acknowledgesBeforeFlush() {
-    Report report = report(AcknowledgesBeforeFlush::new, KeeperSearch.BOUNDS);
+    Report report = report(KeeperAcksBeforeFlush::new, KeeperSearch.BOUNDS);
     assertThat(report.ending()).as(report.claim()).isEqualTo(Ending.BROKEN);
     Counterexample found = report.counterexample().orElseThrow();
     assertThat(found.broken()).startsWith("K1 an acknowledged write is on the disks of w owners");

@@ -17,7 +17,7 @@ import dev.understudy.explorer.Subject;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Operator;
 import dev.understudy.zoo.replica.AcknowledgesAlone;
-import dev.understudy.zoo.replica.AcknowledgesBeforeFlush;
+import dev.understudy.zoo.replica.FollowerAcksBeforeFlush;
 import dev.understudy.zoo.replica.PromotesStalest;
 import dev.understudy.zoo.replica.ReplicaSearch;
 import java.time.Duration;
@@ -74,7 +74,7 @@ class ReplicationExplorerTest {
   @Test
   @DisplayName("Z14 If a follower acknowledges before its flush, one crash loses the write")
   void acknowledgesBeforeFlush() {
-    Counterexample found = found(twin(AcknowledgesBeforeFlush::new, Operator::new), A_CRASH);
+    Counterexample found = found(twin(FollowerAcksBeforeFlush::new, Operator::new), A_CRASH);
     assertThat(found.broken())
         .isEqualTo("R2 an acknowledged write is in the logs of a majority — but not in those of"
             + " byzantium and cyrene: alice's Put[key=toy, value=here]");
@@ -195,7 +195,7 @@ class ReplicationExplorerTest {
   @Tag("exhaustive")
   @DisplayName("Z14 If only R1 is checked, the loss is found after a promotion")
   void lostToTheNextLeader() {
-    Subject twin = twin(AcknowledgesBeforeFlush::new, Operator::new);
+    Subject twin = twin(FollowerAcksBeforeFlush::new, Operator::new);
     Always held = twin.always().get(0);
     Subject later =
         new Subject(twin.name(), twin.moral(), twin.opening(), List.of(held), twin.bounds());

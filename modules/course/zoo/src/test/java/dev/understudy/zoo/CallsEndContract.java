@@ -103,7 +103,7 @@ abstract class CallsEndContract {
         new Calls<>(
             Operator::new, node -> List.of(node.promoteAfter(HOUR), node.switchTo(Mode.SYNC))),
         new Calls<>(
-            () -> new dev.understudy.fencing.scenario.Operator(List.of("byzantium"), 1),
+            () -> new dev.understudy.fencing.scenario.FencingOperator(List.of("byzantium"), 1),
             node -> List.of(node.replaceBy("byzantium"))),
         new Calls<>(
             () -> new Switchover("byzantium", "byzantium"), node -> List.of(node.to("byzantium"))),

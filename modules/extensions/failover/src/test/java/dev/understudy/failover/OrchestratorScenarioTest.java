@@ -14,8 +14,8 @@ import dev.understudy.failover.drill.Deployment.Plan;
 import dev.understudy.failover.drill.Detection;
 import dev.understudy.failover.drill.FailoverRun;
 import dev.understudy.failover.drill.Fencing;
+import dev.understudy.failover.drill.LeaderFault;
 import dev.understudy.failover.drill.Rerouting;
-import dev.understudy.failover.drill.Trouble;
 import dev.understudy.replication.Entry;
 import dev.understudy.replication.Mode;
 import java.time.Duration;
@@ -244,8 +244,8 @@ class OrchestratorScenarioTest {
   void witness() {
     try (FailoverRun alone = new FailoverRun(1, Mode.QUORUM, Fencing.NO_WITNESS);
         FailoverRun three = new FailoverRun(1, Mode.ASYNC, Fencing.WITNESS)) {
-      assertThat(alone.play(Trouble.PARTITION).recovery()).isNull();
-      assertThat(three.play(Trouble.PARTITION).recovery()).isNotNull();
+      assertThat(alone.play(LeaderFault.PARTITION).recovery()).isNull();
+      assertThat(three.play(LeaderFault.PARTITION).recovery()).isNotNull();
     }
   }
 

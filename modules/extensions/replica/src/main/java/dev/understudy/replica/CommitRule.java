@@ -23,7 +23,7 @@ final class CommitRule {
   private final Followers followers;
   private final Reconfiguration reconfiguration;
   private final SemiSync semiSync;
-  private final Rules rules;
+  private final ReplicaRules rules;
   private final HostNode.Host host;
 
   private long mark; // the end of the log when enough followers last kept up ...
@@ -37,7 +37,7 @@ final class CommitRule {
       Followers followers,
       Reconfiguration reconfiguration,
       SemiSync semiSync,
-      Rules rules,
+      ReplicaRules rules,
       HostNode.Host host) {
     this.epoch = epoch;
     this.data = data;

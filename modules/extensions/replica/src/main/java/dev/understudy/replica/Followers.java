@@ -17,7 +17,7 @@ import java.util.NoSuchElementException;
 final class Followers implements Iterable<Followers.Progress> {
   private final List<Progress> all = new ArrayList<>();
   private final int semiSync;
-  private final Rules rules;
+  private final ReplicaRules rules;
   private long[] falling = new long[8]; // positions in descending order; reused in every turn
   private int counted;
 
@@ -28,7 +28,7 @@ final class Followers implements Iterable<Followers.Progress> {
    * @param version the version of the configuration that all of them have already; -1 if none
    * @param semiSync the number of followers that SEMI_SYNC waits for
    */
-  Followers(List<String> names, long next, long version, int semiSync, Rules rules) {
+  Followers(List<String> names, long next, long version, int semiSync, ReplicaRules rules) {
     names.forEach(name -> all.add(new Progress(name, next, version)));
     this.semiSync = semiSync;
     this.rules = rules;

@@ -27,14 +27,14 @@ public final class Following {
   public record State(Stamp stamp, int chunks) {}
 
   private final ReplicaData data;
-  private final Rules rules;
+  private final ReplicaRules rules;
   private final HostNode.Host host;
 
   private final List<Chunk> chunks; // durable: they are staged
   private Stamp stamp; // durable as soon as there is a chunk; null if no snapshot was offered
 
   /** Continues with the chunks that were staged before this start. */
-  public Following(List<Chunk> staged, ReplicaData data, Rules rules, HostNode.Host host) {
+  public Following(List<Chunk> staged, ReplicaData data, ReplicaRules rules, HostNode.Host host) {
     this.data = data;
     this.rules = rules;
     this.host = host;

@@ -63,7 +63,7 @@ public final class Leading {
   private final long epoch;
   private final long ledFrom;
   private final ReplicaData data;
-  private final Rules rules;
+  private final ReplicaRules rules;
   private final HostNode.Host host;
   private final int mostWaiting;
 
@@ -85,7 +85,7 @@ public final class Leading {
       List<String> names,
       ReplicaData data,
       Settings settings,
-      Rules rules,
+      ReplicaRules rules,
       HostNode.Host host) {
     this.epoch = epoch;
     this.data = data;

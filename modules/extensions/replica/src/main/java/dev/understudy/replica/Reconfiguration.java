@@ -46,7 +46,7 @@ final class Reconfiguration {
   private final ReplicaData data;
   private final Followers followers;
   private final long ledFrom;
-  private final Rules rules;
+  private final ReplicaRules rules;
   private final HostNode.Host host;
 
   private long mustBeKnown; // the version that a majority must have before a write is acknowledged
@@ -58,7 +58,7 @@ final class Reconfiguration {
   private long begun; // entries up to here must be safe before the new mode is decided
   private Configuration before; // null until the new configuration is saved
 
-  Reconfiguration(ReplicaData data, Followers followers, Rules rules, HostNode.Host host) {
+  Reconfiguration(ReplicaData data, Followers followers, ReplicaRules rules, HostNode.Host host) {
     this.data = data;
     this.followers = followers;
     this.rules = rules;

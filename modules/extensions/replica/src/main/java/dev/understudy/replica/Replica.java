@@ -140,7 +140,7 @@ public class Replica extends HostNode {
 
   private final Mode firstMode;
   private final SemiSync semiSync;
-  private final Rules rules;
+  private final ReplicaRules rules;
   private Duration sessionTimeout; // null if sessions never expire
   private boolean syncsInParallel;
   private boolean succeedsItself;
@@ -161,21 +161,21 @@ public class Replica extends HostNode {
 
   /** Creates a replica of a cluster that begins with this mode. */
   public Replica(Mode mode) {
-    this(mode, SemiSync.DEFAULT, new Rules());
+    this(mode, SemiSync.DEFAULT, new ReplicaRules());
   }
 
   /** Creates a replica with these settings for SEMI_SYNC. */
   public Replica(Mode mode, SemiSync semiSync) {
-    this(mode, semiSync, new Rules());
+    this(mode, semiSync, new ReplicaRules());
   }
 
   /** Creates a replica with other rules, for a broken twin. */
-  protected Replica(Mode mode, Rules rules) {
+  protected Replica(Mode mode, ReplicaRules rules) {
     this(mode, SemiSync.DEFAULT, rules);
   }
 
   /** Creates a replica with other rules and these settings for SEMI_SYNC, for a broken twin. */
-  protected Replica(Mode mode, SemiSync semiSync, Rules rules) {
+  protected Replica(Mode mode, SemiSync semiSync, ReplicaRules rules) {
     firstMode = mode;
     this.semiSync = semiSync;
     this.rules = rules;

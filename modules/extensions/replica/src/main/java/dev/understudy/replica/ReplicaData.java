@@ -50,7 +50,7 @@ public final class ReplicaData {
   private static final long MOST_LOG_CHARACTERS = 4 << 20;
 
   private final HostNode.Host host;
-  private final Rules rules;
+  private final ReplicaRules rules;
   private final LogBounds bounds;
   private final ReplicaLog log; // durable: acknowledged writes are in it
   private Snapshot front; // durable: it covers the log up to the base; null if that is 0
@@ -73,7 +73,7 @@ public final class ReplicaData {
       List<Chunk> chunks,
       List<Entry> recovered,
       LogBounds bounds,
-      Rules rules,
+      ReplicaRules rules,
       HostNode.Host host) {
     this.host = host;
     this.rules = rules;

@@ -16,7 +16,7 @@ class FollowersTest {
 
   /** Follower b has flushed 10 of 50 entries, c 20, d 30 and e 40; a leads. */
   private static long reached(Mode mode, Mode ruling, List<String> members) {
-    Followers followers = new Followers(ALL.subList(1, 5), 51, 0, 1, new Rules());
+    Followers followers = new Followers(ALL.subList(1, 5), 51, 0, 1, new ReplicaRules());
     long position = 0;
     for (Followers.Progress follower : followers) {
       position += 10;

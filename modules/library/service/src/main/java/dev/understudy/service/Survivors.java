@@ -7,7 +7,7 @@ import dev.understudy.distributed.JoinOptions;
 import dev.understudy.raft.RaftBackup;
 import dev.understudy.replica.LogBounds;
 import dev.understudy.replica.ReplicaData;
-import dev.understudy.replica.Rules;
+import dev.understudy.replica.ReplicaRules;
 import dev.understudy.replication.Chunk;
 import dev.understudy.replication.Configuration;
 import dev.understudy.replication.Entry;
@@ -148,7 +148,7 @@ final class Survivors {
         journal.snapshot(Chunk.class),
         journal.log(Entry.class),
         LogBounds.DEFAULT,
-        new Rules(),
+        new ReplicaRules(),
         null);
     if (data.lastIndex() == 0) {
       throw new IllegalArgumentException("this member has no data: no leader has sent it any");

@@ -13,7 +13,7 @@ import dev.understudy.fencing.Lease;
 import dev.understudy.fencing.LeaseMessage.Granted;
 import dev.understudy.fencing.LeaseMessage.Renew;
 import dev.understudy.replica.Replica;
-import dev.understudy.replica.Rules;
+import dev.understudy.replica.ReplicaRules;
 import dev.understudy.replication.Configuration;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.SemiSync;
@@ -34,7 +34,7 @@ final class Database extends Replica {
   private static final Duration NEVER = Duration.ofDays(36_500);
 
   /** The rules of one member, which a person can overrule. */
-  private static final class Settings extends Rules {
+  private static final class Settings extends ReplicaRules {
     private OptionalInt remaining = OptionalInt.empty();
     private long eligibleUpTo; // the latest epoch that the voters allow it to lead
     private long refused; // the epoch of a survey for which it was not eligible; 0 if none

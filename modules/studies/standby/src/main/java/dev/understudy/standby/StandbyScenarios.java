@@ -60,7 +60,7 @@ public final class StandbyScenarios {
     long thereAndBack = 2 * RegionStage.LEAST_WAY_ABROAD.toMillis();
     return new Verdict(
         !millis.values().isEmpty() && millis.values().get(0) >= thereAndBack, // ascending
-        Figures.text(
+        StandbyFigures.text(
             "%d writes took %.0f to %.0f ms each; the WAN takes %d to %d ms there and back",
             millis.values().size(),
             millis.values().stream().findFirst().orElse(0.0),
@@ -93,6 +93,6 @@ public final class StandbyScenarios {
   }
 
   private static String seconds(Duration duration) {
-    return Figures.text("%.2f s", duration.toMillis() / 1000.0);
+    return StandbyFigures.text("%.2f s", duration.toMillis() / 1000.0);
   }
 }

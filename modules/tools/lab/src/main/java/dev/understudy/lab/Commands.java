@@ -43,7 +43,7 @@ import dev.understudy.lab.store.BackupCommand;
 import dev.understudy.lab.store.StoreCommand;
 import dev.understudy.museum.Incident;
 import dev.understudy.zoo.Lessons;
-import dev.understudy.zoo.guard.Stories;
+import dev.understudy.zoo.guard.VirtualRuns;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -202,7 +202,7 @@ record Commands(
         new Entry(
             "guard",
             "check that a seed always gives the same run",
-            () -> new GuardCommand(console, interruption, Stories.of(scenarios), environment)),
+            () -> new GuardCommand(console, interruption, VirtualRuns.of(scenarios), environment)),
         new Entry(
             "faults",
             "list which faults are tested where",

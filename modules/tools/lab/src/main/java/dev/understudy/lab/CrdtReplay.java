@@ -9,8 +9,8 @@ import dev.understudy.lab.cli.WrongInput;
 import dev.understudy.text.SharedText;
 import dev.understudy.text.Text;
 import dev.understudy.text.TextCodec;
+import dev.understudy.text.trace.EditingTrace;
 import dev.understudy.text.trace.Replay;
-import dev.understudy.text.trace.Trace;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -33,8 +33,9 @@ import picocli.CommandLine.Parameters;
       "",
       "TRACE is a sequential or concurrent history as github.com/josephg/editing-traces describes"
           + " them, or a list of histories, compressed by gzip or not. It may have "
-          + (Trace.MAX_BYTES >> 20) + " MiB of JSON, " + Trace.MAX_PATCHES + " edits and "
-          + Trace.MAX_AGENTS + " writers."
+          + (EditingTrace.MAX_BYTES >> 20) + " MiB of JSON, " + EditingTrace.MAX_PATCHES
+          + " edits and "
+          + EditingTrace.MAX_AGENTS + " writers."
     },
     footer = {
       "",
@@ -66,7 +67,7 @@ final class CrdtReplay implements Callable<Integer> {
   @Override
   public Integer call() {
     Outcome outcome = new Outcome();
-    List<Trace> traces;
+    List<EditingTrace> traces;
     try {
       traces = read();
       for (int i = 0; i < traces.size(); i++) {
@@ -79,18 +80,18 @@ final class CrdtReplay implements Callable<Integer> {
     return Exit.of(outcome.differences.isEmpty());
   }
 
-  private List<Trace> read() {
+  private List<EditingTrace> read() {
     if (!Files.isRegularFile(file)) {
       throw new WrongInput(file + (Files.exists(file) ? " is no file" : " does not exist"));
     }
     try (InputStream in = Files.newInputStream(file)) {
-      return Trace.read(in);
+      return EditingTrace.read(in);
     } catch (IOException problem) {
       throw new WrongInput(file + " cannot be read: " + problem.getMessage());
     }
   }
 
-  private static void replay(Trace trace, String name, Outcome outcome) {
+  private static void replay(EditingTrace trace, String name, Outcome outcome) {
     long begun = System.nanoTime();
     SharedText replica = Replay.of(trace, Text::new);
     outcome.nanos += System.nanoTime() - begun;

@@ -46,7 +46,7 @@ public final class FencingScenarios {
     startStorages(cluster);
     cluster.attach(() -> new LeaseServer(LENGTH), "lock");
     cluster.start(() -> leader(List.of("lock"), STORAGES), "athens", "byzantium");
-    Operator operator = cluster.join("operator", new Operator(List.of("lock"), 1));
+    FencingOperator operator = cluster.join("operator", new FencingOperator(List.of("lock"), 1));
     operator.replaceBy("athens");
     cluster.runUntil(() -> mayAct(cluster, "athens"), LIMIT);
     STORAGES.forEach(storage ->
@@ -65,7 +65,7 @@ public final class FencingScenarios {
     startStorages(cluster);
     cluster.attach(() -> new PowerSwitch(A_WHILE, machine -> {}), "power");
     cluster.start(() -> leader(List.of(), STORAGES), "athens", "byzantium");
-    Operator operator = cluster.join("operator", new Operator(List.of("power"), 1));
+    FencingOperator operator = cluster.join("operator", new FencingOperator(List.of("power"), 1));
     operator.replaceBy("athens");
     cluster.runFor(A_WHILE);
     cluster.runUntil(() -> mayAct(cluster, "athens"), LIMIT);
@@ -108,8 +108,8 @@ public final class FencingScenarios {
     three.forEach(server -> cluster.attach(() -> new LeaseServer(LENGTH), server));
     cluster.start(() -> leader(two, List.of()), "athens", "byzantium");
     cluster.start(() -> leader(three, List.of()), "cyrene", "delphi");
-    Operator pair = cluster.join("operator", new Operator(two, 2));
-    Operator pairWithWitness = cluster.join("operator-2", new Operator(three, 2));
+    FencingOperator pair = cluster.join("operator", new FencingOperator(two, 2));
+    FencingOperator pairWithWitness = cluster.join("operator-2", new FencingOperator(three, 2));
     pair.replaceBy("athens");
     pairWithWitness.replaceBy("cyrene");
     cluster.runUntil(() -> mayAct(cluster, "athens") && mayAct(cluster, "cyrene"), LIMIT);

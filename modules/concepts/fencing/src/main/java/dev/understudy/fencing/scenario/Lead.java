@@ -1,4 +1,4 @@
 package dev.understudy.fencing.scenario;
 
-/** An {@link Operator} tells a {@link Leader} to lead this epoch. */
+/** An {@link FencingOperator} tells a {@link Leader} to lead this epoch. */
 public record Lead(long epoch) {}

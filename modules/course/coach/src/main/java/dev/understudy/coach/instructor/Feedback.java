@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.coach.Exercise;
 import dev.understudy.coach.ExerciseException;
-import dev.understudy.coach.Report;
-import dev.understudy.coach.Verdict;
+import dev.understudy.coach.SuiteVerdict;
+import dev.understudy.coach.VerdictReport;
 import dev.understudy.coach.instructor.Grades.Grade;
 import dev.understudy.coach.internal.FailureText;
 import dev.understudy.launch.PrivateFiles;
@@ -160,8 +160,8 @@ public final class Feedback {
     return html.toString();
   }
 
-  private static String failingRun(Grade grade, Verdict.Test test) {
-    Verdict.Failure failure = test.failure().orElseThrow();
+  private static String failingRun(Grade grade, SuiteVerdict.Test test) {
+    SuiteVerdict.Failure failure = test.failure().orElseThrow();
     String html = element("p", "Failed: " + test.moral()) + element("pre", explain(grade, test));
     if (!failure.lastEvents().isEmpty()) {
       html += "<details><summary>What led to it</summary>" + element("pre", failure.lastEvents())
@@ -193,11 +193,11 @@ public final class Feedback {
     return (file + "\n" + String.join("\n", grade.remarks())).strip();
   }
 
-  private static String explain(Grade grade, Verdict.Test test) {
-    Verdict.Failure failure = test.failure().orElseThrow();
+  private static String explain(Grade grade, SuiteVerdict.Test test) {
+    SuiteVerdict.Failure failure = test.failure().orElseThrow();
     return FailureText.plain(failure.text())
         + (failure.place().isEmpty() ? "" : "\nat " + failure.place())
-        + Report.replay(grade.exercise(), test)
+        + VerdictReport.replay(grade.exercise(), test)
             .map(command -> "\n\nreplay: " + command)
             .orElse("");
   }

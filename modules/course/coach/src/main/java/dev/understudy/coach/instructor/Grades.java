@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.coach.Bounded;
 import dev.understudy.coach.Exercise;
 import dev.understudy.coach.Judge;
-import dev.understudy.coach.Verdict;
+import dev.understudy.coach.SuiteVerdict;
 import dev.understudy.coach.internal.EarlierParts;
 import dev.understudy.coach.internal.FailureText;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ public record Grades(List<Grade> grades) {
    * @param file the file that was graded, or ""
    * @param remarks the file that it builds on, and those that were passed over, with the reason
    */
-  public record Grade(Exercise exercise, Verdict verdict, String file, List<String> remarks) {
+  public record Grade(Exercise exercise, SuiteVerdict verdict, String file, List<String> remarks) {
     /** Grades the text of a file, with the usual seeds and these. */
     public static Grade of(Exercise exercise, String text, String file, List<Long> secretSeeds)
         throws InterruptedException {
@@ -32,7 +32,7 @@ public record Grades(List<Grade> grades) {
         return none(exercise, file + " is empty");
       }
       try (Judge judge = new Judge(Judge.DEFAULT_LIMIT)) {
-        Verdict verdict = judge.grade(exercise, text, file, secretSeeds);
+        SuiteVerdict verdict = judge.grade(exercise, text, file, secretSeeds);
         String parts = String.join(" and ", EarlierParts.of(exercise).sources().keySet());
         return new Grade(
             exercise,
@@ -44,7 +44,7 @@ public record Grades(List<Grade> grades) {
 
     /** An exercise that could not be judged. */
     public static Grade none(Exercise exercise, String problem) {
-      return new Grade(exercise, new Verdict(List.of(), List.of(problem), ""), "", List.of());
+      return new Grade(exercise, new SuiteVerdict(List.of(), List.of(problem), ""), "", List.of());
     }
 
     Grade withRemarks(List<String> more) {
@@ -55,7 +55,7 @@ public record Grades(List<Grade> grades) {
           Stream.concat(remarks.stream(), more.stream()).toList());
     }
 
-    Optional<Verdict.Test> firstFailure(Exercise.Group group) {
+    Optional<SuiteVerdict.Test> firstFailure(Exercise.Group group) {
       return verdict.tests().stream()
           .filter(test -> test.group().equals(group.name()) && test.failure().isPresent())
           .findFirst();
@@ -75,7 +75,7 @@ public record Grades(List<Grade> grades) {
     private String reason(Exercise.Group group) {
       return group.name() + " (-" + group.points() + "): "
           + firstFailure(group)
-              .flatMap(Verdict.Test::failure)
+              .flatMap(SuiteVerdict.Test::failure)
               .map(failure -> FailureText.promise(FailureText.plain(failure.text())))
               .orElse("its tests did not run");
     }
@@ -148,7 +148,7 @@ public record Grades(List<Grade> grades) {
         .put("points", grade.earned(group))
         .put("mostPoints", group.points());
     ArrayNode tests = object.putArray("tests");
-    for (Verdict.Test test : grade.verdict().tests()) {
+    for (SuiteVerdict.Test test : grade.verdict().tests()) {
       if (test.group().equals(group.name())) {
         ObjectNode one = tests
             .addObject()

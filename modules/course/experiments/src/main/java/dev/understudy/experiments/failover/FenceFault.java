@@ -3,32 +3,32 @@ package dev.understudy.experiments.failover;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.failover.drill.FailoverRun;
 import dev.understudy.failover.drill.Fencing;
-import dev.understudy.failover.drill.Trouble;
+import dev.understudy.failover.drill.LeaderFault;
 import dev.understudy.replication.Mode;
 
 /** What happens to the leader, or to the fence that has to stop it. */
 public enum FenceFault {
   /** The leader crashes. */
-  CRASH(Trouble.CRASH),
+  CRASH(LeaderFault.CRASH),
   /** The leader is paused for some seconds. */
-  PAUSE(Trouble.PAUSE),
+  PAUSE(LeaderFault.PAUSE),
   /** The leader is cut off from everything but the shared storage and the power switch. */
-  PARTITION(Trouble.PARTITION),
+  PARTITION(LeaderFault.PARTITION),
   /** The same, while a write of the leader is on its way to the storage for 3 s or more. */
-  LATE_WRITE(Trouble.DELAYED_WRITE),
+  LATE_WRITE(LeaderFault.DELAYED_WRITE),
   /** The leader is cut off, and the fence is down. */
-  FENCE_DOWN(Trouble.PARTITION_AND_FENCE_DOWN),
+  FENCE_DOWN(LeaderFault.PARTITION_AND_FENCE_DOWN),
   /**
    * The leader is cut off, and an assumption of a fence is wrong: the storage forgets the epoch, the
    * power switch turns off another machine, and the leader's clock runs at half speed.
    */
-  FENCE_WRONG(Trouble.PARTITION);
+  FENCE_WRONG(LeaderFault.PARTITION);
 
   private static final double HALF_SPEED = 0.5;
 
-  private final Trouble trouble;
+  private final LeaderFault trouble;
 
-  FenceFault(Trouble trouble) {
+  FenceFault(LeaderFault trouble) {
     this.trouble = trouble;
   }
 

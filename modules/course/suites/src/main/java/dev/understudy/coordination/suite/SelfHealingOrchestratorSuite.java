@@ -11,7 +11,7 @@ import dev.understudy.coordination.Coordination;
 import dev.understudy.coordination.Orchestrator;
 import dev.understudy.coordination.Session;
 import dev.understudy.coordination.WatchMessage.Changed;
-import dev.understudy.coordination.scenario.Site;
+import dev.understudy.coordination.scenario.WorkerSite;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +68,7 @@ public abstract class SelfHealingOrchestratorSuite {
   /** The nodes, and a record of what the program on trial had replaced. */
   private final class Stage {
     final Cluster cluster;
-    final Site site;
+    final WorkerSite site;
     final List<String> orders = new ArrayList<>();
     String orderedBy = ""; // the last one
     int broken; // the number of orders that will have no effect
@@ -81,7 +81,7 @@ public abstract class SelfHealingOrchestratorSuite {
 
     Stage(Cluster cluster, Duration patience) {
       this.cluster = cluster;
-      this.site = new Site(
+      this.site = new WorkerSite(
           cluster,
           (session, replace) -> start(
               new NotedCoordination(session, cluster),
@@ -117,7 +117,7 @@ public abstract class SelfHealingOrchestratorSuite {
     /** Crashes a node, and waits until its key is gone. */
     void fails(String node) {
       site.crash(node);
-      String key = (Site.SERVERS.contains(node) ? "server/" : "worker/") + node;
+      String key = (WorkerSite.SERVERS.contains(node) ? "server/" : "worker/") + node;
       int before = orders.size();
       expect(
           () -> site.value(key) == null || orders.lastIndexOf(node) >= before,
@@ -160,7 +160,7 @@ public abstract class SelfHealingOrchestratorSuite {
     }
 
     String follower() {
-      return Site.WORKERS.stream()
+      return WorkerSite.WORKERS.stream()
           .filter(worker -> !worker.equals(leader()))
           .findFirst()
           .orElseThrow();
@@ -222,7 +222,7 @@ public abstract class SelfHealingOrchestratorSuite {
       Stage stage = new Stage(cluster);
       for (String worker : List.of(stage.leader(), stage.follower())) {
         List<String> others =
-            Site.WORKERS.stream().filter(other -> !other.equals(worker)).toList();
+            WorkerSite.WORKERS.stream().filter(other -> !other.equals(worker)).toList();
         stage.losing("Changed", others, () -> {
           stage.site.crash("server-1");
           stage.expect(
@@ -241,8 +241,8 @@ public abstract class SelfHealingOrchestratorSuite {
     withSeeds(1, cluster -> {
       Stage stage = new Stage(cluster);
       cluster.runFor(PATIENCE);
-      stage.losing("Changed", Site.WORKERS, () -> {
-        Site.SERVERS.forEach(stage.site::crash);
+      stage.losing("Changed", WorkerSite.WORKERS, () -> {
+        WorkerSite.SERVERS.forEach(stage.site::crash);
         cluster.runFor(LATER);
       });
       stage.expect(stage.site::isComplete, SERVERS, "after both servers have failed");
@@ -259,9 +259,9 @@ public abstract class SelfHealingOrchestratorSuite {
       Session operator = cluster.join("operator", new Session(SOON));
       cluster.runFor(PATIENCE);
       // No other request gets a revision in between, and each change is reported by itself.
-      Stream.concat(Site.SERVERS.stream(), Site.WORKERS.stream())
+      Stream.concat(WorkerSite.SERVERS.stream(), WorkerSite.WORKERS.stream())
           .forEach(node -> cluster.begin(new Loss(new Traffic(node, "", "Request"), 1)));
-      for (String server : Site.SERVERS) {
+      for (String server : WorkerSite.SERVERS) {
         cluster.await(operator.delete("server/" + server));
         cluster.runFor(Duration.ofMillis(80));
       }
@@ -322,7 +322,7 @@ public abstract class SelfHealingOrchestratorSuite {
   void brokenReplacement() {
     withSeeds(1, cluster -> {
       Stage stage = new Stage(cluster);
-      stage.broken = Site.WORKERS.size(); // even if each of them tries once
+      stage.broken = WorkerSite.WORKERS.size(); // even if each of them tries once
       stage.site.crash("server-1");
       stage.expect(stage.site::isComplete, GOES_ON, "after server-1 has failed");
     });
@@ -403,12 +403,12 @@ public abstract class SelfHealingOrchestratorSuite {
     for (Duration patience : List.of(PATIENCE, Duration.ofMillis(1300))) {
       withSeeds(1, cluster -> {
         Stage stage = new Stage(cluster, patience);
-        stage.beyondRepair.addAll(Site.WORKERS);
+        stage.beyondRepair.addAll(WorkerSite.WORKERS);
         stage.beyondRepair.add("server-1");
         stage.site.crash("server-1");
         stage.expect(() -> !stage.orders.isEmpty(), SERVERS, "after server-1 has failed");
         stage.orders.clear();
-        stage.losing("", Site.WORKERS, () -> cluster.runFor(Duration.ofMillis(1200)));
+        stage.losing("", WorkerSite.WORKERS, () -> cluster.runFor(Duration.ofMillis(1200)));
         InvariantBroken.unless(
             stage.orders.isEmpty(),
             ENDED,

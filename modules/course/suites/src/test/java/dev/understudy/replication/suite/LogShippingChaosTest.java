@@ -9,7 +9,7 @@ import dev.understudy.coach.Trial;
 import dev.understudy.coach.TrialFailure;
 import dev.understudy.replica.Replica;
 import dev.understudy.replication.Mode;
-import dev.understudy.zoo.replica.AcknowledgesBeforeFlush;
+import dev.understudy.zoo.replica.FollowerAcksBeforeFlush;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -43,7 +43,7 @@ class LogShippingChaosTest {
   @Test
   @DisplayName("R1 A leader that answers before its flush is told so in words and in few steps")
   void answersBeforeFlush() {
-    LogShippingSubject twin = of(() -> new AcknowledgesBeforeFlush(Mode.ASYNC));
+    LogShippingSubject twin = of(() -> new FollowerAcksBeforeFlush(Mode.ASYNC));
     assertThatThrownBy(() -> Trial.underChaos(20, twin))
         .isInstanceOf(TrialFailure.class)
         .hasMessageStartingWith("R")

@@ -7,8 +7,8 @@ import dev.understudy.cluster.Node;
 import dev.understudy.replica.Replica;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.SemiSync;
-import dev.understudy.zoo.replica.AcknowledgesBeforeFlush;
 import dev.understudy.zoo.replica.AdmitsWhoIsBehind;
+import dev.understudy.zoo.replica.FollowerAcksBeforeFlush;
 import dev.understudy.zoo.replica.GoesOnSilently;
 import dev.understudy.zoo.replica.NeverWaitsAgain;
 import java.util.function.BiFunction;
@@ -29,7 +29,7 @@ class SemiSyncAndSyncChaosTest {
     GOES_ON_SILENTLY(Mode.SEMI_SYNC, GoesOnSilently::new, Acknowledged.SEMI_SYNC),
     NEVER_WAITS_AGAIN(Mode.SEMI_SYNC, NeverWaitsAgain::new, Acknowledged.TOGETHER),
     ADMITS_WHO_IS_BEHIND(Mode.SYNC, AdmitsWhoIsBehind::new, Acknowledged.SYNC),
-    SPEAKS_BEFORE_FLUSH(Mode.SYNC, () -> new AcknowledgesBeforeFlush(Mode.SYNC), "R1");
+    SPEAKS_BEFORE_FLUSH(Mode.SYNC, () -> new FollowerAcksBeforeFlush(Mode.SYNC), "R1");
 
     private final Mode mode;
     private final Supplier<Node> replica;

@@ -10,7 +10,7 @@ import dev.understudy.coach.TrialFailure;
 import dev.understudy.stateless.Database;
 import dev.understudy.stateless.DatabaseRetrySafelyTest;
 import dev.understudy.zoo.stateless.AcceptsOlder;
-import dev.understudy.zoo.stateless.AcknowledgesBeforeFlush;
+import dev.understudy.zoo.stateless.DatabaseAcksBeforeFlush;
 import dev.understudy.zoo.stateless.ForgetsResult;
 import dev.understudy.zoo.stateless.NoSessionTable;
 import dev.understudy.zoo.stateless.TableNotSaved;
@@ -30,7 +30,7 @@ class RetrySafelyChaosTest {
     TABLE_NOT_SAVED(TableNotSaved::new, "X[12]"), // the last start may repair the content
     ACCEPTS_OLDER(AcceptsOlder::new, "X1"),
     FORGETS_RESULT(ForgetsResult::new, "X2"),
-    ACKNOWLEDGES_BEFORE_FLUSH(AcknowledgesBeforeFlush::new, "X3");
+    ACKNOWLEDGES_BEFORE_FLUSH(DatabaseAcksBeforeFlush::new, "X3");
 
     private final Supplier<Database> database;
     private final String invariant;

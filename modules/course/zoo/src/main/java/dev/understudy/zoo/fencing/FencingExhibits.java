@@ -41,10 +41,10 @@ public final class FencingExhibits {
             .needs("restart of a lease server", ""),
         twin(
                 "fencing-1",
-                new HalfIsEnough(),
+                new CountsOneServerLess(),
                 "L3",
                 LeaseServer::new,
-                new HalfIsEnough(),
+                new CountsOneServerLess(),
                 FencedStorage::new)
             .does("takes half of the lease servers for a majority")
             .needs("a partition", "Elasticsearch, minimum_master_nodes"),

@@ -23,7 +23,7 @@ public final class Teller {
 
   /** Runs the stories of the project. */
   public static void main(String[] arguments) {
-    tell(Stories.of(Lessons.scenarios()), arguments);
+    tell(VirtualRuns.of(Lessons.scenarios()), arguments);
   }
 
   /** Runs the requested ones of these stories. */

@@ -1,7 +1,7 @@
 package dev.understudy.zoo.replica;
 
 import dev.understudy.replica.Replica;
-import dev.understudy.replica.Rules;
+import dev.understudy.replica.ReplicaRules;
 import dev.understudy.replication.Mode;
 
 /**
@@ -10,7 +10,7 @@ import dev.understudy.replication.Mode;
  */
 public final class AdmitsWhoIsBehind extends Replica {
   public AdmitsWhoIsBehind() {
-    super(Mode.SYNC, new Rules() {
+    super(Mode.SYNC, new ReplicaRules() {
       @Override
       protected boolean hasCaughtUp(long flushed, long committed, long ledFrom) {
         return flushed >= committed;

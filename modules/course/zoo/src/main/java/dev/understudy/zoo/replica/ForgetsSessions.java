@@ -1,6 +1,6 @@
 package dev.understudy.zoo.replica;
 
-import dev.understudy.replica.Rules;
+import dev.understudy.replica.ReplicaRules;
 import dev.understudy.replication.Mode;
 import dev.understudy.storage.ExactlyOnceStore.Session;
 import dev.understudy.zoo.replica.chaos.ShortLogged;
@@ -10,7 +10,7 @@ import java.util.TreeMap;
 /** S1: restores a snapshot without its client sessions. */
 public final class ForgetsSessions extends ShortLogged {
   public ForgetsSessions() {
-    super(Mode.QUORUM, new Rules() {
+    super(Mode.QUORUM, new ReplicaRules() {
       @Override
       protected SortedMap<String, Session> sessions(SortedMap<String, Session> sessions) {
         return new TreeMap<>();

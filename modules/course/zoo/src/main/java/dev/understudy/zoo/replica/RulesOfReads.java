@@ -1,10 +1,10 @@
 package dev.understudy.zoo.replica;
 
-import dev.understudy.replica.Rules;
+import dev.understudy.replica.ReplicaRules;
 import dev.understudy.replication.reads.ReadRules;
 
 /** The usual rules of a replica, with these rules for reads. */
-public final class RulesOfReads extends Rules {
+public final class RulesOfReads extends ReplicaRules {
   private final ReadRules reads;
 
   public RulesOfReads(ReadRules reads) {

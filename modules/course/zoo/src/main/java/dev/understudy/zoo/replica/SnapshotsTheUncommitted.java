@@ -1,13 +1,13 @@
 package dev.understudy.zoo.replica;
 
-import dev.understudy.replica.Rules;
+import dev.understudy.replica.ReplicaRules;
 import dev.understudy.replication.Mode;
 import dev.understudy.zoo.replica.chaos.ShortLogged;
 
 /** S4: takes a snapshot of everything that it has applied, committed or not. */
 public final class SnapshotsTheUncommitted extends ShortLogged {
   public SnapshotsTheUncommitted() {
-    super(Mode.QUORUM, new Rules() {
+    super(Mode.QUORUM, new ReplicaRules() {
       @Override
       protected boolean mayStandFor(long index, long committed) {
         return true;

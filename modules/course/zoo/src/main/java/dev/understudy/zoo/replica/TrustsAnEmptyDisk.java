@@ -1,7 +1,7 @@
 package dev.understudy.zoo.replica;
 
 import dev.understudy.replica.Replica;
-import dev.understudy.replica.Rules;
+import dev.understudy.replica.ReplicaRules;
 import dev.understudy.replication.Mode;
 
 /**
@@ -10,7 +10,7 @@ import dev.understudy.replication.Mode;
  */
 public final class TrustsAnEmptyDisk extends Replica {
   public TrustsAnEmptyDisk() {
-    super(Mode.QUORUM, new Rules() {
+    super(Mode.QUORUM, new ReplicaRules() {
       @Override
       protected boolean mustRejoin() {
         return false;

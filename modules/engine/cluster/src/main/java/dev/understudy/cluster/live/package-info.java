@@ -1,5 +1,5 @@
 /**
- * What a lesson tells the pictures about its nodes. Its {@link Reporter} reads each node through a
+ * What a lesson tells the pictures about its nodes. Its {@link Reporter} reads each node through an
  * {@link InspectedNode}, and describes it in a {@link NodeSummary}: its role, its log or its values. It also turns
  * the lesson's messages into {@link Notice}s. Nothing that a reporter does changes a run or its trace.
  *

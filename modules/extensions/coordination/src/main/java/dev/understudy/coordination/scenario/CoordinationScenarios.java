@@ -34,7 +34,7 @@ public final class CoordinationScenarios {
             "A worker fails: the leader replaces it, so that somebody watches the watcher",
             cluster -> fail(
                 cluster,
-                site -> Site.WORKERS.stream()
+                site -> WorkerSite.WORKERS.stream()
                     .filter(worker -> !worker.equals(site.value(Orchestrator.LEADER)))
                     .findFirst()
                     .orElseThrow())),
@@ -72,8 +72,8 @@ public final class CoordinationScenarios {
   }
 
   /** One node fails, and only the orchestrator reacts. */
-  private static Verdict fail(Cluster cluster, Function<Site, String> choice) {
-    Site site = new Site(
+  private static Verdict fail(Cluster cluster, Function<WorkerSite, String> choice) {
+    WorkerSite site = new WorkerSite(
         cluster, (session, replace) -> new Orchestrator(session, replace, PATIENCE).start());
     String victim = null;
     while (victim == null) { // in real time the leader may just have lost its lock

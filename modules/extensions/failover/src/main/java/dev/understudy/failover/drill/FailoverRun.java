@@ -89,9 +89,9 @@ public final class FailoverRun implements AutoCloseable {
   }
 
   /** Causes this trouble at the leader, ends it after some seconds, and counts the damage. */
-  public Result play(Trouble trouble) {
+  public Result play(LeaderFault trouble) {
     write(random.nextDuration(Duration.ofSeconds(1), Duration.ofSeconds(2)));
-    if (trouble == Trouble.DELAYED_WRITE) {
+    if (trouble == LeaderFault.DELAYED_WRITE) {
       Traffic toStorage = new Traffic(LEADER, "storage", "");
       cluster.begin(new Fault.Delay(toStorage, Duration.ofSeconds(3), Duration.ofSeconds(4), 0));
       write(Duration.ofMillis(200));
@@ -105,7 +105,7 @@ public final class FailoverRun implements AutoCloseable {
     return judge(at, until);
   }
 
-  private List<Fault> faults(Trouble trouble) {
+  private List<Fault> faults(LeaderFault trouble) {
     List<String> machine = fencing.machine(LEADER);
     List<Fault> faults = new ArrayList<>();
     switch (trouble) {
@@ -123,7 +123,7 @@ public final class FailoverRun implements AutoCloseable {
       }
     }
     boolean isFenceDown =
-        trouble == Trouble.FENCE_DOWN || trouble == Trouble.PARTITION_AND_FENCE_DOWN;
+        trouble == LeaderFault.FENCE_DOWN || trouble == LeaderFault.PARTITION_AND_FENCE_DOWN;
     if (isFenceDown && !fencing.fences().isEmpty()) {
       List<String> fences = fencing.fences();
       faults.add(new Fault.Crash(fences.get(fences.size() - 1), null));

@@ -15,7 +15,7 @@ import dev.understudy.replica.Leading;
 import dev.understudy.replica.LogBounds;
 import dev.understudy.replica.ReplicaData;
 import dev.understudy.replica.ReplicaData.Counts;
-import dev.understudy.replica.Rules;
+import dev.understudy.replica.ReplicaRules;
 import dev.understudy.replication.Chunk;
 import dev.understudy.replication.Configuration;
 import dev.understudy.replication.Entry;
@@ -180,7 +180,7 @@ public class Standby extends HostNode {
 
   @Override
   protected void onStart() {
-    Rules rulesOfCopies = new Rules();
+    ReplicaRules rulesOfCopies = new ReplicaRules();
     data = new ReplicaData(
         loadSnapshot(Chunk.class), loadLog(Entry.class), logBounds(), rulesOfCopies, host);
     data.commit(data.lastIndex(), false); // it was committed when it came
@@ -318,7 +318,8 @@ public class Standby extends HostNode {
     traceRole("leader", epoch);
     place.end();
     ledEpoch = epoch;
-    leading = new Leading(epoch, List.of(), data, Leading.Settings.DEFAULT, new Rules(), host);
+    leading =
+        new Leading(epoch, List.of(), data, Leading.Settings.DEFAULT, new ReplicaRules(), host);
   }
 
   private void onRequest(String client, Request request) {

@@ -2,8 +2,8 @@ package dev.understudy.text.trace;
 
 import dev.understudy.text.SharedText;
 import dev.understudy.text.SharedText.Operation;
-import dev.understudy.text.trace.Trace.Patch;
-import dev.understudy.text.trace.Trace.Transaction;
+import dev.understudy.text.trace.EditingTrace.Patch;
+import dev.understudy.text.trace.EditingTrace.Transaction;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -20,7 +20,7 @@ public final class Replay {
   /** More edits than this are refused, counted once for each replica that could receive them. */
   public static final int MAX_MERGED = 30_000_000;
 
-  private final Trace trace;
+  private final EditingTrace trace;
   private final Function<String, SharedText> newText;
   private final boolean hasPairs; // or a position in code points is one in chars
   private final int[] lastOf; // by transaction: the last one of its agent
@@ -28,7 +28,7 @@ public final class Replay {
   private final SortedMap<String, Replica> replicas = new TreeMap<>(); // of agents that go on
   private long merged; // edits, as limited
 
-  private Replay(Trace trace, Function<String, SharedText> newText) {
+  private Replay(EditingTrace trace, Function<String, SharedText> newText) {
     this.trace = trace;
     this.newText = newText;
     this.hasPairs = trace.transactions().stream()
@@ -62,7 +62,7 @@ public final class Replay {
    * @throws IllegalArgumentException if an edit does not fit the text that its agent saw, or if it is
    *     too much work
    */
-  public static SharedText of(Trace trace, Function<String, SharedText> newText) {
+  public static SharedText of(EditingTrace trace, Function<String, SharedText> newText) {
     return new Replay(trace, newText).run();
   }
 

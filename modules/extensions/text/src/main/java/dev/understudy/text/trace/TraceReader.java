@@ -4,8 +4,8 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
-import dev.understudy.text.trace.Trace.Patch;
-import dev.understudy.text.trace.Trace.Transaction;
+import dev.understudy.text.trace.EditingTrace.Patch;
+import dev.understudy.text.trace.EditingTrace.Transaction;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.ArrayList;
@@ -20,8 +20,8 @@ import java.util.TreeSet;
 final class TraceReader implements AutoCloseable {
   private static final JsonFactory JSON = JsonFactory.builder()
       .streamReadConstraints(StreamReadConstraints.builder()
-          .maxDocumentLength(Trace.MAX_BYTES)
-          .maxStringLength(Trace.MAX_BYTES)
+          .maxDocumentLength(EditingTrace.MAX_BYTES)
+          .maxStringLength(EditingTrace.MAX_BYTES)
           .build())
       .build();
 
@@ -37,8 +37,8 @@ final class TraceReader implements AutoCloseable {
     parser.close();
   }
 
-  List<Trace> read() throws IOException {
-    List<Trace> traces = new ArrayList<>();
+  List<EditingTrace> read() throws IOException {
+    List<EditingTrace> traces = new ArrayList<>();
     if (parser.nextToken() == JsonToken.START_ARRAY) {
       while (parser.nextToken() != JsonToken.END_ARRAY) {
         traces.add(new History().read());
@@ -60,7 +60,7 @@ final class TraceReader implements AutoCloseable {
     private String endContent;
     private boolean hasTransactions; // the field, which may be an empty list
 
-    Trace read() throws IOException {
+    EditingTrace read() throws IOException {
       expect(JsonToken.START_OBJECT, "a trace");
       while (parser.nextToken() != JsonToken.END_OBJECT) {
         String field = parser.currentName();
@@ -84,7 +84,7 @@ final class TraceReader implements AutoCloseable {
       if (transactions.isEmpty()) {
         transactions.add(new Transaction("0", List.of(), List.of())); // nobody edited anything
       }
-      return new Trace(startContent.isEmpty() ? transactions : withStart(), endContent);
+      return new EditingTrace(startContent.isEmpty() ? transactions : withStart(), endContent);
     }
 
     /** The text that is there at first becomes an edit before all others. */
@@ -101,7 +101,8 @@ final class TraceReader implements AutoCloseable {
       int index = transactions.size();
       expect(JsonToken.START_OBJECT, "transaction " + index);
       refuseUnless(
-          index < Trace.MAX_PATCHES, "there are more than " + Trace.MAX_PATCHES + " transactions");
+          index < EditingTrace.MAX_PATCHES,
+          "there are more than " + EditingTrace.MAX_PATCHES + " transactions");
       List<Integer> parents = index == 0 ? List.of() : List.of(index - 1); // in a sequential trace
       List<Patch> made = null;
       String agent = "0";
@@ -135,7 +136,8 @@ final class TraceReader implements AutoCloseable {
       }
       agents.add(agent);
       refuseUnless(
-          agents.size() <= Trace.MAX_AGENTS, "there are more than " + Trace.MAX_AGENTS + " agents");
+          agents.size() <= EditingTrace.MAX_AGENTS,
+          "there are more than " + EditingTrace.MAX_AGENTS + " agents");
       transactions.add(new Transaction(agent, parents, made));
     }
 
@@ -144,8 +146,8 @@ final class TraceReader implements AutoCloseable {
       List<Patch> made = new ArrayList<>(1);
       while (parser.nextToken() != JsonToken.END_ARRAY) {
         refuseUnless(
-            ++patches <= Trace.MAX_PATCHES,
-            "there are more than " + Trace.MAX_PATCHES + " patches");
+            ++patches <= EditingTrace.MAX_PATCHES,
+            "there are more than " + EditingTrace.MAX_PATCHES + " patches");
         expect(JsonToken.START_ARRAY, "a patch");
         parser.nextToken();
         int position = number("a position");

@@ -26,11 +26,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("thorough")
 @EnabledIfEnvironmentVariable(named = "UNDERSTUDY_DATA", matches = ".+")
 class OutsideTracesTest {
-  private static List<Trace> read(String name) throws IOException {
+  private static List<EditingTrace> read(String name) throws IOException {
     Path file = Path.of(System.getenv("UNDERSTUDY_DATA"), "traces", name + ".json.gz");
     assertThat(file).as("in the folder UNDERSTUDY_DATA").isRegularFile();
     try (InputStream in = Files.newInputStream(file)) {
-      return Trace.read(in);
+      return EditingTrace.read(in);
     }
   }
 
@@ -42,7 +42,7 @@ class OutsideTracesTest {
   @MethodSource("classes")
   @DisplayName("T5 Concurrent inserts at one place come out in the order that others found")
   void conformance(Function<String, SharedText> newText) throws IOException {
-    List<Trace> traces = read("egwalker-conformance-100");
+    List<EditingTrace> traces = read("egwalker-conformance-100");
     assertThat(traces).hasSize(100);
     for (int i = 0; i < traces.size(); i++) {
       assertThat(Replay.of(traces.get(i), newText))
@@ -55,7 +55,7 @@ class OutsideTracesTest {
   @ValueSource(strings = {"automerge-paper", "friendsforever"})
   @DisplayName("T5 A replayed trace ends with the recorded text, and is saved in less space")
   void recordedText(String name) throws IOException {
-    Trace trace = read(name).get(0);
+    EditingTrace trace = read(name).get(0);
     SharedText text = Replay.of(trace, Text::new);
     assertThat(text).hasToString(trace.endContent());
     byte[] saved = TextCodec.encode(text.since(Map.of()));
@@ -71,7 +71,7 @@ class OutsideTracesTest {
   @Test
   @DisplayName("A trace of one writer replays in a plain string as well")
   void plainString() throws IOException {
-    Trace trace = read("automerge-paper").get(0);
+    EditingTrace trace = read("automerge-paper").get(0);
     StringBuilder text = new StringBuilder();
     trace.transactions().stream().flatMap(one -> one.patches().stream()).forEach(patch -> {
       text.replace(patch.position(), patch.position() + patch.deleted(), patch.inserted());

@@ -13,9 +13,9 @@ import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.Rounds;
 import dev.understudy.lab.cli.Seeds;
 import dev.understudy.standby.Cost;
-import dev.understudy.standby.Figures;
 import dev.understudy.standby.Phase;
 import dev.understudy.standby.Setting;
+import dev.understudy.standby.StandbyFigures;
 import dev.understudy.standby.StandbyKind;
 import dev.understudy.standby.StandbyReport;
 import dev.understudy.standby.StandbyRun;
@@ -133,7 +133,7 @@ final class StandbyRuns {
   }
 
   private Judgement answer(Telling telling, List<StandbyReport> reports) {
-    BarChart chart = Figures.phases(telling.title(), reports);
+    BarChart chart = StandbyFigures.phases(telling.title(), reports);
     List<String> broken =
         reports.stream().flatMap(report -> report.violations().stream()).toList();
     Assumptions assumed = assumptions(telling.setting());
@@ -148,7 +148,8 @@ final class StandbyRuns {
 
   private static String text(
       BarChart chart, List<StandbyReport> reports, List<String> notes, Assumptions assumed) {
-    List<String> paragraphs = new ArrayList<>(List.of(Figures.table(reports).text(), chart.text()));
+    List<String> paragraphs =
+        new ArrayList<>(List.of(StandbyFigures.table(reports).text(), chart.text()));
     paragraphs.addAll(notes);
     paragraphs.add(assumed.text());
     return String.join("\n\n", paragraphs);
@@ -166,7 +167,7 @@ final class StandbyRuns {
   static List<String> notes(List<StandbyReport> reports, Setting setting, Duration interval) {
     return reports.stream()
         .filter(report -> report.runs().get(0).kind() == StandbyKind.COLD)
-        .map(report -> Figures.standsFor(report, setting, interval))
+        .map(report -> StandbyFigures.standsFor(report, setting, interval))
         .toList();
   }
 

@@ -6,8 +6,8 @@ import dev.understudy.coach.ExerciseException;
 import dev.understudy.coach.Foundation;
 import dev.understudy.coach.Judge;
 import dev.understudy.coach.Judge.Question;
-import dev.understudy.coach.Report;
-import dev.understudy.coach.Verdict;
+import dev.understudy.coach.SuiteVerdict;
+import dev.understudy.coach.VerdictReport;
 import dev.understudy.coach.internal.EarlierParts;
 import dev.understudy.coach.internal.FailureText;
 import dev.understudy.lab.cli.AtomicFile;
@@ -91,7 +91,7 @@ public record ExerciseDesk(
   }
 
   /** Judges this text as the learner's solution. */
-  Verdict judge(Judge judge, Exercise exercise, String text, Question question)
+  SuiteVerdict judge(Judge judge, Exercise exercise, String text, Question question)
       throws InterruptedException {
     if (text.isBlank()) {
       throw new ExerciseException(
@@ -115,10 +115,10 @@ public record ExerciseDesk(
         : named(name).on(Exercise.textOf(sources.get(1)), shown(sources.get(1)));
     Path file = sources.get(0);
     try (Judge judge = new Judge(Judge.DEFAULT_LIMIT)) {
-      Verdict verdict = new Jobs(interruption)
+      SuiteVerdict verdict = new Jobs(interruption)
           .run(() ->
               judge.judge(exercise, Exercise.textOf(file), shown(file), Question.FIRST_FAILURE));
-      console.tell(Report.of(exercise, verdict));
+      console.tell(VerdictReport.of(exercise, verdict));
       if (!verdict.passed()) {
         warnOfFoundation(file);
       }
@@ -137,14 +137,17 @@ public record ExerciseDesk(
   }
 
   /** Prints a verdict, saves the picture of a failure, and records the progress. */
-  void announce(Exercise exercise, String text, Verdict verdict) {
+  void announce(Exercise exercise, String text, SuiteVerdict verdict) {
     announce(exercise, text, verdict, this::firstNotPassed);
   }
 
   /** The same for a caller that knows which exercise follows a pass. */
   void announce(
-      Exercise exercise, String text, Verdict verdict, Supplier<Optional<Exercise>> following) {
-    StringBuilder answer = new StringBuilder(Report.of(exercise, verdict));
+      Exercise exercise,
+      String text,
+      SuiteVerdict verdict,
+      Supplier<Optional<Exercise>> following) {
+    StringBuilder answer = new StringBuilder(VerdictReport.of(exercise, verdict));
     answer.append(new PartsDesk(this, exercise).report(verdict));
     if (verdict.passed() && (!exercise.isProject() || isWholeProject(exercise))) {
       memory(exercise).rememberPassed(text);
@@ -172,11 +175,11 @@ public record ExerciseDesk(
   }
 
   /** Saves the picture of a failure, and returns the lines that follow its report. */
-  String aids(Exercise exercise, Verdict verdict) {
+  String aids(Exercise exercise, SuiteVerdict verdict) {
     StringBuilder answer = new StringBuilder();
     Path picture = memory(exercise).picture();
     TemporaryFiles.delete(picture);
-    verdict.firstFailure().flatMap(Verdict.Test::failure).ifPresent(failure -> {
+    verdict.firstFailure().flatMap(SuiteVerdict.Test::failure).ifPresent(failure -> {
       Path test = exercise.folder().resolve("suite/" + exercise.className() + "Replay.java");
       if (!failure.run().isEmpty() && Files.exists(test)) {
         answer.append("\n  debug    paste that line into ").append(shown(test));
@@ -199,8 +202,8 @@ public record ExerciseDesk(
   }
 
   /** The playground has only the runs of the usual seed. */
-  private static String play(Exercise project, Verdict.Test failed) {
-    return failed.failure().flatMap(Verdict.Failure::seed).equals(Optional.of(1L))
+  private static String play(Exercise project, SuiteVerdict.Test failed) {
+    return failed.failure().flatMap(SuiteVerdict.Failure::seed).equals(Optional.of(1L))
         ? "\n  play     ./lab play --exercise " + project.argument()
             + failed.group().replace("level", " --level ")
         : "";

@@ -1,7 +1,7 @@
 package dev.understudy.lab.exercises;
 
 import dev.understudy.coach.Exercise;
-import dev.understudy.coach.Verdict;
+import dev.understudy.coach.SuiteVerdict;
 import dev.understudy.lab.cli.AtomicFile;
 import dev.understudy.launch.TemporaryFiles;
 import java.io.IOException;
@@ -54,16 +54,16 @@ record ExerciseMemory(Path folder, Exercise exercise) {
   }
 
   /** The learner is at the first level that failed, or else beyond those that passed. */
-  void rememberLevel(Verdict verdict) {
+  void rememberLevel(SuiteVerdict verdict) {
     int reached = verdict.tests().stream()
-        .filter(test -> test.result() == Verdict.Result.PASSED)
+        .filter(test -> test.result() == SuiteVerdict.Result.PASSED)
         .mapToInt(test -> levelOf(test) + 1)
         .reduce(level(), Math::max);
     int level = verdict.firstFailure().map(ExerciseMemory::levelOf).orElse(reached);
     AtomicFile.writePrivate(folder.resolve("level"), level + "\n");
   }
 
-  private static int levelOf(Verdict.Test test) {
+  private static int levelOf(SuiteVerdict.Test test) {
     return Integer.parseInt("0" + test.group().replaceAll("\\D", ""));
   }
 

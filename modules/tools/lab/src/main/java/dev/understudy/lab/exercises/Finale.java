@@ -3,7 +3,7 @@ package dev.understudy.lab.exercises;
 import dev.understudy.coach.Exercise;
 import dev.understudy.coach.Judge;
 import dev.understudy.coach.Judge.Question;
-import dev.understudy.coach.Verdict;
+import dev.understudy.coach.SuiteVerdict;
 import dev.understudy.lab.cli.Jobs;
 import dev.understudy.launch.Program;
 import dev.understudy.launch.TemporaryFiles;
@@ -16,11 +16,11 @@ record Finale(ExerciseDesk desk, ExercisesCommand.Tour tour) {
   /** Returns false if the class did not work for real. That costs no points. */
   boolean play(Judge judge, Exercise project, String text) throws InterruptedException {
     Question all = new Question(List.of(), false);
-    Verdict verdict = new Jobs(desk.interruption())
+    SuiteVerdict verdict = new Jobs(desk.interruption())
         .run(() -> desk.judge(judge, project.only(Exercise.FINALE), text, all));
     desk.console().answer("\n" + verdict.printed().stripTrailing());
     verdict.problems().forEach(desk.console()::answer);
-    for (Verdict.Test test : verdict.tests()) {
+    for (SuiteVerdict.Test test : verdict.tests()) {
       test.failure()
           .ifPresent(failure -> desk.console()
               .answer("\nThis failed, which costs no points: " + test.moral() + "\n"

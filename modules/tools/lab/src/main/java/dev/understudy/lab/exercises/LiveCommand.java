@@ -3,7 +3,7 @@ package dev.understudy.lab.exercises;
 import dev.understudy.coach.Exercise;
 import dev.understudy.coach.Judge;
 import dev.understudy.coach.Judge.Question;
-import dev.understudy.coach.Verdict;
+import dev.understudy.coach.SuiteVerdict;
 import dev.understudy.coach.internal.EarlierParts;
 import dev.understudy.coach.internal.FailureText;
 import dev.understudy.lab.cli.Exit;
@@ -64,7 +64,7 @@ final class LiveCommand implements Callable<Integer> {
       return Exit.of(false);
     }
     say(exercise.name() + ": first a rehearsal in virtual time, then real event loops.\n");
-    Verdict verdict = new Jobs(desk.interruption())
+    SuiteVerdict verdict = new Jobs(desk.interruption())
         .run(() -> desk.judge(
             Judge.telling(LIMIT, this::tell),
             exercise.only(Exercise.FINALE),
@@ -101,10 +101,10 @@ final class LiveCommand implements Callable<Integer> {
   }
 
   /** Saves the pictures of the story as far as it got, or else that of the failure. */
-  private void savePictures(Exercise exercise, Verdict verdict) {
+  private void savePictures(Exercise exercise, SuiteVerdict verdict) {
     List<String> pictures = verdict.pictures().isEmpty()
-        ? verdict.firstFailure().flatMap(Verdict.Test::failure).stream()
-            .map(Verdict.Failure::picture)
+        ? verdict.firstFailure().flatMap(SuiteVerdict.Test::failure).stream()
+            .map(SuiteVerdict.Failure::picture)
             .filter(picture -> !picture.isEmpty())
             .toList()
         : verdict.pictures();
@@ -116,13 +116,13 @@ final class LiveCommand implements Callable<Integer> {
     }
   }
 
-  private void explain(Verdict verdict) {
+  private void explain(SuiteVerdict verdict) {
     if (!verdict.problems().isEmpty()) {
       boolean hasErrors = verdict.problems().stream().anyMatch(FailureText::isCompileError);
       say(hasErrors ? "Your class does not compile:" : "The story could not be played:");
       verdict.problems().forEach(this::say);
     }
-    for (Verdict.Test test : verdict.tests()) {
+    for (SuiteVerdict.Test test : verdict.tests()) {
       test.failure()
           .ifPresent(failure -> say("It failed in " + test.moral()
               + (failure.place().isEmpty() ? "" : ", at " + failure.place()) + ":\n"

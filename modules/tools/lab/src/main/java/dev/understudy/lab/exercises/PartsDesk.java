@@ -5,7 +5,7 @@ import dev.understudy.coach.ExerciseException;
 import dev.understudy.coach.Foundation;
 import dev.understudy.coach.Judge;
 import dev.understudy.coach.Judge.Question;
-import dev.understudy.coach.Verdict;
+import dev.understudy.coach.SuiteVerdict;
 import dev.understudy.coach.internal.EarlierParts;
 import dev.understudy.coach.internal.FailureText;
 import java.nio.file.Files;
@@ -39,12 +39,12 @@ final class PartsDesk {
   }
 
   /** Leaves what it has found out about the parts for {@link #report}. */
-  Verdict judge(Judge judge, String text, Question question) throws InterruptedException {
+  SuiteVerdict judge(Judge judge, String text, Question question) throws InterruptedException {
     String file = desk.shown(exercise.learnersFile());
     if (isFinale()) {
       return finale(judge, text, file, question);
     }
-    Verdict verdict = judge.judge(exercise, text, file, question);
+    SuiteVerdict verdict = judge.judge(exercise, text, file, question);
     if (verdict.passed()) {
       choose(judge);
       tryTogether(judge, text, file, question);
@@ -54,7 +54,7 @@ final class PartsDesk {
   }
 
   /** The lines that follow a verdict of {@link #judge}. */
-  String report(Verdict verdict) {
+  String report(SuiteVerdict verdict) {
     if (!hasParts()) {
       return "";
     }
@@ -69,11 +69,12 @@ final class PartsDesk {
     return exercise.groups().stream().anyMatch(group -> group.name().equals(Exercise.FINALE));
   }
 
-  private Verdict finale(Judge judge, String text, String file, Question question)
+  private SuiteVerdict finale(Judge judge, String text, String file, Question question)
       throws InterruptedException {
     choose(judge);
     faults.forEach(fault -> desk.console().answer(fault + "\n"));
-    Verdict verdict = judge.judgeWith(List.copyOf(chosen.values()), exercise, text, file, question);
+    SuiteVerdict verdict =
+        judge.judgeWith(List.copyOf(chosen.values()), exercise, text, file, question);
     if (!verdict.passed()) {
       boolean areSuspect = !chosen.isEmpty() && holdsWithOurs(text, file, question);
       String tests = chosen.values().stream()
@@ -191,10 +192,10 @@ final class PartsDesk {
   }
 
   /** The whole first failure, in one line; "" if nothing has failed. */
-  private static String fault(Verdict verdict) {
+  private static String fault(SuiteVerdict verdict) {
     String text = verdict
         .firstFailure()
-        .flatMap(Verdict.Test::failure)
+        .flatMap(SuiteVerdict.Test::failure)
         .map(failure -> (failure.place().isEmpty() ? "" : failure.place() + ": ")
             + FailureText.promise(FailureText.plain(failure.text())))
         .or(() -> verdict.problems().stream().findFirst())

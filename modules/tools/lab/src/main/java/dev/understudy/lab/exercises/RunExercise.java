@@ -3,8 +3,8 @@ package dev.understudy.lab.exercises;
 import dev.understudy.coach.Exercise;
 import dev.understudy.coach.Judge;
 import dev.understudy.coach.Judge.Question;
-import dev.understudy.coach.Report;
-import dev.understudy.coach.Verdict;
+import dev.understudy.coach.SuiteVerdict;
+import dev.understudy.coach.VerdictReport;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Jobs;
 import dev.understudy.lab.cli.SeedConverter;
@@ -78,12 +78,12 @@ final class RunExercise implements Callable<Integer> {
     if (run != null) {
       return replay(judge, exercise, text);
     }
-    Verdict verdict =
+    SuiteVerdict verdict =
         new Jobs(desk.interruption()).run(() -> desk.judge(judge, exercise, text, question));
     if (verdict.passed() && seed != null) { // a wrong class may pass with one seed
       String parts = new PartsDesk(desk, exercise).report(verdict);
       desk.console()
-          .answer(Report.of(exercise, verdict) + parts + desk.aids(exercise, verdict)
+          .answer(VerdictReport.of(exercise, verdict) + parts + desk.aids(exercise, verdict)
               + "\nOnly the seed "
               + seed + " was played, so no progress is recorded. ./lab exercises run "
               + exercise.argument() + " plays all runs.");
@@ -102,9 +102,9 @@ final class RunExercise implements Callable<Integer> {
       throw new WrongInput("--replay names its seed and level itself: give it alone");
     }
     String file = desk.shown(exercise.learnersFile());
-    Verdict verdict =
+    SuiteVerdict verdict =
         new Jobs(desk.interruption()).run(() -> judge.replay(exercise, text, file, run));
-    desk.console().answer(Report.ofReplay(exercise, verdict) + desk.aids(exercise, verdict));
+    desk.console().answer(VerdictReport.ofReplay(exercise, verdict) + desk.aids(exercise, verdict));
     return Exit.of(verdict.passed());
   }
 }

@@ -5,7 +5,7 @@ import dev.understudy.coach.ExerciseException;
 import dev.understudy.coach.Judge;
 import dev.understudy.coach.Judge.Question;
 import dev.understudy.coach.Saves;
-import dev.understudy.coach.Verdict;
+import dev.understudy.coach.SuiteVerdict;
 import dev.understudy.lab.cli.Browser;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Interruption;
@@ -38,7 +38,7 @@ final class WatchExercise implements Callable<Integer> {
   private static final Pattern WRITTEN = Pattern.compile(
       "(?s)\n## (A question that no test asks|The design report)(?:(?<=asks).*?\\*\\*(.*?)\\*\\*)?");
 
-  private record Judged(String text, Verdict verdict) {}
+  private record Judged(String text, SuiteVerdict verdict) {}
 
   @Parameters(arity = "0..1", paramLabel = "NN|DIR", description = "the exercise")
   private String name;
@@ -139,7 +139,7 @@ final class WatchExercise implements Callable<Integer> {
   private void announce(Exercise exercise, Future<Judged> done) throws InterruptedException {
     terminal.status("");
     try {
-      Verdict verdict = done.get().verdict();
+      SuiteVerdict verdict = done.get().verdict();
       desk.announce(exercise, done.get().text(), verdict, () -> after(exercise));
       if (verdict.passed() && !writtenQuestion(exercise).isEmpty()) {
         desk.console().answer(writtenQuestion(exercise));

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import dev.understudy.coach.Catalogue;
 import dev.understudy.coach.Exercise;
 import dev.understudy.coach.Judge.Question;
+import dev.understudy.coach.SuiteVerdict;
 import dev.understudy.coach.TwoWayCheck;
 import dev.understudy.coach.TwoWayCheck.Case;
 import dev.understudy.coach.TwoWayCheck.Kind;
-import dev.understudy.coach.Verdict;
 import dev.understudy.notebook.RunMode;
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -142,7 +142,7 @@ class ReleasedCourseTest {
         text.equals(Files.readString(exercise.folder().resolve("solution").resolve(name))),
         "it is today's solution, which is judged anyway");
     try (TwoWayCheck check = new TwoWayCheck(Duration.ofMinutes(10))) {
-      Verdict verdict = check.verdict(
+      SuiteVerdict verdict = check.verdict(
           new Case(exercise, Kind.SOLUTION, text, null), new Question(List.of(1L), true));
       assertThat(verdict.problems()).isEmpty();
       assertThat(verdict.firstFailure()).isEmpty();

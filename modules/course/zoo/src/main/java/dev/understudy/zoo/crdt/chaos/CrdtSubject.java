@@ -29,7 +29,7 @@ import java.util.function.Function;
  * @param nodes creates the module's own node, or another one
  */
 public record CrdtSubject<S extends Record & Crdt<S>>(
-    String name, Kind<S> kind, Function<S, ? extends CrdtNode<S>> nodes) implements Subject {
+    String name, CrdtKind<S> kind, Function<S, ? extends CrdtNode<S>> nodes) implements Subject {
   static final Budget BUDGET = Budget.all()
       .without(BitRot.class, "a damaged last record is cut off like a torn one, and is lost");
 
@@ -44,14 +44,14 @@ public record CrdtSubject<S extends Record & Crdt<S>>(
   /** The subjects of this module. */
   public static List<Subject> all() {
     return List.of(
-        new CrdtSubject<>(Kind.PN_COUNTER),
-        new CrdtSubject<>(Kind.OR_MAP),
+        new CrdtSubject<>(CrdtKind.PN_COUNTER),
+        new CrdtSubject<>(CrdtKind.OR_MAP),
         SetSubject.orSet("crdt-set", () -> new CrdtNode<>(OrSet.EMPTY)),
         SetSubject.tombstones("crdt-tombstones", TombstoneNode::new));
   }
 
   /** The module's own node, with values of this type. */
-  public CrdtSubject(Kind<S> kind) {
+  public CrdtSubject(CrdtKind<S> kind) {
     this("crdt-" + kind.name(), kind, CrdtNode::new);
   }
 

@@ -8,8 +8,8 @@ import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.fault.Fault.Traffic;
 import dev.understudy.fencing.FencedStorage;
+import dev.understudy.fencing.scenario.FencingOperator;
 import dev.understudy.fencing.scenario.Leader;
-import dev.understudy.fencing.scenario.Operator;
 import dev.understudy.zoo.fencing.chaos.LeaseAct.Delay;
 import dev.understudy.zoo.fencing.chaos.LeaseAct.Sleep;
 import java.time.Duration;
@@ -23,7 +23,7 @@ final class LeasePlay implements Play {
 
   private final Cluster cluster;
   private final Sometimes sometimes;
-  private final Operator operator;
+  private final FencingOperator operator;
   private long late; // the number of the fault that delays writes
 
   LeasePlay(LeaseSubject subject, Cluster cluster, List<String> servers, Sometimes sometimes) {
@@ -36,7 +36,7 @@ final class LeasePlay implements Play {
     LeaseSubject.LEADERS.forEach(
         leader -> cluster.join(leader, subject.leaders().of(servers, counted, length)));
     cluster.begin(new Fault.Drift("alice", 0.96)); // the worst that the margin covers
-    operator = cluster.join("operator", new Operator(servers, counted / 2 + 1));
+    operator = cluster.join("operator", new FencingOperator(servers, counted / 2 + 1));
     replace();
   }
 
@@ -62,7 +62,7 @@ final class LeasePlay implements Play {
   public void check() {
     List<String> holders = LeaseSubject.LEADERS.stream().filter(this::mayAct).toList();
     InvariantBroken.unless(holders.size() < 2, ONE_HOLDER, () -> holders + " do");
-    Operator.State order = cluster.state("operator", Operator.State.class);
+    FencingOperator.State order = cluster.state("operator", FencingOperator.State.class);
     if (order.isFenced()) {
       holders.forEach(holder -> InvariantBroken.unless(
           holder.equals(order.leader()),

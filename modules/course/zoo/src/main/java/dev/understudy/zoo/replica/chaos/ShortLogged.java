@@ -2,7 +2,7 @@ package dev.understudy.zoo.replica.chaos;
 
 import dev.understudy.replica.LogBounds;
 import dev.understudy.replica.Replica;
-import dev.understudy.replica.Rules;
+import dev.understudy.replica.ReplicaRules;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.SemiSync;
 
@@ -16,12 +16,12 @@ public class ShortLogged extends Replica {
   }
 
   /** Creates a replica with other rules, for a broken twin. */
-  protected ShortLogged(Mode mode, Rules rules) {
+  protected ShortLogged(Mode mode, ReplicaRules rules) {
     super(mode, rules);
   }
 
   /** Creates a replica with other rules and these settings for SEMI_SYNC, for a broken twin. */
-  protected ShortLogged(Mode mode, SemiSync semiSync, Rules rules) {
+  protected ShortLogged(Mode mode, SemiSync semiSync, ReplicaRules rules) {
     super(mode, semiSync, rules);
   }
 

@@ -7,7 +7,7 @@ import dev.understudy.cluster.ClientMessage;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.replica.LogBounds;
 import dev.understudy.replica.Replica;
-import dev.understudy.replica.Rules;
+import dev.understudy.replica.ReplicaRules;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Operator;
 import dev.understudy.replication.ReplicationMessage;
@@ -87,7 +87,7 @@ public record TogetherSubject(String name, Mode mode, Supplier<? extends Replica
 
   private static final class Member extends ShortLogged {
     Member(Mode mode) {
-      super(mode, SOON_ALONE, new Rules() {
+      super(mode, SOON_ALONE, new ReplicaRules() {
         @Override
         protected ReadRules reads() {
           return new ReadRules(ReadsSubject.SLOWEST_CLOCK);

@@ -2,7 +2,7 @@ package dev.understudy.zoo.replica.standby;
 
 import dev.understudy.replica.LogBounds;
 import dev.understudy.replica.Replica;
-import dev.understudy.replica.Rules;
+import dev.understudy.replica.ReplicaRules;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.standby.TreeRules;
 
@@ -16,7 +16,7 @@ public final class NarrowReplica extends Replica {
   }
 
   public NarrowReplica(Mode mode, TreeRules tree) {
-    super(mode, new Rules() {
+    super(mode, new ReplicaRules() {
       @Override
       protected TreeRules tree() {
         return tree;

@@ -8,7 +8,7 @@ import dev.understudy.cluster.WithCluster;
 import dev.understudy.cluster.trace.TraceEvent.Sent;
 import dev.understudy.replica.Replica;
 import dev.understudy.replica.ReplicaData.Counts;
-import dev.understudy.replica.Rules;
+import dev.understudy.replica.ReplicaRules;
 import dev.understudy.replication.Entry;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Operator;
@@ -139,7 +139,7 @@ class StandbyScenarioTest extends WithCluster {
 
   /** A member that keeps its log, and has few entries under way. */
   private static Replica narrow() {
-    Rules rules = new Rules() {
+    ReplicaRules rules = new ReplicaRules() {
       @Override
       protected TreeRules tree() {
         return new NarrowRules();

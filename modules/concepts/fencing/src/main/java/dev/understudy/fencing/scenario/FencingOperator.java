@@ -15,7 +15,7 @@ import java.util.TreeSet;
  * Replaces the leader on request: stops the old one, waits until enough fences have confirmed it, and
  * tells the new one to lead. The automatic version is the orchestrator of module failover.
  */
-public final class Operator extends Node {
+public final class FencingOperator extends Node {
   private static final Duration PATIENCE = Duration.ofMillis(100);
 
   /** The state as seen by tests and tools; {@code isFenced} once the old leader is stopped. */
@@ -36,7 +36,7 @@ public final class Operator extends Node {
    * @param fences the nodes that can stop a leader
    * @param confirmations how many of them have to confirm that they did
    */
-  public Operator(List<String> fences, int confirmations) {
+  public FencingOperator(List<String> fences, int confirmations) {
     this.fences = fences;
     this.confirmations = Require.between("confirmations", confirmations, 0, fences.size());
   }

@@ -1,7 +1,7 @@
 package dev.understudy.failover.drill;
 
 /** What happens to the leader's machine. */
-public enum Trouble {
+public enum LeaderFault {
   /** It crashes. */
   CRASH,
   /** It is paused, and continues later without noticing. */

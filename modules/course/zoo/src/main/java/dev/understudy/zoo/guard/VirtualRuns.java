@@ -19,12 +19,12 @@ import java.util.List;
 import java.util.Locale;
 
 /** All runs in virtual time that the project has, by name. */
-public final class Stories {
+public final class VirtualRuns {
   private static final Trace NO_TRACE = new Trace(0, List.of(), 0);
   private static final long LITTLE_DATA =
       256 << 10; // only the time of a restore matters, not its size
 
-  private Stories() {}
+  private VirtualRuns() {}
 
   /** The scenarios, every kind of drill, and every subject of chaos. */
   public static List<Story> of(List<Scenario> scenarios) {
@@ -45,8 +45,8 @@ public final class Stories {
     Lessons.subjects()
         .forEach(subject ->
             stories.add(new Story("chaos-" + subject.name(), seed -> chaos(subject, seed))));
-    stories.add(new Story("restore-drill", Stories::restoreDrill));
-    stories.add(new Story("schedule-drill", Stories::scheduleDrill));
+    stories.add(new Story("restore-drill", VirtualRuns::restoreDrill));
+    stories.add(new Story("schedule-drill", VirtualRuns::scheduleDrill));
     return List.copyOf(stories);
   }
 

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param warnings why a run may not repeat; they cost no points
  * @param pictures what the tests have published under the key {@code picture}, in SVG
  */
-public record Verdict(
+public record SuiteVerdict(
     List<Test> tests,
     List<String> problems,
     String printed,
@@ -100,7 +100,7 @@ public record Verdict(
   }
 
   /** Copies the lists, and shortens what is too long for a report. */
-  public Verdict {
+  public SuiteVerdict {
     tests = List.copyOf(tests);
     problems =
         problems.stream().map(problem -> Bounded.text(problem, MAX_PROBLEM)).toList();
@@ -112,23 +112,23 @@ public record Verdict(
   }
 
   /** Creates a verdict without warnings and pictures. */
-  public Verdict(List<Test> tests, List<String> problems, String printed) {
+  public SuiteVerdict(List<Test> tests, List<String> problems, String printed) {
     this(tests, problems, printed, List.of(), List.of());
   }
 
-  Verdict withWarning(String warning) {
+  SuiteVerdict withWarning(String warning) {
     List<String> all = Stream.concat(warnings.stream(), Stream.of(warning)).toList();
-    return new Verdict(tests, problems, printed, all, pictures);
+    return new SuiteVerdict(tests, problems, printed, all, pictures);
   }
 
-  Verdict withProblem(String problem) {
+  SuiteVerdict withProblem(String problem) {
     List<String> all = Stream.concat(problems.stream(), Stream.of(problem)).toList();
-    return new Verdict(tests, all, printed, warnings, pictures);
+    return new SuiteVerdict(tests, all, printed, warnings, pictures);
   }
 
   /** The verdict for a class that the suite could not judge. */
-  static Verdict problem(List<String> problems, String printed) {
-    return new Verdict(List.of(), problems, printed);
+  static SuiteVerdict problem(List<String> problems, String printed) {
+    return new SuiteVerdict(List.of(), problems, printed);
   }
 
   /** The groups that have failed, or whose tests have all run. */
@@ -154,21 +154,21 @@ public record Verdict(
   }
 
   /** Adds the results of another run of the same suite. */
-  Verdict continuedBy(Verdict next) {
+  SuiteVerdict continuedBy(SuiteVerdict next) {
     List<Test> all = new ArrayList<>(tests);
     for (int i = 0; i < next.tests.size(); i++) {
       if (next.tests.get(i).result() != Result.NOT_RUN) {
         all.set(i, next.tests.get(i));
       }
     }
-    return new Verdict(all, next.problems, printed, warnings, pictures);
+    return new SuiteVerdict(all, next.problems, printed, warnings, pictures);
   }
 
   /**
    * Takes the results of a run with our functions for these groups. A failure that only that run shows
    * says so, and has no replay.
    */
-  Verdict regradedBy(Verdict next, List<String> groups) {
+  SuiteVerdict regradedBy(SuiteVerdict next, List<String> groups) {
     if (!next.problems.isEmpty()) {
       return this;
     }
@@ -186,7 +186,7 @@ public record Verdict(
         all.set(i, new Test(again.moral(), again.group(), again.result(), failure));
       }
     }
-    return new Verdict(all, problems, printed, warnings, pictures);
+    return new SuiteVerdict(all, problems, printed, warnings, pictures);
   }
 
   /** True if all tests of the suite ran and passed. */

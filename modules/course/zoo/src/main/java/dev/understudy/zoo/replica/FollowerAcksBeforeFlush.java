@@ -4,12 +4,12 @@ import dev.understudy.replica.Replica;
 import dev.understudy.replication.Mode;
 
 /** Z14: followers acknowledge entries before their disk has them. */
-public final class AcknowledgesBeforeFlush extends Replica {
-  public AcknowledgesBeforeFlush() {
+public final class FollowerAcksBeforeFlush extends Replica {
+  public FollowerAcksBeforeFlush() {
     this(Mode.QUORUM);
   }
 
-  public AcknowledgesBeforeFlush(Mode mode) {
+  public FollowerAcksBeforeFlush(Mode mode) {
     super(mode);
   }
 

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  * Two servers, three workers that run an orchestrator, and the three coordination nodes that they all
  * rely on. The machines can be stopped and started by a program.
  */
-public final class Site {
+public final class WorkerSite {
   /** The coordination nodes. */
   public static final List<String> NODES = List.of("athens", "byzantium", "cyrene");
 
@@ -61,7 +61,7 @@ public final class Site {
    * @param orchestrator starts the program of a worker; gets its session and a function that
    *     replaces a node
    */
-  public Site(Cluster cluster, BiConsumer<Coordination, Consumer<String>> orchestrator) {
+  public WorkerSite(Cluster cluster, BiConsumer<Coordination, Consumer<String>> orchestrator) {
     this.cluster = cluster;
     cluster.start(() -> new CoordinationNode(ELECTION_TIMEOUT), NODES.toArray(String[]::new));
     cluster.attach(

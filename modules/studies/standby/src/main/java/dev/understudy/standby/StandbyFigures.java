@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.OptionalDouble;
 
 /** Shows reports as a table and as a chart, for the command line and for notebooks. */
-public final class Figures {
+public final class StandbyFigures {
   private static final List<String> HEADER = List.of(
       "",
       "RTO p50",
@@ -25,11 +25,11 @@ public final class Figures {
       "write p50",
       "lag p50");
 
-  private Figures() {}
+  private StandbyFigures() {}
 
   /** The results as a table, with a row for each report. */
   public static Table table(List<StandbyReport> reports) {
-    return Display.table(HEADER, reports.stream().map(Figures::row).toList());
+    return Display.table(HEADER, reports.stream().map(StandbyFigures::row).toList());
   }
 
   private static List<Object> row(StandbyReport report) {

@@ -11,20 +11,20 @@ import java.util.List;
  * themselves.
  *
  * <pre>{@code
- * Hold hold = Hold.of(world);
- * hold.turn(paris);                              // paris asks rome
- * hold.messages().get(0).handOver();
- * hold.turn(rome);                               // rome answers
- * hold.messages().get(0).lose("on purpose");
- * hold.passTo(hold.nextTimer(paris));
- * hold.turn(paris);                              // its time-out
+ * ManualControl control = ManualControl.of(world);
+ * control.turn(paris);                              // paris asks rome
+ * control.messages().get(0).handOver();
+ * control.turn(rome);                               // rome answers
+ * control.messages().get(0).lose("on purpose");
+ * control.passTo(control.nextTimer(paris));
+ * control.turn(paris);                              // its time-out
  * }</pre>
  *
  * <p>Latencies and faults of the {@link Network} have no effect. A node that crashes loses none of
  * the messages that it had sent; use {@link Message#lose} for that. A node that wakes handles its
  * messages first; for the other order, give it a turn before you hand them over.
  */
-public final class Hold {
+public final class ManualControl {
   /** A message that was sent and has not arrived. */
   public final class Message {
     private final Flight flight;
@@ -71,7 +71,7 @@ public final class Hold {
   private final World world;
   private final List<Message> messages = new ArrayList<>();
 
-  private Hold(World world) {
+  private ManualControl(World world) {
     this.world = world;
   }
 
@@ -80,11 +80,11 @@ public final class Hold {
    *
    * @throws IllegalStateException if a message is under way
    */
-  public static Hold of(World world) {
-    Hold hold = new Hold(world);
-    world.interceptor.hold(flight -> hold.messages.add(hold.new Message(flight)));
+  public static ManualControl of(World world) {
+    ManualControl control = new ManualControl(world);
+    world.interceptor.hold(flight -> control.messages.add(control.new Message(flight)));
     world.wakeOrder(WakeOrder.MESSAGES_FIRST);
-    return hold;
+    return control;
   }
 
   /** The messages that have neither arrived nor been lost, in the order in which they were sent. */

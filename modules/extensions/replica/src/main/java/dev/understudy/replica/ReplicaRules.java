@@ -10,7 +10,7 @@ import java.util.SortedMap;
  * The rules of a replica, one per method, so that a broken twin can omit exactly one. Each omission
  * is a mistake that people have really made.
  */
-public class Rules {
+public class ReplicaRules {
   /** The number of copies that a mode requires. SEMI_SYNC waits for this number of followers. */
   protected int copies(Mode mode, int members, int followers) {
     return mode.copies(members, followers);

@@ -1,7 +1,7 @@
 package dev.understudy.coach;
 
-import dev.understudy.coach.Verdict.Failure;
-import dev.understudy.coach.Verdict.Test;
+import dev.understudy.coach.SuiteVerdict.Failure;
+import dev.understudy.coach.SuiteVerdict.Test;
 import dev.understudy.coach.internal.FailureText;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -9,21 +9,21 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Describes a verdict for the learner. The verdict comes last, so that it stays on the screen. */
-public final class Report {
+public final class VerdictReport {
   private static final int MAX_ROWS = 14; // of 24; the commands that follow need the others
   private static final int COLUMNS = 80;
   private static final int MAX_HEADLINE = 300;
 
-  private Report() {}
+  private VerdictReport() {}
 
   /** The verdict without its picture, and without a line break at the end. */
-  public static String of(Exercise exercise, Verdict verdict) {
+  public static String of(Exercise exercise, SuiteVerdict verdict) {
     return printed(exercise, verdict)
         + (verdict.passed() ? passed(exercise, verdict) : notPassed(exercise, verdict));
   }
 
   /** The same for the verdict of {@link Judge#replay}, which earns no points. */
-  public static String ofReplay(Exercise exercise, Verdict verdict) {
+  public static String ofReplay(Exercise exercise, SuiteVerdict verdict) {
     return printed(exercise, verdict)
         + (verdict.passed()
             ? warnings(verdict.warnings()) + exercise.name() + ": this run keeps all promises"
@@ -36,19 +36,19 @@ public final class Report {
                 .orElseGet(() -> notPassed(exercise, verdict)));
   }
 
-  private static String printed(Exercise exercise, Verdict verdict) {
+  private static String printed(Exercise exercise, SuiteVerdict verdict) {
     return section(
         Catalogue.writesTests(exercise) ? "what your tests caught and printed:" : "it printed:",
         verdict.printed());
   }
 
-  private static String passed(Exercise exercise, Verdict verdict) {
+  private static String passed(Exercise exercise, SuiteVerdict verdict) {
     return exercise.isProject()
         ? levels(verdict) + exercise.name() + ": " + earned(exercise, verdict)
         : exercise.name() + ": passed, all " + verdict.tests().size() + " tests.";
   }
 
-  private static String notPassed(Exercise exercise, Verdict verdict) {
+  private static String notPassed(Exercise exercise, SuiteVerdict verdict) {
     if (verdict.firstFailure().isEmpty()) {
       String problems = String.join("\n", verdict.problems());
       if (verdict.problems().size() > 1 && rows(problems) > MAX_ROWS) {
@@ -64,7 +64,7 @@ public final class Report {
         : ending(exercise, verdict, whichTestFailed(verdict));
   }
 
-  private static String whichTestFailed(Verdict verdict) {
+  private static String whichTestFailed(SuiteVerdict verdict) {
     int number = verdict.tests().indexOf(verdict.firstFailure().orElseThrow()) + 1;
     return "test " + number + " of " + verdict.tests().size() + " failed:";
   }
@@ -80,7 +80,7 @@ public final class Report {
   }
 
   /** The events, the story, and then the broken promise. One that is too long is told in full before. */
-  private static String ending(Exercise exercise, Verdict verdict, String score) {
+  private static String ending(Exercise exercise, SuiteVerdict verdict, String score) {
     Test test = verdict.firstFailure().orElseThrow();
     String warnings = warnings(verdict.warnings());
     String events = events(test.failure().orElseThrow());
@@ -110,14 +110,14 @@ public final class Report {
   }
 
   /** A line for each level that ran. */
-  private static String levels(Verdict verdict) {
+  private static String levels(SuiteVerdict verdict) {
     return verdict.tests().stream()
-        .filter(test -> test.result() != Verdict.Result.NOT_RUN)
+        .filter(test -> test.result() != SuiteVerdict.Result.NOT_RUN)
         .map(test -> (test.failure().isEmpty() ? "passed  " : "FAILED  ") + test.moral() + "\n")
         .collect(Collectors.joining("", "", "\n"));
   }
 
-  private static String earned(Exercise project, Verdict verdict) {
+  private static String earned(Exercise project, SuiteVerdict verdict) {
     int points = project.groups().stream()
         .filter(verdict::hasEarned)
         .mapToInt(Exercise.Group::points)

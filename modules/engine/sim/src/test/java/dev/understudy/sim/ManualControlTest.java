@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-class HoldTest {
+class ManualControlTest {
   @AutoClose
   private final World world = World.fromSeed(1);
 
@@ -51,45 +51,45 @@ class HoldTest {
     }
   }
 
-  private Hold hold;
+  private ManualControl control;
 
   @BeforeEach
   void deploy() {
     rome.deploy(new Listener());
     paris.deploy(new Speaker());
-    hold = Hold.of(world);
+    control = ManualControl.of(world);
   }
 
   private void speak() {
-    hold.passTo(nextTimer(paris));
-    hold.turn(paris);
+    control.passTo(nextTimer(paris));
+    control.turn(paris);
   }
 
   @Test
   @DisplayName("Nothing happens by itself: messages wait for delivery, and nodes for their turn")
   void byHand() {
-    assertThat(hold.messages()).isEmpty();
+    assertThat(control.messages()).isEmpty();
     speak();
-    assertThat(hold.messages()).hasToString("[paris -> rome one, paris -> rome two]");
-    hold.turn(rome);
+    assertThat(control.messages()).hasToString("[paris -> rome one, paris -> rome two]");
+    control.turn(rome);
     assertThat(heard).isEmpty();
-    hold.messages().get(0).handOver();
+    control.messages().get(0).handOver();
     assertThat(heard).isEmpty();
-    hold.turn(rome);
+    control.turn(rome);
     assertThat(heard).containsExactly("one");
-    assertThat(hold.messages()).hasToString("[paris -> rome two, rome -> paris re: one]");
+    assertThat(control.messages()).hasToString("[paris -> rome two, rome -> paris re: one]");
   }
 
   @Test
   @DisplayName("Any order is possible, even one that no network would choose")
   void anyOrder() {
     speak();
-    hold.messages().get(1).handOver();
-    hold.turn(rome);
-    hold.messages().get(1).handOver();
-    hold.turn(paris);
-    hold.messages().get(0).handOver();
-    hold.turn(rome);
+    control.messages().get(1).handOver();
+    control.turn(rome);
+    control.messages().get(1).handOver();
+    control.turn(paris);
+    control.messages().get(0).handOver();
+    control.turn(rome);
     assertThat(heard).containsExactly("two", "re: two", "one");
   }
 
@@ -97,15 +97,15 @@ class HoldTest {
   @DisplayName("Time passes only on request, and runs no timer of a node without a turn")
   void time() {
     Duration first = nextTimer(paris);
-    hold.passTo(Duration.ofHours(1));
+    control.passTo(Duration.ofHours(1));
     assertThat(world.now()).isEqualTo(Duration.ofHours(1));
     assertThat(first).isLessThan(Duration.ofMillis(10));
-    assertThat(hold.messages()).isEmpty();
+    assertThat(control.messages()).isEmpty();
     assertThat(nextTimer(rome)).isNull();
-    hold.passTo(Duration.ofMinutes(1));
+    control.passTo(Duration.ofMinutes(1));
     assertThat(world.now()).isEqualTo(Duration.ofHours(1));
-    hold.turn(paris);
-    assertThat(hold.messages()).hasSize(3);
+    control.turn(paris);
+    assertThat(control.messages()).hasSize(3);
   }
 
   @Test
@@ -114,10 +114,10 @@ class HoldTest {
     List<String> drops = new ArrayList<>();
     world.onDrop((from, to, body, reason) -> drops.add(from + to + body + reason));
     speak();
-    hold.messages().get(0).lose("on purpose");
+    control.messages().get(0).lose("on purpose");
     rome.crash();
-    hold.messages().get(0).handOver();
-    assertThat(hold.messages()).isEmpty();
+    control.messages().get(0).handOver();
+    assertThat(control.messages()).isEmpty();
     assertThat(drops).containsExactly("parisromeoneon purpose", "parisrometwocrashed");
   }
 
@@ -127,10 +127,10 @@ class HoldTest {
     speak();
     paris.crash();
     rome.crash();
-    assertThat(hold.messages()).hasSize(2);
+    assertThat(control.messages()).hasSize(2);
     world.await(rome.deploying(new Listener(), new DeploymentOptions()));
-    hold.messages().get(0).handOver();
-    hold.turn(rome);
+    control.messages().get(0).handOver();
+    control.turn(rome);
     assertThat(heard).containsExactly("one");
   }
 
@@ -142,7 +142,7 @@ class HoldTest {
       busy.node("rome").deploy(new Listener());
       busy.node("paris").deploy(new Speaker());
       busy.runFor(Duration.ofMillis(1));
-      assertThatThrownBy(() -> Hold.of(busy))
+      assertThatThrownBy(() -> ManualControl.of(busy))
           .isInstanceOf(IllegalStateException.class)
           .hasMessage("messages are under way: let them arrive before the world is held");
     }

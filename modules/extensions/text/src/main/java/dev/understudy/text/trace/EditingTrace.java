@@ -18,7 +18,7 @@ import java.util.zip.GZIPInputStream;
  * @param transactions each one after its parents
  * @param endContent the text in the end
  */
-public record Trace(List<Transaction> transactions, String endContent) {
+public record EditingTrace(List<Transaction> transactions, String endContent) {
   /** More bytes of JSON than this are refused. */
   public static final int MAX_BYTES = 1 << 27;
 
@@ -77,7 +77,7 @@ public record Trace(List<Transaction> transactions, String endContent) {
    *     read
    * @throws IllegalArgumentException if it is no trace or beyond one of the limits
    */
-  public static List<Trace> read(InputStream file) throws IOException {
+  public static List<EditingTrace> read(InputStream file) throws IOException {
     BufferedInputStream bytes = new BufferedInputStream(file, 1 << 16);
     bytes.mark(2);
     boolean isCompressed = bytes.read() == 0x1F && bytes.read() == 0x8B;

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class TraceTest {
+class EditingTraceTest {
   private static final String SEQUENTIAL = """
       {"startContent": "Hi 😀", "endContent": "Oh 😀😀, hé!",
        "txns": [{"time": "2026-01-01T00:00:00Z", "patches": [[4, 0, "😀!"], [0, 2, "Oh"]]},
@@ -57,11 +57,11 @@ class TraceTest {
   private static final String NO_EDITS = """
       {"startContent": "Hi 😀", "endContent": "Hi 😀", "txns": []}""";
 
-  private static List<Trace> read(byte[] file) throws IOException {
-    return Trace.read(new ByteArrayInputStream(file));
+  private static List<EditingTrace> read(byte[] file) throws IOException {
+    return EditingTrace.read(new ByteArrayInputStream(file));
   }
 
-  private static Trace read(String json) throws IOException {
+  private static EditingTrace read(String json) throws IOException {
     return read(json.getBytes(StandardCharsets.UTF_8)).get(0);
   }
 
@@ -85,7 +85,7 @@ class TraceTest {
         json.getBytes(StandardCharsets.UTF_8),
         ("\uFEFF" + json).getBytes(StandardCharsets.UTF_8),
         gzip(json))) {
-      Trace trace = read(file).get(0);
+      EditingTrace trace = read(file).get(0);
       assertThat(Replay.of(trace, Text::new)).hasToString(trace.endContent());
       assertThat(Replay.of(trace, SimpleText::new)).hasToString(trace.endContent());
     }
@@ -172,15 +172,16 @@ class TraceTest {
         return length;
       }
     };
-    assertThatThrownBy(() -> Trace.read(spaces))
+    assertThatThrownBy(() -> EditingTrace.read(spaces))
         .isInstanceOf(IOException.class)
-        .hasMessageEndingWith("exceeds the maximum allowed (" + Trace.MAX_BYTES + ")");
+        .hasMessageEndingWith("exceeds the maximum allowed (" + EditingTrace.MAX_BYTES + ")");
   }
 
   @Test
   @DisplayName("An edit that does not fit is refused")
   void impossible() throws IOException {
-    Trace tooFar = read("{\"endContent\": \"\", \"txns\": [{\"patches\": [[1, 0, \"x\"]]}]}");
+    EditingTrace tooFar =
+        read("{\"endContent\": \"\", \"txns\": [{\"patches\": [[1, 0, \"x\"]]}]}");
     assertThatThrownBy(() -> Replay.of(tooFar, Text::new))
         .hasMessage("transaction 0 edits behind the end of the text");
   }
@@ -194,7 +195,7 @@ class TraceTest {
     for (int agent = 1; agent <= 300; agent++) {
       json.append(", {\"parents\": [0], \"agent\": " + agent + ", \"patches\": []}");
     }
-    Trace trace = read(json.append("]}").toString());
+    EditingTrace trace = read(json.append("]}").toString());
     assertThatThrownBy(() -> Replay.of(trace, Text::new))
         .hasMessageContaining("would merge more than " + Replay.MAX_MERGED);
   }

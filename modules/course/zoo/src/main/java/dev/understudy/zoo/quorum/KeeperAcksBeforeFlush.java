@@ -4,8 +4,8 @@ import dev.understudy.quorum.Keeper;
 import dev.understudy.quorum.Rules;
 
 /** Z14: acknowledges a copy before its disk has it. */
-public final class AcknowledgesBeforeFlush extends Keeper {
-  public AcknowledgesBeforeFlush(Rules rules) {
+public final class KeeperAcksBeforeFlush extends Keeper {
+  public KeeperAcksBeforeFlush(Rules rules) {
     super(rules);
   }
 

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** A type of {@link Crdt}, and how to draw changes of it. */
-public record Kind<S extends Record & Crdt<S>>(String name, S initial, Draw<S> draw) {
+public record CrdtKind<S extends Record & Crdt<S>>(String name, S initial, Draw<S> draw) {
   /** Draws the delta of a change that this replica makes to this value. */
   @FunctionalInterface
   public interface Draw<S> {
@@ -23,37 +23,39 @@ public record Kind<S extends Record & Crdt<S>>(String name, S initial, Draw<S> d
   }
 
   /** A counter that is increased and decreased. */
-  public static final Kind<PnCounter> PN_COUNTER =
-      new Kind<>("pn-counter", PnCounter.ZERO, Kind::count);
+  public static final CrdtKind<PnCounter> PN_COUNTER =
+      new CrdtKind<>("pn-counter", PnCounter.ZERO, CrdtKind::count);
 
   /** A map of sets. */
-  public static final Kind<OrMap<OrSet>> OR_MAP = new Kind<>(
+  public static final CrdtKind<OrMap<OrSet>> OR_MAP = new CrdtKind<>(
       "or-map-of-sets",
       OrMap.empty(),
       (v, r, random) -> map(v, r, random, OrSet.EMPTY, set -> addOrRemove(set, r, random)));
 
   /** All types. */
-  public static final List<Kind<?>> ALL = List.of(
-      new Kind<>("g-counter", GCounter.ZERO, (v, r, random) -> v.increment(r, random.nextInt(5))),
+  public static final List<CrdtKind<?>> ALL = List.of(
+      new CrdtKind<>(
+          "g-counter", GCounter.ZERO, (v, r, random) -> v.increment(r, random.nextInt(5))),
       PN_COUNTER,
-      new Kind<>(
+      new CrdtKind<>(
           "lww-register",
           LwwRegister.EMPTY,
           (v, r, random) -> v.write(r, random.nextInt(50), element(random))),
-      new Kind<>("mv-register", MvRegister.EMPTY, (v, r, random) -> v.write(r, element(random))),
-      new Kind<>("g-set", GSet.EMPTY, (v, r, random) -> v.add(element(random))),
-      new Kind<>(
+      new CrdtKind<>(
+          "mv-register", MvRegister.EMPTY, (v, r, random) -> v.write(r, element(random))),
+      new CrdtKind<>("g-set", GSet.EMPTY, (v, r, random) -> v.add(element(random))),
+      new CrdtKind<>(
           "two-phase-set",
           TwoPhaseSet.EMPTY,
           (v, r, random) ->
               random.chance(0.7) ? v.add(element(random)) : v.remove(element(random))),
-      new Kind<>("or-set", OrSet.EMPTY, Kind::addOrRemove),
-      new Kind<>(
+      new CrdtKind<>("or-set", OrSet.EMPTY, CrdtKind::addOrRemove),
+      new CrdtKind<>(
           "or-map-of-counters",
           OrMap.<PnCounter>empty(),
           (v, r, random) ->
               map(v, r, random, PnCounter.ZERO, counter -> count(counter, r, random))),
-      new Kind<>(
+      new CrdtKind<>(
           "or-map-of-registers",
           OrMap.<LwwRegister>empty(),
           (v, r, random) -> map(
