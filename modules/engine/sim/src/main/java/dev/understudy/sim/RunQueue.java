@@ -105,6 +105,7 @@ final class RunQueue {
       if (place == TimersRun.AMONG) {
         move(random.nextInt(unread.size() + 1), unread, ready);
       }
+      world.hasTimerOvertaken |= !unread.isEmpty();
       ready.add(timer);
     }
     move(unread.size(), unread, overtaken);

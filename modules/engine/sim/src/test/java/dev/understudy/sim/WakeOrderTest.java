@@ -42,6 +42,16 @@ class WakeOrderTest {
   @DisplayName("A node that is neither paused nor busy keeps the order of time")
   void withoutFault() {
     assertThat(orders(WakeOrder.SEEDED, Stall.NONE, this::twoTimers)).containsExactly("ab12");
+    assertThat(world.hasTimerOvertaken()).isFalse();
+  }
+
+  @Test
+  @DisplayName("The world knows whether a timer has overtaken a message")
+  void overtaken() {
+    for (int seed = 1; seed <= 20; seed++) {
+      String order = play(seed, WakeOrder.SEEDED, Stall.PAUSE, this::twoTimers);
+      assertThat(world.hasTimerOvertaken()).as(order).isEqualTo(!order.equals("12ab"));
+    }
   }
 
   @Test

@@ -275,8 +275,8 @@ class TidyTest {
   @Test
   @DisplayName("The main code of a module uses only modules of its own folder and of those below")
   void folders() {
-    List<String> upwards =
-        List.of("engine", "instruments", "concepts", "extensions", "studies", "library", "course", "tools");
+    List<String> upwards = List.of(
+        "engine", "instruments", "concepts", "extensions", "studies", "library", "course", "tools");
     Map<String, String> poms = only("modules/[^/]+/[^/]+/pom\\.xml");
     Map<String, Integer> heights = new TreeMap<>();
     poms.keySet().stream()

@@ -8,7 +8,7 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Require;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
-import dev.understudy.failover.internal.DrillJudge;
+import dev.understudy.failover.drill.DrillJudge;
 import dev.understudy.replica.Replica;
 import dev.understudy.replication.Failure;
 import dev.understudy.replication.Mode;

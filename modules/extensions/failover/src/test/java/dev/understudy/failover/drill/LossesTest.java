@@ -1,4 +1,4 @@
-package dev.understudy.failover.internal;
+package dev.understudy.failover.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

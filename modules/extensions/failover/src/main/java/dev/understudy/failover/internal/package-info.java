@@ -1,2 +1,0 @@
-/** How a drill is judged. The module {@code experiments} shares it. */
-package dev.understudy.failover.internal;
