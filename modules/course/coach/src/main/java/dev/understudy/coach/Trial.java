@@ -1,6 +1,5 @@
 package dev.understudy.coach;
 
-import dev.understudy.chaos.Budget;
 import dev.understudy.chaos.Schedule;
 import dev.understudy.chaos.Storyline;
 import dev.understudy.chaos.StorylineRun;
@@ -9,8 +8,6 @@ import dev.understudy.chaos.Swarm;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.TracedDisk;
-import dev.understudy.cluster.fault.Fault.PauseAt;
-import dev.understudy.cluster.fault.Fault.PowerOff;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.coach.internal.FailureText;
@@ -73,27 +70,9 @@ public final class Trial {
    * @throws TrialFailure for the first seed that breaks a promise
    */
   public static void underChaos(int many, Subject subject) {
-    underChaos(many, subject, subject.budget());
-  }
-
-  /** The same with only the {@link #basicFaults} of the subject's budget. */
-  public static void underBasicChaos(int many, Subject subject) {
-    underChaos(many, subject, basicFaults(subject.budget()));
-  }
-
-  /**
-   * This budget without {@link PauseAt} and {@link PowerOff}, for an exercise whose mark depends on
-   * crashes and on pauses between turns, but not on these finer forms of them.
-   */
-  public static Budget basicFaults(Budget budget) {
-    String reason = "the exercise is not marked by it";
-    return budget.without(PauseAt.class, reason).without(PowerOff.class, reason);
-  }
-
-  private static void underChaos(int many, Subject subject, Budget budget) {
     Search search = Search.current();
     Function<Long, Shrinkable> draw = seed -> {
-      Schedule whole = Search.judged(Swarm.draw(subject, budget.kinds(), seed));
+      Schedule whole = Search.judged(Swarm.draw(subject, seed));
       return new Shrinkable.OfChaos(subject, whole, whole, 0);
     };
     try (Lookahead<Long, Optional<Shrinkable.Broken>> ahead = new Lookahead<>(

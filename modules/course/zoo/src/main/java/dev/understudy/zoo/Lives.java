@@ -56,7 +56,7 @@ record Lives<S>(String name, Kind<S> kind, Supplier<Life<S>> begin) implements S
 
   /** A budget without any fault of a cluster. */
   static Budget noFaults(String reason) {
-    Budget none = Budget.all();
+    Budget none = Budget.basic();
     for (Class<? extends Fault> fault : Budget.every()) {
       none = none.without(fault, reason);
     }
@@ -65,7 +65,7 @@ record Lives<S>(String name, Kind<S> kind, Supplier<Life<S>> begin) implements S
 
   /** All faults except those that destroy durable data or stop a node. */
   static Budget lossless(String reason) {
-    return Budget.all()
+    return Budget.basic()
         .without(DiskLost.class, reason)
         .without(BitRot.class, reason)
         .without(DiskFull.class, "a node whose disk is full stops, and " + reason)

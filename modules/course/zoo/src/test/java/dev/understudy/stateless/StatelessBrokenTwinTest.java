@@ -24,7 +24,7 @@ class StatelessBrokenTwinTest {
     assertThat(
             Batch.of(new StatelessSubject("twin", NoSessionTable::new), 1, 20).failed())
         .extracting(run -> run.violation().orElseThrow().invariant())
-        .hasSizeGreaterThanOrEqualTo(5)
+        .hasSizeGreaterThan(5)
         .containsOnly("X1");
     assertThat(Batch.of(new StatelessSubject(), 1, 20).failed()).isEmpty();
   }

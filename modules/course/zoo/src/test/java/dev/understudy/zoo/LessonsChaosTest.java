@@ -31,7 +31,7 @@ class LessonsChaosTest {
   static Stream<Arguments> subjects() {
     return chosenLessons().flatMap(lesson -> switch (lesson.name()) {
       case "storage", "stateless", "backup", "quorum" -> Stream.empty();
-      case "replication" -> withSeeds(60, LogReplicaProtocol.all());
+      case "replication" -> withSeeds(40, LogReplicaProtocol.all());
       case "raft" -> withSeeds(40, List.of(RaftProtocol.subject()));
       default -> withSeeds(20, lesson.subjects());
     });

@@ -3,6 +3,8 @@ package dev.understudy.chaos;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.fault.Fault.BitRot;
 import dev.understudy.cluster.fault.Fault.DiskLost;
+import dev.understudy.cluster.fault.Fault.PauseAt;
+import dev.understudy.cluster.fault.Fault.PowerOff;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -46,7 +48,13 @@ public final class Budget {
     return new Budget();
   }
 
-  /** A copy that covers a kind again, which {@link #without} has left out. */
+  /** Crashes and pauses between turns stand for their finer forms, {@link PowerOff} and {@link PauseAt}. */
+  public static Budget basic() {
+    String reason = "the subject is held to plain crashes and pauses";
+    return all().without(PauseAt.class, reason).without(PowerOff.class, reason);
+  }
+
+  /** A copy that also covers this kind. */
   public Budget with(Class<? extends Fault> kind) {
     Budget more = new Budget();
     more.left.putAll(left);

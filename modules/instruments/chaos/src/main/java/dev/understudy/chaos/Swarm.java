@@ -50,7 +50,7 @@ public final class Swarm {
   }
 
   /** Draws a schedule with only these kinds. Their order has no influence. */
-  public static Schedule draw(Subject subject, List<Class<? extends Fault>> kinds, long seed) {
+  static Schedule draw(Subject subject, List<Class<? extends Fault>> kinds, long seed) {
     Swarm swarm = new Swarm(subject, kinds, seed);
     swarm.drawActs();
     swarm.drawFaults();

@@ -447,7 +447,7 @@ public abstract class VersionVectorsSuite {
   @Tag("survives-chaos")
   @DisplayName("Through crashes, partitions and lost disks, no acknowledged item is lost")
   void chaos() {
-    Trial.underBasicChaos(
+    Trial.underChaos(
         MANY, new ActiveActiveSubject("version-vectors", Strategy.SIBLINGS, this::store));
   }
 }

@@ -4,14 +4,13 @@ import dev.understudy.chaos.Budget;
 import dev.understudy.chaos.Sometimes;
 import dev.understudy.chaos.Subject;
 import dev.understudy.cluster.Cluster;
-import dev.understudy.coach.Trial;
 import dev.understudy.sim.RandomStream;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Replicas of a value, changed at random under crashes, pauses and faults of networks, clocks and disks.
+ * Replicas of a value, changed at random under every kind of fault.
  *
  * @param acts the changes that replicas make
  * @param draw draws one of them
@@ -36,7 +35,7 @@ record Sharing(
 
   @Override
   public Budget budget() {
-    return Trial.basicFaults(Budget.all());
+    return Budget.basic();
   }
 
   @Override

@@ -284,7 +284,7 @@ public abstract class FailureDetectorSuite {
   @Tag("survives-chaos")
   @DisplayName("Whatever breaks, the promises hold; afterwards who is gone is suspected")
   void chaos() {
-    Trial.underBasicChaos(
+    Trial.underChaos(
         MANY,
         new DetectionSubject(
             "failure-detector", () -> detector(DetectionSubject.INTERVAL, DetectionSubject.PAUSE)));

@@ -523,7 +523,7 @@ public abstract class BullyElectionSuite {
   @Tag("survives-chaos")
   @DisplayName("Whatever breaks, no term has two coordinators, and afterwards there is one")
   void chaos() {
-    Trial.underBasicChaos(MANY, new ElectionSubject("bully-election", this::node));
+    Trial.underChaos(MANY, new ElectionSubject("bully-election", this::node));
   }
 
   /** Starts a node on trial beside one that only says what the test tells it to. */

@@ -447,7 +447,7 @@ public abstract class EpochsAndLeasesSuite {
           return new Leader(servers, lease.onGranted(), lease.isValid(), List.of("storage"));
         },
         this::storage);
-    Trial.underBasicChaos(MANY, subject);
+    Trial.underChaos(MANY, subject);
   }
 
   private static void expectValid(

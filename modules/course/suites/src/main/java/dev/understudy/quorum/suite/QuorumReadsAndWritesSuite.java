@@ -386,6 +386,6 @@ public abstract class QuorumReadsAndWritesSuite extends QuorumReadsSuite {
   @Tag("survives-chaos")
   @DisplayName("Reads and writes stay linearizable under all faults")
   void chaos() {
-    Trial.underBasicChaos(MANY, QuorumSubject.majorities("quorum-reads-and-writes", this::keeper));
+    Trial.underChaos(MANY, QuorumSubject.majorities("quorum-reads-and-writes", this::keeper));
   }
 }

@@ -10,7 +10,6 @@ import dev.understudy.cluster.ClientMessage;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.fault.Fault.BitRot;
 import dev.understudy.cluster.fault.Fault.DiskLost;
-import dev.understudy.coach.Trial;
 import dev.understudy.replica.Replica;
 import dev.understudy.replication.Entry;
 import dev.understudy.replication.standby.StandbyMessage;
@@ -59,9 +58,7 @@ record CascadingStandbySubject(CascadingStandbySuite suite) implements Subject {
 
   @Override
   public Budget budget() {
-    return Trial.basicFaults(Budget.all())
-        .without(DiskLost.class, KEPT)
-        .without(BitRot.class, KEPT);
+    return Budget.basic().without(DiskLost.class, KEPT).without(BitRot.class, KEPT);
   }
 
   @Override

@@ -8,7 +8,6 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.fault.Fault.BitRot;
 import dev.understudy.cluster.fault.Fault.DiskLost;
 import dev.understudy.cluster.fault.Fault.MajoritiesRing;
-import dev.understudy.coach.Trial;
 import dev.understudy.replication.ReplicationMessage;
 import dev.understudy.sim.RandomStream;
 import dev.understudy.zoo.replica.chaos.ReplicationAct;
@@ -49,7 +48,7 @@ record LogShippingSubject(LogShippingSuite suite) implements Subject {
 
   @Override
   public Budget budget() {
-    return Trial.basicFaults(Budget.all())
+    return Budget.basic()
         .without(DiskLost.class, NO_OTHER)
         .without(BitRot.class, NO_OTHER)
         .without(MajoritiesRing.class, "a ring takes four members, and there are three");

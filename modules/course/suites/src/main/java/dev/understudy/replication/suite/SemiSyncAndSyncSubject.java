@@ -8,7 +8,6 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.fault.Fault.BitRot;
 import dev.understudy.cluster.fault.Fault.DiskLost;
 import dev.understudy.cluster.fault.Fault.MajoritiesRing;
-import dev.understudy.coach.Trial;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.ReplicationMessage;
 import dev.understudy.replication.SemiSync;
@@ -62,7 +61,7 @@ record SemiSyncAndSyncSubject(AcknowledgementSuite suite, Mode mode) implements 
 
   @Override
   public Budget budget() {
-    return Trial.basicFaults(Budget.all())
+    return Budget.basic()
         .without(DiskLost.class, KEPT)
         .without(BitRot.class, KEPT)
         .without(MajoritiesRing.class, "a ring takes four members, and there are three");

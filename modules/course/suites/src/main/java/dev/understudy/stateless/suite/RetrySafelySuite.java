@@ -500,7 +500,7 @@ public abstract class RetrySafelySuite {
   @Tag("survives-chaos")
   @DisplayName("All promises hold despite lost, repeated and late messages, pauses and crashes")
   void chaos() {
-    Trial.underBasicChaos(MANY, new RetrySafelySubject(this));
+    Trial.underChaos(MANY, new RetrySafelySubject(this));
   }
 
   /** Like {@link #execute}, with the command and its outcome in the trace. */

@@ -63,7 +63,7 @@ class RetrySafelyChaosTest {
   @Tag("thorough")
   @DisplayName("The suite tells a database with one rule removed which one it is, with few steps")
   void caught(Twin twin) {
-    assertThatThrownBy(() -> Trial.underBasicChaos(300, of(twin.database)))
+    assertThatThrownBy(() -> Trial.underChaos(300, of(twin.database)))
         .isInstanceOf(TrialFailure.class)
         .satisfies(
             failure -> assertThat(failure.getMessage().substring(0, 2)).matches(twin.invariant))

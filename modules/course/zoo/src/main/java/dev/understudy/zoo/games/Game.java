@@ -75,7 +75,7 @@ public interface Game extends Subject {
 
   @Override
   default Budget budget() {
-    return Budget.all()
+    return Budget.basic()
         .without(Fault.DiskLost.class, "no design survives the loss of all its disks")
         .without(Fault.BitRot.class, "no move damages a disk");
   }

@@ -50,7 +50,6 @@ final class WorldExtension implements TestTemplateInvocationContextProvider {
   private static List<Long> seeds(WorldTest test) {
     String only = System.getProperty(PROPERTY);
     if (only != null) {
-      refuseOtherWakeOrder();
       try {
         // A search adds its wake order and its faults.
         return List.of(Long.parseLong(only.replaceFirst("(-seeded)?(_.*)?$", "")));
@@ -67,15 +66,6 @@ final class WorldExtension implements TestTemplateInvocationContextProvider {
     return Stream.iterate(test.firstSeed(), seed -> seed + 1)
         .limit(test.seeds())
         .toList();
-  }
-
-  /** Up to release 1.6.0 this property changed the run, and the replay line did not say so. */
-  private static void refuseOtherWakeOrder() {
-    if ("messages-first".equals(System.getProperty("understudy.wakeOrder"))) {
-      throw new ExtensionConfigurationException("-Dunderstudy.wakeOrder has no effect, so this"
-          + " seed may play another run: remove the property, and begin the test with"
-          + " world.wakeOrder(WakeOrder.MESSAGES_FIRST)");
-    }
   }
 
   /** The fingerprint of the first run, and the first seed with which this test has failed. */

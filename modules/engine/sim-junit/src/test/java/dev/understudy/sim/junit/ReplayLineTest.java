@@ -1,7 +1,6 @@
 package dev.understudy.sim.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import dev.understudy.sim.World;
 import io.vertx.core.Vertx;
@@ -12,8 +11,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.junit.platform.testkit.engine.EngineTestKit;
-import org.junit.platform.testkit.engine.Events;
 
 @Isolated("sets system properties that every @WorldTest reads")
 class ReplayLineTest {
@@ -38,9 +35,8 @@ class ReplayLineTest {
   }
 
   @AfterEach
-  void clearProperties() {
+  void clearProperty() {
     System.clearProperty(SEED);
-    System.clearProperty("understudy.wakeOrder");
   }
 
   private static List<String> failures() {
@@ -56,20 +52,5 @@ class ReplayLineTest {
       System.setProperty(SEED, seed + suffix);
       assertThat(failures()).as(suffix).containsExactly(failure);
     }
-  }
-
-  @Test
-  @DisplayName("A replay is refused if it counts on a property for its wake order")
-  void formerProperty() {
-    System.setProperty(SEED, "1");
-    System.setProperty("understudy.wakeOrder", "messages-first");
-    Events containers = EngineTestKit.engine("junit-jupiter")
-        .selectors(selectClass(ExpectsTheMessageFirst.class))
-        .execute()
-        .containerEvents();
-    assertThat(WorldExtensionTest.failures(containers))
-        .singleElement()
-        .asString()
-        .contains("begin the test with world.wakeOrder");
   }
 }

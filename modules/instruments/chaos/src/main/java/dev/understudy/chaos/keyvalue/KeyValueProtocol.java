@@ -22,7 +22,7 @@ public interface KeyValueProtocol {
    * The faults that its promises cover. By default these are all except lost and corrupted disks.
    */
   default Budget budget() {
-    return Budget.all()
+    return Budget.basic()
         .without(DiskLost.class, "a member that forgot what it promised may promise it again")
         .without(BitRot.class, "recovery cuts a rotten last record as if it were a torn one");
   }

@@ -136,7 +136,6 @@ public final class SoakCommand implements Callable<Integer> {
         first);
     soak.wakeOrder(wakeOrder.value());
     soak.offloadTime(offloadTime());
-    warnOfEarlierLine();
     Duration length =
         Duration.ofMillis((long) ((minutes == null ? MOST_MINUTES : minutes) * 60_000));
     try (Stoppable stoppable = new Stoppable(interruption)) {
@@ -169,14 +168,6 @@ public final class SoakCommand implements Callable<Integer> {
     return offloadTime == null
         ? OffloadTime.SEEDED
         : EnumNames.named("offload time", offloadTime, OffloadTime.values());
-  }
-
-  /** The replay lines of releases before 2.0.0 named the offload time, and today's do not. */
-  private void warnOfEarlierLine() {
-    if (offloadTime != null && seed != null && seeds != null && seeds == 1) {
-      console.tell("lab: if this line is from a release before 2.0.0, its seed may now draw other"
-          + " faults. Run it in that release, and give the schedule that it saves to ./lab replay");
-    }
   }
 
   private void check() {

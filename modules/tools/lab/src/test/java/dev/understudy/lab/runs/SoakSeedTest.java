@@ -137,16 +137,4 @@ class SoakSeedTest extends InEmptyProject {
           .anyMatch(seed -> !other.get(seed).equals(many.get(seed)));
     }
   }
-
-  @Test
-  @DisplayName("A replay line of 1.6.0 is warned that its seed may draw other faults now")
-  void earlierLine() {
-    Screen earlier = new Screen();
-    Screen current = new Screen();
-    assertThat(soak(earlier, "--seeds 1 --seed 1 --wake-order seeded --offload-time seeded")
-            .get(1L))
-        .isEqualTo(soak(current, "--seeds 1 --seed 1").get(1L));
-    assertThat(earlier.err()).contains("may now draw other faults");
-    assertThat(current.err()).doesNotContain("lab:");
-  }
 }

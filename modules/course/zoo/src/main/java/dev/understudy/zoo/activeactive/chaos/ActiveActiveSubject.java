@@ -67,7 +67,7 @@ public record ActiveActiveSubject(String name, Strategy strategy, Supplier<? ext
 
   @Override
   public Budget budget() {
-    return Budget.all().without(BitRot.class, "a rotten last record is cut as a torn one");
+    return Budget.basic().without(BitRot.class, "a rotten last record is cut as a torn one");
   }
 
   @Override

@@ -74,7 +74,7 @@ public record LockSubject(String name, Supplier<? extends Node> nodes, Supplier<
 
   @Override
   public Budget budget() {
-    return Budget.all()
+    return Budget.basic()
         .without(Fault.Drift.class, "a session allows for a drift of a tenth, not for any drift")
         .without(
             Fault.DiskLost.class, "a node that forgot its vote and its log may vote for another")

@@ -30,7 +30,7 @@ import java.util.function.Function;
  */
 public record CrdtSubject<S extends Record & Crdt<S>>(
     String name, CrdtKind<S> kind, Function<S, ? extends CrdtNode<S>> nodes) implements Subject {
-  static final Budget BUDGET = Budget.all()
+  static final Budget BUDGET = Budget.basic()
       .without(BitRot.class, "a damaged last record is cut off like a torn one, and is lost");
 
   private static final String CHANGED = "a change is acknowledged";

@@ -73,7 +73,7 @@ public record DetectionSubject(String name, Supplier<? extends FailureDetector> 
 
   @Override
   public Budget budget() {
-    return Budget.all().without(BitRot.class, "nothing of a detector is on disk");
+    return Budget.basic().without(BitRot.class, "nothing of a detector is on disk");
   }
 
   @Override

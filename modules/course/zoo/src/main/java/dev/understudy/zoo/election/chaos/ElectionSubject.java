@@ -57,7 +57,7 @@ public record ElectionSubject(String name, Function<Duration, ? extends Node> no
 
   @Override
   public Budget budget() {
-    return Budget.all()
+    return Budget.basic()
         .without(Fault.DiskLost.class, "a node without its disk may use a term again")
         .without(Fault.BitRot.class, "a node without its disk may use a term again");
   }

@@ -94,7 +94,7 @@ public record LeaseSubject(
 
   @Override
   public Budget budget() {
-    return Budget.all()
+    return Budget.basic()
         .without(Fault.Drift.class, "a lease allows for a drift of a tenth, not for any drift")
         .without(
             Fault.DiskLost.class, "a server without its disk does not know which epochs are over")

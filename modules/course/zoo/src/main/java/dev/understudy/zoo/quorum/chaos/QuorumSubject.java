@@ -70,7 +70,7 @@ public record QuorumSubject(
 
   /** Every fault but a disk that has forgotten. */
   static Budget withDisks() {
-    return Budget.all()
+    return Budget.basic()
         .without(
             DiskLost.class,
             "a node that comes back with an empty disk has forgotten writes that it was counted for,"

@@ -1,11 +1,14 @@
 package dev.understudy.zoo.raft.chaos;
 
+import dev.understudy.chaos.Budget;
 import dev.understudy.chaos.Sometimes;
 import dev.understudy.chaos.Subject;
 import dev.understudy.chaos.keyvalue.KeyValueProtocol;
 import dev.understudy.chaos.keyvalue.KeyValueSubject;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
+import dev.understudy.cluster.fault.Fault.PauseAt;
+import dev.understudy.cluster.fault.Fault.PowerOff;
 import dev.understudy.raft.RaftMessage;
 import dev.understudy.raft.RaftNode;
 import java.time.Duration;
@@ -40,6 +43,12 @@ public record RaftProtocol(Supplier<? extends Node> nodes) implements KeyValuePr
   @Override
   public List<Class<?>> messages() {
     return List.of(RaftMessage.class);
+  }
+
+  /** Also a leader that goes on with what it knew before it was replaced. */
+  @Override
+  public Budget budget() {
+    return KeyValueProtocol.super.budget().with(PauseAt.class).with(PowerOff.class);
   }
 
   @Override

@@ -89,7 +89,7 @@ public record ReplicationSubject(
 
   @Override
   public Budget budget() {
-    return Budget.all()
+    return Budget.basic()
         .without(
             BitRot.class,
             "rot in the last record looks like a torn write, which recovery cuts: the replica comes"

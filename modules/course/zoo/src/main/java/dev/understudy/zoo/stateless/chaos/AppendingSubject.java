@@ -14,7 +14,7 @@ public interface AppendingSubject extends Subject {
 
   @Override
   default Budget budget() {
-    return Budget.all().without(DiskLost.class, LONE).without(BitRot.class, LONE);
+    return Budget.basic().without(DiskLost.class, LONE).without(BitRot.class, LONE);
   }
 
   @Override

@@ -52,7 +52,7 @@ public final class PoolSubject implements Subject {
 
   @Override
   public Budget budget() {
-    Budget crashes = Budget.all();
+    Budget crashes = Budget.basic();
     for (Class<? extends Fault> kind : Budget.every()) {
       if (kind != Crash.class) {
         crashes = crashes.without(kind, "how long a client may wait is promised for crashes alone");

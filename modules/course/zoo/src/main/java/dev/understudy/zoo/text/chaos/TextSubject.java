@@ -52,7 +52,7 @@ public record TextSubject(String name, Supplier<TextNode> nodes) implements Subj
 
   @Override
   public Budget budget() {
-    return Budget.all()
+    return Budget.basic()
         .without(BitRot.class, "a node that lost its last characters would reuse their ids");
   }
 

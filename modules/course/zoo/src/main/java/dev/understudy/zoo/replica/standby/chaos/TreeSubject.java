@@ -80,7 +80,7 @@ public record TreeSubject(
 
   @Override
   public Budget budget() {
-    return Budget.all()
+    return Budget.basic()
         .without(
             DiskLost.class,
             "a standby that has lost its disk has forgotten which label it told others, and may follow"
