@@ -82,6 +82,12 @@ class SiteCommandTest {
     try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
       zip.putNextEntry(new ZipEntry("META-INF/sources/dev/toy/Bear.java"));
       zip.write("package dev.toy; /** Keeps secrets. */ public class Bear {}".getBytes(UTF_8));
+      zip.putNextEntry(new ZipEntry("dev/toy/Bear.class"));
+      // An earlier build has left this source of a class that is gone.
+      add(
+          zip,
+          "sources/dev/toy/Gone.java",
+          "package dev.toy; public class Gone extends Missing {}");
     }
     Files.writeString(project.resolve("README.md"), """
         # Toys
@@ -116,6 +122,9 @@ class SiteCommandTest {
           "package toy; public class Bear { protected void hug() {} }");
       add(zip, "sources/toy/box/Box.java", "package toy.box; public class Box {}");
       add(zip, "sources/toy/internal/Seam.java", "package toy.internal; public class Seam {}");
+      for (String name : List.of("toy/Bear", "toy/box/Box", "toy/internal/Seam")) {
+        zip.putNextEntry(new ZipEntry(name + ".class"));
+      }
     }
     Files.writeString(Files.createDirectory(project.resolve("docs")).resolve("API.md"), """
         # The API
