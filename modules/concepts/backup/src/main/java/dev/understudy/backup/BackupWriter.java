@@ -13,14 +13,15 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Writes one link while the store continues to work. A full link contains the newest snapshot and
- * the log after it, any other link the log since the end of its parent. These bytes never change
- * again, so they can be copied without stopping the store. The manifest is written last.
+ * Writes one backup, which is a <em>link</em> of a chain, while the store continues to work. A full
+ * link contains the newest snapshot and the log after it, any other link the log since the end of
+ * its parent. These bytes never change again, so they can be copied without stopping the store. The
+ * manifest is written last. A program calls it through {@link Backups}.
  */
 final class BackupWriter {
   private record Part(String file, long offset, long bytes) {}
 
-  private final Hold hold;
+  private final Hold hold; // keeps the store from deleting the files that are being copied
   private final Kind kind;
   private final Link parent; // null for a full link
   private final Point from;

@@ -5,9 +5,9 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The manifest of a link: which log records it covers, which files hold them, and which link it
- * builds on. It is written last, so a link without a manifest does not exist. It contains the hash
- * of its parent's manifest, so a link notices when the one that it builds on has changed.
+ * Describes one backup, a <em>link</em> of a chain: which log records it covers, which files hold
+ * them, and which link it builds on. It is written last, so a link without a manifest does not exist.
+ * It contains the hash of its parent's manifest, so a link notices when that one has changed.
  *
  * @param id the name of the link in its target
  * @param system the id of the store

@@ -100,7 +100,7 @@ public final class Restore {
     RestoreFolder.of(folder);
   }
 
-  /** The rule of B7 for places: only the files of an interrupted restore may be there. */
+  /** A restore overwrites no data (B7): the disk may have only the files of an interrupted one. */
   static void checkEmpty(Disk disk) {
     boolean isUnfinished = disk.exists(MARKER) && !disk.exists(DurableStore.SYSTEM_FILE);
     List<String> names = disk.list();

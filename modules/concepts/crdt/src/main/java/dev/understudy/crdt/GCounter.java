@@ -16,7 +16,7 @@ public record GCounter(Map<String, Long> counts) implements Crdt<GCounter> {
     return Counts.exact(Counts.sum(counts));
   }
 
-  /** Returns the delta of an increment by a positive amount. */
+  /** Returns the delta of an increment by an amount that is not negative. */
   public GCounter increment(String replica, long amount) {
     Counts.checkName(replica);
     if (amount < 0) {
@@ -31,6 +31,7 @@ public record GCounter(Map<String, Long> counts) implements Crdt<GCounter> {
     return new GCounter(Table.union(counts, other.counts, Math::max));
   }
 
+  /** For a map that removes this counter. No count falls: the delta adds counts that are subtracted. */
   @Override
   public GCounter clear() {
     return new GCounter(Counts.cleared(counts));

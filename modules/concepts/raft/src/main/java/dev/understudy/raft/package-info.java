@@ -13,13 +13,13 @@
  * majority of nodes is connected, whatever other links are broken. The five assume that a {@link
  * RaftNode} keeps its disk:
  *
- * <ol>
- *   <li>Election safety: no term has two leaders.
- *   <li>Leader append-only: while a node leads, its log only grows.
- *   <li>Log matching: two logs with the same term at an index are equal up to there.
- *   <li>Leader completeness: each leader has all that earlier terms have committed.
- *   <li>State machine safety: no two nodes apply different entries at one index.
- * </ol>
+ * <ul>
+ *   <li>RF1 Election safety: no term has two leaders.
+ *   <li>RF2 Leader append-only: while a node leads, its log only grows.
+ *   <li>RF3 Log matching: two logs with the same term at an index are equal up to there.
+ *   <li>RF4 Leader completeness: each leader has all that earlier terms have committed.
+ *   <li>RF5 State machine safety: no two nodes apply different entries at one index.
+ * </ul>
  *
  * <p><b>Source.</b> Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm"
  * (extended version), 2014.
@@ -29,7 +29,7 @@
  *
  * <p><b>Further.</b> {@link RaftServer} adds what a long life needs: your own {@link StateMachine},
  * snapshots, membership changes, leadership transfer, reads without the log, and sessions that expire.
- * Its source is in a folder of its own, {@code src/main/server}, which a first reading can skip.
+ * Its source is in a folder of its own, {@code src/main/server}.
  *
  * <p><b>Left out.</b> Joint consensus, leader leases, and a state that does not fit in memory.
  */

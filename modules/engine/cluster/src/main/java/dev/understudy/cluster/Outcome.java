@@ -19,6 +19,8 @@ public sealed interface Outcome<T> {
 
   /** Why an operation has failed, or why its outcome is unknown. */
   enum Cause {
+    /** It has succeeded. */
+    NONE,
     /** No answer came before the deadline. */
     TIMEOUT,
     /** Other operations were in its way, so it was not executed. Retry later. */
@@ -129,10 +131,9 @@ public sealed interface Outcome<T> {
     return this instanceof Ok;
   }
 
-  /** True if it has failed or is unknown, with this cause. */
-  default boolean hasCause(Cause cause) {
-    return (this instanceof Fail<T> fail && fail.cause() == cause)
-        || (this instanceof Unknown<T> unknown && unknown.cause() == cause);
+  /** Why it has failed or is unknown; {@link Cause#NONE} if it is ok. */
+  default Cause cause() {
+    return Cause.NONE;
   }
 
   /** The same outcome, with its result cast to this type. */

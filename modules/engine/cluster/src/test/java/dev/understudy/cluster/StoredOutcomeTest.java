@@ -29,7 +29,7 @@ class StoredOutcomeTest {
     assertThat(journal.encodeChecked(new byte[0], kept)).hasToString(json);
     Kept read = journal.decode(Buffer.buffer(json), Kept.class);
     assertThat(read).isEqualTo(kept).hasSameHashCodeAs(kept);
-    assertThat(read.outcomes().get(0).hasCause(Cause.OTHER)).isTrue();
+    assertThat(read.outcomes().get(0).cause()).isEqualTo(Cause.OTHER);
 
     ValueCodec<Kept> machine = ValueCodec.of(Kept.class);
     assertThat(machine.encode(kept)).isEqualTo(json);

@@ -114,7 +114,7 @@ class ReadsScenarioTest extends ScenarioContract {
     cluster.await(operator.promoteAfter(ofMillis(100)));
     cluster.runFor(ofMillis(200));
     Outcome<Reading> lost = cluster.await(reader.read("toy"));
-    assertThat(lost.hasCause(Cause.LOST)).isTrue();
+    assertThat(lost.cause()).isEqualTo(Cause.LOST);
     assertThat(reason(lost))
         .isEqualTo("lost: what was seen at 1:3 is gone, since byzantium holds 2:3");
     assertThat(value(cluster.await(reader.read("toy")))).isEqualTo("first");

@@ -292,7 +292,7 @@ final class DrilledCluster implements Subject {
       Outcome<String> outcome = call(reader, new Command.Get(key));
       if (outcome instanceof Outcome.Ok<String> ok) {
         return ok.value();
-      } else if (attempt == MAX_READS || !outcome.hasCause(Cause.TIMEOUT)) {
+      } else if (attempt == MAX_READS || outcome.cause() != Cause.TIMEOUT) {
         throw new IllegalStateException("nobody answers a read: " + outcome);
       }
       repeats.add("read of " + key + ": " + outcome);

@@ -126,7 +126,7 @@ public final class Endurance {
         return Future.succeededFuture();
       }
       progress.accept("attempt " + (ATTEMPTS - attempts + 1) + " of an operation: " + outcome);
-      return attempts > 1 && outcome.hasCause(Cause.TIMEOUT)
+      return attempts > 1 && outcome.cause() == Cause.TIMEOUT
           ? answered(operation, attempts - 1)
           : Future.failedFuture("the cluster no longer serves: " + outcome);
     });

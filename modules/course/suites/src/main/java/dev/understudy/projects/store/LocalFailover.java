@@ -54,7 +54,7 @@ final class LocalFailover {
       Outcome<String> outcome = cluster.await(client.execute(command));
       if (outcome instanceof Outcome.Ok<String> ok) {
         return ok.value();
-      } else if (attempt == MAX_ATTEMPTS || !outcome.hasCause(Cause.TIMEOUT)) {
+      } else if (attempt == MAX_ATTEMPTS || outcome.cause() != Cause.TIMEOUT) {
         throw new InvariantBroken(StoreLevel.LIVENESS, "in real time " + command + ": " + outcome);
       }
       repeats.append("\n  She had to repeat " + command + " after " + outcome + ".");

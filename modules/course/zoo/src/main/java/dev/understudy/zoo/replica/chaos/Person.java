@@ -122,7 +122,7 @@ final class Person {
 
   /** True for a loss, whether it is certain or not. */
   static boolean isLoss(Outcome<?> refusal) {
-    return refusal.hasCause(Cause.LOST) || refusal.hasCause(Cause.MAYBE_LOST);
+    return refusal.cause() == Cause.LOST || refusal.cause() == Cause.MAYBE_LOST;
   }
 
   /** Asks for a fresh answer until there is one. */

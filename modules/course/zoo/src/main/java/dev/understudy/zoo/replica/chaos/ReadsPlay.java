@@ -154,7 +154,7 @@ final class ReadsPlay implements Subject.Play {
         sometimes.saw(ReadsSubject.STALE, isStale ? 1 : 0);
       }
       for (Outcome<?> refusal : person.refusals()) {
-        sometimes.saw(ReadsSubject.REFUSED, refusal.hasCause(Cause.TOO_STALE) ? 1 : 0);
+        sometimes.saw(ReadsSubject.REFUSED, refusal.cause() == Cause.TOO_STALE ? 1 : 0);
         sometimes.saw(ReadsSubject.LOST, Person.isLoss(refusal) ? 1 : 0);
       }
     }

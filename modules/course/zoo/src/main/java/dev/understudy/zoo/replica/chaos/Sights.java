@@ -87,7 +87,7 @@ final class Sights {
    * count as a loss.
    */
   private static boolean isSurelyLost(Outcome<?> refusal) {
-    return refusal.hasCause(Cause.LOST);
+    return refusal.cause() == Cause.LOST;
   }
 
   private void count(Look look) {
