@@ -49,7 +49,7 @@ import dev.understudy.zoo.raft.RaftExhibits;
 import dev.understudy.zoo.raft.chaos.RaftProtocol;
 import dev.understudy.zoo.raft.chaos.RaftStory;
 import dev.understudy.zoo.replica.chaos.ReadsSubject;
-import dev.understudy.zoo.replica.chaos.ReplicationSubject;
+import dev.understudy.zoo.replica.chaos.ReplicaSubject;
 import dev.understudy.zoo.replica.chaos.TogetherSubject;
 import dev.understudy.zoo.replica.standby.chaos.TreeSubject;
 import dev.understudy.zoo.replication.chaos.LogReplicaProtocol;
@@ -95,7 +95,7 @@ public final class Lessons {
           .withScenarios(ReplicationScenarios::all)
           .withScenarios(ReadsScenarios::all)
           .withScenarios(TreeScenarios::all)
-          .withSubjects(ReplicationSubject::all)
+          .withSubjects(ReplicaSubject::all)
           .withSubjects(LogReplicaProtocol::all)
           .withSubjects(TreeSubject::all)
           .withSubjects(ReadsSubject::all)

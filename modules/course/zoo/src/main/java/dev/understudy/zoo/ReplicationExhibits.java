@@ -32,7 +32,7 @@ import dev.understudy.zoo.replica.SnapshotsTheUncommitted;
 import dev.understudy.zoo.replica.SwitchesAtOnce;
 import dev.understudy.zoo.replica.TellsAppliedTooSoon;
 import dev.understudy.zoo.replica.TrustsAnEmptyDisk;
-import dev.understudy.zoo.replica.chaos.ReplicationSubject;
+import dev.understudy.zoo.replica.chaos.ReplicaSubject;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -182,15 +182,14 @@ final class ReplicationExhibits {
       String number, Mode mode, Supplier<? extends Replica> twin, String breaks) {
     return new ExhibitEntry(number, twin.get(), breaks)
         .subjects(
-            name -> new ReplicationSubject(name, mode, twin, Operator::new),
-            new ReplicationSubject(mode));
+            name -> new ReplicaSubject(name, mode, twin, Operator::new), new ReplicaSubject(mode));
   }
 
   private static ExhibitEntry operator(
       String number, Mode mode, Supplier<? extends Operator> twin, String breaks) {
     return new ExhibitEntry(number, twin.get(), breaks)
         .subjects(
-            name -> new ReplicationSubject(name, mode, () -> new Replica(mode), twin),
-            new ReplicationSubject(mode));
+            name -> new ReplicaSubject(name, mode, () -> new Replica(mode), twin),
+            new ReplicaSubject(mode));
   }
 }

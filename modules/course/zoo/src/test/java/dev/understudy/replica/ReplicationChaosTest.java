@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Operator;
 import dev.understudy.replication.SemiSync;
-import dev.understudy.zoo.replica.chaos.ReplicationSubject;
+import dev.understudy.zoo.replica.chaos.ReplicaSubject;
 import dev.understudy.zoo.replica.chaos.ShortLogged;
 import dev.understudy.zoo.replica.chaos.Sweep;
 import org.junit.jupiter.api.DisplayName;
@@ -28,7 +28,7 @@ class ReplicationChaosTest {
   @DisplayName("M3 Under all faults that the mode covers, none of its promises is broken, and"
       + " afterwards a majority works again")
   void promisesHold(Mode mode) {
-    assertThat(Sweep.problems(new ReplicationSubject(mode), FIRST_SEED, SEEDS)).isEmpty();
+    assertThat(Sweep.problems(new ReplicaSubject(mode), FIRST_SEED, SEEDS)).isEmpty();
   }
 
   @ParameterizedTest
@@ -37,7 +37,7 @@ class ReplicationChaosTest {
   @Tag("exhaustive")
   @DisplayName("M3 The same holds if a leader syncs while its followers do")
   void withParallelSync(Mode mode) {
-    ReplicationSubject subject = new ReplicationSubject(
+    ReplicaSubject subject = new ReplicaSubject(
         "replication-parallel-sync",
         mode,
         () -> new ShortLogged(mode, SemiSync.DEFAULT).withParallelSync(),
@@ -50,7 +50,7 @@ class ReplicationChaosTest {
   @Tag("thorough")
   @DisplayName("M3 The same holds if such a leader gets a new epoch itself after a restart")
   void withSuccession(Mode mode) {
-    ReplicationSubject subject = new ReplicationSubject(
+    ReplicaSubject subject = new ReplicaSubject(
         "replication-succession",
         mode,
         () -> new ShortLogged(mode, SemiSync.DEFAULT).withParallelSyncAndSuccession(),

@@ -19,7 +19,6 @@ import dev.understudy.replication.Operator;
 import dev.understudy.zoo.replica.AcknowledgesAlone;
 import dev.understudy.zoo.replica.FollowerAcksBeforeFlush;
 import dev.understudy.zoo.replica.PromotesStalest;
-import dev.understudy.zoo.replica.ReplicaSearch;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
@@ -34,11 +33,11 @@ class ReplicationExplorerTest {
   private static final Bounds A_DROP = new Bounds(60, 1, 0, 0, false);
 
   private static Subject twin(Supplier<Replica> replicas, Supplier<Operator> operators) {
-    return ReplicaSearch.of("twin", "one rule is left out", replicas, operators);
+    return ReplicationSubject.of("twin", "one rule is left out", replicas, operators);
   }
 
   private static Subject quorum() {
-    return ReplicaSearch.quorum();
+    return ReplicationSubject.quorum();
   }
 
   private static Counterexample found(Subject subject, Bounds bounds) {
@@ -110,7 +109,7 @@ class ReplicationExplorerTest {
   @Test
   @DisplayName("During a mode switch every replica that could lead has all acknowledged writes")
   void switching() {
-    Subject switching = ReplicaSearch.switching();
+    Subject switching = ReplicationSubject.switching();
     Report report = new Search(switching, switching.bounds()).run();
     assertThat(report.counterexample()).as(report.claim()).isEmpty();
     assertThat(report.ending()).isEqualTo(Ending.EVERYTHING);

@@ -7,7 +7,7 @@ import dev.understudy.chaos.Subject;
 import dev.understudy.chaos.Swarm;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.replication.Mode;
-import dev.understudy.zoo.replica.chaos.ReplicationSubject;
+import dev.understudy.zoo.replica.chaos.ReplicaSubject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +19,7 @@ class SoakFiguresTest {
   @Test
   @DisplayName("Of runs enough in which a hope never came true nothing good is concluded")
   void hopes() {
-    Subject subject = new ReplicationSubject(Mode.QUORUM);
+    Subject subject = new ReplicaSubject(Mode.QUORUM);
     SoakFigures figures = new SoakFigures(List.of(subject), 1);
     ChaosRun.Result nothing = new ChaosRun.Result(
         Swarm.draw(subject, 1),

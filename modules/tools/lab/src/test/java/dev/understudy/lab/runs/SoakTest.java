@@ -13,7 +13,7 @@ import dev.understudy.replication.Operator;
 import dev.understudy.zoo.Lessons;
 import dev.understudy.zoo.replica.AcknowledgesAlone;
 import dev.understudy.zoo.replica.IgnoresTheWish;
-import dev.understudy.zoo.replica.chaos.ReplicationSubject;
+import dev.understudy.zoo.replica.chaos.ReplicaSubject;
 import dev.understudy.zoo.soak.Soak;
 import dev.understudy.zoo.soak.SoakFigures;
 import java.io.IOException;
@@ -60,7 +60,7 @@ class SoakTest extends InEmptyProject {
   @Test
   @DisplayName("A broken twin is caught, made small and kept as a file that replays")
   void keepsWhatFails() throws IOException, InterruptedException {
-    Subject twin = new ReplicationSubject(
+    Subject twin = new ReplicaSubject(
         "replication-quorum", Mode.QUORUM, AcknowledgesAlone::new, Operator::new);
     SoakFigures figures =
         soak(List.of(twin), List.of(), so -> so.failures().isEmpty() && so.worlds() < 60);
@@ -86,8 +86,8 @@ class SoakTest extends InEmptyProject {
   @DisplayName("Worlds run beside each other, and are told of in the order of their seeds")
   void inOrder() throws InterruptedException {
     Subject twin =
-        new ReplicationSubject("replication-async", Mode.ASYNC, IgnoresTheWish::new, Operator::new);
-    List<Subject> subjects = List.of(twin, new ReplicationSubject(Mode.QUORUM));
+        new ReplicaSubject("replication-async", Mode.ASYNC, IgnoresTheWish::new, Operator::new);
+    List<Subject> subjects = List.of(twin, new ReplicaSubject(Mode.QUORUM));
     SoakFigures figures = soak(subjects, List.of(), 41);
     assertThat(figures.failures()).hasSizeGreaterThan(1);
     Duration wall = Duration.ofSeconds(1);

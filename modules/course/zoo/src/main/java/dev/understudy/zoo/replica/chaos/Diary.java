@@ -117,10 +117,10 @@ final class Diary {
         times == 0 || times == 1 && !(outcome instanceof Outcome.Fail<String>),
         APPLIED,
         () -> write.token + " was applied " + times + " times, its outcome " + outcome);
-    sometimes.saw(ReplicationSubject.ACKNOWLEDGED, outcome.isOk() ? 1 : 0);
-    sometimes.saw(ReplicationSubject.UNKNOWN, outcome instanceof Outcome.Unknown<String> ? 1 : 0);
+    sometimes.saw(ReplicaSubject.ACKNOWLEDGED, outcome.isOk() ? 1 : 0);
+    sometimes.saw(ReplicaSubject.UNKNOWN, outcome instanceof Outcome.Unknown<String> ? 1 : 0);
     boolean isLost = outcome.isOk() && times == 0;
-    sometimes.saw(ReplicationSubject.LOST, isLost ? 1 : 0);
+    sometimes.saw(ReplicaSubject.LOST, isLost ? 1 : 0);
     unless(
         !isLost || !write.isPromised, STAYS, () -> write.token + " was acknowledged and is gone");
   }

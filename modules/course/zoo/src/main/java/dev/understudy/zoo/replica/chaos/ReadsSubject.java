@@ -101,7 +101,7 @@ public record ReadsSubject(String name, Mode mode, Supplier<? extends Replica> r
 
   @Override
   public Budget budget() {
-    return new ReplicationSubject(mode).budget();
+    return new ReplicaSubject(mode).budget();
   }
 
   @Override

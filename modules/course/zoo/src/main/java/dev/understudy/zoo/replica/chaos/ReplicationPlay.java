@@ -77,7 +77,7 @@ final class ReplicationPlay implements Subject.Play {
     } else if (act instanceof SwitchTo switching && change.isComplete()) {
       given.mayBe(switching.mode());
       change = operator.switchTo(switching.mode());
-      change.onSuccess(mode -> sometimes.saw(ReplicationSubject.SWITCHED));
+      change.onSuccess(mode -> sometimes.saw(ReplicaSubject.SWITCHED));
     }
   }
 
@@ -100,8 +100,8 @@ final class ReplicationPlay implements Subject.Play {
   }
 
   private void promoted(String who) {
-    sometimes.saw(ReplicationSubject.PROMOTED);
-    sometimes.saw(ReplicationSubject.CHANGED, leader.equals(who) ? 0 : 1);
+    sometimes.saw(ReplicaSubject.PROMOTED);
+    sometimes.saw(ReplicaSubject.CHANGED, leader.equals(who) ? 0 : 1);
     leader = who;
   }
 

@@ -132,13 +132,11 @@ final class TogetherPlay implements Subject.Play {
   }
 
   private Future<String> promote(Operator operator, Duration reaction) {
-    return operator
-        .promoteAfter(reaction)
-        .onSuccess(who -> sometimes.saw(ReplicationSubject.PROMOTED));
+    return operator.promoteAfter(reaction).onSuccess(who -> sometimes.saw(ReplicaSubject.PROMOTED));
   }
 
   private void switched() {
-    sometimes.saw(ReplicationSubject.SWITCHED);
+    sometimes.saw(ReplicaSubject.SWITCHED);
     boolean joins = nodes.stream()
         .filter(cluster::isRunning)
         .anyMatch(node -> !watch.state(node).isMember());

@@ -136,7 +136,7 @@ public record TogetherSubject(String name, Mode mode, Supplier<? extends Replica
 
   @Override
   public Budget budget() {
-    return new ReplicationSubject(mode).budget();
+    return new ReplicaSubject(mode).budget();
   }
 
   @Override
@@ -171,18 +171,18 @@ public record TogetherSubject(String name, Mode mode, Supplier<? extends Replica
           random.chance(0.8) ? random.nextBoolean() ? Mode.QUORUM : Mode.SYNC : random.pick(MODES));
     }
     return random.chance(0.3)
-        ? new Write(WISHER, 1 + random.nextInt(5), ReplicationSubject.drawWish(random))
+        ? new Write(WISHER, 1 + random.nextInt(5), ReplicaSubject.drawWish(random))
         : new Write(random.pick(PEOPLE), 1 + random.nextInt(5));
   }
 
   @Override
   public List<String> hopes() {
     return List.of(
-        ReplicationSubject.ACKNOWLEDGED,
-        ReplicationSubject.PROMOTED,
-        ReplicationSubject.SWITCHED,
-        ReplicationSubject.REJOINED,
-        ReplicationSubject.REPLACED,
+        ReplicaSubject.ACKNOWLEDGED,
+        ReplicaSubject.PROMOTED,
+        ReplicaSubject.SWITCHED,
+        ReplicaSubject.REJOINED,
+        ReplicaSubject.REPLACED,
         SWITCHED_MEANWHILE,
         SENT_REJOINING,
         FED_BY_REJOINED,

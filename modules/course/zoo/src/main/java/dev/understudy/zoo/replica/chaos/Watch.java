@@ -55,10 +55,10 @@ final class Watch {
     for (int i = 0; i < running.size(); i++) {
       Replica.State state = states.get(i);
       mostApplied.merge(running.get(i), state.applied(), Math::max);
-      sometimes.saw(ReplicationSubject.ALONE, state.isAlone() ? 1 : 0);
+      sometimes.saw(ReplicaSubject.ALONE, state.isAlone() ? 1 : 0);
       lookForSnapshots(running.get(i), state);
       boolean isBack = state.isMember() && state.disks().own() > 1;
-      sometimes.saw(ReplicationSubject.REJOINED, isBack ? 1 : 0);
+      sometimes.saw(ReplicaSubject.REJOINED, isBack ? 1 : 0);
       if (given.isCommittedForGood(state.isLeading())) {
         checkCommitted(running.get(i), state);
       }
@@ -107,12 +107,12 @@ final class Watch {
   }
 
   private void lookForSnapshots(String node, Replica.State state) {
-    sometimes.saw(ReplicationSubject.SHORTENED, state.logStart() > 0 ? 1 : 0);
+    sometimes.saw(ReplicaSubject.SHORTENED, state.logStart() > 0 ? 1 : 0);
     long before = receiving.getOrDefault(node, 0L);
     boolean isReplaced = before > 0 && state.logStart() == before;
-    sometimes.saw(ReplicationSubject.REPLACED, isReplaced ? 1 : 0);
+    sometimes.saw(ReplicaSubject.REPLACED, isReplaced ? 1 : 0);
     boolean isInterrupted = down.remove(node) && before > 0 && state.receivingUpTo() == before;
-    sometimes.saw(ReplicationSubject.INTERRUPTED, isInterrupted ? 1 : 0);
+    sometimes.saw(ReplicaSubject.INTERRUPTED, isInterrupted ? 1 : 0);
     receiving.put(node, state.receivingUpTo());
   }
 

@@ -31,7 +31,7 @@ import java.util.function.Supplier;
  * @param replicas creates replicas that must keep the promises of the mode
  * @param operators creates the first operator
  */
-public record ReplicationSubject(
+public record ReplicaSubject(
     String name,
     Mode mode,
     Supplier<? extends Replica> replicas,
@@ -55,7 +55,7 @@ public record ReplicationSubject(
   private static final SemiSync SOON_ALONE = new SemiSync(1, Duration.ofMillis(300));
 
   /** Our replicas and operators, in this mode. */
-  public ReplicationSubject(Mode mode) {
+  public ReplicaSubject(Mode mode) {
     this(
         "replication-" + mode.name().toLowerCase(Locale.ROOT).replace('_', '-'),
         mode,
@@ -66,10 +66,10 @@ public record ReplicationSubject(
   /** Ours in all modes. */
   public static List<Subject> all() {
     return List.of(
-        new ReplicationSubject(Mode.ASYNC),
-        new ReplicationSubject(Mode.SEMI_SYNC),
-        new ReplicationSubject(Mode.SYNC),
-        new ReplicationSubject(Mode.QUORUM));
+        new ReplicaSubject(Mode.ASYNC),
+        new ReplicaSubject(Mode.SEMI_SYNC),
+        new ReplicaSubject(Mode.SYNC),
+        new ReplicaSubject(Mode.QUORUM));
   }
 
   @Override
