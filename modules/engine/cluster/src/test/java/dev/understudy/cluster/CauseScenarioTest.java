@@ -38,7 +38,7 @@ class CauseScenarioTest {
   }
 
   private static void assertCause(Cause cause, Outcome<?> outcome) {
-    assertThat(List.of(Cause.values())).filteredOn(outcome::hasCause).containsExactly(cause);
+    assertThat(outcome.cause()).isEqualTo(cause);
   }
 
   @ParameterizedTest
