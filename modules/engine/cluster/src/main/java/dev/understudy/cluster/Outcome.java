@@ -10,8 +10,9 @@ import java.util.Objects;
  * client cannot tell which.
  *
  * <p>Unless it is {@link Ok}, it has a reason for people, and a {@link Cause} for the program that made
- * the call. Switch on the cause, and do not search the reason. The cause is not printed, compared,
- * saved or sent: an outcome that is read from a disk or a socket has {@link Cause#OTHER}.
+ * the call. Switch on the cause, and do not search the reason. The cause is not printed or compared,
+ * and an outcome that is read from a disk or a socket has {@link Cause#OTHER}. To save or send a
+ * cause, give it a field of its own.
  *
  * @param <T> the type of the result
  */
