@@ -87,7 +87,15 @@ public final class Contender implements AutoCloseable {
 
   /** All writers share the client. The caller closes the cluster. */
   public static Contender of(LibraryCluster cluster) {
-    List<Putter> clients = Collections.nCopies(CLIENTS, cluster.client);
+    return of(cluster, Collections.nCopies(CLIENTS, cluster.client));
+  }
+
+  /** Each writer has a client of its own, with its own connections. Only for our library. */
+  public static Contender withOwnClients(LibraryCluster cluster) {
+    return of(cluster, Stream.generate(cluster.newClient).limit(CLIENTS).toList());
+  }
+
+  private static Contender of(LibraryCluster cluster, List<Putter> clients) {
     return new Contender(
         () -> {}, null, cluster.pids(), (loop, writers) -> loop.run(clients, writers));
   }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,7 +30,7 @@ public final class LibraryCluster implements AutoCloseable {
   private static final Pattern OF_LIBRARY = Pattern.compile(
       "vertx-core|netty|jackson-(core|databind|ann)|micrometer-(core|commons|obs)|Hdr|jspecify|edn"
           + "|understudy-(benchmarks|embedded|raft|coordination|distributed|cluster|storage|http"
-          + "|launch|checker|fencing|sim-\\d)");
+          + "|forms|launch|checker|fencing|sim-\\d)");
 
   private final Scratch scratch = new Scratch();
   private final List<Process> members = new ArrayList<>();
@@ -41,6 +42,7 @@ public final class LibraryCluster implements AutoCloseable {
           .values());
   private AutoCloseable connection;
   Putter client;
+  Supplier<Putter> newClient; // null for SOFAJRaft
 
   private LibraryCluster(String main, String classPath) throws IOException {
     Path folder = scratch.make();
@@ -62,11 +64,14 @@ public final class LibraryCluster implements AutoCloseable {
         .collect(Collectors.joining(File.pathSeparator));
     LibraryCluster cluster = new LibraryCluster(EmbeddedMap.class.getName(), classPath);
     Vertx vertx = Vertx.vertx();
-    RaftClient<EmbeddedMap.Put, String> commands =
-        EmbeddedMap.cluster(cluster.addresses).connect(vertx, EmbeddedMap.class).await();
     cluster.connection = () -> vertx.close().await();
-    cluster.client =
-        (key, value) -> commands.submit(new EmbeddedMap.Put(key, value)).toCompletionStage();
+    cluster.newClient = () -> {
+      RaftClient<EmbeddedMap.Put, String> commands = EmbeddedMap.cluster(cluster.addresses)
+          .connect(vertx, EmbeddedMap.class)
+          .await();
+      return (key, value) -> commands.submit(new EmbeddedMap.Put(key, value)).toCompletionStage();
+    };
+    cluster.client = cluster.newClient.get();
     return cluster;
   }
 

@@ -31,12 +31,14 @@ record LibraryReport(
   private static final String OURS = "EmbeddedMember";
   private static final String PEER = "SOFAJRaft";
   private static final Duration ROUND = Duration.ofSeconds(10);
-  private static final int WARM_WRITES = 300_000; // the JIT counts calls, not seconds
+  private static final String APART = MANY + " with a client each";
+  private static final int WARM_ROUNDS =
+      5; // the compilers of four JVMs are busy for about a minute
 
-  /** The values of all starts of one system. */
-  record Starts(List<Double> seconds, List<Round> alone, List<Round> many) {
+  /** The values of all starts of one system. Only ours has rounds with a client for each writer. */
+  record Starts(List<Double> seconds, List<Round> alone, List<Round> many, List<Round> apart) {
     Starts() {
-      this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+      this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     }
   }
 
@@ -65,6 +67,11 @@ record LibraryReport(
             isOurs ? LibraryCluster.ours() : LibraryCluster.sofaJRaft(classPath, loader)) {
           String name = isOurs ? OURS : PEER;
           measure(effort, cluster, isOurs ? ours : peer, text -> progress.show(name + ", " + text));
+          if (isOurs) {
+            Round apart = measureApart(cluster);
+            ours.apart().add(apart);
+            progress.show(name + ", " + APART + ": " + apart.text());
+          }
         }
       }
     }
@@ -79,9 +86,9 @@ record LibraryReport(
     figures.accept("first write after " + Figure.digits(seconds) + " s");
     Contender contender = Contender.of(cluster);
     List<String> values = Contender.values(PostgresRun.BYTES);
-    for (long written = 0; written < (effort.isQuick() ? 1 : WARM_WRITES); ) {
-      contender.write(1, values, Duration.ofSeconds(1));
-      written += contender.write(Contender.CLIENTS, values, ROUND).micros().getTotalCount();
+    for (int round = 0; round < (effort.isQuick() ? 1 : WARM_ROUNDS); round++) {
+      contender.write(1, values, ROUND.dividedBy(5));
+      contender.write(Contender.CLIENTS, values, ROUND);
     }
     Round many = contender.write(Contender.CLIENTS, values, ROUND);
     starts.many().add(many);
@@ -91,18 +98,26 @@ record LibraryReport(
     figures.accept(ALONE + ": " + alone.text());
   }
 
+  private static Round measureApart(LibraryCluster cluster) throws InterruptedException {
+    Contender contender = Contender.withOwnClients(cluster);
+    List<String> values = Contender.values(PostgresRun.BYTES);
+    contender.write(Contender.CLIENTS, values, ROUND);
+    return contender.write(Contender.CLIENTS, values, ROUND);
+  }
+
   static LibraryReport of(Effort effort, Starts ours, Starts peer) {
     Row we = Row.of(OURS, PEER, MANY, ours.many());
     Row they = Row.of(PEER, OURS, MANY, peer.many());
     Row weAlone = Row.of(OURS, PEER, ALONE, ours.alone());
     Row theyAlone = Row.of(PEER, OURS, ALONE, peer.alone());
+    Row weApart = Row.of(OURS, PEER, APART, ours.apart());
     Figure ourStart = Figure.of(ours.seconds());
     Figure peerStart = Figure.of(peer.seconds());
     return new LibraryReport(
         "understudy-bench-library-1",
         effort.isQuick(),
         Machine.here(),
-        List.of(weAlone, theyAlone, we, they),
+        List.of(weAlone, theyAlone, we, they, weApart),
         ourStart,
         peerStart,
         List.of(
@@ -110,11 +125,17 @@ record LibraryReport(
                 MANY + ", writes/s / " + PEER,
                 3,
                 we.writesPerSecond().over(they.writesPerSecond()),
-                1.2),
+                2),
             Ratio.atMost(MANY + ", p99 / " + PEER, 3, we.p99Millis().over(they.p99Millis()), 1.3),
             Ratio.atMost("time to the first write / " + PEER, 3, ourStart.over(peerStart), 1),
+            Ratio.atMost(
+                ALONE + ", p50 / " + PEER, 3, weAlone.p50Millis().over(theyAlone.p50Millis()), 0.7),
+            Ratio.atMost(
+                ALONE + ", p99 / " + PEER, 3, weAlone.p99Millis().over(theyAlone.p99Millis()), 1),
             Ratio.withoutAim(
-                ALONE + ", p50 / " + PEER, 3, weAlone.p50Millis().over(theyAlone.p50Millis())),
+                APART + ", writes/s / " + PEER + " with one client",
+                3,
+                weApart.writesPerSecond().over(they.writesPerSecond())),
             Ratio.withoutAim(
                 MANY + ", processor time with the client's / " + PEER,
                 3,

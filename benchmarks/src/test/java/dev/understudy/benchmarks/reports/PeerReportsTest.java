@@ -73,10 +73,11 @@ class PeerReportsTest {
   @DisplayName("The library is compared in rate, p99 and start, and a quick run gives no verdict")
   void library(@TempDir Path folder) throws IOException {
     LibraryReport report =
-        LibraryReport.of(Effort.FULL, starts(3, 900, 2000), starts(2, 600, 1000));
+        LibraryReport.of(Effort.FULL, starts(3, 1500, 2000), starts(2, 600, 1000));
     assertThat(report.ratios())
         .extracting(ratio -> ratio.value() + " " + ratio.verdict())
-        .containsExactly("1.5 reached", "2.0 missed", "1.5 missed", "2.0 ", "1.0 ");
+        .containsExactly(
+            "2.5 reached", "2.0 missed", "1.5 missed", "2.0 missed", "2.0 missed", "2.5 ", "1.0 ");
     for (Effort effort : Effort.values()) {
       Results results = new Results(folder, effort);
       results.add("library", report);
@@ -96,7 +97,7 @@ class PeerReportsTest {
     Histogram waits = new Histogram(3);
     waits.recordValue(micros);
     List<Contender.Round> rounds = List.of(new Contender.Round(rate, waits, 1));
-    return new LibraryReport.Starts(List.of(seconds), rounds, rounds);
+    return new LibraryReport.Starts(List.of(seconds), rounds, rounds, rounds);
   }
 
   private static Row row(String system, String partner, String load, Figure all) {

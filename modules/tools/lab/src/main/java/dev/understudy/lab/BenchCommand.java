@@ -47,7 +47,7 @@ import picocli.CommandLine.Parameters;
       "  checker      the time to check a history",
       "  etcd         real processes, against the etcd on the PATH (10 min)",
       "  postgres     processes, against PostgreSQL, etcd and a floor (30 to 60 min)",
-      "  library      EmbeddedMember, against SOFAJRaft, which it fetches (25 min)",
+      "  library      EmbeddedMember, against SOFAJRaft, which it fetches (17 min)",
       "  endurance    heap, disk and restart time of members in a long run (8 min)",
       "  snapshot     the longest wait while processes snapshot 200 MB (6 min)",
       "",
