@@ -71,6 +71,17 @@ final class EncodedMachine<C, R, S> {
     }
   }
 
+  /** A command of a convoy. Run it only once, because the machine may keep or change it. */
+  interface Decoded {
+    boolean isReadOnly();
+
+    Answer apply();
+
+    default Answer query() {
+      return asRead(this::apply);
+    }
+  }
+
   private static final RecordCodec MESSAGES = new RecordCodec();
   private static final int ALWAYS_FITS = RecordCodec.MOST_BYTES / 8; // characters, even if escaped
   private static final int QUOTED = 200; // characters of a command in a message
@@ -84,6 +95,7 @@ final class EncodedMachine<C, R, S> {
   private final StateMachine<C, R, S> machine;
   private final String name;
   private final Encoding<C, R> encoding;
+  private final Encoding<C, R> inConvoy;
   private final ValueCodec<S> states;
   private boolean sharesState;
 
@@ -91,6 +103,7 @@ final class EncodedMachine<C, R, S> {
     this.machine = machine;
     name = machine.getClass().getName();
     encoding = Encoding.of(machine.getClass());
+    inConvoy = Encoding.inConvoy(machine.getClass());
     states = ValueCodec.ofArgument(machine.getClass(), StateMachine.class, 2);
     readings =
         machine instanceof KeyValueMachine ? null : new Readings<>(machine.getClass(), states);
@@ -124,7 +137,26 @@ final class EncodedMachine<C, R, S> {
 
   /** What the machine throws is the same on every member, and only an answer, or a LocalError. */
   Answer apply(Request request) {
+    return apply(read(request), request, encoding);
+  }
+
+  /** Throws like {@link #read}. */
+  Decoded decodeInConvoy(Request request) {
     C command = read(request);
+    return new Decoded() {
+      @Override
+      public boolean isReadOnly() {
+        return machine.isReadOnly(command);
+      }
+
+      @Override
+      public Answer apply() {
+        return EncodedMachine.this.apply(command, request, inConvoy);
+      }
+    };
+  }
+
+  private Answer apply(C command, Request request, Encoding<C, R> ofResult) {
     R result;
     try {
       result = machine.apply(command);
@@ -134,10 +166,15 @@ final class EncodedMachine<C, R, S> {
     } catch (Throwable thrown) { // also checked exceptions, which other languages throw freely
       return ApplyFailure.answerTo(thrown);
     }
+    return sendable(() -> ofResult.writeResult().apply(result));
+  }
+
+  /** The answer with this result of a command that was applied, or the reason why it cannot be sent. */
+  static Answer sendable(Supplier<String> result) {
     try {
-      String text = encoding.writeResult().apply(result);
+      String text = result.get();
       if (text != null && text.length() > ALWAYS_FITS) {
-        MESSAGES.encode(new Done(request.sequence(), text)); // throws if it could not be sent
+        MESSAGES.encode(new Done(Long.MAX_VALUE, text)); // throws if it could not be sent
       }
       return Answer.done(text);
     } catch (Throwable unwritable) {
@@ -145,10 +182,14 @@ final class EncodedMachine<C, R, S> {
     }
   }
 
-  /** Applies a read. It changes nothing, so even an error of this JVM is only an answer. */
   Answer query(Request request) {
+    return asRead(() -> apply(request));
+  }
+
+  /** Applies a read. It changes nothing, so even an error of this JVM is only an answer. */
+  private static Answer asRead(Supplier<Answer> read) {
     try {
-      return apply(request);
+      return read.get();
     } catch (LocalError error) {
       return ApplyFailure.refusal(error.getCause());
     }
@@ -219,11 +260,12 @@ final class EncodedMachine<C, R, S> {
         : new Unreadable(name + " cannot read " + what, why);
   }
 
-  private static String beginningOf(Request request) {
+  private String beginningOf(Request request) {
+    Command command = request.command();
     return shortened(
-        request.command() instanceof Command.Put put
-            ? put.value()
-            : request.command().toString(),
+        readings != null && Encoding.isPacked(command)
+            ? Encoding.jsonIn(command)
+            : command.toString(),
         QUOTED);
   }
 

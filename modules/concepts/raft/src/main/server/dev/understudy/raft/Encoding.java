@@ -4,6 +4,7 @@ import dev.understudy.cluster.Client;
 import dev.understudy.cluster.ValueCodec;
 import dev.understudy.cluster.internal.CodecAccess;
 import dev.understudy.cluster.internal.TypedKey;
+import dev.understudy.cluster.internal.codec.Packed;
 import dev.understudy.cluster.internal.control.EngineAccess;
 import dev.understudy.cluster.internal.node.MachineView;
 import dev.understudy.storage.Command;
@@ -22,8 +23,24 @@ record Encoding<C, R>(
     Function<R, String> writeResult,
     Function<String, R> readResult) {
   /** The encoding for a class that implements {@code StateMachine<C, R, ?>}. */
-  @SuppressWarnings("unchecked") // for a KeyValueMachine, C is Command and R is String
   static <C, R> Encoding<C, R> of(Class<?> machine) {
+    return of(machine, false);
+  }
+
+  /** The same inside a convoy, where commands and results are {@link Packed}. */
+  static <C, R> Encoding<C, R> inConvoy(Class<?> machine) {
+    return of(machine, true);
+  }
+
+  /** The encoding in which this client sends. */
+  static <C, R> Encoding<C, R> at(Client client, Class<?> machine) {
+    Encoding<C, R> encoding = of(machine, EngineAccess.of(client).sendsConvoys());
+    encoding.nameCommands.accept(EngineAccess.of(client).machineView());
+    return encoding;
+  }
+
+  @SuppressWarnings("unchecked") // for a KeyValueMachine, C is Command and R is String
+  private static <C, R> Encoding<C, R> of(Class<?> machine, boolean packs) {
     if (machine == KeyValueMachine.class) {
       return (Encoding<C, R>)
           new Encoding<Command, String>(view -> {}, same -> same, same -> same, same -> same);
@@ -32,18 +49,21 @@ record Encoding<C, R>(
     ValueCodec<R> results = ValueCodec.ofArgument(machine, StateMachine.class, 1);
     String key = TypedKey.of(commands.form());
     return new Encoding<>(
-        view -> view.decodeCommands(key, commands::decode),
+        packs ? view -> {} : view -> view.decodeCommands(key, commands::decode),
         command -> {
-          String json = commands.encode(command);
-          CodecAccess.of(commands).checkIfAnnotated(command, json); // only the sender has the value
-          return new Command.Put(key, json);
+          String text = write(commands, command, packs);
+          if (!text.startsWith(Packed.MARK)) { // only the sender has the value
+            CodecAccess.of(commands).checkIfAnnotated(command, text);
+          }
+          return new Command.Put(key, text);
         },
-        results::encode,
-        results::decode);
+        result -> write(results, result, packs),
+        text -> Packed.read(CodecAccess.of(results), text)
+            .orElseGet(() -> results.decode(Packed.asJson(text))));
   }
 
-  void nameCommandsAt(Client client) {
-    nameCommands.accept(EngineAccess.of(client).machineView());
+  private static <T> String write(ValueCodec<T> codec, T value, boolean packs) {
+    return packs ? Packed.write(CodecAccess.of(codec), value) : codec.encode(value);
   }
 
   /** False for a command of a key-value store. Release 1.0.0 of this library left the key empty. */
@@ -54,6 +74,11 @@ record Encoding<C, R>(
 
   static Command pack(String text) {
     return new Command.Put("", text);
+  }
+
+  /** The JSON of a state machine's command. */
+  static String jsonIn(Command command) {
+    return Packed.asJson(unpack(command));
   }
 
   static String unpack(Command command) {

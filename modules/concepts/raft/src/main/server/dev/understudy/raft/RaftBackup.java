@@ -199,9 +199,9 @@ public final class RaftBackup {
     return entries.stream()
         .skip(committedIndex() - base().index())
         .filter(entry -> RequestKind.isCommand(entry.request()))
-        .map(Entry::request)
+        .flatMap(entry -> Convoys.commandsIn(entry.request()).stream())
         .map(request -> Encoding.isPacked(request.command())
-            ? Encoding.unpack(request.command())
+            ? Encoding.jsonIn(request.command())
             : LINES.encode(request.command(), Command.class).toString())
         .toList();
   }

@@ -31,10 +31,9 @@ public final class RaftClient<C, R> {
   private final Client client;
 
   private RaftClient(Class<?> machine, Client client) {
-    this.encoding = Encoding.of(machine);
+    this.encoding = Encoding.at(client, machine);
     this.classes = machine.getClassLoader();
     this.client = client;
-    encoding.nameCommandsAt(client);
   }
 
   /** Sends the commands of this machine through a client of any world. */

@@ -110,6 +110,7 @@ public final class RaftServer extends RaftNode {
   final Admission admission = new Admission(this);
   final Transfer transfer = new Transfer(this);
   final ReadIndex reads = new ReadIndex(this);
+  final Convoys convoys = new Convoys(this);
   final Releases releases = new Releases(this);
   final ReleaseCheck releaseCheck = new ReleaseCheck(this);
   final Retention retention = new Retention(this);
@@ -263,6 +264,7 @@ public final class RaftServer extends RaftNode {
       releaseCheck.logAnnotations();
     }
     suspendIfUnreadable(() -> RequestKind.checkKnown(log.entries()));
+    convoys.beforeStoring(log.entries()); // a restore may have brought some
     if (admission.isWaiting()) {
       trace("has an empty disk, and waits until an operator adds or replaces it");
     }
@@ -352,6 +354,7 @@ public final class RaftServer extends RaftNode {
     }
     transfer.endOfTurn();
     reads.endOfTurn();
+    convoys.endOfTurn();
     catchUp.endOfTurn();
     digests.endOfTurn();
     snapshots.endOfTurn();
@@ -420,6 +423,7 @@ public final class RaftServer extends RaftNode {
       observeTerm(request.term());
       if (request.term() == currentTerm) { // or it would help to commit what it cannot apply
         RequestKind.checkKnown(rest.entries());
+        convoys.beforeStoring(rest.entries());
       }
       super.onAppendEntries(sender, rest);
       membership.readLogAfter(rest.prevLogIndex());

@@ -3,6 +3,7 @@ package dev.understudy.raft;
 import dev.understudy.cluster.ValueCodec;
 import dev.understudy.cluster.internal.CodecAccess;
 import dev.understudy.cluster.internal.TypedKey;
+import dev.understudy.cluster.internal.codec.Packed;
 import dev.understudy.forms.internal.Evolution;
 import dev.understudy.forms.internal.FormCatalog;
 import dev.understudy.raft.Releases.Forms;
@@ -78,9 +79,12 @@ final class Readings<C, S> {
   }
 
   C read(Command command, Consumer<String> onLoss) {
-    String json = Encoding.unpack(command);
-    return Objects.requireNonNull(
-        commands.read(formOf(command), List.of(json), onLoss), "the command is null");
+    Optional<C> packed = key.equals(command.key())
+        ? Packed.read(CodecAccess.of(commandCodec), Encoding.unpack(command))
+        : Optional.empty();
+    return packed.orElseGet(() -> Objects.requireNonNull(
+        commands.read(formOf(command), List.of(Encoding.jsonIn(command)), onLoss),
+        "the command is null"));
   }
 
   /** A command that names a known form, so that no later release has to guess. */

@@ -319,6 +319,12 @@ final class Releases {
     }
   }
 
+  /** True if every voter has the commands of this member. */
+  boolean haveSameCommands() {
+    return formsOf(raft.voters, Forms::commands).values().stream()
+        .allMatch(own.last().commands()::equals);
+  }
+
   /** The request as it enters the log. Throws a RefusedException if a voter could not read it. */
   Request admit(Request request) {
     if (own == null) {

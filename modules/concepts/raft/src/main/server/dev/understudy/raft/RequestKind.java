@@ -2,6 +2,7 @@ package dev.understudy.raft;
 
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.SessionMessage.Stamped;
+import dev.understudy.cluster.internal.Convoy;
 import dev.understudy.raft.EncodedMachine.Unreadable;
 import dev.understudy.raft.RaftMessage.Entry;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Optional;
 enum RequestKind {
   COMMAND(""), // has a stamp, unless a RaftNode wrote the entry
   ONCE("raft once"), // a command that is never retried, and needs no session
+  CONVOY(Convoy.WISH), // several commands, after a stamp
   REFUSAL("raft refusal"), // has the reason; with a stamp if a command was refused
   MEMBERS("raft members"), // has a Configuration
   EXPIRY("raft expiry"), // its sequence is the index up to which sessions expire
@@ -45,8 +47,8 @@ enum RequestKind {
       }
     }
     String rest = afterStamp(request);
-    if (rest.equals(REFUSAL.wish)) {
-      return REFUSAL;
+    if (rest.equals(CONVOY.wish) || rest.equals(REFUSAL.wish)) {
+      return rest.equals(CONVOY.wish) ? CONVOY : REFUSAL;
     }
     if (rest.startsWith(CHANGE.wish) || rest.startsWith(EXPORT.wish)) {
       return rest.startsWith(CHANGE.wish) ? CHANGE : EXPORT;
@@ -71,7 +73,7 @@ enum RequestKind {
 
   /** True for what a client wants applied. */
   static boolean isCommand(Request request) {
-    return of(request) == COMMAND || of(request) == ONCE;
+    return of(request) == COMMAND || of(request) == ONCE || of(request) == CONVOY;
   }
 
   /** The stamp of a request, for {@link Sessions}. */

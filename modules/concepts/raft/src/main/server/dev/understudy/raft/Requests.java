@@ -77,6 +77,10 @@ final class Requests {
       raft.host.send(request.client(), new Busy(request.sequence(), 1));
       return;
     }
+    if (stamp.isPresent() && isConvoy(sent)) {
+      onConvoy(sent, stamp);
+      return;
+    }
     boolean isReadOnly = request.command().isReadOnly();
     Optional<String> objection = Optional.empty();
     try {
@@ -105,6 +109,29 @@ final class Requests {
     }
   }
 
+  /** After a refusal the client sends each command alone, and learns the reason for that one. */
+  private void onConvoy(Request sent, Optional<Long> stamp) {
+    unanswered.put(sent.client(), sent.sequence());
+    Convoys.Admitted convoy;
+    try {
+      convoy = raft.convoys.admit(sent);
+    } catch (Throwable thrown) {
+      refuse(sent, stamp, EncodedMachine.describe(thrown));
+      return;
+    }
+    if (convoy.isReadOnly() || !raft.logLimit.hasRoomForRefusal()) {
+      Answer ofWrite = unrecordedRefusal();
+      raft.reads.answer(sent, () -> {
+        unanswered.remove(sent.client(), sent.sequence());
+        return convoy.query(ofWrite).to(sent, raft.position());
+      });
+    } else if (raft.logLimit.cause().isPresent()) {
+      refuse(sent, stamp, raft.logLimit.cause().get());
+    } else {
+      raft.convoys.propose(convoy);
+    }
+  }
+
   static String tooLong(int length) {
     return "the command has " + length + " characters, more than the " + LONGEST_COMMAND
         + " allowed: split it";
@@ -116,14 +143,16 @@ final class Requests {
       raft.refuse(request, reason);
     } else if (!raft.logLimit.hasRoomForRefusal()) {
       unanswered.remove(request.client());
-      Answer unknown =
-          Answer.forgotten("there is no room to record a refusal, so another leader may"
-              + " still apply the command: " + raft.logLimit.cause().orElseThrow());
-      raft.host.send(request.client(), unknown.to(request, raft.position()));
+      raft.host.send(request.client(), unrecordedRefusal().to(request, raft.position()));
     } else {
       String wish = RequestKind.REFUSAL.stamped(stamp.get());
       raft.propose(new Request(request.client(), request.sequence(), Encoding.pack(reason), wish));
     }
+  }
+
+  private Answer unrecordedRefusal() {
+    return Answer.forgotten("there is no room to record a refusal, so another leader may"
+        + " still apply the command: " + raft.logLimit.cause().orElse(""));
   }
 
   private Answer read(Request request) {
@@ -183,6 +212,8 @@ final class Requests {
       case MEMBERS -> once(request, index, () -> Answer.done(Encoding.unpack(request.command())));
       case REFUSAL ->
         once(request, index, () -> Answer.refused(Encoding.unpack(request.command())));
+      case CONVOY ->
+        raft.convoys.withReads(request, once(request, index, () -> execute(request, index)));
       case COMMAND, CHANGE, EXPORT -> once(request, index, () -> execute(request, index));
     };
   }
@@ -192,7 +223,14 @@ final class Requests {
       return raft.sessions.leases.apply(request.command());
     }
     raft.retention.onCommand();
-    return raft.withdrawals.answerAt(index).orElseGet(() -> raft.machine.apply(request));
+    return raft.withdrawals
+        .answerAt(index)
+        .orElseGet(
+            () -> isConvoy(request) ? raft.convoys.apply(request) : raft.machine.apply(request));
+  }
+
+  private static boolean isConvoy(Request request) {
+    return RequestKind.of(request) == RequestKind.CONVOY;
   }
 
   private boolean isForLease(Request request) {

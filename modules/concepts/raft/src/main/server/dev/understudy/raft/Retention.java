@@ -39,6 +39,7 @@ final class Retention {
     raft.releaseCheck.checkFolder(writers, snapshotForm);
     stored.stream() // a constructor may refuse a command although its form is the same
         .filter(request -> readings.number > 0 || !request.command().key().equals(readings.key))
+        .flatMap(request -> Convoys.commandsIn(request).stream())
         .forEach(raft.machine::read);
     if (!stored.isEmpty() || raft.commitIndex > 0) {
       raft.releases.latest().last().flatMap(readings::missingRule).ifPresent(why -> {

@@ -45,6 +45,7 @@ final class Snapshots {
   private Position last = Position.NONE; // of the newest snapshot
   private long snapshotBytes;
   private long appliedBytes; // of the entries since then
+  private long inConvoys; // the commands since then that came in convoys
   private List<Piece> kept; // that snapshot, or the initial state; null in a small store
   private boolean isKeptTwice; // it is large, and in the heap until its file is written
 
@@ -68,6 +69,10 @@ final class Snapshots {
     long bytes = Followers.bytes(request);
     appliedBytes += bytes;
     raft.logLimit.onApplied(bytes);
+  }
+
+  void countInConvoy(int commands) {
+    inConvoys += commands;
   }
 
   long bytes() {
@@ -133,13 +138,12 @@ final class Snapshots {
     boolean yields = hintHeardAt != null && raft.isWithin(2 + rank, hintHeardAt);
     double share = isSmall() || snapshotBytes >= LARGE ? 1 : 32.0 / (32 + rank);
     boolean isDue = appliedBytes - (yields ? interval / 2 : 0) >= share * interval
-        || raft.commitIndex - last.index() >= share * raft.options.snapshotEvery();
+        || Math.max(raft.commitIndex - last.index(), inConvoys)
+            >= share * raft.options.snapshotEvery();
     if (raft.commitIndex == last.index() || !(isDue || isOwed || !demands.isEmpty())) {
       return;
     }
-    // The tail is written again with the snapshot, and a longer one than that costs more to send.
-    long tail = Math.max(interval / 16, Math.min(interval / 4, snapshotBytes));
-    long start = startOfTail(Math.min(tail, LONGEST_TAIL));
+    long start = startOfLog(interval);
     boolean isOverdue = appliedBytes / MOST_INTERVALS >= interval;
     BooleanSupplier mayCompact =
         () -> !demands.isEmpty() || isOverdue || !raft.catchUp.isAwaited(start);
@@ -272,8 +276,22 @@ final class Snapshots {
     }
   }
 
-  /** Keeps some entries that the snapshot covers, for followers that are only a little behind. */
-  private long startOfTail(long mostBytes) {
+  /**
+   * Keeps some entries that the snapshot covers, for followers that are only a little behind. This tail
+   * is written again with the snapshot, so it is short unless that costs little or a follower needs
+   * more. A longer one than the snapshot would cost more to send.
+   */
+  private long startOfLog(long interval) {
+    long start = startOfTail(interval / 16);
+    boolean isNeeded =
+        raft.isLeader() && raft.matchIndex.values().stream().anyMatch(stored -> stored <= start);
+    return isSmall() || isNeeded
+        ? Math.min(start, startOfTail(Math.min(interval / 4, snapshotBytes)))
+        : start;
+  }
+
+  private long startOfTail(long length) {
+    long mostBytes = Math.min(length, LONGEST_TAIL);
     long middle = (last.index() + raft.commitIndex + 1) / 2;
     long start = raft.commitIndex;
     for (long bytes = 0; start > middle && bytes < mostBytes; start--) {
@@ -347,6 +365,7 @@ final class Snapshots {
     isKeptTwice = snapshotBytes > MAX_IN_HEAP;
     kept = raft.isKeyValueStore && !isKeptTwice ? null : pieces;
     appliedBytes = bytesSince;
+    inConvoys = 0;
     raft.membership.beginAt(last.index(), header.members());
   }
 

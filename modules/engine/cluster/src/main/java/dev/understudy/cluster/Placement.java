@@ -1,5 +1,6 @@
 package dev.understudy.cluster;
 
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
@@ -100,6 +101,19 @@ public interface Placement {
   /** The version of this library on each member, when it was last heard. */
   default SortedMap<String, String> versions() {
     return Collections.emptySortedMap();
+  }
+
+  /** The highest format level that all members are known to work with. */
+  default int commonFormatLevel() {
+    return 1;
+  }
+
+  /** Records durably that the folder of this process's member needs the highest format level. */
+  default void raiseFormatLevel() {}
+
+  /** The context on which messages from other processes arrive, if a node may share its event loop. */
+  default Optional<Context> networkContext() {
+    return Optional.empty();
   }
 
   /** The processes to which this one's messages are dropped. */

@@ -50,7 +50,7 @@ final class Directory {
         .or(() -> Optional.ofNullable(guests.get(process)));
   }
 
-  /** True if the last message of this process said so. One of release 0.3 reads only JSON. */
+  /** True if the last message of this process said so. */
   boolean readsBinary(String process) {
     return binary.contains(process);
   }

@@ -19,6 +19,14 @@ import java.util.random.RandomGenerator;
 final class IdentityFile {
   static final String NAME = "identity.json";
   static final String OWNER = "owner"; // in the folder of the journal, which may be copied alone
+
+  /**
+   * Follows the protocol's name once the journal may have records of format level 2. Releases up to
+   * 1.6.0 know no level of a folder, but they refuse another protocol, and quote it, before they write.
+   */
+  private static final String RAISED = " in a format that needs Understudy 2.0.0 or later";
+
+  private static final String PROTOCOL = "protocol";
   private static final RecordCodec CODEC = new RecordCodec();
 
   private IdentityFile() {}
@@ -90,8 +98,10 @@ final class IdentityFile {
 
   private static Optional<FolderIdentity> read(Path folder) {
     try {
-      byte[] bytes = TemporaryFiles.whenFree(() -> Files.readAllBytes(folder.resolve(NAME)));
-      JsonObject json = JsonSeal.opened(bytes);
+      JsonObject json = contentOf(folder);
+      if (json.getValue(PROTOCOL) instanceof String protocol) {
+        json.put(PROTOCOL, protocol.replace(RAISED, ""));
+      }
       if (!json.containsKey("vote")) { // it is older than votes
         json.put("vote", new JsonObject(CODEC.encode(Agreement.Vote.NONE)));
       }
@@ -105,9 +115,28 @@ final class IdentityFile {
     } catch (IllegalArgumentException damaged) {
       throw new Admission.Unfit(Admission.DAMAGED);
     } catch (IOException failed) {
-      throw new UncheckedIOException(
-          "cannot read " + folder.resolve(NAME) + ": " + FileFailure.reason(failed), failed);
+      throw unreadable(folder, failed);
     }
+  }
+
+  /** True if the folder says that it needs format level 2. Call {@link #examine} first. */
+  static boolean isRaised(Path folder) {
+    try {
+      return contentOf(folder).getString(PROTOCOL).endsWith(RAISED);
+    } catch (NoSuchFileException none) {
+      return false;
+    } catch (IOException failed) {
+      throw unreadable(folder, failed);
+    }
+  }
+
+  private static JsonObject contentOf(Path folder) throws IOException {
+    return JsonSeal.opened(TemporaryFiles.whenFree(() -> Files.readAllBytes(folder.resolve(NAME))));
+  }
+
+  private static UncheckedIOException unreadable(Path folder, IOException cause) {
+    return new UncheckedIOException(
+        "cannot read " + folder.resolve(NAME) + ": " + FileFailure.reason(cause), cause);
   }
 
   /** The identities of the other members in the same cluster folder: witnesses that need not run. */
@@ -129,6 +158,12 @@ final class IdentityFile {
   }
 
   static void write(Path folder, FolderIdentity identity) {
-    WholeFile.write(folder.resolve(NAME), JsonSeal.sealed(CODEC.encode(identity)));
+    write(folder, identity, false);
+  }
+
+  static void write(Path folder, FolderIdentity identity, boolean isRaised) {
+    JsonObject json = new JsonObject(CODEC.encode(identity))
+        .put(PROTOCOL, identity.protocol() + (isRaised ? RAISED : ""));
+    WholeFile.write(folder.resolve(NAME), JsonSeal.sealed(json.toBuffer()));
   }
 }

@@ -76,7 +76,7 @@ class SecurityRealTimeTest {
   }
 
   @Test
-  @DisplayName("A process gets binary messages only while it says that it reads them")
+  @DisplayName("A process gets binary messages only while it says that it reads format level 2")
   void formOfAnswers() throws InterruptedException {
     ClusterFile file = ClusterFile.read(cluster);
     JoinOptions guest = JoinOptions.guest(file, BusPlacement.Knock.class);
@@ -90,9 +90,9 @@ class SecurityRealTimeTest {
           codec.encode(new Envelope(1, guest.name(), "athens", 0, new BusPlacement.Knock()));
       List<Boolean> forms = new ArrayList<>(); // of the answers in order, without repetitions
       while (forms.size() < 3) { // a knock may be lost
-        String header = forms.size() == 1 ? "binary" : "none, as in release 0.3";
-        var unused =
-            bus.write("athens", knock, Map.of("card", bus.address().toString(), header, ""));
+        String version = forms.size() == 1 ? LibraryVersion.OWN_HEADER : "1.6.0 1 1";
+        var unused = bus.write(
+            "athens", knock, Map.of("card", bus.address().toString(), "version", version));
         Buffer answer = answers.poll(1, TimeUnit.SECONDS);
         if (answer != null
             && (forms.isEmpty() || forms.get(forms.size() - 1) != EnvelopeJson.isBinary(answer))) {

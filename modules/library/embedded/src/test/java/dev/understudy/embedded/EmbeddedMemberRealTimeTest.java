@@ -261,11 +261,12 @@ class EmbeddedMemberRealTimeTest {
       "A damaged folder gives the commands before the damage only on demand, and stays as it is")
   void damaged() throws IOException {
     EmbeddedMember<Integer, Integer> athens = start(member("athens"));
-    List.of(1, 20, 7654321, 300).forEach(added -> athens.submit(added).await());
+    List.of(1, 20, 0x74cbb1, 300).forEach(added -> athens.submit(added).await());
     athens.close().await();
     Path file = data.resolve("athens/journal/wal-0000000000000001.log");
-    String damaged =
-        Files.readString(file, StandardCharsets.ISO_8859_1).replace("7654321", "7654320");
+    String packed =
+        new String(new byte[] {0x74, (byte) 0xcb, (byte) 0xb1}, StandardCharsets.ISO_8859_1);
+    String damaged = Files.readString(file, StandardCharsets.ISO_8859_1).replace(packed, "bad");
     Files.writeString(file, damaged, StandardCharsets.ISO_8859_1);
 
     assertThatThrownBy(member("athens")::salvage)

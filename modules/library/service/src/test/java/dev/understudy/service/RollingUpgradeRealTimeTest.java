@@ -1,9 +1,12 @@
 package dev.understudy.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.distributed.ClusterFile;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -23,6 +27,7 @@ import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -108,7 +113,7 @@ class RollingUpgradeRealTimeTest {
   @ParameterizedTest
   @ValueSource(strings = {"raft", "replication", RollingProcess.APPLICATION})
   @DisplayName("Members are upgraded and rolled back one by one, and no write fails or is lost")
-  void forwardAndBack(String runs) {
+  void forwardAndBack(String runs) throws IOException {
     protocol = runs;
     Logger.getLogger("").addHandler(log);
     VERTX.setLevel(Level.OFF); // a bus can hide the broken connections of only one class loader
@@ -119,9 +124,16 @@ class RollingUpgradeRealTimeTest {
     List.of("old client", "new client").forEach(this::keepWriting);
     awaitWrites();
 
-    roll("upgrade", TODAY);
-    roll("restart", TODAY);
-    roll("rollback", last);
+    if (isApplication()) { // whose members store convoys once the last of them is upgraded
+      roll("upgrade of two", TODAY, NAMES.subList(0, 2));
+      roll("rollback", last, NAMES.subList(0, 2));
+      roll("upgrade", TODAY, NAMES);
+      checkRefusedByLastRelease();
+    } else {
+      roll("upgrade", TODAY, NAMES);
+      roll("restart", TODAY, NAMES);
+      roll("rollback", last, NAMES);
+    }
 
     isWriting = false;
     writers.forEach(CompletableFuture::join);
@@ -135,9 +147,9 @@ class RollingUpgradeRealTimeTest {
    * it needs the other release's snapshot. Each release leads the other: replication begins with the
    * leader athens, and in Raft each member takes over after its start.
    */
-  private void roll(String what, ClassLoader release) {
+  private void roll(String what, ClassLoader release, List<String> names) {
     longestWaitNanos.set(0);
-    for (String name : NAMES) {
+    for (String name : names) {
       boolean isIrreplaceable = protocol.equals("replication") && name.equals("athens");
       order(name, "close", "");
       running.remove(name);
@@ -159,6 +171,31 @@ class RollingUpgradeRealTimeTest {
     }
     System.out.println(protocol + ", " + what + ": the longest write took "
         + longestWaitNanos.get() / 1_000_000 + " ms");
+  }
+
+  /** The leader and a follower mark their folders in different places. */
+  private void checkRefusedByLastRelease() throws IOException {
+    for (String name : NAMES.subList(1, 3)) {
+      order(name, "close", "");
+      Map<Path, String> before = filesIn(data.resolve(name));
+      assertThatThrownBy(() -> start(name, last, "start"))
+          .hasMessageContaining("needs Understudy 2.0.0 or later");
+      order(name, "close", "");
+      assertThat(filesIn(data.resolve(name))).isEqualTo(before);
+      start(name, TODAY, "start");
+      until(() -> order(name, "ready", "").equals("true"));
+      awaitWrites();
+    }
+  }
+
+  private static Map<Path, String> filesIn(Path folder) throws IOException {
+    Map<Path, String> files = new TreeMap<>();
+    try (Stream<Path> paths = Files.walk(folder)) {
+      for (Path file : paths.filter(Files::isRegularFile).toList()) {
+        files.put(file, Files.readString(file, StandardCharsets.ISO_8859_1));
+      }
+    }
+    return files;
   }
 
   private void checkMember(String name, boolean isNew) {

@@ -1,12 +1,22 @@
 package dev.understudy.testkit;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.understudy.chaos.Sometimes;
+import dev.understudy.chaos.Subject;
+import dev.understudy.chaos.Subject.Play;
+import dev.understudy.cluster.Cluster;
+import dev.understudy.cluster.Outcome;
+import dev.understudy.raft.RaftServer;
 import dev.understudy.raft.StateMachine;
+import dev.understudy.testkit.MachineChaos.Answer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,6 +60,31 @@ class MachineChaosTest {
   @DisplayName("A correct machine passes, also if it refuses commands")
   void correct() {
     chaos(Numbers::new).run(Integer.getInteger("understudy.chaos.seeds", 3));
+  }
+
+  @Test
+  @DisplayName(
+      "In the runs with convoys, three commands share an entry and one is refused by itself")
+  void together() {
+    List<List<Answer<Integer, Integer>>> told = new ArrayList<>();
+    Subject subject = new MachineSubject<Integer, Integer, List<Integer>>(
+            Numbers::new,
+            random -> 1,
+            Map.of(),
+            Map.of("is told", answers -> told.add(List.copyOf(answers))),
+            null)
+        .inConvoys();
+    try (Cluster cluster = Cluster.simulated(1)) {
+      Play play = subject.start(cluster, List.of("athens", "byzantium", "cyrene"), new Sometimes());
+      String leader = cluster.awaitLeader();
+      long before = cluster.read(leader, RaftServer.class, RaftServer::status).lastIndex();
+      Stream.of("5", "0", "7").forEach(json -> play.act(new MachineSubject.Submit(json, false)));
+      play.judge(List.of(leader));
+      assertThat(told.get(2).stream().map(answer -> answer.outcome() instanceof Outcome.Ok))
+          .containsExactly(true, false, true);
+      assertThat(cluster.read(leader, RaftServer.class, RaftServer::status).lastIndex())
+          .isEqualTo(before + 1);
+    }
   }
 
   record User(

@@ -2,6 +2,7 @@ package dev.understudy.cluster.internal.journal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.understudy.cluster.internal.Convoy;
 import dev.understudy.cluster.internal.codec.RecordSerializer;
 import dev.understudy.cluster.internal.codec.RecordWalk;
 import io.vertx.core.buffer.Buffer;
@@ -207,7 +208,7 @@ public final class WalContent {
   private String line(String kind, Buffer record) {
     try {
       return kind + " " + nameOf(record) + " "
-          + new String(codec.asJson(valueOf(record).getBytes()), UTF_8);
+          + new String(codec.asJson(valueOf(record).getBytes(), Convoy::readable), UTF_8);
     } catch (IOException wrong) {
       throw new IllegalArgumentException(
           kind + " of the journal is no record: " + wrong.getMessage(), wrong);

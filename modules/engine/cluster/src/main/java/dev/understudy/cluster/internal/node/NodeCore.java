@@ -44,10 +44,32 @@ public final class NodeCore {
   private volatile Guest guest;
   private Guest asGuest;
   private volatile TraceEvent.RoleChanged tracedRole;
+  private volatile boolean sharesNetworkLoop;
+  private volatile boolean sendsConvoys;
 
   public NodeCore(Node verticle, NodeHooks hooks) {
     this.verticle = verticle;
     this.hooks = hooks;
+  }
+
+  // Before the start
+
+  /** Lets the node run on the event loop of its process's network, which it must never block for long. */
+  public void shareNetworkLoop() {
+    sharesNetworkLoop = true;
+  }
+
+  public boolean sharesNetworkLoop() {
+    return sharesNetworkLoop;
+  }
+
+  /** Lets a concurrent client send the commands of a state machine in convoys, to a {@code RaftServer}. */
+  public void sendConvoys() {
+    sendsConvoys = true;
+  }
+
+  public boolean sendsConvoys() {
+    return sendsConvoys;
   }
 
   // Starting
