@@ -1,9 +1,9 @@
 package dev.understudy.raft;
 
 import dev.understudy.cluster.ClientMessage.Request;
-import dev.understudy.cluster.internal.Convoy;
-import dev.understudy.cluster.internal.Convoy.End;
-import dev.understudy.cluster.internal.Convoy.Result;
+import dev.understudy.cluster.internal.codec.Convoy;
+import dev.understudy.cluster.internal.codec.Convoy.End;
+import dev.understudy.cluster.internal.codec.Convoy.Result;
 import dev.understudy.cluster.internal.control.EngineAccess;
 import dev.understudy.raft.EncodedMachine.Decoded;
 import dev.understudy.raft.RaftMessage.Entry;

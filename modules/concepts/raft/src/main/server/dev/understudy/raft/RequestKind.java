@@ -2,7 +2,7 @@ package dev.understudy.raft;
 
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.SessionMessage.Stamped;
-import dev.understudy.cluster.internal.Convoy;
+import dev.understudy.cluster.internal.codec.Convoy;
 import dev.understudy.raft.EncodedMachine.Unreadable;
 import dev.understudy.raft.RaftMessage.Entry;
 import java.util.List;

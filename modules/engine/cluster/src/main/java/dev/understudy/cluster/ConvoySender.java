@@ -2,8 +2,8 @@ package dev.understudy.cluster;
 
 import dev.understudy.cluster.Client.Call;
 import dev.understudy.cluster.Outcome.Cause;
-import dev.understudy.cluster.internal.Convoy;
 import dev.understudy.cluster.internal.TypedKey;
+import dev.understudy.cluster.internal.codec.Convoy;
 import dev.understudy.cluster.internal.codec.Packed;
 import dev.understudy.storage.Command;
 import io.vertx.core.Promise;

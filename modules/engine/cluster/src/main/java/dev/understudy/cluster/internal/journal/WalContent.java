@@ -2,7 +2,7 @@ package dev.understudy.cluster.internal.journal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.understudy.cluster.internal.Convoy;
+import dev.understudy.cluster.internal.codec.Convoy;
 import dev.understudy.cluster.internal.codec.RecordSerializer;
 import dev.understudy.cluster.internal.codec.RecordWalk;
 import io.vertx.core.buffer.Buffer;

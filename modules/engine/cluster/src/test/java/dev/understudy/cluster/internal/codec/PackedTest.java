@@ -6,7 +6,6 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.understudy.cluster.TypeRules;
 import dev.understudy.cluster.ValueCodec;
 import dev.understudy.cluster.internal.CodecAccess;
-import dev.understudy.cluster.internal.Convoy;
 import dev.understudy.forms.internal.FormCodec;
 import java.util.Arrays;
 import java.util.List;

@@ -1,8 +1,8 @@
-package dev.understudy.cluster.internal;
+package dev.understudy.cluster.internal.codec;
 
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Placement;
-import dev.understudy.cluster.internal.codec.Packed;
+import dev.understudy.cluster.internal.TypedKey;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
