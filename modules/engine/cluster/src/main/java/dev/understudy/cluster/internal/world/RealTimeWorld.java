@@ -154,7 +154,16 @@ abstract sealed class RealTimeWorld implements ClusterWorld permits LocalWorld, 
   public <T> Future<T> offload(String node, Vertx home, Supplier<T> work) {
     WorkerExecutor worker =
         home.createSharedWorkerExecutor("understudy-offload-" + node, 1, 1, TimeUnit.HOURS);
-    return worker.executeBlocking(work::get, false).andThen(done -> worker.close());
+    Context caller = home.getOrCreateContext();
+    Promise<T> done = Promise.promise();
+    // Not through the future of Vert.x, which throws on the worker if the node's loop has ended.
+    worker.executeBlocking(
+        () -> {
+          Future<T> result = Future.succeededFuture().map(now -> work.get());
+          return CallingVerticle.runOn(caller, () -> done.handle(result));
+        },
+        false);
+    return done.future().andThen(ended -> worker.close());
   }
 
   @Override
