@@ -2,12 +2,18 @@ package dev.understudy.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.understudy.cluster.Client;
+import dev.understudy.cluster.ValueCodec;
+import dev.understudy.cluster.internal.TypedKey;
+import dev.understudy.cluster.internal.codec.Convoy;
 import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.DistributedCluster;
+import dev.understudy.distributed.JoinOptions;
 import dev.understudy.raft.RaftBackup;
 import dev.understudy.raft.RaftClient;
 import dev.understudy.raft.RefusedException;
 import dev.understudy.raft.StateMachine;
+import dev.understudy.storage.Command;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -16,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -106,6 +113,30 @@ class ConvoyRealTimeTest {
     start("two").close().await();
     assertThat(identityIn("two")).contains(MARK);
     assertThat(start("two").submit(new Note("a")).await()).isEqualTo(3);
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName(
+      "A leader takes no convoy while it has not heard one member, whatever a client believes")
+  void memberNotHeard() throws IOException {
+    ClusterFile list = ClusterFile.local(
+        "letters", Duration.ofSeconds(1), List.of("athens", "byzantium", "cyrene"), 0);
+    MemberBuilder three = cluster.members(
+        list.members().entrySet().stream().map(Object::toString).collect(Collectors.joining(",")));
+    for (String name : List.of("athens", "byzantium")) {
+      three.name(name).folder(data.resolve(name)).start(vertx, new Letters()).await();
+    }
+    assertThat(three.connect(vertx, Letters.class).await().submit(new Note("a")).await())
+        .isEqualTo(1);
+    Client client = DistributedCluster.join(vertx, JoinOptions.guest(list))
+        .compose(here -> here.deploy(Client.concurrent(Duration.ofMinutes(4), 0)))
+        .await();
+    Command convoy = new Command.Put(
+        TypedKey.of(ValueCodec.of(Note.class).form()), Convoy.join(List.of("{\"text\":\"b\"}")));
+    assertThat(client.execute(convoy, Convoy.WISH).await().toString())
+        .contains("send each command alone");
+    assertThat(identityIn("athens") + identityIn("byzantium")).doesNotContain(MARK);
   }
 
   private EmbeddedMember<Note, Integer> start(String folder) {
