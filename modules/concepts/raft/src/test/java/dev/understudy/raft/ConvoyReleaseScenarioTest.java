@@ -18,6 +18,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Convoys while the members run different releases of an application. */
+@SuppressWarnings("SameNameButDifferent") // the releases of a record have one name
 class ConvoyReleaseScenarioTest {
   abstract static class Till<C> implements StateMachine<C, Long, Long> {
     long cents;

@@ -50,7 +50,11 @@ class PackedTest {
 
   static final class WithCodec implements Supplier<Order> {
     static final TypeRules TYPES = TypeRules.defaults()
-        .codec(Size.class, Integer.class, Enum::ordinal, at -> Size.values()[at]);
+        .codec(
+            Size.class,
+            Boolean.class,
+            Size.LARGE::equals,
+            isLarge -> isLarge ? Size.LARGE : Size.SMALL);
 
     @Override
     public Order get() {
@@ -88,7 +92,7 @@ class PackedTest {
     Stream.of(new Weights(Map.of("a", 0.5)), new Renamed("a"), new Loud("\ud800"), null)
         .forEach(order -> assertThat(Packed.write(codec, order)).isEqualTo(codec.encode(order)));
     ValueCodec<Order> own = ValueCodec.ofArgument(WithCodec.class, Supplier.class, 0);
-    assertThat(Packed.write(CodecAccess.of(own), new WithCodec().get())).contains("\"size\":1");
+    assertThat(Packed.write(CodecAccess.of(own), new WithCodec().get())).contains("\"size\":true");
   }
 
   @Test
