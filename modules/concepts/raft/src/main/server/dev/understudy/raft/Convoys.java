@@ -94,7 +94,8 @@ final class Convoys {
   Answer withReads(Request entry, Answer answer) {
     Optional<Admitted> own = admitted(entry);
     own.ifPresent(convoy -> uncommitted.remove(entry.client()));
-    return own.filter(convoy -> !convoy.reads().isEmpty() && answer.kind() == Answer.Kind.DONE)
+    return own.filter(convoy -> !convoy.reads().isEmpty())
+        .filter(convoy -> answer.kind() == Answer.Kind.DONE && answer.length() <= MAX_RESULTS)
         .map(convoy -> run(convoy.reads(), Convoy.resultsIn(answer.text()), Decoded::query))
         .orElse(answer);
   }
@@ -150,18 +151,27 @@ final class Convoys {
   private static Answer run(
       SortedMap<Integer, Decoded> commands, List<Result> results, Function<Decoded, Answer> how) {
     long length = results.stream().mapToLong(result -> result.text().length()).sum();
+    int last = 0;
     for (int place : commands.keySet()) {
-      if (length > MAX_RESULTS) {
-        break;
-      }
-      Answer answer = how.apply(commands.get(place));
-      results.set(place, resultOf(answer));
-      length += answer.length();
-      if (length > MAX_RESULTS) { // a result that can just be sent alone must not fail the others
-        Answer all = EncodedMachine.sendable(() -> Convoy.answerOf(results));
-        results.set(place, resultOf(all.kind() == Answer.Kind.DONE ? answer : all));
+      if (length <= MAX_RESULTS) {
+        Answer answer = how.apply(commands.get(place));
+        results.set(place, resultOf(answer));
+        length += answer.length();
+        last = place;
       }
     }
+    Answer all = EncodedMachine.sendable(Answer.done(Convoy.answerOf(results)));
+    if (all.kind() == Answer.Kind.DONE) {
+      return all;
+    }
+    results.set(last, resultOf(all)); // only the last result can be that long
+    return Answer.done(Convoy.answerOf(results));
+  }
+
+  /** The answer to a convoy with another one in place of its long result. */
+  static Answer withoutLongResult(Answer answer, Answer instead) {
+    List<Result> results = Convoy.resultsIn(answer.text());
+    results.replaceAll(it -> it.text().length() > MAX_RESULTS ? resultOf(instead) : it);
     return Answer.done(Convoy.answerOf(results));
   }
 

@@ -71,7 +71,7 @@ final class EncodedMachine<C, R, S> {
     }
   }
 
-  /** A command of a convoy. Run it only once, because the machine may keep or change it. */
+  /** A command of a convoy. Run it only once, and check that the answer is {@link #sendable}. */
   interface Decoded {
     boolean isReadOnly();
 
@@ -137,7 +137,7 @@ final class EncodedMachine<C, R, S> {
 
   /** What the machine throws is the same on every member, and only an answer, or a LocalError. */
   Answer apply(Request request) {
-    return apply(read(request), request, encoding);
+    return sendable(apply(read(request), request, encoding));
   }
 
   /** Throws like {@link #read}. */
@@ -166,20 +166,27 @@ final class EncodedMachine<C, R, S> {
     } catch (Throwable thrown) { // also checked exceptions, which other languages throw freely
       return ApplyFailure.answerTo(thrown);
     }
-    return sendable(() -> ofResult.writeResult().apply(result));
+    try {
+      return Answer.done(ofResult.writeResult().apply(result));
+    } catch (Throwable unwritable) {
+      return appliedBut(unwritable);
+    }
   }
 
-  /** The answer with this result of a command that was applied, or the reason why it cannot be sent. */
-  static Answer sendable(Supplier<String> result) {
+  /** This answer, or one that says why it cannot be sent. */
+  static Answer sendable(Answer answer) {
     try {
-      String text = result.get();
-      if (text != null && text.length() > ALWAYS_FITS) {
-        MESSAGES.encode(new Done(Long.MAX_VALUE, text)); // throws if it could not be sent
+      if (answer.length() > ALWAYS_FITS) {
+        MESSAGES.encode(new Done(Long.MAX_VALUE, answer.text()));
       }
-      return Answer.done(text);
+      return answer;
     } catch (Throwable unwritable) {
-      return Answer.forgotten("the command was applied, but: " + describe(unwritable));
+      return appliedBut(unwritable);
     }
+  }
+
+  private static Answer appliedBut(Throwable unwritable) {
+    return Answer.forgotten("the command was applied, but: " + describe(unwritable));
   }
 
   Answer query(Request request) {

@@ -191,6 +191,19 @@ class ConvoyScenarioTest {
   }
 
   @Test
+  @Tag("thorough")
+  @DisplayName("A retry gets the other results if one was too long to be remembered")
+  void forgottenResult() {
+    start(1, Client.DEADLINE);
+    String leader = cluster.awaitLeader();
+    List<Future<String>> calls = submit(List.of(COUNT, new Echo(9 << 20), COUNT));
+    cluster.runUntil(() -> machines.get(leader).count > 0);
+    cluster.crash(leader); // with its answer
+    assertThat(results(calls)).containsExactly("1", null, "3");
+    assertThat(calls.get(1).cause()).hasMessageContaining("no longer known");
+  }
+
+  @Test
   @DisplayName("In an outage 128 commands are in doubt, as without convoys, and no other is sent")
   void outage() {
     start(1, Duration.ofSeconds(2));
