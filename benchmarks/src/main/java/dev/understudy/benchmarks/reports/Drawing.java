@@ -62,7 +62,10 @@ final class Drawing {
   int bars(int top, String heading, List<Bar> bars) {
     int left =
         24 + 8 * bars.stream().mapToInt(bar -> bar.label().length()).max().orElse(0);
-    double scale = (430 - left)
+    int longestFigure =
+        bars.stream().mapToInt(bar -> bar.figure().text().length()).max().orElse(0);
+    int right = Math.min(430, WIDTH - 24 - 8 * longestFigure);
+    double scale = (right - left)
         / bars.stream().mapToDouble(bar -> bar.figure().high()).max().orElse(1);
     text(12, top, "start", "bold", heading);
     int y = top;
