@@ -81,7 +81,6 @@ class ReleasedCourseTest {
   @DisplayName("The notebooks of the last release still run")
   void notebooks() throws IOException {
     Path copies = unpack("notebooks");
-    copy(ROOT.resolve("benchmarks/results"), folder.resolve("benchmarks/results"), List.of());
     List<List<String>> today =
         NotebooksTest.notebooks().stream().map(NotebooksTest::code).toList();
     List<Path> released = NotebooksTest.in(copies).stream()
