@@ -21,11 +21,8 @@ import dev.understudy.text.Text;
 import dev.understudy.text.TextCodec;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URISyntaxException;
-import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
@@ -50,26 +47,11 @@ class ReleasedFilesTest {
   private CommandLineOnTrial lab;
 
   @BeforeEach
-  void copyFiles() throws IOException, URISyntaxException {
-    copy("version-1", folder);
-    copy("1.4.0", folder.resolve("1.4.0"));
-    copy("1.5.0", folder.resolve("1.5.0"));
+  void copyFiles() throws IOException {
+    ReleasedSamples.copy("version-1", folder);
+    ReleasedSamples.copy("1.4.0", folder.resolve("1.4.0"));
+    ReleasedSamples.copy("1.5.0", folder.resolve("1.5.0"));
     lab = new CommandLineOnTrial(folder.resolve("project"));
-  }
-
-  private void copy(String samples, Path into) throws IOException, URISyntaxException {
-    URL released = getClass().getResource("/released/" + samples);
-    Path source = Path.of(released.toURI());
-    try (Stream<Path> files = Files.walk(source)) {
-      for (Path file : files.toList()) {
-        Path target = into.resolve(source.relativize(file).toString());
-        if (Files.isDirectory(file)) {
-          Files.createDirectories(target);
-        } else {
-          Files.copy(file, target);
-        }
-      }
-    }
   }
 
   private String path(String name) {
@@ -218,13 +200,24 @@ class ReleasedFilesTest {
     }
   }
 
+  @Test
+  @DisplayName("An active-active member's snapshot with two siblings, and a third one in its log")
+  void compacted() throws IOException {
+    try (Cluster cluster = Cluster.local(folder.resolve("nodes"))) {
+      cluster.start(Blueprint.activeActive(new Siblings())::newMember, "athens");
+      cluster.crash("athens");
+      ReleasedSamples.copy("2.0.0/compacted", folder.resolve("nodes/athens"));
+      cluster.restart("athens");
+      assertThat(
+              cluster.state("athens", ActiveActiveNode.State.class).versions().get("toy"))
+          .extracting(Version::value)
+          .containsExactlyInAnyOrder("bear", "kite", "fox");
+    }
+  }
+
   private void restartOn(String sample, Cluster cluster, String node) throws IOException {
-    String journal = "wal-0000000000000001.log";
     cluster.crash(node);
-    Files.copy(
-        folder.resolve(sample).resolve(journal),
-        folder.resolve("nodes").resolve(node).resolve(journal),
-        StandardCopyOption.REPLACE_EXISTING);
+    ReleasedSamples.copy(sample, folder.resolve("nodes").resolve(node));
     cluster.restart(node);
   }
 
