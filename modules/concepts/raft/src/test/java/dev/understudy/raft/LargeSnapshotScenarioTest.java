@@ -189,6 +189,28 @@ class LargeSnapshotScenarioTest {
     }
   }
 
+  @Test
+  @DisplayName("The log keeps a long tail behind a snapshot only for a follower that needs it")
+  void tail() {
+    start(11, OPTIONS.withSnapshotBytes(4 << 20));
+    cluster.await(leader.snapshot());
+    rewriteBallast(24);
+    assertThat(cluster.await(leader.snapshot()) - leader.log.start()).isEqualTo(3);
+
+    rewriteBallast(18);
+    cluster.crash(follower.self());
+    long stored = leader.matchIndex.get(follower.self());
+    rewriteBallast(6);
+    assertThat(cluster.await(leader.snapshot())).isGreaterThanOrEqualTo(stored + 6);
+    assertThat(leader.log.start()).isLessThanOrEqualTo(stored);
+  }
+
+  private void rewriteBallast(int times) {
+    for (int i = 0; i < times; i++) {
+      cluster.await(alice.put("ballast 0", BALLAST));
+    }
+  }
+
   private RaftAdmin admin() {
     return new RaftAdmin(cluster.client("olga"), Group.CREDENTIAL);
   }
