@@ -53,4 +53,27 @@ class OffloadRealTimeTest {
       assertThat(blocked.result).succeedsWithin(LIMIT).isEqualTo("released");
     }
   }
+
+  @Test
+  @DisplayName("A job that outlives its node's event loop ends without an exception")
+  void outlives() throws InterruptedException {
+    CompletableFuture<Thread> begun = new CompletableFuture<>();
+    CompletableFuture<String> released = new CompletableFuture<>();
+    CompletableFuture<Throwable> uncaught = new CompletableFuture<>();
+    Worker late = new Worker(() -> {
+      begun.complete(Thread.currentThread());
+      return released.join();
+    });
+    try (Cluster cluster = Cluster.local()) {
+      cluster.start(() -> late, "athens");
+      assertThat(begun).succeedsWithin(LIMIT);
+    }
+    Thread thread = begun.join();
+    thread.setUncaughtExceptionHandler((same, thrown) -> uncaught.complete(thrown));
+    released.complete("released");
+    thread.join(LIMIT.toMillis());
+    assertThat(thread.isAlive()).isFalse();
+    assertThat(uncaught).isNotDone();
+    assertThat(late.result).isNotDone();
+  }
 }
