@@ -37,15 +37,24 @@ final class Probes extends MethodVisitor {
   private static final Pattern COLLECTION =
       Pattern.compile("Ljava/(lang/Iterable|util/(Collection|Set|Map));");
 
+  /**
+   * An inner class begins with this check of its enclosing instance, even if it does not keep that
+   * instance. A copy can then get none, so the check is left out.
+   */
+  private static final String NULL_CHECK =
+      "java/util/Objects.requireNonNull(Ljava/lang/Object;)Ljava/lang/Object;";
+
   private final Type type;
   private final String method;
   private int line;
+  private boolean isStartOfConstructor; // until its first call
 
   private Probes(MethodVisitor next, Type type, String method) {
     super(ASM9, next);
     this.type = type;
     this.method = type.getClassName().replaceFirst(".*\\.", "") + "."
         + method.replaceFirst("^lambda\\$(\\w+)\\$.*", "$1");
+    isStartOfConstructor = method.equals("<init>");
   }
 
   /** The class file with probes in all its methods. */
@@ -73,6 +82,11 @@ final class Probes extends MethodVisitor {
   @Override
   public void visitMethodInsn(
       int opcode, String owner, String name, String types, boolean isInterface) {
+    boolean checksEnclosing = isStartOfConstructor && NULL_CHECK.equals(owner + "." + name + types);
+    isStartOfConstructor = false;
+    if (checksEnclosing) {
+      return;
+    }
     reportIfOutside(owner, name, types);
     if (opcode != INVOKESPECIAL && WALK.matcher(owner + "." + name + types).matches()) {
       order(Type.getArgumentTypes(types).length);
