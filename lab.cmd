@@ -5,7 +5,7 @@ setlocal EnableExtensions DisableDelayedExpansion
 set "root=%~dp0"
 set "root=%root:~0,-1%"
 set "private=%root%\.lab"
-set "need=Understudy needs a JDK 17 or later (https://adoptium.net); point JAVA_HOME at one."
+set "need=Understudy needs a JDK 25 or later (https://adoptium.net); point JAVA_HOME at one."
 
 if not defined JAVA_HOME goto :on_path
 set "java=%JAVA_HOME%\bin\java.exe"
@@ -24,7 +24,7 @@ set "version="
 for /f "tokens=2,3" %%u in ('call "%java%" -version 2^>^&1') do if "%%u"=="version" set "version=%%~v"
 if not defined version set "version=0"
 for /f "tokens=1 delims=.-+" %%v in ("%version%") do set "feature=%%v"
-if %feature% GEQ 17 goto :prepare
+if %feature% GEQ 25 goto :prepare
 echo lab: the Java in %java% is version %version%. %need%>&2
 exit /b 2
 

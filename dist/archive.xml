@@ -41,6 +41,7 @@
       <includes>
         <include>lab.cmd</include>
         <include>mvnw.cmd</include>
+        <include>.mvn/maven.config</include>
         <include>.mvn/wrapper/maven-wrapper.properties</include>
         <include>.binder/**</include>
         <include>.devcontainer/**</include>

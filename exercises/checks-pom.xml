@@ -189,7 +189,7 @@
         <dependency>
           <groupId>org.pitest</groupId>
           <artifactId>pitest-entry</artifactId>
-          <version>1.30.2</version>
+          <version>1.31.0</version>
           <scope>test</scope>
         </dependency>
       </dependencies>

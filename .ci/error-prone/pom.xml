@@ -13,7 +13,7 @@
     <dependency>
       <groupId>com.google.errorprone</groupId>
       <artifactId>error_prone_core</artifactId>
-      <version>2.42.0</version> <!-- the last one that runs on JDK 17 -->
+      <version>2.54.0</version>
     </dependency>
   </dependencies>
 </project>

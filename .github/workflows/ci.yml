@@ -14,7 +14,7 @@ env:
   LAST_RELEASE: 4ddd1db7ab9f68d6fbd0a442519f8fe99cabf1a7 # 1.6.0, as in LastRelease.java
   UNDERSTUDY_UPGRADE_TESTS: required # the rolling upgrade from that commit fails instead of being skipped
 
-# The Linux jobs name their image, because they use its PostgreSQL, Chromium and later JDKs.
+# The Linux jobs name their image, because they use its PostgreSQL and Chromium.
 jobs:
   # The steps of .ci/run, next to each other.
   build:
@@ -31,8 +31,11 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: "17"
+          java-version: "25"
           cache: maven
+      - uses: actions/setup-node@v5
+        with:
+          node-version: "26"
       - run: git fetch --depth=1 origin "$LAST_RELEASE"
         if: matrix.step == 'tests'
       - run: .ci/run ${{ matrix.step }}
@@ -56,7 +59,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: "17"
+          java-version: "25"
           cache: maven
       - run: ${{ matrix.lab }} sim zombie-leader --seed 42
       - run: ${{ matrix.lab }} notebooks --run "00"
@@ -89,7 +92,10 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: "17"
+          java-version: "25"
           cache: maven
+      - uses: actions/setup-node@v5
+        with:
+          node-version: "26"
       - run: git fetch --depth=1 origin "$LAST_RELEASE"
       - run: ${{ matrix.run }}

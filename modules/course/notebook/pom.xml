@@ -18,7 +18,7 @@
     <test.classes.at.once>false</test.classes.at.once>
     <commonmark.version>0.33.0</commonmark.version>
     <jeromq.version>0.6.0</jeromq.version>
-    <json-schema-validator.version>1.5.9</json-schema-validator.version>
+    <json-schema-validator.version>2.0.8</json-schema-validator.version>
   </properties>
 
   <dependencies>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>understudy-sim-junit</artifactId>
   <name>Understudy :: sim-junit</name>
-  <description>JUnit 5 support for worlds in virtual time</description>
+  <description>JUnit support for worlds in virtual time</description>
 
   <properties>
     <understudy.module>sim.junit</understudy.module>

@@ -14,7 +14,7 @@
   <description>HTTP, WebSockets and TCP of unchanged Vert.x code in virtual time</description>
 
   <properties>
-    <byte-buddy.version>1.17.8</byte-buddy.version>
+    <byte-buddy.version>1.18.18</byte-buddy.version>
     <!-- Or the JVM warns when an agent adds to the boot class path. -->
     <test.jvm.sharing>-Xshare:off</test.jvm.sharing>
   </properties>
@@ -66,13 +66,13 @@
     <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
-      <version>2.3.232</version>
+      <version>2.6.260</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.mockito</groupId>
       <artifactId>mockito-core</artifactId>
-      <version>5.19.0</version>
+      <version>5.25.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -345,7 +345,7 @@ class TestABasketTest {
   void libraries() throws InterruptedException {
     for (String other : List.of("static org.hamcrest.Matchers.*", "org.junit.Before")) {
       assertThat(firstReport("import " + other + "; class BasketLaws {}"))
-          .contains("tests can use JUnit 5", "AssertJ")
+          .contains("tests can use JUnit", "AssertJ")
           .doesNotContain("your own class");
     }
     assertThat(firstReport("import net.jqwik.api.*;" + classWith("@Disabled @Test void t() {}")))

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -111,6 +112,8 @@ public final class Chancy {
           thread.join();
           return thread;
         },
+        () -> Thread.startVirtualThread(() -> {}).join(Duration.ofDays(1)),
+        () -> Thread.ofVirtual().start(() -> {}).join(Duration.ofDays(1)),
         () -> Files.writeString(file, "bear"),
         () -> {
           new FileOutputStream(file.toFile()).close();

@@ -138,6 +138,7 @@ public final class EveryCall implements Callable<List<Callable<?>>> {
           Thread.sleep(0);
           LockSupport.parkNanos(0);
           mock(Thread.class).start();
+          Thread.startVirtualThread(() -> {}).join();
           mock(Timer.class).schedule(null, 1);
           new FileWriter(file.toFile(), StandardCharsets.UTF_8).close();
           return Files.size(Files.writeString(file, "bear"));

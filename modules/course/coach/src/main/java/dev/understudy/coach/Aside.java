@@ -70,7 +70,6 @@ final class Aside extends Thread {
    * @param tick the time since the watchdog's last look
    * @return the nanoseconds to charge, which never include those of an abandoned test
    */
-  @SuppressWarnings("deprecation") // JDK 17 has no Thread.threadId
   long look(long progressNow, Duration tick, Duration maxComputing, Duration maxWaiting) {
     long chargedNanos = 0;
     if (progress != progressNow) {
@@ -80,7 +79,7 @@ final class Aside extends Thread {
       waitedNanos = 0;
     }
     long nanos =
-        Math.max(beforeNanos, ManagementFactory.getThreadMXBean().getThreadCpuTime(getId()));
+        Math.max(beforeNanos, ManagementFactory.getThreadMXBean().getThreadCpuTime(threadId()));
     computedNanos += (nanos - beforeNanos) / SLOWDOWN;
     beforeNanos = nanos;
     waitedNanos += getState() == State.RUNNABLE ? 0 : tick.toNanos();

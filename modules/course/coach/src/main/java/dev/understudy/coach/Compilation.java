@@ -109,8 +109,7 @@ record Compilation(List<String> problems, List<String> warnings) {
       theirs.set(
           0,
           theirs.get(0) + "\n(Exercises are Java " + Javac.RELEASE + " on every JDK, so that you"
-              + " get the same points as from your teacher. Later additions, such as List.getLast,"
-              + " do not compile.)");
+              + " get the same points as from your teacher. Later additions do not compile.)");
     }
     return theirs;
   }
@@ -127,7 +126,7 @@ record Compilation(List<String> problems, List<String> warnings) {
 
   private static String advice(String error) {
     if (OTHER_LIBRARY.matcher(error).find()) {
-      return " (tests can use JUnit 5 from org.junit.jupiter.api, jqwik from net.jqwik.api and"
+      return " (tests can use JUnit from org.junit.jupiter.api, jqwik from net.jqwik.api and"
           + " AssertJ from org.assertj.core.api, and no other test library)";
     }
     if (error.contains("is ambiguous")

@@ -18,7 +18,7 @@ import javax.tools.ToolProvider;
 /** The compiler, with the class path of this JVM. It keeps the jars open for the next task. */
 final class Javac implements AutoCloseable {
   /** The language and library of every submission, so that each JDK gives the same mark. */
-  static final int RELEASE = 17;
+  static final int RELEASE = 25;
 
   private static final List<String> OPTIONS =
       List.of("-proc:none", "-g", "-Xlint:none", "--release", String.valueOf(RELEASE));
@@ -34,7 +34,7 @@ final class Javac implements AutoCloseable {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     if (compiler == null) {
       throw new ExerciseException("the Java in " + System.getProperty("java.home")
-          + " has no compiler: exercises need a JDK, 17 or later; point JAVA_HOME at one");
+          + " has no compiler: exercises need a JDK, 25 or later; point JAVA_HOME at one");
     }
     if (files == null) {
       files = compiler.getStandardFileManager(listener, Locale.ROOT, StandardCharsets.UTF_8);

@@ -43,11 +43,10 @@ final class Watchdog {
   }
 
   /** Waits until the thread must be stopped, and says why. */
-  @SuppressWarnings("deprecation") // JDK 17 has no Thread.threadId
   String awaitLimit() throws InterruptedException {
     Duration limit = Duration.ofMillis(order.limitMillis());
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-    long beforeNanos = threads.getThreadCpuTime(judged.getId());
+    long beforeNanos = threads.getThreadCpuTime(judged.threadId());
     Optional<RunName> run = Optional.empty();
     Call call = call();
     long callNanos = 0;
@@ -64,7 +63,7 @@ final class Watchdog {
         run = search.running();
         usedNanos = 0;
       }
-      long nanos = threads.getThreadCpuTime(judged.getId()) - beforeNanos;
+      long nanos = threads.getThreadCpuTime(judged.threadId()) - beforeNanos;
       beforeNanos += nanos;
       Thread.State state = judged.getState();
       usedNanos += state == Thread.State.RUNNABLE && nanos > 0 ? nanos : TICK.toNanos();

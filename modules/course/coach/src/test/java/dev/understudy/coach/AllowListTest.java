@@ -80,6 +80,9 @@ class AllowListTest {
       new Scanner((File) null);                               | new java.util.Scanner(java.io.File)
       new java.util.zip.ZipFile("in.zip");                    | new java.util.zip.ZipFile(
       List.of().parallelStream();                             | parallelStream()
+      Gatherers.mapConcurrent(2, one -> one);                 | Gatherers.mapConcurrent(
+      java.math.BigInteger.ONE.parallelMultiply(null);        | BigInteger.parallelMultiply(
+      IO.readln();                                            | IO.readln()
       IntStream.of().parallel();                              | IntStream.parallel()
       StreamSupport.stream(List.of().spliterator(), true);    | without the argument false
       new ConcurrentHashMap<>().forEach(1, (a, b) -> {});     | ConcurrentHashMap.forEach(long
@@ -120,6 +123,27 @@ class AllowListTest {
       """)
   void soIsADeclarationOrAnAnnotation(String classes, String name) {
     assertRefused(TinyExercise.with("return 0;") + classes, name);
+  }
+
+  @Test
+  @DisplayName("Pattern switches, sequenced collections, gatherers and IO.println are allowed")
+  void java25() {
+    String source = withMethod("""
+        enum Role { LEADER, FOLLOWER }
+        record Vote(int term, Role role) {}
+        Object message = List.of(1, "a").reversed().getFirst();
+        IO.println(switch (message) {
+          case Vote(int term, _) when term > 0 -> "vote";
+          case Role.LEADER -> "leader";
+          case String text -> text;
+          case null, default -> Stream.of(1).gather(Gatherers.windowFixed(1)).toList();
+        });
+        IO.println(switch (Role.LEADER) {
+          case LEADER -> 1;
+          case Role other -> other.ordinal();
+        });
+        """);
+    assertThat(problems(tiny, IMPORTS + source)).isEmpty();
   }
 
   @Test

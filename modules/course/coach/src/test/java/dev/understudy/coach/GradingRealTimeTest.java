@@ -91,16 +91,6 @@ class GradingRealTimeTest {
   }
 
   @Test
-  void laterAdditionsToJavaCompileOnNoJdk() {
-    String source = TinyExercise.with("return java.util.List.of(number).getLast();");
-    assertThat(
-            Compilation.of(TinyExercise.in(folder), source, "Tiny.java", folder).problems())
-        .singleElement()
-        .asString()
-        .contains("getLast()");
-  }
-
-  @Test
   void theTableOfAChaosRunHidesItsSeedToo() {
     var failure = new SuiteVerdict.Failure(
         "seed      4711, noticed", Optional.of(4711L), "", "", "seed 4711", "");

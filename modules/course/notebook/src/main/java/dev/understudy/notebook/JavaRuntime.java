@@ -16,7 +16,7 @@ public final class JavaRuntime {
     }
     return Optional.of("The Java in " + System.getProperty("java.home") + " (version "
         + Runtime.version().feature()
-        + ") has no module jdk.jshell: notebooks need a full JDK, 17 or later, not a JRE. Install one and point"
+        + ") has no module jdk.jshell: notebooks need a full JDK, 25 or later, not a JRE. Install one and point"
         + " JAVA_HOME at it.");
   }
 

@@ -3,9 +3,9 @@ package dev.understudy.notebook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion.VersionFlag;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,8 +27,8 @@ class NbformatSchemaTest {
   void valid() throws Exception {
     Path file = Path.of(System.getenv("UNDERSTUDY_DATA"), "nbformat/nbformat.v4.5.schema.json");
     assertThat(file).as("in the folder UNDERSTUDY_DATA").isRegularFile();
-    JsonSchema schema =
-        JsonSchemaFactory.getInstance(VersionFlag.V4).getSchema(Files.readString(file));
+    Schema schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_4)
+        .getSchema(Files.readString(file));
     NotebookRunner runner = new NotebookRunner(RunMode.RUN, Duration.ofMinutes(10));
     for (String name : new String[] {"healthy.ipynb", "throws.ipynb", "does-not-compile.ipynb"}) {
       NotebookOutcome outcome = runner.run(Notebooks.copy(name, folder));

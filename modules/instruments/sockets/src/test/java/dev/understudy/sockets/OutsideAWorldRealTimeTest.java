@@ -38,6 +38,7 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.BeforeAll;
@@ -105,7 +106,6 @@ class OutsideAWorldRealTimeTest {
             0);
     for (Rule rule : Rule.values()) {
       assertThat(rule.patterns)
-          .filteredOn(pattern -> !pattern.contains("startVirtualThread")) // not in Java 17
           .filteredOn(pattern -> !pattern.startsWith("kotlinx")) // not on the class path
           .allSatisfy(pattern -> assertThat(calls).as(pattern).anyMatch(it -> it.matches(pattern)));
     }
@@ -180,7 +180,9 @@ class OutsideAWorldRealTimeTest {
     Answer<?> recorder = call -> {
       seen.add(call.getMethod().getDeclaringClass().getSimpleName() + "."
           + call.getMethod().getName() + typesOf(Arrays.asList(call.getArguments())));
-      return Answers.RETURNS_DEFAULTS.answer(call);
+      // Mockito's default for a future calls completedFuture, which is mocked too.
+      boolean isFuture = CompletionStage.class.isAssignableFrom(call.getMethod().getReturnType());
+      return isFuture ? null : Answers.RETURNS_DEFAULTS.answer(call);
     };
     Function<Class<?>, Object> mocks = type -> {
       int before = seen.size();

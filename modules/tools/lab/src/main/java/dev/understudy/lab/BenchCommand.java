@@ -66,8 +66,6 @@ import picocli.CommandLine.Parameters;
 final class BenchCommand implements Callable<Integer> {
   private static final Duration LIMIT = Duration.ofHours(2);
 
-  private static final int FIRST_JDK_TO_WARN = 24;
-
   /** JMH needs Unsafe. Netty would then use it too, and run other code than in our members. */
   private static final List<String> NO_WARNINGS = List.of(
       "--enable-native-access=ALL-UNNAMED",
@@ -144,7 +142,7 @@ final class BenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--fetch",
-      description = "first get diamond-types from npm into .lab/peers; needs Node.js")
+      description = "first get diamond-types from npm into .lab/peers; needs Node.js 26")
   private boolean fetch;
 
   private final ExerciseDesk desk;
@@ -273,7 +271,7 @@ final class BenchCommand implements Callable<Integer> {
     // Without the flags for a quick start, which would switch the better compiler off.
     Program benchmarks = Program.of(Program.javaExecutable().toString())
         .with(UserOptions.unlessSet("-XX:+UseSerialGC", "-XX:-UsePerfData"))
-        .with(Runtime.version().feature() >= FIRST_JDK_TO_WARN ? NO_WARNINGS : List.of())
+        .with(NO_WARNINGS)
         .with(isLoad ? Program.serverFlags() : List.of())
         .with(isLoad ? UserOptions.unlessSet("-Xms256m", "-Xmn64m") : new String[0])
         .with("-Djava.io.tmpdir=" + scratch, "-Djmh.ignoreLock=true")

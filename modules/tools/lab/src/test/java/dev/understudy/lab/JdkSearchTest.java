@@ -43,31 +43,31 @@ class JdkSearchTest extends ScriptOnTrial {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"1.8.0_432", "11.0.25", "no compiler", "broken"})
+  @ValueSource(strings = {"1.8.0_432", "21.0.5", "no compiler", "broken"})
   @DisplayName("The last of the system's folders need not be a JDK that will do")
   void lastFolder(String last) throws Exception {
-    Path wanted = jdk(system.resolve("a"), "17.0.13");
-    jdk(system.resolve("b"), "25");
+    Path wanted = jdk(system.resolve("a"), "25.0.3");
+    jdk(system.resolve("b"), "27");
     jdk(system.resolve("z"), last);
     assertRunsOn(wanted);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"JAVA_HOME", "JAVA_HOME_17_X64"})
+  @ValueSource(strings = {"JAVA_HOME", "JAVA_HOME_25_X64"})
   @DisplayName("A JDK that a variable names comes before the system's, whatever the JVM options")
   void variable(String name) throws Exception {
-    Path wanted = jdk(folder.resolve("my jdk"), "17.0.13");
-    jdk(system.resolve("a"), "17.0.1");
+    Path wanted = jdk(folder.resolve("my jdk"), "25.0.3");
+    jdk(system.resolve("a"), "25.0.1");
     environment.put(name, wanted.toString());
     environment.put("JAVA_TOOL_OPTIONS", "-XX:+OnlyInLaterJdks");
     assertRunsOn(wanted);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"1.8.0_432", "no compiler", "21.0.5"})
-  @DisplayName("JDK 17 is found on the PATH, also if JAVA_HOME and the first javac are others")
+  @ValueSource(strings = {"1.8.0_432", "no compiler", "26.0.2"})
+  @DisplayName("JDK 25 is found on the PATH, also if JAVA_HOME and the first javac are others")
   void path(String other) throws Exception {
-    Path wanted = jdk(folder.resolve("my jdk"), "17");
+    Path wanted = jdk(folder.resolve("my jdk"), "25");
     Path first = jdk(folder.resolve("other"), other);
     environment.put("JAVA_HOME", first.toString());
     environment.put("PATH", first + "/bin:" + wanted + "/bin:" + tools);
@@ -77,7 +77,7 @@ class JdkSearchTest extends ScriptOnTrial {
   @Test
   @DisplayName("A javac on the PATH may be a link")
   void link() throws Exception {
-    Path wanted = jdk(folder.resolve("my jdk"), "17.0.13");
+    Path wanted = jdk(folder.resolve("my jdk"), "25.0.3");
     Files.createSymbolicLink(tools.resolve("javac"), Path.of("../my jdk/bin/javac"));
     assertRunsOn(wanted);
   }
@@ -85,44 +85,44 @@ class JdkSearchTest extends ScriptOnTrial {
   @Test
   @DisplayName("A javac on the PATH may be the shim of a version manager")
   void shim() throws Exception {
-    Path wanted = jdk(folder.resolve("my jdk"), "17.0.13");
+    Path wanted = jdk(folder.resolve("my jdk"), "25.0.3");
     program(tools.resolve("javac"), "#!/bin/sh\nexec '" + wanted + "/bin/javac' \"$@\"\n");
     assertRunsOn(wanted);
   }
 
   @Test
-  @DisplayName("A missing JDK 17 is installed")
+  @DisplayName("A missing JDK 25 is installed")
   void installed() throws Exception {
-    Path packaged = jdk(folder.resolve("package"), "17.0.13");
-    jdk(system.resolve("later"), "25.0.1");
+    Path packaged = jdk(folder.resolve("package"), "25.0.3");
+    jdk(system.resolve("later"), "27.0.1");
     aptGet("[ $1 = update ] || cp -R '" + packaged + "' '" + system + "'");
     assertThat(step().out()).contains("ran on " + system + "/package.", "passed: lint\n");
   }
 
   @Test
-  @DisplayName("If JDK 17 cannot be had, the next one runs, and the verdict says what is unchecked")
+  @DisplayName("If JDK 25 cannot be had, the next one runs, and the verdict says what is unchecked")
   void onlyLater() throws Exception {
-    Path wanted = jdk(system.resolve("b"), "21.0.5");
-    jdk(system.resolve("a"), "25-ea");
+    Path wanted = jdk(system.resolve("b"), "26.0.2");
+    jdk(system.resolve("a"), "27-ea");
     assertThat(step().out())
-        .contains("ran on " + wanted + ".", "passed: lint (on JDK 21, so without the checks");
+        .contains("ran on " + wanted + ".", "passed: lint (on JDK 26, so without the checks");
   }
 
   @Test
   @DisplayName("Without any JDK no step runs, and the failure says what to do")
   void none() throws Exception {
-    jdk(system.resolve("a"), "11.0.25");
+    jdk(system.resolve("a"), "21.0.5");
     Result result = step();
     assertThat(result.status()).isOne();
     assertThat(result.out()).doesNotContain("ran on");
-    assertThat(result.err()).contains("there is no JDK 17 or later", "JAVA_HOME");
+    assertThat(result.err()).contains("there is no JDK 25 or later", "JAVA_HOME");
   }
 
   @Test
   @DisplayName("The other scripts take the user's JDK, unless they ask for a version")
   void otherScripts() throws Exception {
-    Path oldest = jdk(system.resolve("a"), "17.0.13");
-    Path chosen = jdk(folder.resolve("my jdk"), "25");
+    Path oldest = jdk(system.resolve("a"), "25.0.3");
+    Path chosen = jdk(folder.resolve("my jdk"), "27");
     environment.put("JAVA_HOME", chosen.toString());
     Path script = project.resolve(".ci/other");
     program(script, """
@@ -133,18 +133,18 @@ class JdkSearchTest extends ScriptOnTrial {
         printf %s "$JAVA_HOME"
         """);
     assertThat(run(script, environment).out()).isEqualTo(chosen.toString());
-    assertThat(run(script, environment, "17").out()).isEqualTo(oldest.toString());
-    assertThat(run(script, environment, "21").out()).isEqualTo(chosen.toString());
+    assertThat(run(script, environment, "25").out()).isEqualTo(oldest.toString());
+    assertThat(run(script, environment, "26").out()).isEqualTo(chosen.toString());
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"1.8.0_432", "21.0.5"})
+  @ValueSource(strings = {"1.8.0_432", "26.0.2"})
   @DisplayName("lab builds with the JDK of a javac on the PATH, if the first java is a JRE")
   void labBehindJre(String version) throws Exception {
     Path jre = java(version);
     Files.delete(jre.resolve("bin/javac"));
     Files.createSymbolicLink(tools.resolve("java"), jre.resolve("bin/java"));
-    assertThat(run(project.resolve("lab"), Map.of(), "sim").err()).contains("needs a JDK 17");
+    assertThat(run(project.resolve("lab"), Map.of(), "sim").err()).contains("needs a JDK 25");
     Files.createSymbolicLink(tools.resolve("javac"), java.resolve("bin/javac"));
     assertThat(run(project.resolve("lab"), Map.of(), "sim").out()).contains("Lab|sim|");
   }

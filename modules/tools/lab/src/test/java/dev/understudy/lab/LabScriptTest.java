@@ -174,8 +174,8 @@ class LabScriptTest extends ScriptOnTrial {
   void refusesJavas() throws Exception {
     assertThat(lab(java("1.8.0_402")).err())
         .contains("is version 1.8.0_402")
-        .contains("17 or later");
-    assertThat(lab(java("11.0.2")).err()).contains("is version 11.0.2");
+        .contains("25 or later");
+    assertThat(lab(java("21.0.5")).err()).contains("is version 21.0.5");
     assertThat(lab(folder.resolve("nowhere")).err()).contains("no bin/java");
     assertThat(run(project.resolve("lab"), Map.of()).err()).contains("no java on the PATH");
     Files.delete(java.resolve("bin/javac"));

@@ -56,7 +56,7 @@ class ScriptArchiveTest extends ScriptOnTrial {
         .contains(archive);
     assertThat(lab(java, "sim").out()).as("off").contains("sim").doesNotContain(".jsa");
     assertThat(
-            run(project.resolve("lab"), on(java("17.0.2"), "TZ", "UTC"), "sim").out())
+            run(project.resolve("lab"), on(java("25.0.2"), "TZ", "UTC"), "sim").out())
         .contains("sim")
         .doesNotContain(".jsa");
     Files.setLastModifiedTime(Path.of(archive), FileTime.from(Instant.EPOCH));

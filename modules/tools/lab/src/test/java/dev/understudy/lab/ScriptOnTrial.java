@@ -48,7 +48,7 @@ abstract class ScriptOnTrial {
         echo jar >"$2/target/lab/understudy-${2##*/}-1.jar"
         """);
     write(project.resolve(FLAGS), Files.readString(Path.of("../../..", FLAGS)));
-    java = java("17.0.1");
+    java = java("25.0.1");
     tools = tools();
     Instant past = Instant.parse("2020-01-01T00:00:00Z");
     for (Path file :

@@ -58,7 +58,8 @@ class TextCommandRealTimeTest extends InEmptyProject {
         .buildAsync(
             URI.create("ws://" + address.getAuthority() + "/network"), new WebSocket.Listener() {})
         .get()
-        .abort();
+        .sendClose(WebSocket.NORMAL_CLOSURE, "")
+        .get();
     assertThat(call.get().status()).isEqualTo(Exit.HOLDS);
   }
 }

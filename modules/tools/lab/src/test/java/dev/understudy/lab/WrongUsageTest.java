@@ -11,6 +11,7 @@ class WrongUsageTest extends InEmptyProject {
   @DisplayName("Wrong usage is told in one line, which says what to do, and exits with 2")
   @CsvSource(
       delimiter = '|',
+      quoteCharacter = '"',
       value = {
         "simm | there is no command simm; did you mean sim or site?",
         "completely-else | there is no command completely-else",
@@ -51,7 +52,7 @@ class WrongUsageTest extends InEmptyProject {
         "zoo --list --seeds 0 | --seeds 0: give 1 to 1000000",
         "zoo --list --out kept | --list hunts for none: leave out --out",
         "zoo --list Z99 | there is no twin 'Z99'",
-        "guard --list --java no/such | --java no/such: give the folder of a JDK from 17 on",
+        "guard --list --java no/such | --java no/such: give the folder of a JDK from 25 on",
         "guard --list --seeds 0 | --seeds 0: give 1 to 1000",
         "guard --list nobody | there is no story 'nobody'; ./lab guard --list names all",
         "sim --list --svg x.svg | --list plays nothing: leave out --svg, --history and --trace",

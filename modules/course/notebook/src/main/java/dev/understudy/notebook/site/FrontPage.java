@@ -15,7 +15,7 @@ final class FrontPage {
       Element first = readme.body().selectFirst("body > p");
       return Page.of(Course.FRONT, "<h1>Understudy</h1>" + (first == null ? "" : first) + """
           <p>Each lesson shows what its code did in the last run. To run it yourself you need the
-          project's folder and a JDK 17 or later. There, <code>./lab</code> opens the notebooks, and
+          project's folder and a JDK 25 or later. There, <code>./lab</code> opens the notebooks, and
           <code>./lab watch</code> leads through the exercises.</p>""");
     }
     Element text = Page.read(course, Course.INTRODUCTION).body();

@@ -12,6 +12,7 @@ import io.vertx.core.internal.ContextInternal;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.util.Objects;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
@@ -137,9 +138,8 @@ public final class CallingVerticle {
 
   /** True if both contexts have the same event loop, which in a simulation is one machine. */
   public static boolean shareLoop(Context one, Context other) {
-    return ((ContextInternal) one)
-        .nettyEventLoop()
-        .equals(((ContextInternal) other).nettyEventLoop());
+    return Objects.equals(
+        ((ContextInternal) one).nettyEventLoop(), ((ContextInternal) other).nettyEventLoop());
   }
 
   /** The failure of something that an ended verticle has begun. */

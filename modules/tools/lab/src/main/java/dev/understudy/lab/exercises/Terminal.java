@@ -30,9 +30,8 @@ final class Terminal implements AutoCloseable {
     }
   }
 
-  @SuppressWarnings("SystemConsoleNull") // the property brings that back
+  @SuppressWarnings("SystemConsoleNull") // it is null without a terminal; only JDK 22 to 24 differ
   private synchronized void open() throws InterruptedException {
-    System.setProperty("jdk.console", "java.base"); // or JDK 22 to 24 take a pipe for a console
     usersSettings = System.console() == null ? Optional.empty() : stty("-g");
     look();
   }

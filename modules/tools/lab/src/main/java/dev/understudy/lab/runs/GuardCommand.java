@@ -120,7 +120,7 @@ public final class GuardCommand implements Callable<Integer> {
     } else {
       homes.forEach(home -> jdks.add(Jdk.in(home)
           .orElseThrow(
-              () -> new WrongInput("--java " + home + ": give the folder of a JDK from 17 on"))));
+              () -> new WrongInput("--java " + home + ": give the folder of a JDK from 25 on"))));
     }
     return jdks.stream().distinct().toList();
   }

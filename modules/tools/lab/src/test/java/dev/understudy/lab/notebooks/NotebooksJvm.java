@@ -28,9 +28,10 @@ final class NotebooksJvm {
     JavaCommand java = JavaCommand.ofThisJvm();
     java.writeArguments(arguments);
     List<String> line = java.line(arguments, NotebooksJvm.class.getName());
+    line.add(1, "-XX:+EnableDynamicAgentLoading"); // as ./lab does
     if (mode == RunMode.COMPARE) { // the whole course, which takes minutes
       String optimizing = System.getProperty("test.jvm.optimizing", "-XX:TieredStopAtLevel=4");
-      line.addAll(1 + java.flags().size(), List.of(optimizing.split(" ")));
+      line.addAll(2 + java.flags().size(), List.of(optimizing.split(" ")));
     }
     line.add(mode.name());
     notebooks.forEach(notebook -> line.add(notebook.getFileName().toString()));
