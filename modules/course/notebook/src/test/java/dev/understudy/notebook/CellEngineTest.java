@@ -135,6 +135,26 @@ public class CellEngineTest {
   }
 
   @Test
+  @DisplayName("A sealed type may come before its subtypes, and a pattern switch tells them apart")
+  void patternSwitch() {
+    assertThat(run("""
+        sealed interface Message permits Vote, Other { int term(); }
+        non-sealed class Other implements Message { @Override public int term() { return 0; } }
+        record Vote(int term, String voter) implements Message {
+          @Override public int term() { return term; }
+        }
+        class Ping extends Other { @Override public int term() { return 7; } }
+        int termOf(Message message) {
+          return switch (message) {
+            case Vote(int term, _) -> term;
+            case Other other -> other.term();
+          };
+        }
+        termOf(new Vote(2, "athens")) + termOf(new Ping())
+        """)).isEqualTo(text("9"));
+  }
+
+  @Test
   @DisplayName("A cell on which the compiler itself fails is an error of that cell")
   void compilerFails() {
     assertThat(failing("int deep = 1" + " + 1".repeat(20_000) + ";").message())

@@ -60,7 +60,7 @@ public final class CellParser implements AutoCloseable {
     List<Part> parts = new ArrayList<>();
     String rest = cell;
     while (!rest.isBlank()) {
-      CompletionInfo next = analysis.analyzeCompletion(CellRun.splittable(rest));
+      CompletionInfo next = analysis.analyzeCompletion(rest);
       int end =
           rest.length() - (next.completeness().isComplete() ? next.remaining().length() : 0);
       parts.add(part(rest.substring(0, end)));

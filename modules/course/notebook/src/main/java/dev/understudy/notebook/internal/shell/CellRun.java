@@ -21,7 +21,6 @@ public final class CellRun {
   private final JShell shell;
   private final CompileErrors compileErrors;
   private final Tracebacks tracebacks;
-  private final LateOverrides overrides;
   private final List<Snippet> snippets = new ArrayList<>();
   private Object value;
 
@@ -31,7 +30,6 @@ public final class CellRun {
     this.shell = shell;
     this.compileErrors = compileErrors;
     this.tracebacks = tracebacks;
-    overrides = new LateOverrides(shell);
   }
 
   /** Runs the cell. Returns its error, if there is one. */
@@ -39,12 +37,12 @@ public final class CellRun {
     SourceCodeAnalysis analysis = shell.sourceCodeAnalysis();
     SnippetPlace place = SnippetPlace.after(number, source, 0);
     try {
-      CompletionInfo next = analysis.analyzeCompletion(splittable(source));
+      CompletionInfo next = analysis.analyzeCompletion(source);
       while (next.completeness().isComplete() && !control.isCut()) {
         int end = source.length() - next.remaining().length();
         boolean lacksSemicolon = next.completeness() == Completeness.COMPLETE_WITH_SEMI;
         String snippet = source.substring(place.offset(), end) + (lacksSemicolon ? "\n;" : "");
-        Optional<Failure> failure = run(snippet, place, analysis);
+        Optional<Failure> failure = run(snippet, place);
         if (failure.isPresent()) {
           return failure;
         }
@@ -54,19 +52,10 @@ public final class CellRun {
       if (!control.isCut() && next.completeness() != Completeness.EMPTY) {
         return Optional.of(compileErrors.unreadable(place, next.completeness()));
       }
-      Optional<Failure> failure = declare(overrides.atTheEnd());
-      return failure.isPresent() ? failure : tracebacks.stillUndefined(snippets);
+      return tracebacks.stillUndefined(snippets);
     } catch (RuntimeException | Error crash) {
       return Optional.of(compileErrors.crashed(place, crash));
     }
-  }
-
-  /**
-   * JShell in JDK 17 cannot find the end of a declaration that is {@code non-sealed}. It is shown
-   * another modifier of the same length for that purpose.
-   */
-  public static String splittable(String source) {
-    return source.replaceAll("\\bnon-sealed(?=\\s+[a-z])", "abstract  ");
   }
 
   /** The value of the last snippet, or null. */
@@ -74,26 +63,10 @@ public final class CellRun {
     return value;
   }
 
-  private Optional<Failure> run(String snippet, SnippetPlace place, SourceCodeAnalysis analysis) {
-    Optional<Failure> failure = declare(overrides.before(snippet, analysis));
-    if (failure.isPresent()) {
-      return failure;
-    }
+  private Optional<Failure> run(String snippet, SnippetPlace place) {
     tracebacks.enter(place);
     value = null;
-    return take(overrides.eval(snippet, place));
-  }
-
-  /** Declares types again with the annotations that were left out at first. */
-  private Optional<Failure> declare(List<LateOverrides.Late> types) {
-    for (LateOverrides.Late type : types) {
-      tracebacks.enter(type.place());
-      Optional<Failure> failure = take(shell.eval(type.source()));
-      if (failure.isPresent()) {
-        return failure;
-      }
-    }
-    return Optional.empty();
+    return take(shell.eval(snippet));
   }
 
   /** Processes the results of a snippet. Returns its error, if there is one. */
