@@ -48,14 +48,16 @@ class CutOffRealTimeTest {
 
   /** What a cell comes to whose user interrupts it as soon as this has happened. */
   private CellResult runAndInterrupt(String source, CountDownLatch when) {
-    CompletableFuture<Void> user = CompletableFuture.runAsync(() -> {
-      try {
-        when.await();
-        engine.interrupt();
-      } catch (InterruptedException end) {
-        Thread.currentThread().interrupt();
-      }
-    });
+    CompletableFuture<Void> user = CompletableFuture.runAsync(
+        () -> {
+          try {
+            when.await();
+            engine.interrupt();
+          } catch (InterruptedException end) {
+            Thread.currentThread().interrupt();
+          }
+        },
+        Thread.ofPlatform().daemon()::start);
     CellResult result = engine.run(1, source, LIMIT);
     user.join();
     return result;

@@ -19,11 +19,13 @@ class NotebookWriteTest {
   void neverMissing(@TempDir Path folder) {
     Path file = Notebooks.copy("careless.ipynb", folder);
     Notebook notebook = Notebook.read(file);
-    CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {
-      for (int i = 0; i < WRITES; i++) {
-        notebook.write(file);
-      }
-    });
+    CompletableFuture<Void> writer = CompletableFuture.runAsync(
+        () -> {
+          for (int i = 0; i < WRITES; i++) {
+            notebook.write(file);
+          }
+        },
+        Thread.ofPlatform().daemon()::start);
     int missing = 0;
     while (!writer.isDone()) {
       missing += Files.exists(file) ? 0 : 1;

@@ -121,14 +121,16 @@ class PowerRealTimeTest extends PowerContract {
   @Test
   @DisplayName("A start returns if the node is shot in its first turn, and the next one works")
   void shotWhileStarting() {
-    CompletableFuture<Cluster> attached = CompletableFuture.supplyAsync(() -> cluster.attach(
-        () -> new Machine() {
-          @Override
-          protected void onStart() {
-            hold();
-          }
-        },
-        "delphi"));
+    CompletableFuture<Cluster> attached = CompletableFuture.supplyAsync(
+        () -> cluster.attach(
+            () -> new Machine() {
+              @Override
+              protected void onStart() {
+                hold();
+              }
+            },
+            "delphi"),
+        Thread.ofPlatform().daemon()::start);
     awaitHeld(1);
     order(() -> cluster.reboot("delphi", DOWN));
     released.complete(null);

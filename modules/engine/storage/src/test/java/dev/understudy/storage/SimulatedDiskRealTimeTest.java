@@ -22,12 +22,14 @@ class SimulatedDiskRealTimeTest {
     disk.open("f");
     disk.syncDirectory();
     AtomicLong synced = new AtomicLong();
-    CompletableFuture<Void> operator = CompletableFuture.runAsync(() -> {
-      for (int i = 0; i < CRASHES; i++) {
-        disk.crash();
-        Thread.yield();
-      }
-    });
+    CompletableFuture<Void> operator = CompletableFuture.runAsync(
+        () -> {
+          for (int i = 0; i < CRASHES; i++) {
+            disk.crash();
+            Thread.yield();
+          }
+        },
+        Thread.ofPlatform().daemon()::start);
     while (!operator.isDone() || synced.get() == 0) { // the operator may already be done
       try {
         DiskFile file = disk.open("f");

@@ -126,14 +126,16 @@ class OutsideAWorldRealTimeTest {
   void parallel() throws Exception {
     CompletableFuture<Void> isInTask = new CompletableFuture<>();
     CompletableFuture<Void> mayGoOn = new CompletableFuture<>();
-    CompletableFuture<Void> otherTest = CompletableFuture.runAsync(() -> {
-      try (World world = World.fromSeed(1).shareClockAndRandom()) {
-        world.node("rome").run(vertx -> {
-          isInTask.complete(null);
-          return Future.succeededFuture(mayGoOn.join());
-        });
-      }
-    });
+    CompletableFuture<Void> otherTest = CompletableFuture.runAsync(
+        () -> {
+          try (World world = World.fromSeed(1).shareClockAndRandom()) {
+            world.node("rome").run(vertx -> {
+              isInTask.complete(null);
+              return Future.succeededFuture(mayGoOn.join());
+            });
+          }
+        },
+        Thread.ofPlatform().daemon()::start);
     CompletableFuture.anyOf(isInTask, otherTest).join();
     try {
       assertThat(seenByMocks(EveryCall.class)).isEqualTo(seenByMocks(original()));

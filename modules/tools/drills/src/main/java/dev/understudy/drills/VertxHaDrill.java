@@ -109,13 +109,15 @@ final class VertxHaDrill {
         return () -> {
           failedAt[0] = System.nanoTime();
           failing.run();
-          next.add(CompletableFuture.supplyAsync(() -> {
-            Optional<Answer> answer = awaitCounter();
-            if (answer.isPresent()) {
-              ofCounter.millis().add((System.nanoTime() - failedAt[0]) / 1_000_000);
-            }
-            return answer;
-          }));
+          next.add(CompletableFuture.supplyAsync(
+              () -> {
+                Optional<Answer> answer = awaitCounter();
+                if (answer.isPresent()) {
+                  ofCounter.millis().add((System.nanoTime() - failedAt[0]) / 1_000_000);
+                }
+                return answer;
+              },
+              Thread.ofPlatform().daemon()::start));
         };
       });
       ofRaft.millis().add(raft.toMillis());

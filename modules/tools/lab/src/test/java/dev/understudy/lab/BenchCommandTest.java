@@ -38,8 +38,9 @@ class BenchCommandTest {
   @DisplayName("Interrupted, it ends what it has started and leaves nothing half written")
   void interrupted() throws Exception {
     CommandLineOnTrial lab = new CommandLineOnTrial(folder);
-    CompletableFuture<CommandLineOnTrial.Result> call =
-        CompletableFuture.supplyAsync(() -> lab.call("bench", "--quick", "--out", "" + folder));
+    CompletableFuture<CommandLineOnTrial.Result> call = CompletableFuture.supplyAsync(
+        () -> lab.call("bench", "--quick", "--out", "" + folder),
+        Thread.ofPlatform().daemon()::start);
     while (ProcessHandle.current().children().findAny().isEmpty()) {
       assertThat(call).isNotDone();
       Thread.onSpinWait();

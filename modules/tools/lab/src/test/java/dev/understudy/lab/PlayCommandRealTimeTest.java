@@ -42,7 +42,8 @@ class PlayCommandRealTimeTest extends InEmptyProject {
   @CsvSource({"4, mission=lost-write", "01, mission=unsynced-write", "raft, game=raft"})
   @DisplayName("A number opens the mission that has it on the page, and a name its game")
   void opens(String what, String fragment) throws Exception {
-    var call = CompletableFuture.supplyAsync(() -> lab.call("play", what, "--no-browser"));
+    var call = CompletableFuture.supplyAsync(
+        () -> lab.call("play", what, "--no-browser"), Thread.ofPlatform().daemon()::start);
     while (!lab.printed().endsWith("\n")) {
       assertThat(call).isNotDone();
       TimeUnit.MILLISECONDS.sleep(20);
@@ -55,7 +56,8 @@ class PlayCommandRealTimeTest extends InEmptyProject {
   @DisplayName("The options of a blueprint open the page with that design")
   void design() throws Exception {
     var call = CompletableFuture.supplyAsync(
-        () -> lab.call("play", "--election", "bully", "--fence", "stonith,epoch", "--no-browser"));
+        () -> lab.call("play", "--election", "bully", "--fence", "stonith,epoch", "--no-browser"),
+        Thread.ofPlatform().daemon()::start);
     while (!lab.printed().endsWith("\n")) {
       assertThat(call).isNotDone();
       TimeUnit.MILLISECONDS.sleep(20);

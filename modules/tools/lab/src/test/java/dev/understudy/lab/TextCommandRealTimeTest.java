@@ -46,7 +46,8 @@ class TextCommandRealTimeTest extends InEmptyProject {
   @Tag("thorough")
   @DisplayName("It ends when the page is closed")
   void endsWithThePage() throws Exception {
-    var call = CompletableFuture.supplyAsync(() -> lab.call("text", "--no-browser"));
+    var call = CompletableFuture.supplyAsync(
+        () -> lab.call("text", "--no-browser"), Thread.ofPlatform().daemon()::start);
     while (!lab.printed().endsWith("/\n")) {
       assertThat(call).isNotDone();
       TimeUnit.MILLISECONDS.sleep(20);

@@ -57,7 +57,8 @@ class LiveCommandRealTimeTest extends InEmptyProject {
         }
         """.formatted(
             heard.toUri()));
-    var call = CompletableFuture.supplyAsync(() -> lab.call("exercises", "live", "01"));
+    var call = CompletableFuture.supplyAsync(
+        () -> lab.call("exercises", "live", "01"), Thread.ofPlatform().daemon()::start);
     while (!lab.printed().contains("It begins.")) {
       assertThat(call).isNotDone();
       TimeUnit.MILLISECONDS.sleep(20);

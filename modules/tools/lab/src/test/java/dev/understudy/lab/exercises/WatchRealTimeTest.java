@@ -53,7 +53,8 @@ class WatchRealTimeTest extends InEmptyProject {
             "README.md", "# E00\n\n## A question that no test asks\n\nSo. **Why\ntwice?** A page.");
     TinyExercise tiny = TinyExercise.in(folder);
     Files.delete(tiny.yours());
-    var watching = CompletableFuture.supplyAsync(() -> lab.call("watch"));
+    var watching = CompletableFuture.supplyAsync(
+        () -> lab.call("watch"), Thread.ofPlatform().daemon()::start);
     await("reset 01 creates it again");
     tiny.learnerWrites("return 2 * number;");
     var result = watching.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
@@ -127,8 +128,8 @@ class WatchRealTimeTest extends InEmptyProject {
       "Every save is judged, in place or by a new file, also while a loop without end runs")
   void judgesEverySave() throws Exception {
     TinyExercise tiny = TinyExercise.in(folder);
-    var watching =
-        CompletableFuture.supplyAsync(() -> lab.call("exercises", "watch", "01").status());
+    var watching = CompletableFuture.supplyAsync(
+        () -> lab.call("exercises", "watch", "01").status(), Thread.ofPlatform().daemon()::start);
     await("T3 twice is twice");
     tiny.learnerWrites("return 6;"); // in place
     await("T1000 twice is twice");

@@ -26,7 +26,8 @@ class EmbeddedPagesRealTimeTest extends InEmptyProject {
   @DisplayName("Without Jupyter the notebooks are served for editing, until the user interrupts")
   void servesNotebooks() throws Exception {
     lab.notebook("01-sum", "1234567 * 8");
-    var call = CompletableFuture.supplyAsync(() -> lab.call("--embedded", "--no-browser"));
+    var call = CompletableFuture.supplyAsync(
+        () -> lab.call("--embedded", "--no-browser"), Thread.ofPlatform().daemon()::start);
     URI address = awaitAddress(call);
     assertThat(address.getHost()).isEqualTo("127.0.0.1");
     assertThat(get(address)).contains("01-sum.html");
@@ -45,7 +46,8 @@ class EmbeddedPagesRealTimeTest extends InEmptyProject {
   void opensTour(String words) throws Exception {
     lab.notebook("00-sum", "20 + 22");
     lab.notebook("tour", "1234567 * 8");
-    var call = CompletableFuture.supplyAsync(() -> lab.call(words.split(" ")));
+    var call = CompletableFuture.supplyAsync(
+        () -> lab.call(words.split(" ")), Thread.ofPlatform().daemon()::start);
     URI address = awaitAddress(call);
 
     assertThat(get(address)).contains("1234567");
@@ -61,7 +63,8 @@ class EmbeddedPagesRealTimeTest extends InEmptyProject {
     lab.notebook("09-sum", "20 + 22");
     lab.notebook("09b-my product", "1234567 * 8");
     var call = CompletableFuture.supplyAsync(
-        () -> lab.call("notebooks", "9b", "--embedded", "--no-browser"));
+        () -> lab.call("notebooks", "9b", "--embedded", "--no-browser"),
+        Thread.ofPlatform().daemon()::start);
     URI address = awaitAddress(call);
     assertThat(address.getQuery()).startsWith("token=");
     assertThat(get(address)).contains("1234567", "notebook.js");

@@ -184,7 +184,8 @@ class BackupCommandTest extends InEmptyProject {
     store("load", "--records", "100");
     CommandLineOnTrial other = new CommandLineOnTrial(folder);
     var otherResult = CompletableFuture.supplyAsync(
-        () -> other.call("backup", "create", "--data", data.toString(), "--to", target.toString()));
+        () -> other.call("backup", "create", "--data", data.toString(), "--to", target.toString()),
+        Thread.ofPlatform().daemon()::start);
     List<CommandLineOnTrial.Result> results = List.of(create(), otherResult.get());
     assertThat(results).anyMatch(result -> result.status() == Exit.HOLDS);
     for (CommandLineOnTrial.Result result : results) {
