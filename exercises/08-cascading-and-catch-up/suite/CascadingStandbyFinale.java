@@ -16,7 +16,7 @@ class CascadingStandbyFinale extends LiveFinale {
     return new CascadingStandby(upstreams) {
       private String drawn = "";
 
-      /** The picture shows roles, so the upstream becomes one. */
+      /* The picture shows roles, so the upstream becomes one. */
       @Override
       public void endOfTurn() {
         super.endOfTurn();

@@ -8,7 +8,7 @@ class BullyElectionFinale extends ElectedStoreSuite {
   @Override
   protected Node election() {
     return new BullyElection(Duration.ofMillis(300)) {
-      /** The store needs a role, and the exercise demands only a state. */
+      /* The store needs a role, and the exercise demands only a state. */
       @Override
       public void endOfTurn() {
         super.endOfTurn();

@@ -8,7 +8,7 @@ class RaftElectionFinale extends ElectedStoreSuite {
   @Override
   protected Node election() {
     return new RaftElection() {
-      /** The story needs a role and its term, and the exercise demands only a state. */
+      /* The story needs a role and its term, and the exercise demands only a state. */
       @Override
       public void endOfTurn() {
         super.endOfTurn();

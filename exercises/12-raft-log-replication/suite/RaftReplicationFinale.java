@@ -10,7 +10,7 @@ class RaftReplicationFinale extends LiveFinale {
   @Override
   protected List<LiveStory> stories() {
     return List.of(ElectionStories.raft(() -> new RaftReplication() {
-      /** The story needs a role and its term, and the exercise demands only a state. */
+      /* The story needs a role and its term, and the exercise demands only a state. */
       @Override
       public void endOfTurn() {
         super.endOfTurn();

@@ -11,7 +11,7 @@ class FailoverControllerFinale extends LiveFinale {
     return List.of(FailoverStories.controller(settings -> new FailoverController(settings) {
       private String drawn = "";
 
-      /** The picture shows roles, so the phase becomes one. */
+      /* The picture shows roles, so the phase becomes one. */
       @Override
       public void endOfTurn() {
         super.endOfTurn();

@@ -92,7 +92,7 @@ public final class Waits {
   /** Each of four waits times out. */
   public static List<Boolean> timed() throws InterruptedException {
     var lock = new StampedLock();
-    long unused = lock.readLock() + lock.readLock();
+    var _ = lock.readLock() + lock.readLock();
     return List.of(
         new Semaphore(0).tryAcquire(1, MILLISECONDS),
         new CountDownLatch(1).await(1, MILLISECONDS),

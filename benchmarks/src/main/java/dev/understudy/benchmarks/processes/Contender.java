@@ -238,7 +238,7 @@ public final class Contender implements AutoCloseable {
             .toCompletableFuture();
         if (!write.isDone() || write.isCompletedExceptionally()) {
           int next = i + 1;
-          var unused = write
+          var _ = write
               .thenRun(() -> writeFrom(next, client, number, end))
               .exceptionally(failure -> {
                 end.completeExceptionally(failure);

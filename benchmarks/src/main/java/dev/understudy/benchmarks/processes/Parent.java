@@ -8,7 +8,7 @@ public final class Parent {
   public static void endWith() {
     ProcessHandle self = ProcessHandle.current();
     self.parent().ifPresent(parent -> {
-      var unused = parent.onExit().thenRun(() -> {
+      var _ = parent.onExit().thenRun(() -> {
         self.children().forEach(ProcessHandle::destroy);
         Runtime.getRuntime().halt(1);
       });

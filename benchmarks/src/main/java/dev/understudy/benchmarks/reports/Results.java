@@ -45,63 +45,68 @@ final class Results {
     reports.add(json);
     legend.add(meaningOfBrackets(part, report));
     Files.writeString(folder.resolve(part + ".json"), BenchMain.json(json));
-    if (report instanceof ReplicationReport replication) {
-      describe(replication.machine(), replication.table());
-      replication.memoryTable().ifPresent(memory -> paragraphs.add(memory.text()));
-      paragraphs.add(Ratio.table(replication.ratios()).text());
-      if (part.equals("replication")) {
-        draw(replication);
+    switch (report) {
+      case ReplicationReport replication -> {
+        describe(replication.machine(), replication.table());
+        replication.memoryTable().ifPresent(memory -> paragraphs.add(memory.text()));
+        paragraphs.add(Ratio.table(replication.ratios()).text());
+        if (part.equals("replication")) {
+          draw(replication);
+        }
       }
-    } else if (report instanceof ModesReport modes) {
-      ModesText text = new ModesText(modes);
-      describe(modes.machine());
-      if (modes.wasDisturbed()) {
-        paragraphs.add(wrapped(ModesReport.UNRELIABLE)); // before the tables; its checks repeat it
+      case ModesReport modes -> {
+        ModesText text = new ModesText(modes);
+        describe(modes.machine());
+        if (modes.wasDisturbed()) {
+          paragraphs.add(
+              wrapped(ModesReport.UNRELIABLE)); // before the tables; its checks repeat it
+        }
+        paragraphs.addAll(text.tables());
+        paragraphs.add(wrapped(text.legend()));
+        Files.writeString(folder.resolve("modes.svg"), ModesChart.svg(modes));
+        conclusions.addAll(modes.checks());
+        conclusions.addAll(text.meaning());
       }
-      paragraphs.addAll(text.tables());
-      paragraphs.add(wrapped(text.legend()));
-      Files.writeString(folder.resolve("modes.svg"), ModesChart.svg(modes));
-      conclusions.addAll(modes.checks());
-      conclusions.addAll(text.meaning());
-    } else if (report instanceof ModesSummary summary) {
-      paragraphs.add(summary.table());
-      paragraphs.add(ModesSummary.MEANING);
-      Files.writeString(folder.resolve(part + ".txt"), summary.table() + "\n");
-    } else if (report instanceof LoadReport load) {
-      describe(load.machine(), load.table());
-      Files.writeString(folder.resolve("load.svg"), load.svg());
-    } else if (report instanceof EtcdReport etcd) {
-      describe(
-          etcd.machine() + "; " + etcd.etcd(),
-          etcd.throughputTable(),
-          etcd.failoverTable(),
-          Ratio.table(etcd.ratios()));
-    } else if (report instanceof PostgresReport postgres) {
-      describe(
-          postgres.conditions(),
-          PostgresReport.table(postgres.rows()),
-          Ratio.table(postgres.ratios()));
-      Files.writeString(folder.resolve("postgres.svg"), postgres.svg());
-    } else if (report instanceof LibraryReport library) {
-      describe(
-          library.conditions(),
-          PostgresReport.table(library.rows()),
-          Ratio.table(library.ratios()));
-    } else if (report instanceof SimulatorReport simulator) {
-      describe(simulator.machine(), simulator.table(), Ratio.table(simulator.ratios()));
-    } else if (report instanceof CheckerReport checker) {
-      describe(checker.machine() + "; before: " + checker.warmUp(), checker.table());
-    } else if (report instanceof CrdtReport crdt) {
-      describe(crdt.machine(), crdt.table(), Ratio.table(crdt.ratios()));
-    } else if (report instanceof SnapshotReport snapshot) {
-      describe(snapshot.machine(), snapshot.table());
-    } else if (report instanceof FailoverReport failover) {
-      describe(failover.machine(), failover.table(), Ratio.table(failover.ratios()));
-    } else if (report instanceof EnduranceReport endurance) {
-      describe(endurance.machine(), endurance.table());
-    } else {
-      StorageReport storage = (StorageReport) report;
-      describe(storage.machine(), storage.table(), Ratio.table(storage.ratios()));
+      case ModesSummary summary -> {
+        paragraphs.add(summary.table());
+        paragraphs.add(ModesSummary.MEANING);
+        Files.writeString(folder.resolve(part + ".txt"), summary.table() + "\n");
+      }
+      case LoadReport load -> {
+        describe(load.machine(), load.table());
+        Files.writeString(folder.resolve("load.svg"), load.svg());
+      }
+      case EtcdReport etcd ->
+        describe(
+            etcd.machine() + "; " + etcd.etcd(),
+            etcd.throughputTable(),
+            etcd.failoverTable(),
+            Ratio.table(etcd.ratios()));
+      case PostgresReport postgres -> {
+        describe(
+            postgres.conditions(),
+            PostgresReport.table(postgres.rows()),
+            Ratio.table(postgres.ratios()));
+        Files.writeString(folder.resolve("postgres.svg"), postgres.svg());
+      }
+      case LibraryReport library ->
+        describe(
+            library.conditions(),
+            PostgresReport.table(library.rows()),
+            Ratio.table(library.ratios()));
+      case SimulatorReport simulator ->
+        describe(simulator.machine(), simulator.table(), Ratio.table(simulator.ratios()));
+      case CheckerReport checker ->
+        describe(checker.machine() + "; before: " + checker.warmUp(), checker.table());
+      case CrdtReport crdt -> describe(crdt.machine(), crdt.table(), Ratio.table(crdt.ratios()));
+      case SnapshotReport snapshot -> describe(snapshot.machine(), snapshot.table());
+      case FailoverReport failover ->
+        describe(failover.machine(), failover.table(), Ratio.table(failover.ratios()));
+      case EnduranceReport endurance -> describe(endurance.machine(), endurance.table());
+      default -> {
+        StorageReport storage = (StorageReport) report;
+        describe(storage.machine(), storage.table(), Ratio.table(storage.ratios()));
+      }
     }
   }
 

@@ -53,7 +53,7 @@ final class Customers {
       (writes ? client.append(key, item) : client.get(key)).onSuccess(outcome -> {
         idle.add(client);
         if (writes && outcome.isOk()) {
-          acknowledged.computeIfAbsent(key, unused -> new ArrayList<>()).add(item);
+          acknowledged.computeIfAbsent(key, _ -> new ArrayList<>()).add(item);
         }
       });
     }

@@ -64,18 +64,15 @@ final class DeltaSplitter<S extends Record> {
     SECOND;
 
     Object of(Object value) throws ReflectiveOperationException {
-      if (value instanceof OrSet set) {
-        return ofOrSet(set);
-      } else if (value instanceof OrMap<?> map) {
-        return ofOrMap(map);
-      } else if (value instanceof Record other) {
-        return ofRecord(other);
-      } else if (value instanceof Map<?, ?> map) {
-        return ofMap(map);
-      } else if (value instanceof Set<?> set) {
-        return ofSet(set);
-      }
-      return value instanceof List<?> list ? ofElements(list) : value;
+      return switch (value) {
+        case OrSet set -> ofOrSet(set);
+        case OrMap<?> map -> ofOrMap(map);
+        case Record other -> ofRecord(other);
+        case Map<?, ?> map -> ofMap(map);
+        case Set<?> set -> ofSet(set);
+        case List<?> list -> ofElements(list);
+        case null, default -> value;
+      };
     }
 
     /** Removals come last, or a crash between two pieces could lose an element that was replaced. */

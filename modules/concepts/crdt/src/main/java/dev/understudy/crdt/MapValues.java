@@ -16,18 +16,17 @@ final class MapValues {
    */
   @SuppressWarnings("unchecked") // both values and the result have the same type
   static <V extends Crdt<V>> V restart(V cleared, String replica, V initial) {
-    if (cleared instanceof GCounter counter) {
-      return (V) counter.merge(counter.increment(replica, ((GCounter) initial).value()));
-    } else if (cleared instanceof PnCounter counter) {
-      return (V) counter.merge(counter.add(replica, ((PnCounter) initial).value()));
-    } else if (cleared instanceof OrSet set) {
-      return (V) addAll(set, replica, (OrSet) initial);
-    } else if (cleared instanceof MvRegister register) {
-      return (V) new MvRegister(addAll(register.set(), replica, ((MvRegister) initial).set()));
-    } else if (cleared instanceof OrMap<?>) {
-      return (V) putAll((OrMap<V>) cleared, replica, (OrMap<V>) initial);
-    }
-    return initial;
+    return switch (cleared) {
+      case GCounter counter ->
+        (V) counter.merge(counter.increment(replica, ((GCounter) initial).value()));
+      case PnCounter counter ->
+        (V) counter.merge(counter.add(replica, ((PnCounter) initial).value()));
+      case OrSet set -> (V) addAll(set, replica, (OrSet) initial);
+      case MvRegister register ->
+        (V) new MvRegister(addAll(register.set(), replica, ((MvRegister) initial).set()));
+      case OrMap<?> _ -> (V) putAll((OrMap<V>) cleared, replica, (OrMap<V>) initial);
+      case null, default -> initial;
+    };
   }
 
   private static OrSet addAll(OrSet cleared, String replica, OrSet initial) {

@@ -49,7 +49,7 @@ public record OrMap<V extends Crdt<V>>(
       return Optional.empty();
     }
     return versions.containsKey(key)
-        ? versions.get(key).stream().map(Version::value).reduce(V::merge)
+        ? versions.get(key).stream().map(Version::value).reduce(Crdt::merge)
         : Optional.of(values.get(key));
   }
 
@@ -91,7 +91,7 @@ public record OrMap<V extends Crdt<V>>(
   public OrMap<V> merge(OrMap<V> other) {
     return new OrMap<V>(
         present.merge(other.present),
-        Table.union(values, other.values, V::merge),
+        Table.union(values, other.values, Crdt::merge),
         DottedTable.merge(
             versions,
             other.versions,

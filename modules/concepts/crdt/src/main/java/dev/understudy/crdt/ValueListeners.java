@@ -45,7 +45,7 @@ final class ValueListeners<S> {
   /** Adds a listener, on any thread. Before the node has started, {@code begin} does nothing. */
   void add(Consumer<? super S> listener) {
     subscriptions.add(new Subscription<>(new Listener<>(listener, ListenerOwner.current())));
-    next.begin(unused -> tellWhenDurable());
+    next.begin(_ -> tellWhenDurable());
   }
 
   /** Called on the node's event loop, at its start and after each change. */

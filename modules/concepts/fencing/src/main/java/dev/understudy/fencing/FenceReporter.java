@@ -24,23 +24,26 @@ sealed class FenceReporter implements Reporter {
 
   @Override
   public Optional<NodeSummary> describe(InspectedNode inspected, List<String> keys) {
-    if (inspected.node() instanceof PowerSwitch power) {
-      String machines = String.join(", ", power.state().switchingOff());
-      return onDuty(
-          inspected.below(PowerSwitch.class),
-          new Duty(
-              Service.POWER_SWITCH,
-              machines.isEmpty() ? "power switch, ready" : "switching off " + machines));
-    } else if (inspected.node() instanceof FencedStorage storage) {
-      return ofStorage(inspected.below(FencedStorage.class), storage.highestEpoch);
-    } else if (inspected.node() instanceof OpenStorage) {
-      return onDuty(
-          inspected.below(OpenStorage.class), new Duty(Service.OPEN_STORAGE, "checks no epochs"));
-    } else if (inspected.node() instanceof LeaseServer server) {
-      LeaseServer.State lease = server.state();
-      return ofLeaseServer(inspected.below(LeaseServer.class), lease.holder(), lease.expiry());
-    }
-    return Optional.empty();
+    return switch (inspected.node()) {
+      case PowerSwitch power -> {
+        String machines = String.join(", ", power.state().switchingOff());
+        yield onDuty(
+            inspected.below(PowerSwitch.class),
+            new Duty(
+                Service.POWER_SWITCH,
+                machines.isEmpty() ? "power switch, ready" : "switching off " + machines));
+      }
+      case FencedStorage storage ->
+        ofStorage(inspected.below(FencedStorage.class), storage.highestEpoch);
+      case OpenStorage _ ->
+        onDuty(
+            inspected.below(OpenStorage.class), new Duty(Service.OPEN_STORAGE, "checks no epochs"));
+      case LeaseServer server -> {
+        LeaseServer.State lease = server.state();
+        yield ofLeaseServer(inspected.below(LeaseServer.class), lease.holder(), lease.expiry());
+      }
+      case null, default -> Optional.empty();
+    };
   }
 
   /** A student's fence is known by its messages, and may have the fields of the exercise. */

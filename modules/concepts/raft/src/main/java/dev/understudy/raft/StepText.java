@@ -19,23 +19,24 @@ final class StepText {
   private StepText() {}
 
   static String of(Record message) {
-    List<String> parts;
-    if (message instanceof RequestVote request) {
-      parts = List.of(
-          "term " + request.term(), "last " + request.lastLogIndex() + "/" + request.lastLogTerm());
-    } else if (message instanceof RequestVoteReply reply) {
-      parts = List.of("term " + reply.term(), reply.voteGranted() ? "yes" : "no");
-    } else if (message instanceof AppendEntries request) {
-      parts = List.of(
-          "term " + request.term(),
-          "prev " + request.prevLogIndex() + "/" + request.prevLogTerm(),
-          toys(request.entries()),
-          "commit " + request.leaderCommit());
-    } else {
-      AppendEntriesReply reply = (AppendEntriesReply) message;
-      parts = List.of(
-          "term " + reply.term(), (reply.success() ? "yes, up to " : "no, try ") + reply.index());
-    }
+    List<String> parts = switch (message) {
+      case RequestVote request ->
+        List.of(
+            "term " + request.term(),
+            "last " + request.lastLogIndex() + "/" + request.lastLogTerm());
+      case RequestVoteReply reply ->
+        List.of("term " + reply.term(), reply.voteGranted() ? "yes" : "no");
+      case AppendEntries request ->
+        List.of(
+            "term " + request.term(),
+            "prev " + request.prevLogIndex() + "/" + request.prevLogTerm(),
+            toys(request.entries()),
+            "commit " + request.leaderCommit());
+      case AppendEntriesReply reply ->
+        List.of(
+            "term " + reply.term(), (reply.success() ? "yes, up to " : "no, try ") + reply.index());
+      default -> throw new IllegalArgumentException("no message of Raft: " + message);
+    };
     return message.getClass().getSimpleName() + "(" + String.join(", ", parts) + ")";
   }
 

@@ -300,6 +300,7 @@ final class EncodedMachine<C, R, S> {
     return !sharesState;
   }
 
+  @SuppressWarnings("ReferenceEquality") // the same object is meant
   private static boolean isShared(Object one, Object other) throws ReflectiveOperationException {
     if (one instanceof Record && other != null && one.getClass() == other.getClass()) {
       for (RecordComponent field : one.getClass().getRecordComponents()) {

@@ -48,7 +48,7 @@ record ReleaseTable(
   static ReleaseTable of(SortedMap<String, History> members, Collection<History> histories) {
     List<List<Forms>> all = histories.stream()
         .map(History::releases)
-        .sorted(Comparator.comparing(releases -> -releases.size()))
+        .sorted(Comparator.comparingInt(releases -> -releases.size()))
         .toList();
     return new ReleaseTable(
         members,

@@ -42,19 +42,25 @@ class ConvoyScenarioTest {
 
     @Override
     public String apply(Order order) {
-      if (order instanceof Fail fail) {
-        switch (fail.how()) {
-          case "overflow" -> throw new StackOverflowError();
-          case "bug" -> throw new NullPointerException("toy");
-          default -> throw new IllegalStateException(fail.how());
+      switch (order) {
+        case Fail fail -> {
+          switch (fail.how()) {
+            case "overflow" -> throw new StackOverflowError();
+            case "bug" -> throw new NullPointerException("toy");
+            default -> throw new IllegalStateException(fail.how());
+          }
         }
-      } else if (order instanceof Peek peek) {
-        reads++;
-        return peek.length() < 0 ? null : count + "x".repeat(peek.length());
-      } else if (order instanceof Echo echo) {
-        return ++count + "x".repeat(echo.length());
+        case Peek peek -> {
+          reads++;
+          return peek.length() < 0 ? null : count + "x".repeat(peek.length());
+        }
+        case Echo echo -> {
+          return ++count + "x".repeat(echo.length());
+        }
+        default -> {
+          return ++count + (order instanceof Count one ? one.note() : "");
+        }
       }
-      return ++count + (order instanceof Count one ? one.note() : "");
     }
 
     @Override

@@ -191,7 +191,7 @@ final class Series {
       upgrades = new ArrayList<>(last.upgrades());
       isSound = upgrades.isEmpty() || random.nextInt(6) > 0;
       if (!isSound) {
-        upgrades.remove(0);
+        upgrades.removeFirst();
       }
     }
 

@@ -259,21 +259,20 @@ final class AllowListCheck extends TreePathScanner<Void, Void> implements TaskLi
 
   /** The classes that a type or a signature names. */
   private Stream<TypeElement> classesIn(TypeMirror type) {
-    if (type instanceof DeclaredType declared) {
-      return Stream.concat(
-          Stream.of((TypeElement) declared.asElement()),
-          declared.getTypeArguments().stream().flatMap(this::classesIn));
-    } else if (type instanceof ExecutableType signature) {
-      return Stream.concat(
-              signature.getParameterTypes().stream(), Stream.of(signature.getReturnType()))
-          .flatMap(this::classesIn);
-    } else if (type instanceof ArrayType array) {
-      return classesIn(array.getComponentType());
-    } else if (type instanceof WildcardType wildcard) {
-      return Stream.concat(
-          classesIn(wildcard.getExtendsBound()), classesIn(wildcard.getSuperBound()));
-    }
-    return type instanceof TypeVariable ? classesIn(task.getTypes().erasure(type)) : Stream.empty();
+    return switch (type) {
+      case DeclaredType declared ->
+        Stream.concat(
+            Stream.of((TypeElement) declared.asElement()),
+            declared.getTypeArguments().stream().flatMap(this::classesIn));
+      case ExecutableType signature ->
+        Stream.concat(signature.getParameterTypes().stream(), Stream.of(signature.getReturnType()))
+            .flatMap(this::classesIn);
+      case ArrayType array -> classesIn(array.getComponentType());
+      case WildcardType wildcard ->
+        Stream.concat(classesIn(wildcard.getExtendsBound()), classesIn(wildcard.getSuperBound()));
+      case TypeVariable _ -> classesIn(task.getTypes().erasure(type));
+      case null, default -> Stream.empty();
+    };
   }
 
   /** True for the learner's classes, those that the exercise hands out, and the class of arrays. */

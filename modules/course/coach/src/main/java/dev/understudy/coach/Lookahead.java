@@ -30,7 +30,7 @@ public final class Lookahead<K, R> implements AutoCloseable {
 
   /** Begins to play these runs, which must share no mutable state. */
   public Lookahead(List<K> keys, Function<K, R> play) {
-    this(keys, play, Boolean.getBoolean(PROPERTY) ? Lookahead::start : unused -> {});
+    this(keys, play, Boolean.getBoolean(PROPERTY) ? Lookahead::start : _ -> {});
   }
 
   Lookahead(List<K> keys, Function<K, R> play, Executor secondThread) {

@@ -22,8 +22,8 @@ final class ElectionQuestion {
   private static final int TERMS = 4;
   private static final Duration WAIT = Duration.ofMillis(100);
   private static final Comparator<List<Integer>> BY_TERM =
-      Comparator.comparing(ElectionQuestion::lastTerm);
-  private static final Comparator<List<Integer>> BY_LENGTH = Comparator.comparing(List::size);
+      Comparator.comparingInt(ElectionQuestion::lastTerm);
+  private static final Comparator<List<Integer>> BY_LENGTH = Comparator.comparingInt(List::size);
   private static final Comparator<List<Integer>> UP_TO_DATE = BY_TERM.thenComparing(BY_LENGTH);
   private static final String TEXT = """
       These are the logs of a Raft cluster of five nodes. Each box shows the term of an entry. \

@@ -72,7 +72,8 @@ final class TakeoverQuestion {
       return Draft.REJECTED; // one fence and both would take equally long
     }
     List<String> followers = dice.shuffled(NODES.subList(1, 5));
-    String best = followers.stream().max(Comparator.comparing(question::length)).orElseThrow();
+    String best =
+        followers.stream().max(Comparator.comparingInt(question::length)).orElseThrow();
     String fence = dice.pick(List.of(POWER, LEASE));
     Case uncertain = dice.pick(List.of(
         new Case(dice.between(1, 2), followers.subList(0, 2)),

@@ -112,7 +112,7 @@ class KindsTest {
   @Test
   @DisplayName("The longest log does not always win, nor does the latest term")
   void elections() {
-    Comparator<List<Integer>> byLength = Comparator.comparing(List::size);
+    Comparator<List<Integer>> byLength = Comparator.comparingInt(List::size);
     Comparator<List<Integer>> byTerm = Comparator.comparing(log -> log.get(log.size() - 1));
     assertThat(score(
             "election", (question, part) -> student(question).election(part.prompt(), byLength)))

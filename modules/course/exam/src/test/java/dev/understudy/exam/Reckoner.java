@@ -145,7 +145,7 @@ record Reckoner(String page, String prompt) {
     return Double.isInfinite(fenced) || answering.size() < 3
         ? "nobody"
         : Collections.max(
-            answering, Comparator.comparing(node -> marks(node, "\\d").size()));
+            answering, Comparator.comparingInt(node -> marks(node, "\\d").size()));
   }
 
   /** The columns in which a row of the picture has this mark. */

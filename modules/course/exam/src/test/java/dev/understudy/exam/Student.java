@@ -32,7 +32,7 @@ record Student(String page) {
         election(
             prompt,
             Comparator.<List<Integer>, Integer>comparing(log -> log.get(log.size() - 1))
-                .thenComparing(List::size));
+                .thenComparingInt(List::size));
       case "fence" -> fence(prompt.substring("Write ".length()));
       case "versions" -> yes(!knows(change(prompt.charAt(10)), change(prompt.charAt(4))));
       case "merge" -> merge(prompt);

@@ -60,16 +60,16 @@ final class JavaCell {
 
   /** An expression that creates a fault or a part of one. */
   static String source(Object value) {
-    if (value instanceof Fault fault) {
-      Stream<Object> parts =
-          Stream.of(fault.getClass().getRecordComponents()).map(part -> read(part, fault));
-      return "new Fault." + fault.getClass().getSimpleName() + arguments(parts);
-    } else if (value instanceof List<?> list) {
-      return "List.of" + arguments(list.stream());
-    } else if (value instanceof Duration duration) {
-      return "Duration.ofMillis(" + duration.toMillis() + ")";
-    }
-    return Json.encode(value);
+    return switch (value) {
+      case Fault fault -> {
+        Stream<Object> parts =
+            Stream.of(fault.getClass().getRecordComponents()).map(part -> read(part, fault));
+        yield "new Fault." + fault.getClass().getSimpleName() + arguments(parts);
+      }
+      case List<?> list -> "List.of" + arguments(list.stream());
+      case Duration duration -> "Duration.ofMillis(" + duration.toMillis() + ")";
+      case null, default -> Json.encode(value);
+    };
   }
 
   private static String arguments(Stream<?> values) {

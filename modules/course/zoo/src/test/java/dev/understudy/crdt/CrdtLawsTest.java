@@ -110,7 +110,7 @@ class CrdtLawsTest {
   private static <S extends Record & Crdt<S>> void checkDeltas(
       CrdtKind<S> kind, List<Step> steps, long order) {
     Run<S> run = Run.of(kind, steps);
-    S fromValues = run.last().stream().reduce(kind.initial(), S::merge);
+    S fromValues = run.last().stream().reduce(kind.initial(), Crdt::merge);
     RandomStream random = new RandomStream(order, "order");
     List<S> left = new ArrayList<>(run.deltas());
     S fromDeltas = kind.initial();

@@ -16,7 +16,7 @@ final class Outsider extends Node {
     join(members, from);
     Node sender = members.get(from).lastStarted().verticle();
     Record copy = (Record) RecordWalk.copyOf(message); // it waits for a turn
-    sender.begin(unused -> sender.send(to, copy));
+    sender.begin(_ -> sender.send(to, copy));
   }
 
   @Override

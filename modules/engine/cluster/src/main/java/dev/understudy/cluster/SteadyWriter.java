@@ -65,7 +65,7 @@ public final class SteadyWriter {
   /** The same with another pause. With none, the client writes as fast as the cluster answers. */
   public static SteadyWriter start(Cluster cluster, String name, Duration pause) {
     SteadyWriter writer = create(cluster, name, pause);
-    writer.client.begin(unused -> writer.keepWriting());
+    writer.client.begin(_ -> writer.keepWriting());
     return writer;
   }
 
@@ -195,8 +195,7 @@ public final class SteadyWriter {
         keepWriting();
       } else {
         Duration wait = pause.isZero() ? PAUSE : pause; // a refusal may come at once
-        client.begin(
-            unused -> client.setTimer("write after " + key(number), wait, this::keepWriting));
+        client.begin(_ -> client.setTimer("write after " + key(number), wait, this::keepWriting));
       }
     });
   }

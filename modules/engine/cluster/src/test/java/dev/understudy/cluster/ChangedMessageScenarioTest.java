@@ -87,7 +87,7 @@ class ChangedMessageScenarioTest {
 
   private static void in(Cluster cluster, String name, Consumer<Keeper> action) {
     Keeper node = (Keeper) cluster.nodeOf(name);
-    node.begin(unused -> action.accept(node));
+    node.begin(_ -> action.accept(node));
     cluster.runFor(WHILE);
   }
 

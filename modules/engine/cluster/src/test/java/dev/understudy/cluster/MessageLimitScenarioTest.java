@@ -49,7 +49,7 @@ class MessageLimitScenarioTest {
     }
 
     void toLima(int balls) {
-      IntStream.range(0, balls).forEach(unused -> send("lima", BALL));
+      IntStream.range(0, balls).forEach(_ -> send("lima", BALL));
     }
 
     void beat() {
@@ -164,7 +164,7 @@ class MessageLimitScenarioTest {
   void fromOutside() {
     Cluster cluster = going(Player::toAll, (player, from) -> {});
     for (int calls = 32; calls <= 2 * LIMIT; calls *= 2) {
-      IntStream.range(0, calls).forEach(unused -> cluster.tell("anna", "oslo", new Go()));
+      IntStream.range(0, calls).forEach(_ -> cluster.tell("anna", "oslo", new Go()));
       cluster.runFor(Duration.ofMillis(10));
     }
     assertThat(ballsAfter(cluster, TICK)).isGreaterThan(2 * LIMIT);

@@ -92,7 +92,7 @@ class OffloadTimeTest {
         List<Integer> ended = new ArrayList<>();
         for (int i = 0; i < JOBS; i++) {
           int job = i;
-          puppet.begin(unused -> puppet.offload(() -> job, done -> ended.add(done.result())));
+          puppet.begin(_ -> puppet.offload(() -> job, done -> ended.add(done.result())));
           cluster.runFor(Duration.ofNanos(2_300_000));
         }
         cluster.runFor(Duration.ofMillis(400));

@@ -70,7 +70,7 @@ final class HostNames {
 
   private Future<InetAddress> askResolver(String host) {
     PromiseInternal<InetSocketAddress> found = context.promise();
-    var unused = resolver().resolve(InetSocketAddress.createUnresolved(host, 0)).addListener(found);
+    var _ = resolver().resolve(InetSocketAddress.createUnresolved(host, 0)).addListener(found);
     return found.future().map(InetSocketAddress::getAddress);
   }
 

@@ -73,6 +73,7 @@ class EmbeddedRealTimeTest {
   @Test
   @DisplayName(
       "A verticle is called back on its context, and its end frees the port and the folder")
+  @SuppressWarnings("ReferenceEquality") // the same object is meant
   void endsWithItsVerticle() {
     JoinOptions options = alone("athens");
     for (int round = 0; round < 2; round++) {

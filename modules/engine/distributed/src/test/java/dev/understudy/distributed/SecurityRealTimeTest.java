@@ -91,7 +91,7 @@ class SecurityRealTimeTest {
       List<Boolean> forms = new ArrayList<>(); // of the answers in order, without repetitions
       while (forms.size() < 3) { // a knock may be lost
         String version = forms.size() == 1 ? LibraryVersion.OWN_HEADER : "1.6.0 1 1";
-        var unused = bus.write(
+        var _ = bus.write(
             "athens", knock, Map.of("card", bus.address().toString(), "version", version));
         Buffer answer = answers.poll(1, TimeUnit.SECONDS);
         if (answer != null

@@ -24,7 +24,7 @@ class FailureDetectorLawsTest {
    * @param last when the last one came
    * @param bound after so long a silence it suspects the process, by its settings and what it heard
    */
-  private record Watched(FailureDetector detector, long last, long bound) {
+  record Watched(FailureDetector detector, long last, long bound) {
     boolean isSuspectedAfter(long silence) {
       return detector.isSuspected(Duration.ofMillis(last + silence));
     }

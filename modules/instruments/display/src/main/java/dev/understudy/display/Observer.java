@@ -175,7 +175,7 @@ final class Observer {
     Future.join(answers).onComplete(all -> ended.complete(null));
     return ended
         .completeOnTimeout(null, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-        .thenApply(unused -> new Round(
+        .thenApply(_ -> new Round(
             at, answers.stream().filter(Future::succeeded).map(Future::result).toList()));
   }
 

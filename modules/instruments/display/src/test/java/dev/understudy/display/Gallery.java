@@ -74,7 +74,7 @@ final class Gallery {
       cluster.runFor(Duration.ofSeconds(2));
       alice.lost();
       if (isLast) {
-        var unused = cluster.shutdown();
+        var _ = cluster.shutdown();
       }
       return live.frame();
     }

@@ -164,7 +164,7 @@ public final class Ambient {
   private static <T> CompletableFuture<T> limited(
       CompletableFuture<T> future, long delay, TimeUnit unit, Runnable onTimeout) {
     ScheduledFuture<?> timer = running().platform.caller().schedule(onTimeout, delay, unit);
-    var unused = future.whenComplete((result, failure) -> timer.cancel(false));
+    var _ = future.whenComplete((result, failure) -> timer.cancel(false));
     return future;
   }
 

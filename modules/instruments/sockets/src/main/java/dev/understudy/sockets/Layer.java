@@ -164,15 +164,20 @@ final class Layer implements SocketLayer, Processes.Observer, SimulatedJvm.Holde
   public void on(SimulatedNode node, NodeEvent event) {
     TcpHost host = hosts.named(node.name()).orElseThrow();
     log.on(node.name(), event);
-    if (event == NodeEvent.KILLED) {
-      warnOfStaticFields(node.name());
-      host.closeAll();
-    } else if (event == NodeEvent.CRASHED) {
-      warnOfStaticFields(node.name());
-      host.powerOff();
-    } else if (event == NodeEvent.RESTARTED) {
-      host.powerOn();
-      names.forgetAnswers(host);
+    switch (event) {
+      case KILLED -> {
+        warnOfStaticFields(node.name());
+        host.closeAll();
+      }
+      case CRASHED -> {
+        warnOfStaticFields(node.name());
+        host.powerOff();
+      }
+      case RESTARTED -> {
+        host.powerOn();
+        names.forgetAnswers(host);
+      }
+      default -> {}
     }
   }
 

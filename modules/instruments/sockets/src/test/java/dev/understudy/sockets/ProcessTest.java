@@ -108,6 +108,7 @@ class ProcessTest {
 
   @WorldTest(seeds = 1)
   @DisplayName("Each life of a process gets its options and its own metrics, which end with it")
+  @SuppressWarnings("ReferenceEquality") // the same object is meant
   void metrics(World world) {
     MetricsOptions own = new MetricsOptions() {}.setEnabled(true);
     List<MetricsOptions> given = new ArrayList<>();

@@ -116,7 +116,7 @@ class OneLoopRealTimeTest {
     assertThat(client.submit(1).await()).isEqualTo(1);
     String leader = members.values().stream()
         .map(EmbeddedMember::status)
-        .max(Comparator.comparing(RaftServer.Status::commitIndex))
+        .max(Comparator.comparingLong(RaftServer.Status::commitIndex))
         .map(RaftServer.Status::leader)
         .filter(members::containsKey)
         .orElse("athens"); // a busy machine may be between two leaders

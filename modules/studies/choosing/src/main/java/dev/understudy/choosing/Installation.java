@@ -205,7 +205,8 @@ final class Installation {
     if (copies.isEmpty()) {
       String best = Collections.max(
           survivors(),
-          Comparator.comparing(node -> cluster.state(node, Standby.State.class).lastIndex()));
+          Comparator.comparingLong(
+              node -> cluster.state(node, Standby.State.class).lastIndex()));
       cluster.await(learners.get(best).promote());
       return best;
     }

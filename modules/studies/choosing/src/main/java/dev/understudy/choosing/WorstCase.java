@@ -35,7 +35,7 @@ final class WorstCase {
     if (rescue == Rescue.NOBODY) {
       return design.backups().stream()
           .filter(backup -> !run.incident().hits(Place.inSite(design, backup.site())))
-          .min(Comparator.comparing(Backup::every).thenComparing(backup -> -backup.readRate()))
+          .min(Comparator.comparing(Backup::every).thenComparingInt(backup -> -backup.readRate()))
           .map(backup -> restored(run, backup))
           .orElseGet(() -> with(run, rescue, Optional.empty(), Optional.empty(), run.steps()));
     }

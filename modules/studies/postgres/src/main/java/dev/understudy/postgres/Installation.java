@@ -66,7 +66,7 @@ public final class Installation {
   private static Stream<Path> ofDebian() {
     String[] versions = DEBIAN.toFile().list();
     return Stream.of(versions == null ? new String[0] : versions)
-        .sorted(Comparator.comparing(String::length)
+        .sorted(Comparator.comparingInt(String::length)
             .thenComparing(version -> version)
             .reversed())
         .map(version -> DEBIAN.resolve(version).resolve("bin"));

@@ -28,7 +28,7 @@ public final class RaftFailover implements FailoverDrill.Protocol {
   public String leader(Cluster cluster) {
     return cluster.members().stream()
         .max(Comparator.comparing((String member) -> state(cluster, member).role())
-            .thenComparing(member -> state(cluster, member).currentTerm()))
+            .thenComparingLong(member -> state(cluster, member).currentTerm()))
         .orElseThrow();
   }
 

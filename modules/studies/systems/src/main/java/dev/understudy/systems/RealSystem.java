@@ -101,7 +101,8 @@ public interface RealSystem extends FailoverDrill.Protocol {
     return cluster.members().stream()
         .filter(cluster::isRunning)
         .map(member -> cluster.state(member, LogReplica.State.class).epoch())
-        .max(Comparator.comparing(LogReplica.Epoch::number).thenComparing(LogReplica.Epoch::leader))
+        .max(Comparator.comparingLong(LogReplica.Epoch::number)
+            .thenComparing(LogReplica.Epoch::leader))
         .map(LogReplica.Epoch::leader)
         .orElse("");
   }

@@ -270,7 +270,7 @@ public final class RedisSentinel implements RealSystem {
     private void promote(long epoch) {
       replicas.remove(known.primary());
       replicas.keySet().stream()
-          .max(Comparator.comparing(replica -> replicas.get(replica).lastIndex()))
+          .max(Comparator.comparingLong(replica -> replicas.get(replica).lastIndex()))
           .ifPresent(best -> {
             send(best, new Survey(epoch));
             Promote order = new Promote(new Configuration(epoch, 0, Mode.ASYNC, peers()));

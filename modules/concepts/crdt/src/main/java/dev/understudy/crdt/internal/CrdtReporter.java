@@ -54,26 +54,21 @@ public final class CrdtReporter implements Reporter {
   }
 
   private static String text(Object value) {
-    if (value instanceof GCounter counter) {
-      return text(counter.value());
-    } else if (value instanceof PnCounter counter) {
-      return text(counter.value());
-    } else if (value instanceof LwwRegister register) {
-      return register.equals(LwwRegister.EMPTY) ? NodeSummary.NO_VALUE : register.value();
-    } else if (value instanceof MvRegister register) {
-      return text(register.values());
-    } else if (value instanceof GSet set) {
-      return text(set.elements());
-    } else if (value instanceof TwoPhaseSet set) {
-      return text(set.elements());
-    } else if (value instanceof OrSet set) {
-      return text(set.elements());
-    } else if (value instanceof OrMap<?> map) {
-      return inBraces(map.keys(), key -> key + ": " + text(map.get(key).orElseThrow()));
-    } else if (value instanceof Set<?> set) {
-      return inBraces(set, String::valueOf);
-    }
-    return value instanceof Record own ? components(own) : String.valueOf(value);
+    return switch (value) {
+      case GCounter counter -> text(counter.value());
+      case PnCounter counter -> text(counter.value());
+      case LwwRegister register ->
+        register.equals(LwwRegister.EMPTY) ? NodeSummary.NO_VALUE : register.value();
+      case MvRegister register -> text(register.values());
+      case GSet set -> text(set.elements());
+      case TwoPhaseSet set -> text(set.elements());
+      case OrSet set -> text(set.elements());
+      case OrMap<?> map ->
+        inBraces(map.keys(), key -> key + ": " + text(map.get(key).orElseThrow()));
+      case Set<?> set -> inBraces(set, String::valueOf);
+      case Record own -> components(own);
+      case null, default -> String.valueOf(value);
+    };
   }
 
   private static <T> String inBraces(Set<T> elements, Function<T, String> text) {

@@ -60,7 +60,7 @@ public abstract class OwnClusterSuite {
   @Tag("merge")
   @DisplayName("A merge has each item of both carts once")
   void items() {
-    Trial.withSeeds(1, unused -> OwnFunctions.checkItems(yours()::merge));
+    Trial.withSeeds(1, _ -> OwnFunctions.checkItems(yours()::merge));
   }
 
   @Test
@@ -68,7 +68,7 @@ public abstract class OwnClusterSuite {
   @Tag("merge")
   @DisplayName("The order of merges does not matter, nor does a repeated one")
   void laws() {
-    Trial.withSeeds(1, unused -> OwnFunctions.checkLaws(yours()::merge));
+    Trial.withSeeds(1, _ -> OwnFunctions.checkLaws(yours()::merge));
   }
 
   @Test
@@ -181,7 +181,7 @@ public abstract class OwnClusterSuite {
 
   private void checkRule(List<Integer> sizes) {
     Trial.withSeeds(
-        1, unused -> sizes.forEach(size -> OwnFunctions.checkRule(yours()::committed, size)));
+        1, _ -> sizes.forEach(size -> OwnFunctions.checkRule(yours()::committed, size)));
   }
 
   private ShopStories shop(OwnCluster designs) {

@@ -46,7 +46,7 @@ final class Caller extends Node {
   }
 
   void submit(Record request) {
-    begin(unused -> send(STORE, request));
+    begin(_ -> send(STORE, request));
   }
 
   /** The first answer to the open request, or null. */
@@ -55,7 +55,7 @@ final class Caller extends Node {
   }
 
   void setAlarm(Duration delay) {
-    begin(unused -> setTimer("alarm", delay, wake));
+    begin(_ -> setTimer("alarm", delay, wake));
   }
 
   Instant date() {

@@ -131,14 +131,13 @@ final class SlowVault extends Node {
   }
 
   private long moved(Record request) {
-    if (request instanceof PutObject put) {
-      return (long) size(put.name()) + size(put.content());
-    } else if (request instanceof GetObject get && items.containsKey(get.name())) {
-      return items.get(get.name()).bytes();
-    } else if (request instanceof ListObjects) {
-      return items.keySet().stream().mapToLong(SlowVault::size).sum();
-    }
-    return 0;
+    return switch (request) {
+      case PutObject put -> (long) size(put.name()) + size(put.content());
+      case GetObject get
+      when items.containsKey(get.name()) -> items.get(get.name()).bytes();
+      case ListObjects _ -> items.keySet().stream().mapToLong(SlowVault::size).sum();
+      default -> 0;
+    };
   }
 
   private void finish(Job job) {
@@ -158,21 +157,25 @@ final class SlowVault extends Node {
   }
 
   private Record execute(Record request) {
-    if (request instanceof PutObject put) {
-      Item item = store(put.name(), put.content(), now());
-      everStored.add(fingerprint(put));
-      uploadedBytes += item.bytes();
-      checkBudget(item);
-      return new Stored(put.name());
-    } else if (request instanceof GetObject get) {
-      Item item = items.get(get.name());
-      return new Fetched(get.name(), item == null ? null : item.content());
-    } else if (request instanceof DeleteObject delete) {
-      Item gone = items.remove(delete.name());
-      bytes -= gone == null ? 0 : gone.bytes();
-      return new Deleted(delete.name());
-    }
-    return new Listing(List.copyOf(items.keySet()));
+    return switch (request) {
+      case PutObject put -> {
+        Item item = store(put.name(), put.content(), now());
+        everStored.add(fingerprint(put));
+        uploadedBytes += item.bytes();
+        checkBudget(item);
+        yield new Stored(put.name());
+      }
+      case GetObject get -> {
+        Item item = items.get(get.name());
+        yield new Fetched(get.name(), item == null ? null : item.content());
+      }
+      case DeleteObject delete -> {
+        Item gone = items.remove(delete.name());
+        bytes -= gone == null ? 0 : gone.bytes();
+        yield new Deleted(delete.name());
+      }
+      default -> new Listing(List.copyOf(items.keySet()));
+    };
   }
 
   /** Replaces the content of an object, and returns the object as it is then. */

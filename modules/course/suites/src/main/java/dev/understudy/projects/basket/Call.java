@@ -39,7 +39,7 @@ record Call(
   private static String table(String item, List<Call> calls) {
     return calls.stream()
         .distinct()
-        .sorted(Comparator.comparing(Call::number))
+        .sorted(Comparator.comparingInt(Call::number))
         .map(call ->
             "\n%14s  %-30s %s".formatted(StorylineRun.time(call.at), call.name(), call.on(item)))
         .collect(Collectors.joining());

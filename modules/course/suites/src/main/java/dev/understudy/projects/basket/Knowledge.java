@@ -146,7 +146,7 @@ final class Knowledge {
 
   private void onAdd(Call call, String item) {
     Addition add = new Addition(call, new ArrayList<>());
-    additions.computeIfAbsent(item, unused -> new ArrayList<>()).add(add);
+    additions.computeIfAbsent(item, _ -> new ArrayList<>()).add(add);
     regions.get(call.region()).mayKnow.set(call.number());
     spreadRumours();
     if (call.answer() != null) {

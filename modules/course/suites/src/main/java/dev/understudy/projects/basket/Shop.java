@@ -83,7 +83,8 @@ final class Shop {
       // Only the requests of one shopper arrive in a known order, and only adds need none.
       if (!turns.containsKey(wish.region()) || wishes.stream().allMatch(Wish::adds)) {
         List<Shopper> both = shoppers.get(wish.region());
-        turns.put(wish.region(), Collections.min(both, Comparator.comparing(Shopper::requests)));
+        turns.put(
+            wish.region(), Collections.min(both, Comparator.comparingLong(Shopper::requests)));
       }
       Shopper shopper = turns.get(wish.region());
       BasketMessage request = wish.numbered(shopper.nextNumber());

@@ -54,7 +54,7 @@ final class Wire {
     if (isWeighing) {
       bytes += HEADER_BYTES + CODEC.encode(letter.message()).length();
     }
-    var ofType = old.computeIfAbsent(letter.message().getClass(), unused -> new LinkedHashMap<>());
+    var ofType = old.computeIfAbsent(letter.message().getClass(), _ -> new LinkedHashMap<>());
     if (ofType.size() < MAX_REMEMBERED) { // equal heartbeats count once
       ofType.putIfAbsent(List.of(letter.from(), letter.to(), letter.message()), letter);
     }

@@ -90,7 +90,7 @@ public record ClockGame(String name, boolean isHybrid) implements Game {
     }
 
     void wake() {
-      begin(unused -> write());
+      begin(_ -> write());
     }
 
     @Override

@@ -46,7 +46,7 @@ final class Shoppers {
     for (int i = NAMES.size() - 1; i >= 0; i--) {
       String member = cluster.members().get(i);
       clients.put(member, cluster.join(NAMES.get(i), new Client(member)));
-      var unused = clients.get(member).get(KEY);
+      var _ = clients.get(member).get(KEY);
     }
   }
 

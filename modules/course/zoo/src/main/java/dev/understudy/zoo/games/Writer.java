@@ -40,7 +40,7 @@ final class Writer extends Node {
   static void join(Cluster cluster, Match match, String... entrances) {
     Writer writer = new Writer(cluster.join(CLIENT, new Client(entrances)), match);
     cluster.join("writer", writer);
-    match.onWake(() -> writer.begin(unused -> writer.write()));
+    match.onWake(() -> writer.begin(_ -> writer.write()));
   }
 
   @Override

@@ -151,19 +151,15 @@ public final class Traces {
 
   /** Equal for the beginning and the end of a message, a call or a fault. */
   public static Object whole(TraceEvent event) {
-    if (event instanceof TraceEvent.Sent sent) {
-      return sent.id();
-    } else if (event instanceof TraceEvent.Delivered delivered) {
-      return delivered.id();
-    } else if (event instanceof TraceEvent.Dropped dropped) {
-      return dropped.id();
-    } else if (event instanceof TraceEvent.ClientCalled called) {
-      return List.of(called.client(), called.call());
-    } else if (event instanceof TraceEvent.ClientReturned returned) {
-      return List.of(returned.client(), returned.call());
-    } else if (event instanceof TraceEvent.FaultBegan began) {
-      return "fault " + began.fault();
-    }
-    return event instanceof TraceEvent.FaultEnded ended ? "fault " + ended.fault() : event;
+    return switch (event) {
+      case TraceEvent.Sent sent -> sent.id();
+      case TraceEvent.Delivered delivered -> delivered.id();
+      case TraceEvent.Dropped dropped -> dropped.id();
+      case TraceEvent.ClientCalled called -> List.of(called.client(), called.call());
+      case TraceEvent.ClientReturned returned -> List.of(returned.client(), returned.call());
+      case TraceEvent.FaultBegan began -> "fault " + began.fault();
+      case TraceEvent.FaultEnded ended -> "fault " + ended.fault();
+      default -> event;
+    };
   }
 }

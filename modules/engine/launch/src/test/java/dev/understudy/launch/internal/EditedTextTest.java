@@ -8,6 +8,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
@@ -39,7 +40,7 @@ class EditedTextTest {
   @DisplayName(
       "Another encoding is refused with the file's name, also if its bytes are valid UTF-8")
   void others(String encoding, String text, @TempDir Path folder) throws IOException {
-    byte[] bytes = text.getBytes(encoding);
+    byte[] bytes = text.getBytes(Charset.forName(encoding));
     Path file = Files.write(folder.resolve("list.txt"), bytes);
     assertThatThrownBy(() -> EditedText.read(file, IllegalStateException::new))
         .isInstanceOf(IllegalStateException.class)
@@ -50,7 +51,8 @@ class EditedTextTest {
   @Test
   @DisplayName("A stream refuses a wrong byte far from its start")
   void late() {
-    assertThatThrownBy(() -> streamed(("a".repeat(50_000) + "ë.").getBytes("cp1252")))
+    assertThatThrownBy(
+            () -> streamed(("a".repeat(50_000) + "ë.").getBytes(Charset.forName("cp1252"))))
         .isInstanceOf(CharacterCodingException.class);
   }
 }

@@ -46,6 +46,7 @@ public final class Callbacks {
   private final ContextInternal standIn;
 
   /** Creates a source of promises whose callbacks' exceptions go to this handler. */
+  @SuppressWarnings("ReferenceEquality") // the same object is meant
   public Callbacks(Handler<Throwable> onThrown) {
     standIn = proxy(ContextInternal.class, (self, method, values) -> switch (method.getName()) {
       case "isRunningOnContext" -> true;

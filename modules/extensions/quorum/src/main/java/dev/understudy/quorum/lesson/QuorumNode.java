@@ -87,14 +87,12 @@ public class QuorumNode extends Node {
 
   private void onRequest(String client, Request request) {
     Command command = request.command();
-    if (command instanceof Command.Get) {
-      read(client, request);
-    } else if (command instanceof Command.Put put) {
-      write(client, request, put.value());
-    } else if (command instanceof Command.Delete) {
-      write(client, request, null);
-    } else {
-      reply(new Rejected(request.sequence(), "a quorum can only read, write and delete"));
+    switch (command) {
+      case Command.Get _ -> read(client, request);
+      case Command.Put put -> write(client, request, put.value());
+      case Command.Delete _ -> write(client, request, null);
+      case null, default ->
+        reply(new Rejected(request.sequence(), "a quorum can only read, write and delete"));
     }
   }
 

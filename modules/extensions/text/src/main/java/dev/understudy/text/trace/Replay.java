@@ -113,7 +113,7 @@ public final class Replay {
       List<Integer> missing = new ArrayList<>();
       List<Integer> open = new ArrayList<>(parents);
       while (!open.isEmpty()) {
-        int next = open.remove(open.size() - 1);
+        int next = open.removeLast();
         goesOn |= next == last;
         if (!transactions.get(next)) {
           transactions.set(next);

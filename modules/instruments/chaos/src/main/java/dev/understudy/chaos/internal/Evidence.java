@@ -36,7 +36,7 @@ public final class Evidence {
   private final Throwable failure;
   private final List<Happening> all;
   private final int room;
-  private final TreeSet<Happening> chosen = new TreeSet<>(Comparator.comparing(it -> it.index));
+  private final TreeSet<Happening> chosen = new TreeSet<>(Comparator.comparingInt(it -> it.index));
 
   /** Selects from this trace, by the topics of the broken promise in this exception or its causes. */
   public Evidence(Trace trace, Throwable failure) {

@@ -85,12 +85,12 @@ final class Caller extends Node {
 
   /** Sends its next request now. */
   void wake() {
-    begin(unused -> retry(target));
+    begin(_ -> retry(target));
   }
 
   /** Sends an earlier request again, as a network may that has kept a copy. */
   void repeatOldRequest(List<String> nodes) {
-    begin(unused -> {
+    begin(_ -> {
       Request old =
           oldRequests.get(random().nextInt(4) == 0 ? 0 : random().nextInt(oldRequests.size()));
       ledger.repeated(old);
@@ -100,7 +100,7 @@ final class Caller extends Node {
 
   /** Sends copies of a new request, and is then silent until it is answered or woken. */
   void submit(Command command, String node, int copies) {
-    begin(unused -> {
+    begin(_ -> {
       cancelTimer("next");
       target = "";
       isIdle = true;

@@ -216,15 +216,15 @@ final class KeyHistory {
   }
 
   static String words(Command command) {
-    if (command instanceof Command.Put put) {
-      return "puts " + shown(put.value()) + " into " + name(put.key());
-    } else if (command instanceof Command.Append append) {
-      return "appends " + shown(append.suffix()) + " to " + name(append.key());
-    } else if (command instanceof Command.CompareAndSet swap) {
-      return "sets " + name(swap.key()) + " to " + shown(swap.value()) + " if it finds "
-          + shown(swap.expected());
-    }
-    return (command.isReadOnly() ? "reads " : "deletes ") + name(command.key());
+    return switch (command) {
+      case Command.Put put -> "puts " + shown(put.value()) + " into " + name(put.key());
+      case Command.Append append ->
+        "appends " + shown(append.suffix()) + " to " + name(append.key());
+      case Command.CompareAndSet swap ->
+        "sets " + name(swap.key()) + " to " + shown(swap.value()) + " if it finds "
+            + shown(swap.expected());
+      default -> (command.isReadOnly() ? "reads " : "deletes ") + name(command.key());
+    };
   }
 
   private static String name(String key) {

@@ -10,6 +10,7 @@ import dev.understudy.lab.cli.WrongInput;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -67,7 +68,7 @@ class ClassListTest {
   @ValueSource(strings = {"UTF-16", "UTF-16LE", "windows-1250"})
   @DisplayName("Another encoding is refused with the way to save the list, and garbles no name")
   void otherEncoding(String encoding) {
-    assertThatThrownBy(() -> read("Łukasz Dvořák\n".getBytes(encoding)))
+    assertThatThrownBy(() -> read("Łukasz Dvořák\n".getBytes(Charset.forName(encoding))))
         .hasMessageContaining("save it as \"CSV UTF-8\"");
   }
 

@@ -109,16 +109,14 @@ public final class ForgottenClusters {
 
   /** The fields of the JDK's classes cannot be read. */
   private static Stream<?> contents(Object container) {
-    if (container instanceof Collection<?> collection) {
-      return collection.stream();
-    } else if (container instanceof Map<?, ?> map) {
-      return Stream.of(map.keySet(), map.values());
-    } else if (container instanceof Map.Entry<?, ?> entry) {
-      return Stream.of(entry.getKey(), entry.getValue());
-    } else if (container instanceof AtomicReference<?> reference) {
-      return Stream.ofNullable(reference.get());
-    }
-    return container instanceof Optional<?> optional ? optional.stream() : Stream.empty();
+    return switch (container) {
+      case Collection<?> collection -> collection.stream();
+      case Map<?, ?> map -> Stream.of(map.keySet(), map.values());
+      case Map.Entry<?, ?> entry -> Stream.of(entry.getKey(), entry.getValue());
+      case AtomicReference<?> reference -> Stream.ofNullable(reference.get());
+      case Optional<?> optional -> optional.stream();
+      case null, default -> Stream.empty();
+    };
   }
 
   /** The value of a field that was made accessible. */

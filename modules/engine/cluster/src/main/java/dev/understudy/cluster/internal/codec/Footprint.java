@@ -94,6 +94,7 @@ public final class Footprint {
     return hash;
   }
 
+  @SuppressWarnings("IfChainToSwitch") // a hot path
   private int addObject(Object value) {
     bytes += OBJECT_BYTES;
     if (value instanceof String text) {

@@ -46,16 +46,14 @@ final class Order {
   /** The comparator of a container that sorts itself, which may be the natural order; or null. */
   static Comparator<?> comparatorOf(Object container) {
     Comparator<?> chosen;
-    if (container instanceof SortedMap<?, ?> map) {
-      chosen = map.comparator();
-    } else if (container instanceof SortedSet<?> set) {
-      chosen = set.comparator();
-    } else if (container instanceof PriorityQueue<?> queue) {
-      chosen = queue.comparator();
-    } else if (container instanceof PriorityBlockingQueue<?> queue) {
-      chosen = queue.comparator();
-    } else {
-      return null;
+    switch (container) {
+      case SortedMap<?, ?> map -> chosen = map.comparator();
+      case SortedSet<?> set -> chosen = set.comparator();
+      case PriorityQueue<?> queue -> chosen = queue.comparator();
+      case PriorityBlockingQueue<?> queue -> chosen = queue.comparator();
+      case null, default -> {
+        return null;
+      }
     }
     return chosen == null ? Comparator.<String>naturalOrder() : chosen;
   }

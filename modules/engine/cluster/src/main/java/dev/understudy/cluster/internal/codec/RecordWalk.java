@@ -84,6 +84,7 @@ public final class RecordWalk {
     textBytes = 0;
   }
 
+  @SuppressWarnings("ReferenceEquality") // the same object is meant
   private Object visit(Object value, Slot slot, int depth) {
     if (value instanceof String text) {
       textBytes += value == lastLongText ? 0 : text.length();
@@ -123,6 +124,7 @@ public final class RecordWalk {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality") // the same object is meant
   private Object visitRecord(Object record, Shape shape, int depth) {
     Object[] values = null; // until one of them has to be replaced
     for (int i = 0; i < shape.slots().size(); i++) {
@@ -194,6 +196,7 @@ public final class RecordWalk {
   }
 
   /** Replaces each element that can change by its copy. True if there was one. */
+  @SuppressWarnings("ReferenceEquality") // the same object is meant
   private boolean visitAll(Object[] elements, Slot slot, int depth) {
     boolean hasCopied = false;
     boolean looksInside = isWeighing || !slot.holdsFrozen();
@@ -207,6 +210,7 @@ public final class RecordWalk {
   }
 
   /** True for an object of an ordinary class whose fields are final, and need no copy. */
+  @SuppressWarnings("ReferenceEquality") // the same object is meant
   private boolean isImmutable(Object value, Shape shape, int depth) {
     return !value.getClass().getName().startsWith("java.")
         && shape.slots().stream()

@@ -46,6 +46,7 @@ public final class Safeguards {
   }
 
   /** Counts a message, and returns it in a form that later changes by the node do not reach. */
+  @SuppressWarnings("ReferenceEquality") // the same object is meant
   public Envelope sends(Envelope envelope) {
     if (!isOn) {
       return amongProcesses(envelope);
@@ -83,6 +84,7 @@ public final class Safeguards {
         .isRemote(Envelope.nodeOf(envelope.from()), Envelope.nodeOf(envelope.to()));
   }
 
+  @SuppressWarnings("ReferenceEquality") // the same object is meant
   private static Envelope with(Envelope envelope, Object copy) {
     return copy == envelope.message()
         ? envelope

@@ -30,23 +30,23 @@ final class ValueText {
 
   /** An entry of a log, without the fields that have these names. */
   static String caption(Object value, List<String> omitted) {
-    if (value instanceof ClientMessage.Request request) {
-      return caption(request.command(), omitted);
-    } else if (value instanceof Command.Put put) {
-      return of(TypedKey.isIn(put) ? put.value() : put.key() + "=" + put.value());
-    } else if (value instanceof Command.Append append) {
-      return of(append.key() + "+=" + append.suffix());
-    } else if (value instanceof Command command) {
-      return of(command.getClass().getSimpleName().toLowerCase(Locale.ROOT) + " " + command.key());
-    } else if (value instanceof Record) {
-      Map<String, Object> parts = Fields.of(value);
-      parts.keySet().removeAll(omitted);
-      return parts.values().stream()
-          .map(part -> caption(part, omitted))
-          .collect(Collectors.joining(" "))
-          .strip();
-    }
-    return value == null ? "" : of(value);
+    return switch (value) {
+      case ClientMessage.Request request -> caption(request.command(), omitted);
+      case Command.Put put -> of(TypedKey.isIn(put) ? put.value() : put.key() + "=" + put.value());
+      case Command.Append append -> of(append.key() + "+=" + append.suffix());
+      case Command command ->
+        of(command.getClass().getSimpleName().toLowerCase(Locale.ROOT) + " " + command.key());
+      case Record _ -> {
+        Map<String, Object> parts = Fields.of(value);
+        parts.keySet().removeAll(omitted);
+        yield parts.values().stream()
+            .map(part -> caption(part, omitted))
+            .collect(Collectors.joining(" "))
+            .strip();
+      }
+      case null -> "";
+      default -> of(value);
+    };
   }
 
   /** Leaves out identity hashes, which say nothing and differ from run to run. */
@@ -66,6 +66,7 @@ final class ValueText {
   }
 
   /** Like {@code toString}, but a learner's class without one shows its fields, as a record does. */
+  @SuppressWarnings("ReferenceEquality") // the same object is meant
   private static String spelledOut(Object value, int depth) {
     if (value instanceof Map.Entry<?, ?> entry) {
       return spelledOut(entry.getKey(), depth) + "=" + spelledOut(entry.getValue(), depth);

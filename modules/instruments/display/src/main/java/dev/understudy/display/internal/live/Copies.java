@@ -54,8 +54,8 @@ public final class Copies {
     histories.keySet().retainAll(followed);
     followed.stream()
         .filter(byKey::containsKey)
-        .forEach(key ->
-            histories.computeIfAbsent(key, unused -> new Divergence()).add(at, byKey.get(key)));
+        .forEach(
+            key -> histories.computeIfAbsent(key, _ -> new Divergence()).add(at, byKey.get(key)));
     return news;
   }
 
@@ -144,9 +144,8 @@ public final class Copies {
     for (NodeSummary summary : summaries) {
       summary
           .values()
-          .forEach((key, value) -> found
-              .computeIfAbsent(key, unused -> new LinkedHashMap<>())
-              .put(summary.name(), value));
+          .forEach((key, value) ->
+              found.computeIfAbsent(key, _ -> new LinkedHashMap<>()).put(summary.name(), value));
     }
     Map<String, KeyCopies> before = byKey;
     byKey = new LinkedHashMap<>();

@@ -12,7 +12,7 @@ final class Divergence {
 
   void add(long at, KeyCopies copies) {
     for (String node : copies.values.keySet()) {
-      Spans<Label> had = values.computeIfAbsent(node, unused -> new Spans<>());
+      Spans<Label> had = values.computeIfAbsent(node, _ -> new Spans<>());
       Label value = new Label(copies.at(node), copies.valueAt(node));
       if (had.isEmpty() || !had.last().state().equals(value)) {
         had.change(at, value);

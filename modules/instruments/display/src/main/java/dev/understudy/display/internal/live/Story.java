@@ -202,7 +202,7 @@ public final class Story {
 
   public void onAlarm(String name, AlarmRow.State state, long at) {
     advanceTo(at);
-    AlarmRow alarm = alarms.computeIfAbsent(name, unused -> new AlarmRow(now));
+    AlarmRow alarm = alarms.computeIfAbsent(name, _ -> new AlarmRow(now));
     if (alarm.set(state, now)) {
       tell("“" + name + "” " + (alarm.isSilent() ? "ends" : alarm.inWords()), !alarm.isSilent());
     }
@@ -462,13 +462,13 @@ public final class Story {
   }
 
   private NodeRow node(String name) {
-    return nodes.computeIfAbsent(name, unused -> new NodeRow(now));
+    return nodes.computeIfAbsent(name, _ -> new NodeRow(now));
   }
 
   /** Clients may come and go indefinitely, so the later ones share a row. */
   private ClientRow client(String name) {
     boolean hasRow = clients.containsKey(name) || clients.size() < MAX_CLIENTS;
-    return clients.computeIfAbsent(hasRow ? name : OTHERS, unused -> new ClientRow());
+    return clients.computeIfAbsent(hasRow ? name : OTHERS, _ -> new ClientRow());
   }
 
   private void tell(String text, boolean isBad) {

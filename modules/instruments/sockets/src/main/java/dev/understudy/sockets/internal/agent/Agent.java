@@ -161,6 +161,7 @@ public final class Agent implements ClassFileTransformer {
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality") // the same object is meant
   public byte[] transform(
       ClassLoader loader, String name, Class<?> redefined, ProtectionDomain domain, byte[] bytes) {
     LOADED.incrementAndGet();
@@ -186,6 +187,7 @@ public final class Agent implements ClassFileTransformer {
   }
 
   /** A class can call {@code Ambient} only if its loader descends from ours. */
+  @SuppressWarnings("ReferenceEquality") // the same object is meant
   private static boolean covers(ClassLoader loader, String name) {
     ClassLoader ancestor = loader;
     while (ancestor != null && ancestor != Agent.class.getClassLoader()) {

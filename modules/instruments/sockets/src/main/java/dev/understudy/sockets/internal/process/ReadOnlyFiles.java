@@ -76,6 +76,7 @@ public final class ReadOnlyFiles {
         || (options.isRead() && !changesFile && files.existsBlocking((String) arguments[0]));
   }
 
+  @SuppressWarnings("ReferenceEquality") // the same object is meant
   private static Object withoutWrites(Object opened, Object path) {
     if (opened instanceof Future<?> later) {
       return later.map(file -> withoutWrites(file, path));

@@ -151,7 +151,7 @@ final class RealWaits {
     }
     CompletableFuture<Void> alarm = new CompletableFuture<>();
     CompletableFuture<Void> interrupt = alarm.thenRun(Thread.currentThread()::interrupt);
-    var unused = alarm.completeOnTimeout(null, nanos, TimeUnit.NANOSECONDS);
+    var _ = alarm.completeOnTimeout(null, nanos, TimeUnit.NANOSECONDS);
     Object result = null;
     Throwable thrown = null;
     try {

@@ -45,7 +45,7 @@ public final class WorldSearch<S> {
     ReplayLine line = ReplayLine.parse(chosen, plan.targets().size());
     Findings findings =
         new WorldSearch<>(plan, line.order()).search(LongStream.of(line.seed()), line.outages());
-    var unused = findings.report(); // plays the shrunk run
+    var _ = findings.report(); // plays the shrunk run
     return findings;
   }
 

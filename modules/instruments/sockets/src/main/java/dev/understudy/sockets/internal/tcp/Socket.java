@@ -102,14 +102,11 @@ final class Socket {
   }
 
   private void take(Segment segment) {
-    if (segment instanceof Data data) {
-      received.writeBytes(data.bytes());
-    } else if (segment instanceof Credit credit) {
-      creditBytes += credit.bytes();
-    } else if (segment == Control.SYN_ACK) {
-      connected = true;
-    } else {
-      ended = true;
+    switch (segment) {
+      case Data data -> received.writeBytes(data.bytes());
+      case Credit credit -> creditBytes += credit.bytes();
+      case Control.SYN_ACK -> connected = true;
+      default -> ended = true;
     }
   }
 
