@@ -90,7 +90,7 @@ final class ProbedClasses extends ClassLoader {
 
   /**
    * The counterpart of a new object among these classes. Each argument of its shortest constructor
-   * comes from a field of that type, or is null or zero.
+   * comes from a field of that type, or is a stand-in.
    */
   Object copyOf(Object original) throws ReflectiveOperationException {
     if (original == null
@@ -118,14 +118,28 @@ final class ProbedClasses extends ClassLoader {
           .filter(one -> one.getType().getName().equals(parameter.getName()))
           .findFirst()
           .orElse(null);
-      arguments.add(
-          fields.remove(field)
-              ? copyOf(field.get(original))
-              : Array.get(Array.newInstance(parameter, 1), 0));
+      arguments.add(fields.remove(field) ? copyOf(field.get(original)) : standIn(parameter, type));
     }
     reads.clear(); // an argument, such as the enclosing test, may read what it likes
     shortest.setAccessible(true);
     return shortest.newInstance(arguments.toArray());
+  }
+
+  /**
+   * Null or zero, but a new enclosing instance if one can be made: an inner class does not keep the
+   * one that only its constructor reads.
+   */
+  private static Object standIn(Class<?> parameter, Class<?> type)
+      throws ReflectiveOperationException {
+    if (parameter == type.getEnclosingClass() && !Modifier.isAbstract(parameter.getModifiers())) {
+      for (Constructor<?> constructor : parameter.getDeclaredConstructors()) {
+        if (constructor.getParameterCount() == 0) {
+          constructor.setAccessible(true);
+          return constructor.newInstance();
+        }
+      }
+    }
+    return Array.get(Array.newInstance(parameter, 1), 0);
   }
 
   /** Final fields come first: a constructor keeps its arguments there. */

@@ -39,7 +39,7 @@ final class Probes extends MethodVisitor {
 
   /**
    * An inner class begins with this check of its enclosing instance, even if it does not keep that
-   * instance. A copy can then get none, so the check is left out.
+   * instance. A copy may then get none, so the check is left out.
    */
   private static final String NULL_CHECK =
       "java/util/Objects.requireNonNull(Ljava/lang/Object;)Ljava/lang/Object;";

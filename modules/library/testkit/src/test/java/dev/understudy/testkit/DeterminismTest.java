@@ -113,6 +113,39 @@ class DeterminismTest {
     });
   }
 
+  static class Shop {
+    int firstVotes = 9;
+
+    final class Till extends Votes {
+      Till() {
+        votes.put(Toy.BEAR, firstVotes);
+      }
+
+      @Override
+      Object answer() {
+        return Math.random() < 2;
+      }
+    }
+  }
+
+  abstract static class Chain {
+    Votes till() {
+      return new Votes() {
+        @Override
+        Object answer() {
+          return Math.random() < 2;
+        }
+      };
+    }
+  }
+
+  @Test
+  @DisplayName("An inner class is checked, even if it does not keep its enclosing instance")
+  void innerClasses() {
+    catches("Math.random", () -> new Shop().new Till());
+    catches("Math.random", new Chain() {}::till);
+  }
+
   @Test
   @DisplayName("Chance and the environment are found, though no answer shows them")
   void outside() {
