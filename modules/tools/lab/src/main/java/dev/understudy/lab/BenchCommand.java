@@ -99,7 +99,7 @@ final class BenchCommand implements Callable<Integer> {
       "replication-disk", "3",
       "etcd", "10",
       "postgres", "30 to 60",
-      "library", "25",
+      "library", "17",
       "endurance", "8",
       "snapshot", "6");
 
