@@ -82,7 +82,7 @@ jobs:
           - name: The tour and a chapter in IJava
             run: .ci/run ijava
           - name: New seeds
-            run: ./lab soak --seeds 100 --seed "${GITHUB_RUN_NUMBER}000"
+            run: ./lab soak --seeds 1000 --seed "${GITHUB_RUN_NUMBER}000"
           - name: Mutation tests of the exercises
             run: ./mvnw -B -ntp -Ppit -pl :understudy-exercises -am test
           - name: All mistakes of the projects
