@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.understudy</groupId>
     <artifactId>understudy</artifactId>
-    <version>2.0.0</version>
+    <version>3.0.0-SNAPSHOT</version>
   </parent>
   <artifactId>understudy-exercises</artifactId>
   <name>Understudy :: exercises</name>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.understudy</groupId>
     <artifactId>understudy</artifactId>
-    <version>2.0.0</version>
+    <version>3.0.0-SNAPSHOT</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>understudy-notebook</artifactId>
