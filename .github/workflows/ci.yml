@@ -11,7 +11,7 @@ permissions:
   contents: read
 
 env:
-  LAST_RELEASE: 4ddd1db7ab9f68d6fbd0a442519f8fe99cabf1a7 # 1.6.0, as in LastRelease.java
+  LAST_RELEASE: 0d4d6934d0d9f5b6486107e3513bd6429501c37b # 2.0.0, as in LastRelease.java
   UNDERSTUDY_UPGRADE_TESTS: required # the rolling upgrade from that commit fails instead of being skipped
 
 # The Linux jobs name their image, because they use its PostgreSQL and Chromium.

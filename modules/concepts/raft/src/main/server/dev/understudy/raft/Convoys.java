@@ -2,14 +2,12 @@ package dev.understudy.raft;
 
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.internal.codec.Convoy;
-import dev.understudy.cluster.internal.codec.Convoy.End;
-import dev.understudy.cluster.internal.codec.Convoy.Result;
+import dev.understudy.cluster.internal.codec.Convoy.LongResult;
 import dev.understudy.cluster.internal.control.EngineAccess;
 import dev.understudy.raft.EncodedMachine.Decoded;
 import dev.understudy.raft.RaftMessage.Entry;
 import dev.understudy.storage.Command;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,28 +16,20 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * A member's part in a {@link Convoy}. Its writes become one entry, and are applied one after the other.
- * Its reads stay with the leader, which answers them when that entry is committed: the entry was appended
- * after they were called, so they see every write that had completed by then.
+ * A member's part in a {@link Convoy}. Its writes become one entry, and every member applies all of them,
+ * whatever their results are. Its reads stay with the leader, which answers them when that entry is
+ * committed: the entry was appended after they were called, so they see every write that had completed
+ * by then.
  *
- * <p>A command that is not answered counts as skipped, and the client sends it again. That happens to
- * reads whose leader has failed, and to what follows long results.
+ * <p>A read that is not answered counts as skipped, and the client sends it again. That happens if its
+ * leader has failed, or if the answer is full.
  */
 final class Convoys {
-  private static final int MAX_RESULTS = 512 << 10; // characters, after which the rest is skipped
-
   /** A convoy that the leader has checked: its entry, and its commands by their places. */
   record Admitted(
       Request entry, SortedMap<Integer, Decoded> writes, SortedMap<Integer, Decoded> reads) {
     boolean isReadOnly() {
       return writes.isEmpty();
-    }
-
-    /** Answers its reads without an entry. Each of its writes, if it has any, gets this answer. */
-    Answer query(Answer ofWrite) {
-      List<Result> results = skipped(reads.size() + writes.size());
-      writes.keySet().forEach(place -> results.set(place, resultOf(ofWrite)));
-      return run(reads, results, Decoded::query);
     }
   }
 
@@ -55,7 +45,7 @@ final class Convoys {
 
   /** Each command of an entry as a request of its own. */
   static List<Request> commandsIn(Request request) {
-    if (RequestKind.of(request) != RequestKind.CONVOY) {
+    if (!RequestKind.isConvoy(request)) {
       return List.of(request);
     }
     return textsIn(request).stream()
@@ -66,9 +56,10 @@ final class Convoys {
 
   // Leader
 
-  /** Throws if any member may be unable to read the convoy. */
+  /** Throws if its client has an earlier version, or any member may be unable to read the convoy. */
   Admitted admit(Request convoy) {
     if (raft.isKeyValueStore
+        || RequestKind.of(convoy) != RequestKind.CONVOY
         || !Convoy.isReadByAll(EngineAccess.of(raft).world().placement())
         || !convoy.command().key().equals(raft.machine.readings.key)
         || !raft.releases.haveSameCommands()) {
@@ -77,7 +68,7 @@ final class Convoys {
     List<String> texts = textsIn(convoy);
     SortedMap<Integer, Decoded> writes = new TreeMap<>();
     SortedMap<Integer, Decoded> reads = new TreeMap<>();
-    decode(convoy, texts)
+    decode(convoy, texts, raft.machine::decodeInConvoy)
         .forEach((place, command) -> (command.isReadOnly() ? reads : writes).put(place, command));
     reads.keySet().forEach(place -> texts.set(place, Convoy.GAP));
     return new Admitted(reads.isEmpty() ? convoy : with(convoy, Convoy.join(texts)), writes, reads);
@@ -95,9 +86,30 @@ final class Convoys {
     Optional<Admitted> own = admitted(entry);
     own.ifPresent(convoy -> uncommitted.remove(entry.client()));
     return own.filter(convoy -> !convoy.reads().isEmpty())
-        .filter(convoy -> answer.kind() == Answer.Kind.DONE && answer.length() <= MAX_RESULTS)
-        .map(convoy -> run(convoy.reads(), Convoy.resultsIn(answer.text()), Decoded::query))
+        .filter(convoy -> answer.kind() == Answer.Kind.DONE)
+        .map(convoy -> addReads(convoy, ConvoyAnswer.of(answer)))
         .orElse(answer);
+  }
+
+  /** Answers its reads without an entry. Each of its writes, if it has any, gets this answer. */
+  Answer query(Admitted convoy, Answer ofWrite) {
+    ConvoyAnswer answer =
+        ConvoyAnswer.empty(convoy.reads().size() + convoy.writes().size());
+    convoy.writes().keySet().forEach(place -> answer.add(place, ofWrite));
+    return addReads(convoy, answer);
+  }
+
+  /** The first result without room travels by itself, and the reads after it are skipped. */
+  private Answer addReads(Admitted convoy, ConvoyAnswer answer) {
+    for (int place : convoy.reads().keySet()) {
+      Optional<String> tooLong = answer.add(place, convoy.reads().get(place).query());
+      if (tooLong.isPresent()) {
+        Request entry = convoy.entry();
+        raft.host.send(entry.client(), new LongResult(entry.sequence(), place, tooLong.get()));
+        break;
+      }
+    }
+    return answer.whole();
   }
 
   private Optional<Admitted> admitted(Request entry) {
@@ -128,67 +140,36 @@ final class Convoys {
     }
   }
 
-  /** Decodes all commands first: a member that cannot read one of them must not apply any. */
+  /** Sends no result before the last write is applied, because that one may still withdraw the entry. */
   Answer apply(Request entry) {
     List<String> texts = textsIn(entry);
-    SortedMap<Integer, Decoded> writes =
-        admitted(entry).map(Admitted::writes).orElseGet(() -> decode(entry, texts));
+    Optional<Admitted> own = admitted(entry);
+    SortedMap<Integer, Decoded> writes = own.map(Admitted::writes)
+        .orElseGet(() -> decode(entry, texts, raft.machine::decodeInConvoy));
     raft.snapshots.countInConvoy(writes.size());
-    return run(writes, skipped(texts.size()), Decoded::apply);
+    ConvoyAnswer answer = ConvoyAnswer.empty(texts.size());
+    List<LongResult> longResults = new ArrayList<>();
+    writes.forEach((place, write) -> answer
+        .addWrite(place, write.apply())
+        .filter(_ -> own.isPresent())
+        .ifPresent(text -> longResults.add(new LongResult(entry.sequence(), place, text))));
+    longResults.forEach(result -> raft.host.send(entry.client(), result));
+    return answer.whole();
   }
 
-  private SortedMap<Integer, Decoded> decode(Request convoy, List<String> texts) {
+  /** Decodes all commands first: a member that cannot read one of them must not apply any. */
+  static SortedMap<Integer, Decoded> decode(
+      Request convoy, List<String> texts, Function<Request, Decoded> decoder) {
     SortedMap<Integer, Decoded> commands = new TreeMap<>();
     for (int place = 0; place < texts.size(); place++) {
       if (!texts.get(place).equals(Convoy.GAP)) {
-        commands.put(place, raft.machine.decodeInConvoy(with(convoy, texts.get(place))));
+        commands.put(place, decoder.apply(with(convoy, texts.get(place))));
       }
     }
     return commands;
   }
 
-  /** Fills in the results of these commands, for as long as the answer has room. */
-  private static Answer run(
-      SortedMap<Integer, Decoded> commands, List<Result> results, Function<Decoded, Answer> how) {
-    long length = results.stream().mapToLong(result -> result.text().length()).sum();
-    int last = 0;
-    for (int place : commands.keySet()) {
-      if (length <= MAX_RESULTS) {
-        Answer answer = how.apply(commands.get(place));
-        results.set(place, resultOf(answer));
-        length += answer.length();
-        last = place;
-      }
-    }
-    Answer all = EncodedMachine.sendable(Answer.done(Convoy.answerOf(results)));
-    if (all.kind() == Answer.Kind.DONE) {
-      return all;
-    }
-    results.set(last, resultOf(all)); // only the last result can be that long
-    return Answer.done(Convoy.answerOf(results));
-  }
-
-  /** The answer to a convoy with another one in place of its long result. */
-  static Answer withoutLongResult(Answer answer, Answer instead) {
-    List<Result> results = Convoy.resultsIn(answer.text());
-    results.replaceAll(it -> it.text().length() > MAX_RESULTS ? resultOf(instead) : it);
-    return Answer.done(Convoy.answerOf(results));
-  }
-
-  private static List<Result> skipped(int count) {
-    return new ArrayList<>(Collections.nCopies(count, Result.SKIPPED));
-  }
-
-  private static Result resultOf(Answer answer) {
-    End end = switch (answer.kind()) {
-      case DONE -> End.DONE;
-      case REFUSED -> End.REFUSED;
-      case FORGOTTEN -> End.UNKNOWN;
-    };
-    return new Result(end, answer.text());
-  }
-
-  private static List<String> textsIn(Request convoy) {
+  static List<String> textsIn(Request convoy) {
     return Convoy.split(Encoding.unpack(convoy.command()));
   }
 

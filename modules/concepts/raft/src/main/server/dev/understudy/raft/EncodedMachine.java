@@ -82,8 +82,8 @@ final class EncodedMachine<C, R, S> {
     }
   }
 
+  static final int ALWAYS_FITS = RecordCodec.MOST_BYTES / 8; // characters, even if escaped
   private static final RecordCodec MESSAGES = new RecordCodec();
-  private static final int ALWAYS_FITS = RecordCodec.MOST_BYTES / 8; // characters, even if escaped
   private static final int QUOTED = 200; // characters of a command in a message
   private static final int MAX_REASON = 4000; // characters
   private static final String REPAIR =
@@ -96,6 +96,7 @@ final class EncodedMachine<C, R, S> {
   private final String name;
   private final Encoding<C, R> encoding;
   private final Encoding<C, R> inConvoy;
+  private final Encoding<C, R> inOldConvoy;
   private final ValueCodec<S> states;
   private boolean sharesState;
 
@@ -104,6 +105,7 @@ final class EncodedMachine<C, R, S> {
     name = machine.getClass().getName();
     encoding = Encoding.of(machine.getClass());
     inConvoy = Encoding.inConvoy(machine.getClass());
+    inOldConvoy = Encoding.inOldConvoy(machine.getClass());
     states = ValueCodec.ofArgument(machine.getClass(), StateMachine.class, 2);
     readings =
         machine instanceof KeyValueMachine ? null : new Readings<>(machine.getClass(), states);
@@ -142,6 +144,15 @@ final class EncodedMachine<C, R, S> {
 
   /** Throws like {@link #read}. */
   Decoded decodeInConvoy(Request request) {
+    return decoded(request, inConvoy);
+  }
+
+  /** The same with the results that {@link OldConvoys} measures. */
+  Decoded decodeInOldConvoy(Request request) {
+    return decoded(request, inOldConvoy);
+  }
+
+  private Decoded decoded(Request request, Encoding<C, R> ofResult) {
     C command = read(request);
     return new Decoded() {
       @Override
@@ -151,7 +162,7 @@ final class EncodedMachine<C, R, S> {
 
       @Override
       public Answer apply() {
-        return EncodedMachine.this.apply(command, request, inConvoy);
+        return EncodedMachine.this.apply(command, request, ofResult);
       }
     };
   }

@@ -7,6 +7,7 @@ import dev.understudy.cluster.internal.TypedKey;
 import dev.understudy.cluster.internal.codec.Packed;
 import dev.understudy.cluster.internal.control.EngineAccess;
 import dev.understudy.cluster.internal.node.MachineView;
+import dev.understudy.forms.internal.FormCodec;
 import dev.understudy.storage.Command;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -22,25 +23,35 @@ record Encoding<C, R>(
     Function<C, Command> writeCommand,
     Function<R, String> writeResult,
     Function<String, R> readResult) {
+  private interface Writer {
+    <T> String write(FormCodec<T> codec, T value);
+  }
+
   /** The encoding for a class that implements {@code StateMachine<C, R, ?>}. */
   static <C, R> Encoding<C, R> of(Class<?> machine) {
-    return of(machine, false);
+    return of(machine, FormCodec::encode, true);
   }
 
   /** The same inside a convoy, where commands and results are {@link Packed}. */
   static <C, R> Encoding<C, R> inConvoy(Class<?> machine) {
-    return of(machine, true);
+    return of(machine, Packed::write, false);
+  }
+
+  /** The same for {@link OldConvoys}, whose results must keep their lengths. */
+  static <C, R> Encoding<C, R> inOldConvoy(Class<?> machine) {
+    return of(machine, Packed::writeUnchecked, false);
   }
 
   /** The encoding in which this client sends. */
   static <C, R> Encoding<C, R> at(Client client, Class<?> machine) {
-    Encoding<C, R> encoding = of(machine, EngineAccess.of(client).sendsConvoys());
+    Encoding<C, R> encoding =
+        EngineAccess.of(client).sendsConvoys() ? inConvoy(machine) : of(machine);
     encoding.nameCommands.accept(EngineAccess.of(client).machineView());
     return encoding;
   }
 
   @SuppressWarnings("unchecked") // for a KeyValueMachine, C is Command and R is String
-  private static <C, R> Encoding<C, R> of(Class<?> machine, boolean packs) {
+  private static <C, R> Encoding<C, R> of(Class<?> machine, Writer writer, boolean namesCommands) {
     if (machine == KeyValueMachine.class) {
       return (Encoding<C, R>)
           new Encoding<Command, String>(view -> {}, same -> same, same -> same, same -> same);
@@ -49,21 +60,17 @@ record Encoding<C, R>(
     ValueCodec<R> results = ValueCodec.ofArgument(machine, StateMachine.class, 1);
     String key = TypedKey.of(commands.form());
     return new Encoding<>(
-        packs ? view -> {} : view -> view.decodeCommands(key, commands::decode),
+        namesCommands ? view -> view.decodeCommands(key, commands::decode) : view -> {},
         command -> {
-          String text = write(commands, command, packs);
+          String text = writer.write(CodecAccess.of(commands), command);
           if (!text.startsWith(Packed.MARK)) { // only the sender has the value
             CodecAccess.of(commands).checkIfAnnotated(command, text);
           }
           return new Command.Put(key, text);
         },
-        result -> write(results, result, packs),
+        result -> writer.write(CodecAccess.of(results), result),
         text -> Packed.read(CodecAccess.of(results), text)
             .orElseGet(() -> results.decode(Packed.asJson(text))));
-  }
-
-  private static <T> String write(ValueCodec<T> codec, T value, boolean packs) {
-    return packs ? Packed.write(CodecAccess.of(codec), value) : codec.encode(value);
   }
 
   /** False for a command of a key-value store. Release 1.0.0 of this library left the key empty. */

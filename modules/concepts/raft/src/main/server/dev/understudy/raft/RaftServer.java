@@ -7,6 +7,7 @@ import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.ConnectionRefused;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Position;
+import dev.understudy.cluster.internal.codec.Convoy.LongResult;
 import dev.understudy.raft.Admission.Origin;
 import dev.understudy.raft.EncodedMachine.Unreadable;
 import dev.understudy.raft.RaftMessage.AppendEntries;
@@ -111,6 +112,7 @@ public final class RaftServer extends RaftNode {
   final Transfer transfer = new Transfer(this);
   final ReadIndex reads = new ReadIndex(this);
   final Convoys convoys = new Convoys(this);
+  final OldConvoys oldConvoys = new OldConvoys(this);
   final Releases releases = new Releases(this);
   final ReleaseCheck releaseCheck = new ReleaseCheck(this);
   final Retention retention = new Retention(this);
@@ -336,7 +338,9 @@ public final class RaftServer extends RaftNode {
    */
   @Override
   protected boolean mayLeaveDuringSync(Record message) {
-    boolean isOfLeader = message instanceof AppendEntries || message instanceof Done;
+    boolean isOfLeader = message instanceof AppendEntries
+        || message instanceof Done
+        || message instanceof LongResult;
     return isOfLeader && commitIndex <= syncedIndex && !withdrawals.isPending();
   }
 

@@ -16,6 +16,7 @@ enum RequestKind {
   COMMAND(""), // has a stamp, unless a RaftNode wrote the entry
   ONCE("raft once"), // a command that is never retried, and needs no session
   CONVOY(Convoy.WISH), // several commands, after a stamp
+  OLD_CONVOY(Convoy.OLD_WISH), // the same from 2.0.0 of this library: see OldConvoys
   REFUSAL("raft refusal"), // has the reason; with a stamp if a command was refused
   MEMBERS("raft members"), // has a Configuration
   EXPIRY("raft expiry"), // its sequence is the index up to which sessions expire
@@ -29,6 +30,8 @@ enum RequestKind {
   private static final RequestKind[] WITHOUT_STAMP = {
     ONCE, REFUSAL, MEMBERS, EXPIRY, RELEASES, WITHDRAWAL
   };
+
+  private static final RequestKind[] AFTER_STAMP = {CONVOY, OLD_CONVOY, REFUSAL};
 
   final String wish;
 
@@ -47,8 +50,10 @@ enum RequestKind {
       }
     }
     String rest = afterStamp(request);
-    if (rest.equals(CONVOY.wish) || rest.equals(REFUSAL.wish)) {
-      return rest.equals(CONVOY.wish) ? CONVOY : REFUSAL;
+    for (RequestKind kind : AFTER_STAMP) {
+      if (kind.wish.equals(rest)) {
+        return kind;
+      }
     }
     if (rest.startsWith(CHANGE.wish) || rest.startsWith(EXPORT.wish)) {
       return rest.startsWith(CHANGE.wish) ? CHANGE : EXPORT;
@@ -73,7 +78,13 @@ enum RequestKind {
 
   /** True for what a client wants applied. */
   static boolean isCommand(Request request) {
-    return of(request) == COMMAND || of(request) == ONCE || of(request) == CONVOY;
+    return of(request) == COMMAND || of(request) == ONCE || isConvoy(request);
+  }
+
+  /** True for a convoy of either kind. */
+  static boolean isConvoy(Request request) {
+    RequestKind kind = of(request);
+    return kind == CONVOY || kind == OLD_CONVOY;
   }
 
   /** The stamp of a request, for {@link Sessions}. */

@@ -77,7 +77,7 @@ final class Requests {
       raft.host.send(request.client(), new Busy(request.sequence(), 1));
       return;
     }
-    if (stamp.isPresent() && isConvoy(sent)) {
+    if (stamp.isPresent() && RequestKind.isConvoy(sent)) {
       onConvoy(sent, stamp);
       return;
     }
@@ -123,7 +123,7 @@ final class Requests {
       Answer ofWrite = unrecordedRefusal();
       raft.reads.answer(sent, () -> {
         unanswered.remove(sent.client(), sent.sequence());
-        return convoy.query(ofWrite).to(sent, raft.position());
+        return raft.convoys.query(convoy, ofWrite).to(sent, raft.position());
       });
     } else if (raft.logLimit.cause().isPresent()) {
       refuse(sent, stamp, raft.logLimit.cause().get());
@@ -214,7 +214,8 @@ final class Requests {
         once(request, index, () -> Answer.refused(Encoding.unpack(request.command())));
       case CONVOY ->
         raft.convoys.withReads(request, once(request, index, () -> execute(request, index)));
-      case COMMAND, CHANGE, EXPORT -> once(request, index, () -> execute(request, index));
+      case COMMAND, OLD_CONVOY, CHANGE, EXPORT ->
+        once(request, index, () -> execute(request, index));
     };
   }
 
@@ -223,14 +224,11 @@ final class Requests {
       return raft.sessions.leases.apply(request.command());
     }
     raft.retention.onCommand();
-    return raft.withdrawals
-        .answerAt(index)
-        .orElseGet(
-            () -> isConvoy(request) ? raft.convoys.apply(request) : raft.machine.apply(request));
-  }
-
-  private static boolean isConvoy(Request request) {
-    return RequestKind.of(request) == RequestKind.CONVOY;
+    return raft.withdrawals.answerAt(index).orElseGet(() -> switch (RequestKind.of(request)) {
+      case CONVOY -> raft.convoys.apply(request);
+      case OLD_CONVOY -> raft.oldConvoys.apply(request, index);
+      default -> raft.machine.apply(request);
+    });
   }
 
   private boolean isForLease(Request request) {

@@ -52,10 +52,7 @@ final class Sessions {
 
   Answer remember(Request request, long index, Answer answer) {
     forget(request.client());
-    boolean losesOthers =
-        answer.length() > MOST_CHARACTERS && RequestKind.of(request) == RequestKind.CONVOY;
-    Answer kept = losesOthers ? Convoys.withoutLongResult(answer, DROPPED) : answer;
-    add(new Session(request.client(), request.sequence(), index, kept));
+    add(new Session(request.client(), request.sequence(), index, answer));
     if (characters > MOST_CHARACTERS) {
       byClient.replaceAll(
           (client, old) -> characters > MOST_CHARACTERS / 2 ? withoutResult(old) : old);

@@ -139,7 +139,8 @@ final class Snapshots {
     double share = isSmall() || snapshotBytes >= LARGE ? 1 : 32.0 / (32 + rank);
     boolean isDue = appliedBytes - (yields ? interval / 2 : 0) >= share * interval
         || Math.max(raft.commitIndex - last.index(), inConvoys)
-            >= share * raft.options.snapshotEvery();
+            >= share * raft.options.snapshotEvery()
+        || raft.oldConvoys.needSnapshot();
     if (raft.commitIndex == last.index() || !(isDue || isOwed || !demands.isEmpty())) {
       return;
     }
@@ -169,6 +170,7 @@ final class Snapshots {
           raft.readBack.forget();
           raft.catchUp.onCompacted();
           raft.retention.onCompacted();
+          raft.oldConvoys.onCompacted();
           continueAfter(pieces, appliedBytes - covered);
         }
       });

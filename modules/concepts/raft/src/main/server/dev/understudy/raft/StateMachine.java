@@ -31,7 +31,7 @@ public interface StateMachine<C, R, S> {
 
   /**
    * The whole state. It is encoded before the next command, so it need not be a copy. If it would read
-   * back as another value, the member warns, and sets aside the log that the snapshot replaces. The
+   * back as another value, the snapshot has failed: the member warns, and keeps its log. The
    * class of a collection and the order of a map or a set do not count. Nor does a field that {@link
    * dev.understudy.cluster.TypeRules#mayDiffer} names, or one with {@code @JsonIgnore}, whose record
    * needs a {@code JsonCreator} without that field. {@code @JsonInclude} has no effect, and {@code

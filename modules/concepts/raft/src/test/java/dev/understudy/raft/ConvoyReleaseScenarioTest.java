@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Convoys while the members run different releases of an application. */
 @SuppressWarnings("SameNameButDifferent") // the releases of a record have one name
 class ConvoyReleaseScenarioTest {
-  abstract static class Till<C> implements StateMachine<C, Long, Long> {
+  abstract static class Till<C, R> implements StateMachine<C, R, Long> {
     long cents;
 
     @Override
@@ -34,7 +34,7 @@ class ConvoyReleaseScenarioTest {
     }
   }
 
-  static final class First extends Till<First.Pay> {
+  static final class First extends Till<First.Pay, Long> {
     record Pay(int euros) {}
 
     @Override
@@ -45,7 +45,7 @@ class ConvoyReleaseScenarioTest {
   }
 
   /** Has the types of the first, and a constructor that refuses more. */
-  static final class Strict extends Till<Strict.Pay> {
+  static final class Strict extends Till<Strict.Pay, Long> {
     record Pay(int euros) {
       Pay {
         if (euros == 13) {
@@ -61,7 +61,7 @@ class ConvoyReleaseScenarioTest {
     }
   }
 
-  static final class Second extends Till<Second.Pay> {
+  static final class Second extends Till<Second.Pay, Long> {
     record Pay(long cents) {}
 
     record OldPay(int euros) {}
@@ -77,11 +77,36 @@ class ConvoyReleaseScenarioTest {
     }
   }
 
+  /** Has the commands of the first, and a long receipt for each. */
+  static final class Wordy extends Till<First.Pay, String> {
+    @Override
+    public String apply(First.Pay pay) {
+      cents += 100L * pay.euros();
+      return "x".repeat(1_200_000);
+    }
+  }
+
+  /** Has the commands of the first, and results that cannot be encoded. */
+  static final class Mute extends Till<First.Pay, Mute.Receipt> {
+    record Receipt(String text) {
+      @Override
+      public String text() {
+        throw new OutOfMemoryError("in this test");
+      }
+    }
+
+    @Override
+    public Mute.Receipt apply(First.Pay pay) {
+      cents += 100L * pay.euros();
+      return new Mute.Receipt("");
+    }
+  }
+
   private static final List<String> NAMES = List.of("athens", "byzantium", "cyrene");
 
   private final Cluster cluster = Cluster.simulated(1);
-  private final Map<String, Supplier<Till<?>>> releases = new TreeMap<>();
-  private final Map<String, Till<?>> tills = new TreeMap<>();
+  private final Map<String, Supplier<Till<?, ?>>> releases = new TreeMap<>();
+  private final Map<String, Till<?, ?>> tills = new TreeMap<>();
   private final RaftClient<First.Pay, Long> old;
 
   ConvoyReleaseScenarioTest() {
@@ -141,6 +166,18 @@ class ConvoyReleaseScenarioTest {
     assertThat(tills.get(follower).cents).isEqualTo(300);
   }
 
+  @Test
+  @DisplayName("Members apply the same writes, live and in a replay, whatever their results are")
+  void otherResults() {
+    String leader = cluster.awaitLeader();
+    List<String> followers = NAMES.stream().filter(name -> !name.equals(leader)).toList();
+    pay(1, 1, 1, 1);
+    restart(followers.getFirst(), Wordy::new);
+    restart(followers.getLast(), Mute::new);
+    pay(1, 1, 1, 1);
+    assertThat(tills.values()).extracting(till -> till.cents).containsOnly(1100L);
+  }
+
   private RaftClient<Second.Pay, Long> newClient() {
     return RaftClient.of(Second.class, cluster.join("new", inConvoys(Client.DEADLINE)));
   }
@@ -155,7 +192,7 @@ class ConvoyReleaseScenarioTest {
     cluster.runFor(Duration.ofSeconds(2));
   }
 
-  private void restart(String name, Supplier<Till<?>> release) {
+  private void restart(String name, Supplier<Till<?, ?>> release) {
     releases.put(name, release);
     cluster.crash(name);
     cluster.runFor(Duration.ofSeconds(3)); // so that another one leads

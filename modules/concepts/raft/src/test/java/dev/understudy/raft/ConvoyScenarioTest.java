@@ -86,6 +86,7 @@ class ConvoyScenarioTest {
   }
 
   private static final Count COUNT = new Count("");
+  private static final int LONG = 1_200_000; // an answer has room for one such result
 
   private final Map<String, Counter> machines = new TreeMap<>();
   private final Map<String, RaftServer> servers = new TreeMap<>();
@@ -175,38 +176,66 @@ class ConvoyScenarioTest {
   }
 
   @Test
-  @DisplayName("Commands behind long results are sent again, and applied once")
+  @DisplayName("Writes share one entry whatever their results are, and each result arrives")
   void longResults() {
     start(1, Client.DEADLINE);
     long before = leader().status().lastIndex();
-    List<String> results = results(submit(List.of(new Echo(600_000), COUNT, new Peek(0), COUNT)));
-    assertThat(results.get(0)).hasSize(600_001);
-    assertThat(results.subList(1, 4)).containsExactly("2", "3", "3");
-    assertThat(leader().status().lastIndex()).isEqualTo(before + 2);
+    List<String> results =
+        results(submit(List.of(new Echo(LONG), new Echo(LONG), COUNT, new Echo(LONG), COUNT)));
+    assertThat(results.stream().map(ConvoyScenarioTest::brief))
+        .containsExactly("1…", "2…", "3", "4…", "5");
+    assertThat(leader().status().lastIndex()).isEqualTo(before + 1);
+  }
+
+  @Test
+  @DisplayName("Reads behind a full answer are sent again, and each result arrives")
+  void longReads() {
+    start(1, Client.DEADLINE);
+    List<String> results =
+        results(submit(List.of(new Peek(LONG), new Peek(LONG), new Peek(0), COUNT)));
+    assertThat(results.stream().map(ConvoyScenarioTest::brief))
+        .containsExactly("1…", "1…", "1", "1");
+    assertThat(machines.get(cluster.awaitLeader()).reads).isEqualTo(4); // with that of start
+  }
+
+  @Test
+  @DisplayName("A long result does not leave if a later command withdraws its entry")
+  void longResultOfWithdrawnEntry() {
+    start(1, Client.DEADLINE);
+    results(submit(List.of(new Echo(LONG), new Echo(LONG), new Fail("overflow"))));
+    assertThat(cluster.trace().text()).contains("Rejected").doesNotContain("LongResult");
   }
 
   @Test
   @Tag("thorough")
-  @DisplayName("A result that fits only alone does not take those of the others with it")
+  @DisplayName("A result that no message can hold is unknown, and takes no other with it")
   void longestResult() {
     start(1, Client.DEADLINE);
-    List<Future<String>> calls =
-        submit(List.of(new Echo(5000), new Echo(RecordCodec.MOST_BYTES - 1000), COUNT));
-    assertThat(results(calls)).containsExactly("1" + "x".repeat(5000), null, "3");
-    assertThat(calls.get(1).cause()).hasMessageContaining("the command was applied, but");
+    List<Future<String>> calls = submit(List.of(
+        new Echo(5000),
+        new Echo(RecordCodec.MOST_BYTES - 1000),
+        new Echo(RecordCodec.MOST_BYTES),
+        COUNT));
+    assertThat(results(calls).stream().map(ConvoyScenarioTest::brief))
+        .containsExactly("1" + "x".repeat(5000), "2…", null, "4");
+    assertThat(calls.get(2).cause()).hasMessageContaining("the command was applied, but");
   }
 
   @Test
-  @Tag("thorough")
-  @DisplayName("A retry gets the other results if one was too long to be remembered")
+  @DisplayName("A retry gets the results that the answer had room for, and applies nothing again")
   void forgottenResult() {
     start(1, Client.DEADLINE);
     String leader = cluster.awaitLeader();
-    List<Future<String>> calls = submit(List.of(COUNT, new Echo(9 << 20), COUNT));
+    cluster.cut(leader, "web");
+    List<Future<String>> calls = submit(List.of(new Echo(LONG), new Echo(LONG), COUNT));
     cluster.runUntil(() -> machines.get(leader).count > 0);
     cluster.crash(leader); // with its answer
-    assertThat(results(calls)).containsExactly("1", null, "3");
-    assertThat(calls.get(1).cause()).hasMessageContaining("no longer known");
+    assertThat(results(calls).stream().map(ConvoyScenarioTest::brief))
+        .containsExactly("1…", null, "3");
+    assertThat(calls.get(1).cause())
+        .isInstanceOf(OutcomeUnknownException.class)
+        .hasMessageContaining("was applied, but its result was lost");
+    assertThat(results(submit(List.of(new Peek(0))))).containsExactly("3");
   }
 
   @Test
@@ -306,6 +335,10 @@ class ConvoyScenarioTest {
   private List<String> results(List<Future<String>> calls) {
     cluster.runUntil(() -> calls.stream().allMatch(Future::isComplete));
     return calls.stream().map(Future::result).toList();
+  }
+
+  private static String brief(String result) {
+    return result == null || result.length() < LONG ? result : result.replace("x", "") + "…";
   }
 
   private RaftServer leader() {

@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Sends the commands that wait in a {@link Client} together, as a {@link Convoy}. The client retries a
@@ -19,11 +21,12 @@ import java.util.List;
  */
 final class ConvoySender {
   private static final Duration PAUSE = Duration.ofSeconds(1); // of convoys, after a refusal
-  private static final int MAX_COMMANDS = 64;
   private static final int ALWAYS_FITS = 4000; // characters of a packed command, also as JSON
 
   private final Client client;
   private final Deque<Call> queue;
+  private final Map<Long, Map<Integer, String>> longResults =
+      new TreeMap<>(); // by convoy and place
   private int followers; // the commands in flight that are not the first of their convoy
   private Duration pausedUntil = Duration.ZERO;
 
@@ -53,7 +56,7 @@ final class ConvoySender {
     }
     List<Call> calls = new ArrayList<>(List.of(first));
     int length = first.command.length();
-    while (calls.size() < Math.min(room, MAX_COMMANDS)
+    while (calls.size() < Math.min(room, Convoy.MAX_COMMANDS)
         && !queue.isEmpty()
         && mayFollow(queue.peek(), first)
         && length + queue.peek().command.length() <= Convoy.MAX_CHARACTERS) {
@@ -89,14 +92,27 @@ final class ConvoySender {
     Command all = new Command.Put(first.command.key(), Convoy.join(commands));
     Call convoy = client.new Call(all, Convoy.WISH, first.calledAt, first.deadline, false);
     convoy.promise = Promise.promise();
-    convoy.promise.future().onSuccess(outcome -> onEnd(calls, outcome));
+    convoy.promise.future().onSuccess(outcome -> onEnd(convoy.number, calls, outcome));
     return convoy;
   }
 
-  private void onEnd(List<Call> calls, Outcome<String> outcome) {
+  /** Keeps a result of a convoy in flight until its answer comes. */
+  void onLongResult(Convoy.LongResult result) {
+    longResults
+        .computeIfAbsent(result.sequence(), _ -> new TreeMap<>())
+        .put(result.place(), result.text());
+  }
+
+  private void onEnd(long sequence, List<Call> calls, Outcome<String> outcome) {
     followers -= calls.size() - 1;
+    Map<Integer, String> sentAhead = longResults.remove(sequence);
     if (outcome instanceof Outcome.Ok<String> answer) {
-      sendAgain(complete(calls, Convoy.resultsIn(answer.value())));
+      List<Convoy.Result> results = Convoy.resultsIn(answer.value());
+      if (sentAhead != null) {
+        sentAhead.forEach(
+            (place, text) -> results.set(place, new Convoy.Result(Convoy.End.DONE, text)));
+      }
+      sendAgain(complete(calls, results));
     } else if (outcome instanceof Outcome.Fail) {
       pausedUntil = client.now().plus(PAUSE);
       calls.forEach(call -> call.goesAlone = true);

@@ -108,8 +108,8 @@ public interface Placement {
     return 1;
   }
 
-  /** Records durably that the folder of this process's member needs the highest format level. */
-  default void raiseFormatLevel() {}
+  /** Records durably that the folder of this process's member needs this format level. */
+  default void raiseFormatLevel(int level) {}
 
   /** The context on which messages from other processes arrive, if a node may share its event loop. */
   default Optional<Context> networkContext() {

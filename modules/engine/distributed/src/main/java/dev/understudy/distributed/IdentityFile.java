@@ -21,10 +21,13 @@ final class IdentityFile {
   static final String OWNER = "owner"; // in the folder of the journal, which may be copied alone
 
   /**
-   * Follows the protocol's name once the journal may have records of format level 2. Releases up to
-   * 1.6.0 know no level of a folder, but they refuse another protocol, and quote it, before they write.
+   * What follows the protocol's name once the journal may have records of format level 1, 2 or 3. A
+   * release that does not know a mark takes it for another protocol, which it refuses before it writes.
    */
-  private static final String RAISED = " in a format that needs Understudy 2.0.0 or later";
+  private static final List<String> MARKS = List.of(
+      "",
+      " in a format that needs Understudy 2.0.0 or later",
+      " in a format that needs Understudy 3.0.0 or later");
 
   private static final String PROTOCOL = "protocol";
   private static final RecordCodec CODEC = new RecordCodec();
@@ -100,7 +103,7 @@ final class IdentityFile {
     try {
       JsonObject json = contentOf(folder);
       if (json.getValue(PROTOCOL) instanceof String protocol) {
-        json.put(PROTOCOL, protocol.replace(RAISED, ""));
+        json.put(PROTOCOL, protocol.replace(MARKS.get(formatLevelIn(protocol) - 1), ""));
       }
       if (!json.containsKey("vote")) { // it is older than votes
         json.put("vote", new JsonObject(CODEC.encode(Agreement.Vote.NONE)));
@@ -119,15 +122,23 @@ final class IdentityFile {
     }
   }
 
-  /** True if the folder says that it needs format level 2. Call {@link #examine} first. */
-  static boolean isRaised(Path folder) {
+  /** The format level that the folder says it needs. Call {@link #examine} first. */
+  static int formatLevelOf(Path folder) {
     try {
-      return contentOf(folder).getString(PROTOCOL).endsWith(RAISED);
+      return formatLevelIn(contentOf(folder).getString(PROTOCOL));
     } catch (NoSuchFileException none) {
-      return false;
+      return 1;
     } catch (IOException failed) {
       throw unreadable(folder, failed);
     }
+  }
+
+  private static int formatLevelIn(String protocol) {
+    int level = MARKS.size();
+    while (!protocol.endsWith(MARKS.get(level - 1))) {
+      level--;
+    }
+    return level;
   }
 
   private static JsonObject contentOf(Path folder) throws IOException {
@@ -158,12 +169,12 @@ final class IdentityFile {
   }
 
   static void write(Path folder, FolderIdentity identity) {
-    write(folder, identity, false);
+    write(folder, identity, 1);
   }
 
-  static void write(Path folder, FolderIdentity identity, boolean isRaised) {
+  static void write(Path folder, FolderIdentity identity, int formatLevel) {
     JsonObject json = new JsonObject(CODEC.encode(identity))
-        .put(PROTOCOL, identity.protocol() + (isRaised ? RAISED : ""));
+        .put(PROTOCOL, identity.protocol() + MARKS.get(formatLevel - 1));
     WholeFile.write(folder.resolve(NAME), JsonSeal.sealed(json.toBuffer()));
   }
 }

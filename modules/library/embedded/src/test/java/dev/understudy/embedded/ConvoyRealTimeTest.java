@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -56,7 +57,25 @@ class ConvoyRealTimeTest {
     }
   }
 
-  private static final String MARK = "needs Understudy 2.0.0";
+  /** Answers each note with a long page that begins with it. */
+  static final class Printer implements StateMachine<Note, String, Integer> {
+    static final String PAPER = "x".repeat(300_000);
+
+    @Override
+    public String apply(Note note) {
+      return note.text() + PAPER;
+    }
+
+    @Override
+    public Integer snapshot() {
+      return 0;
+    }
+
+    @Override
+    public void restore(Integer state) {}
+  }
+
+  private static final String MARK = "needs Understudy 3.0.0";
 
   private final Vertx vertx = Vertx.vertx();
   private final MemberBuilder cluster = EmbeddedMember.inCluster("letters")
@@ -91,6 +110,21 @@ class ConvoyRealTimeTest {
         .isInstanceOf(RefusedException.class)
         .hasMessageContaining("32768 bytes");
     assertThat(client.submit(new Note("")).await()).isEqualTo(100_000);
+  }
+
+  @Test
+  @DisplayName("Results that are too long for one message together all reach another process")
+  void longResults() {
+    cluster.folder(data).start(vertx, new Printer()).await();
+    RaftClient<Note, String> client = cluster.connect(vertx, Printer.class).await();
+    List<String> notes = IntStream.range(0, 64).mapToObj(String::valueOf).toList();
+    List<String> pages = client
+        .submit(new Note("")) // it hears the members' format level
+        .compose(
+            _ -> Future.all(notes.stream().map(Note::new).map(client::submit).toList()))
+        .await()
+        .list();
+    assertThat(pages.stream().map(page -> page.replace(Printer.PAPER, ""))).isEqualTo(notes);
   }
 
   @Test

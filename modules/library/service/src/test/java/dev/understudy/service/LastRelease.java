@@ -28,8 +28,8 @@ import java.util.stream.Stream;
  * The compiler is called directly, because that release's Maven build takes several times as long.
  */
 final class LastRelease {
-  static final String VERSION = "1.6.0";
-  static final String COMMIT = "4ddd1db7ab9f68d6fbd0a442519f8fe99cabf1a7"; // also in ci.yml
+  static final String VERSION = "2.0.0";
+  static final String COMMIT = "0d4d6934d0d9f5b6486107e3513bd6429501c37b"; // also in ci.yml
 
   private static final Path ROOT = Path.of("../../..");
   private static final Path FOLDER = Path.of("target", "last-release", COMMIT);
@@ -39,7 +39,7 @@ final class LastRelease {
 
   /** These are compiled, and with them the classes that they use. */
   private static final String ROOTS =
-      ".*/(library/(service|embedded)|lessons/(blueprint|crdt))/.*\\.java";
+      ".*/(library/(service|embedded)|concepts/(blueprint|crdt))/.*\\.java";
 
   private LastRelease() {}
 
@@ -105,7 +105,7 @@ final class LastRelease {
   private static void build(Path scratch) throws IOException, InterruptedException {
     Path zip = scratch.resolve("sources.zip").toAbsolutePath();
     git("archive", "-0", "--output=" + zip, COMMIT)
-        .with(Stream.of("engine", "instruments", "lessons", "library")
+        .with(Stream.of("engine", "instruments", "concepts", "extensions", "library")
             .map(folder -> "modules/" + folder + "/*/src/main/*")
             .toList())
         .output(LIMIT);

@@ -179,7 +179,7 @@ class RollingUpgradeRealTimeTest {
       order(name, "close", "");
       Map<Path, String> before = filesIn(data.resolve(name));
       assertThatThrownBy(() -> start(name, last, "start"))
-          .hasMessageContaining("needs Understudy 2.0.0 or later");
+          .hasMessageContaining("needs Understudy 3.0.0 or later");
       order(name, "close", "");
       assertThat(filesIn(data.resolve(name))).isEqualTo(before);
       start(name, TODAY, "start");

@@ -17,8 +17,14 @@ import java.util.stream.Collectors;
  * <p>Its texts are stored and sent, and must never change.
  */
 public final class Convoy {
-  /** The wish of its request. A member of 1.6.0 that gets such an entry waits for its upgrade. */
-  public static final String WISH = "raft convoy";
+  /** The wish of its request. A member of 2.0.0 that gets such an entry waits for its upgrade. */
+  public static final String WISH = "raft whole convoy";
+
+  /** The wish of a convoy of 2.0.0, whose writes may be skipped. No leader takes one any more. */
+  public static final String OLD_WISH = "raft convoy";
+
+  /** The most commands that it has. */
+  public static final int MAX_COMMANDS = 64;
 
   /** The most characters of its commands together. */
   public static final int MAX_CHARACTERS = 64 << 10;
@@ -29,7 +35,7 @@ public final class Convoy {
   /** Stands for a read in an entry, which has only the writes. */
   public static final String GAP = "";
 
-  private static final int FORMAT_LEVEL = 2;
+  private static final int FORMAT_LEVEL = 3;
 
   /** How a command has ended. */
   public enum End {
@@ -46,6 +52,9 @@ public final class Convoy {
     public static final Result SKIPPED = new Result(End.SKIPPED, "");
   }
 
+  /** A result for which the answer to a convoy has no room. It is sent just before that answer. */
+  public record LongResult(long sequence, int place, String text) {}
+
   private Convoy() {}
 
   /** True if every member is known to read convoys. Those of one process have the same version. */
@@ -55,12 +64,13 @@ public final class Convoy {
 
   /** Keeps a release that cannot read convoys from opening the folder of this process's member. */
   public static void markFolder(Optional<Placement> placement) {
-    placement.ifPresent(Placement::raiseFormatLevel);
+    placement.ifPresent(here -> here.raiseFormatLevel(FORMAT_LEVEL));
   }
 
   /** A key-value store refuses every request for which this is true. */
   public static boolean isIn(Request request) {
-    return request.wish().endsWith(WISH) && TypedKey.isIn(request.command());
+    return (request.wish().endsWith(WISH) || request.wish().endsWith(OLD_WISH))
+        && TypedKey.isIn(request.command());
   }
 
   /** Writes each text after its length and a colon, so that nothing is escaped. */

@@ -1,0 +1,63 @@
+package dev.understudy.raft;
+
+import dev.understudy.cluster.internal.codec.Convoy;
+import dev.understudy.cluster.internal.codec.Convoy.End;
+import dev.understudy.cluster.internal.codec.Convoy.Result;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Collects the results of a convoy, as many as fit into one message and one session. A command without
+ * a result counts as skipped.
+ */
+final class ConvoyAnswer {
+  private static final Result LEFT_OUT = new Result(
+      End.UNKNOWN,
+      "the command was applied, but its result was lost, and is too long to be remembered:"
+          + " read the state, and do not submit the command again");
+
+  private final List<Result> results;
+  private long length; // of their texts
+
+  private ConvoyAnswer(List<Result> results, long length) {
+    this.results = results;
+    this.length = length;
+  }
+
+  static ConvoyAnswer empty(int commands) {
+    return new ConvoyAnswer(new ArrayList<>(Collections.nCopies(commands, Result.SKIPPED)), 0);
+  }
+
+  /** Continues an answer that {@link #whole} has given. */
+  static ConvoyAnswer of(Answer earlier) {
+    return new ConvoyAnswer(Convoy.resultsIn(earlier.text()), earlier.length());
+  }
+
+  /** Adds a result, or returns it if there is no room. A reason is short, and always has room. */
+  Optional<String> add(int place, Answer given) {
+    Answer answer = EncodedMachine.sendable(given);
+    End end = switch (answer.kind()) {
+      case DONE -> End.DONE;
+      case REFUSED -> End.REFUSED;
+      case FORGOTTEN -> End.UNKNOWN;
+    };
+    if (end == End.DONE && length + answer.length() > EncodedMachine.ALWAYS_FITS) {
+      return Optional.of(answer.text());
+    }
+    results.set(place, new Result(end, answer.text()));
+    length += answer.length();
+    return Optional.empty();
+  }
+
+  /** The same for a command that must not be sent again. Without room, its outcome is unknown here. */
+  Optional<String> addWrite(int place, Answer given) {
+    results.set(place, LEFT_OUT);
+    return add(place, given);
+  }
+
+  Answer whole() {
+    return Answer.done(Convoy.answerOf(results));
+  }
+}
