@@ -4,18 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.understudy.chaos.Schedule;
 import dev.understudy.chaos.Sometimes;
+import dev.understudy.chaos.Step;
 import dev.understudy.chaos.Subject;
 import dev.understudy.chaos.Subject.Play;
+import dev.understudy.chaos.Swarm;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.raft.RaftServer;
 import dev.understudy.raft.StateMachine;
 import dev.understudy.testkit.MachineChaos.Answer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -63,28 +69,92 @@ class MachineChaosTest {
   }
 
   @Test
-  @DisplayName(
-      "In the runs with convoys, three commands share an entry and one is refused by itself")
+  @DisplayName("Commands that wait for an answer share an entry, and one is refused by itself")
   void together() {
     List<List<Answer<Integer, Integer>>> told = new ArrayList<>();
     Subject subject = new MachineSubject<Integer, Integer, List<Integer>>(
-            Numbers::new,
-            random -> 1,
-            Map.of(),
-            Map.of("is told", answers -> told.add(List.copyOf(answers))),
-            null)
-        .inConvoys();
+        Numbers::new,
+        random -> 1,
+        Map.of(),
+        Map.of("is told", answers -> told.add(List.copyOf(answers))),
+        null);
     try (Cluster cluster = Cluster.simulated(1)) {
       Play play = subject.start(cluster, List.of("athens", "byzantium", "cyrene"), new Sometimes());
       String leader = cluster.awaitLeader();
       long before = cluster.read(leader, RaftServer.class, RaftServer::status).lastIndex();
-      Stream.of("5", "0", "7").forEach(json -> play.act(new MachineSubject.Submit(json, false)));
+      Stream.of("1", "5", "0", "7")
+          .forEach(json -> play.act(new MachineSubject.Submit(json, false)));
       play.judge(List.of(leader));
-      assertThat(told.get(2).stream().map(answer -> answer.outcome() instanceof Outcome.Ok))
-          .containsExactly(true, false, true);
+      assertThat(told.get(3).stream().map(answer -> answer.outcome() instanceof Outcome.Ok))
+          .containsExactly(true, true, false, true);
       assertThat(cluster.read(leader, RaftServer.class, RaftServer::status).lastIndex())
-          .isEqualTo(before + 1);
+          .isEqualTo(before + 2);
     }
+  }
+
+  @Test
+  @DisplayName("A run with a burst fills a convoy, also during an upgrade")
+  void burst() {
+    Function<RandomGenerator, Integer> ones = _ -> 1;
+    Upgrade<?, ?, ?> upgrade = new Upgrade<>(Numbers::new, ones);
+    MachineSubject<Integer, Integer, List<Integer>> subject =
+        new MachineSubject<>(Numbers::new, ones, Map.of(), Map.of(), upgrade).withBurst();
+    Schedule calm = Swarm.draw(subject, 1).withSteps(List.of());
+    try (Cluster cluster = Cluster.simulated(1)) {
+      Play play = subject.start(cluster, calm.nodes(), new Sometimes());
+      String leader = cluster.awaitLeader();
+      long before = cluster.read(leader, RaftServer.class, RaftServer::status).lastIndex();
+      subject.fit(calm).steps().forEach(step -> play.act(((Step.Act) step).act()));
+      cluster.runFor(Duration.ofSeconds(1));
+      play.check();
+      cluster.runFor(Duration.ofSeconds(1));
+      assertThat(cluster.state(leader, List.class).size()).isEqualTo(65);
+      RaftServer.Status status = cluster.read(leader, RaftServer.class, RaftServer::status);
+      assertThat(status.lastIndex()).isEqualTo(before + 2);
+      assertThat(status.logStart()).isZero();
+    }
+  }
+
+  /** Counts, and prints the count on a receipt. */
+  abstract static class Till<R> implements StateMachine<Integer, R, Long> {
+    long cents;
+
+    @Override
+    public Long snapshot() {
+      return cents;
+    }
+
+    @Override
+    public void restore(Long state) {
+      cents = state;
+    }
+  }
+
+  static final class Brief extends Till<Brief.Receipt> {
+    record Receipt(long total) {}
+
+    @Override
+    public Brief.Receipt apply(Integer price) {
+      cents += price;
+      return new Brief.Receipt(cents);
+    }
+  }
+
+  static final class Wordy extends Till<Wordy.Receipt> {
+    record Receipt(long total, String terms) {}
+
+    @Override
+    public Wordy.Receipt apply(Integer price) {
+      cents += price;
+      return new Wordy.Receipt(cents, "x".repeat(12_000));
+    }
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("A release with longer results has the same commands applied")
+  void longerResults() {
+    MachineChaos.of(Brief::new, _ -> 1).upgradingTo(Wordy::new, _ -> 1).run(4);
   }
 
   record User(
