@@ -188,6 +188,18 @@ class ConvoyScenarioTest {
   }
 
   @Test
+  @DisplayName("An answer does not overtake its long results while the leader syncs later entries")
+  void longResultsDuringSync() {
+    start(1, Client.DEADLINE);
+    List<Future<String>> calls = new ArrayList<>();
+    for (int round = 0; round < 60; round++) {
+      calls.add(web.submit(round % 10 == 0 ? new Echo(2 * LONG) : COUNT));
+      cluster.runFor(Duration.ofNanos(300_000));
+    }
+    assertThat(results(calls).stream().map(ConvoyScenarioTest::brief)).doesNotContainNull();
+  }
+
+  @Test
   @DisplayName("Reads behind a full answer are sent again, and each result arrives")
   void longReads() {
     start(1, Client.DEADLINE);

@@ -28,6 +28,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a state machine has stored in a release still opens, and takes further commands. */
 @Tag("real-time")
@@ -113,10 +115,11 @@ class ReleasedMachineRealTimeTest {
     assertThat(shelfWithOneMoreBearIn("2.0.0/restored")).isEqualTo("{bear=4, fox=2, kite=4}");
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(strings = {"2.0.0", "3.0.0"})
   @DisplayName("An embedded member with ten bears in its snapshot, and ten kites in convoys")
-  void convoys() throws IOException {
-    ReleasedSamples.copy("2.0.0/convoys", folder);
+  void convoys(String release) throws IOException {
+    ReleasedSamples.copy(release + "/convoys", folder);
     ClusterFile list = ClusterFile.local("shelf", Duration.ofSeconds(1), List.of("athens"), 0);
     EmbeddedMember<Shelf.Stock, String> member = EmbeddedMember.inCluster("shelf")
         .members("athens=" + list.members().get("athens"))
