@@ -56,6 +56,11 @@ final class Convoys {
 
   // Leader
 
+  /** True for a result that travels ahead of its answer, which must not overtake it. */
+  static boolean isResult(Record message) {
+    return message instanceof LongResult;
+  }
+
   /** Throws if its client has an earlier version, or any member may be unable to read the convoy. */
   Admitted admit(Request convoy) {
     if (raft.isKeyValueStore

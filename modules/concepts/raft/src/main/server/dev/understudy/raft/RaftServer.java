@@ -7,7 +7,6 @@ import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.ConnectionRefused;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Position;
-import dev.understudy.cluster.internal.codec.Convoy.LongResult;
 import dev.understudy.raft.Admission.Origin;
 import dev.understudy.raft.EncodedMachine.Unreadable;
 import dev.understudy.raft.RaftMessage.AppendEntries;
@@ -338,9 +337,8 @@ public final class RaftServer extends RaftNode {
    */
   @Override
   protected boolean mayLeaveDuringSync(Record message) {
-    boolean isOfLeader = message instanceof AppendEntries
-        || message instanceof Done
-        || message instanceof LongResult;
+    boolean isOfLeader =
+        message instanceof AppendEntries || message instanceof Done || Convoys.isResult(message);
     return isOfLeader && commitIndex <= syncedIndex && !withdrawals.isPending();
   }
 
