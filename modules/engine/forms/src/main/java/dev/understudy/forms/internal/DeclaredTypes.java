@@ -14,19 +14,22 @@ import com.fasterxml.jackson.databind.ser.ContextualSerializer;
 import com.fasterxml.jackson.databind.ser.ResolvableSerializer;
 import com.fasterxml.jackson.databind.util.NameTransformer;
 import java.io.IOException;
+import java.util.List;
+import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
  * Refuses a value that is not of its declared type, which an unchecked conversion can put into a list or
  * a map. Jackson does that for most types. But it would write any such {@code Boolean} as false, cut
- * off a {@code Byte} or the key of a map, take the enum constant with the same ordinal, and write anything
- * as a record without components.
+ * off a {@code Byte} or the key of a map, and take the enum constant with the same ordinal. And it would
+ * write anything as a {@code Character}, a {@code UUID} key or a record without components.
  */
 public final class DeclaredTypes extends BeanSerializerModifier {
   /** The attribute of a writer that leaves this check out. */
   static final String UNCHECKED = "unchecked";
 
   private static final long serialVersionUID = 1;
+  private static final List<Class<?>> SCALARS = List.of(Boolean.class, Byte.class, Character.class);
 
   DeclaredTypes() {}
 
@@ -48,7 +51,7 @@ public final class DeclaredTypes extends BeanSerializerModifier {
       SerializationConfig config, BeanDescription bean, JsonSerializer<?> usual) {
     Class<?> type = bean.getBeanClass() == boolean.class ? Boolean.class : bean.getBeanClass();
     boolean isEmptyRecord = type.isRecord() && type.getRecordComponents().length == 0;
-    return type == Boolean.class || type == Byte.class || type.isEnum() || isEmptyRecord
+    return SCALARS.contains(type) || type.isEnum() || isEmptyRecord
         ? new Checking(type, usual)
         : usual;
   }
@@ -56,7 +59,7 @@ public final class DeclaredTypes extends BeanSerializerModifier {
   @Override
   public JsonSerializer<?> modifyKeySerializer(
       SerializationConfig config, JavaType key, BeanDescription bean, JsonSerializer<?> usual) {
-    return key.isEnumType() || key.isTypeOrSubTypeOf(Number.class)
+    return key.isEnumType() || key.isTypeOrSubTypeOf(Number.class) || key.hasRawClass(UUID.class)
         ? new Checking(key.getRawClass(), usual)
         : usual;
   }

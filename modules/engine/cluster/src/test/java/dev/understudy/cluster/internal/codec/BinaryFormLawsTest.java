@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.DisplayName;
@@ -55,7 +56,8 @@ class BinaryFormLawsTest {
 
   record Rows(List<List<Long>> all) implements Order {}
 
-  record Bytes(List<Byte> all) implements Order {} // has no binary form, like the next
+  record Bytes(List<Byte> all, List<Character> letters, Map<UUID, String> byId)
+      implements Order {} // has no binary form, like the next
 
   record Prices(Map<Integer, String> byCount, Map<Long, String> byId, Map<Size, String> bySize)
       implements Order {}
@@ -83,6 +85,7 @@ class BinaryFormLawsTest {
       new BigDecimal("19.99"),
       true,
       'x',
+      "",
       "7",
       "LARGE",
       Size.LARGE,
@@ -175,7 +178,9 @@ class BinaryFormLawsTest {
         case 7 -> new Toys(listOf(this::toy));
         case 8 -> new Blanks(listOf(Nothing::new));
         case 9 -> new Rows(listOf(() -> listOf(() -> pick(LONGS))));
-        case 10 -> new Bytes(listOf(() -> pick(INTEGERS).byteValue()));
+        case 10 ->
+          new Bytes(
+              listOf(() -> pick(INTEGERS).byteValue()), listOf(() -> 'ü'), mapOf(new UUID(1, 2)));
         case 11 -> new Prices(mapOf(pick(INTEGERS)), mapOf(pick(LONGS)), mapOf(size()));
         default -> new Box(listOf(() -> order(depth - 1)));
       };
