@@ -36,28 +36,32 @@ final class ConvoyAnswer {
   }
 
   /** Adds a result, or returns it if there is no room. A reason is short, and always has room. */
-  Optional<String> add(int place, Answer given) {
-    Answer answer = EncodedMachine.sendable(given);
-    End end = switch (answer.kind()) {
-      case DONE -> End.DONE;
-      case REFUSED -> End.REFUSED;
-      case FORGOTTEN -> End.UNKNOWN;
-    };
-    if (end == End.DONE && length + answer.length() > EncodedMachine.ALWAYS_FITS) {
-      return Optional.of(answer.text());
+  Optional<Answer> add(int place, Answer answer) {
+    if (answer.kind() == Answer.Kind.DONE
+        && length + answer.length() > EncodedMachine.ALWAYS_FITS) {
+      return Optional.of(answer);
     }
-    results.set(place, new Result(end, answer.text()));
+    results.set(place, resultOf(answer));
     length += answer.length();
     return Optional.empty();
   }
 
   /** The same for a command that must not be sent again. Without room, its outcome is unknown here. */
-  Optional<String> addWrite(int place, Answer given) {
+  Optional<Answer> addWrite(int place, Answer given) {
     results.set(place, LEFT_OUT);
     return add(place, given);
   }
 
   Answer whole() {
     return Answer.done(Convoy.answerOf(results));
+  }
+
+  static Result resultOf(Answer answer) {
+    End end = switch (answer.kind()) {
+      case DONE -> End.DONE;
+      case REFUSED -> End.REFUSED;
+      case FORGOTTEN -> End.UNKNOWN;
+    };
+    return new Result(end, answer.text());
   }
 }

@@ -2,12 +2,10 @@ package dev.understudy.raft;
 
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.internal.codec.Convoy;
-import dev.understudy.cluster.internal.codec.Convoy.LongResult;
 import dev.understudy.cluster.internal.control.EngineAccess;
 import dev.understudy.raft.EncodedMachine.Decoded;
 import dev.understudy.raft.RaftMessage.Entry;
 import dev.understudy.storage.Command;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,11 +54,6 @@ final class Convoys {
 
   // Leader
 
-  /** True for a result that travels ahead of its answer, which must not overtake it. */
-  static boolean isResult(Record message) {
-    return message instanceof LongResult;
-  }
-
   /** Throws if its client has an earlier version, or any member may be unable to read the convoy. */
   Admitted admit(Request convoy) {
     if (raft.isKeyValueStore
@@ -107,10 +100,9 @@ final class Convoys {
   /** The first result without room travels by itself, and the reads after it are skipped. */
   private Answer addReads(Admitted convoy, ConvoyAnswer answer) {
     for (int place : convoy.reads().keySet()) {
-      Optional<String> tooLong = answer.add(place, convoy.reads().get(place).query());
+      Optional<Answer> tooLong = answer.add(place, convoy.reads().get(place).query());
       if (tooLong.isPresent()) {
-        Request entry = convoy.entry();
-        raft.host.send(entry.client(), new LongResult(entry.sequence(), place, tooLong.get()));
+        raft.longResults.sendNow(convoy.entry(), place, tooLong.get());
         break;
       }
     }
@@ -145,7 +137,6 @@ final class Convoys {
     }
   }
 
-  /** Sends no result before the last write is applied, because that one may still withdraw the entry. */
   Answer apply(Request entry) {
     List<String> texts = textsIn(entry);
     Optional<Admitted> own = admitted(entry);
@@ -153,12 +144,12 @@ final class Convoys {
         .orElseGet(() -> decode(entry, texts, raft.machine::decodeInConvoy));
     raft.snapshots.countInConvoy(writes.size());
     ConvoyAnswer answer = ConvoyAnswer.empty(texts.size());
-    List<LongResult> longResults = new ArrayList<>();
+    SortedMap<Integer, Answer> tooLong = new TreeMap<>();
     writes.forEach((place, write) -> answer
         .addWrite(place, write.apply())
-        .filter(_ -> own.isPresent())
-        .ifPresent(text -> longResults.add(new LongResult(entry.sequence(), place, text))));
-    longResults.forEach(result -> raft.host.send(entry.client(), result));
+        .filter(_ -> own.isPresent()) // only the leader that has appended it answers
+        .ifPresent(result -> tooLong.put(place, result)));
+    raft.longResults.hold(entry, tooLong);
     return answer.whole();
   }
 

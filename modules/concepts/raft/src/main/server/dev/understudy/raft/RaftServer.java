@@ -111,6 +111,7 @@ public final class RaftServer extends RaftNode {
   final Transfer transfer = new Transfer(this);
   final ReadIndex reads = new ReadIndex(this);
   final Convoys convoys = new Convoys(this);
+  final LongResults longResults = new LongResults(this);
   final OldConvoys oldConvoys = new OldConvoys(this);
   final Releases releases = new Releases(this);
   final ReleaseCheck releaseCheck = new ReleaseCheck(this);
@@ -215,7 +216,9 @@ public final class RaftServer extends RaftNode {
   @Override
   protected Handlers handlers() {
     Handlers ofNode = super.handlers(); // which refuses the commands of a machine
-    return (isKeyValueStore ? ofNode : ofNode.replace(Request.class, this::onRequest))
+    return (isKeyValueStore
+            ? ofNode
+            : longResults.addTo(ofNode).replace(Request.class, this::onRequest))
         .membersOnly(RaftMessage.class, ServerMessage.class, Snapshots.Compacting.class)
         .on(ConnectionRefused.class, (member, hint) -> vacancy.onConnectionRefused(member))
         .on(InstallSnapshot.class, this::onInstallSnapshot)
@@ -338,7 +341,7 @@ public final class RaftServer extends RaftNode {
   @Override
   protected boolean mayLeaveDuringSync(Record message) {
     boolean isOfLeader =
-        message instanceof AppendEntries || message instanceof Done || Convoys.isResult(message);
+        message instanceof AppendEntries || message instanceof Done || LongResults.isOne(message);
     return isOfLeader && commitIndex <= syncedIndex && !withdrawals.isPending();
   }
 
@@ -477,7 +480,7 @@ public final class RaftServer extends RaftNode {
     digests.answerIfAt(position.index() - 1);
     snapshots.applied(request);
     Answer answer = requests.apply(request, position.index());
-    return answer == null ? null : answer.to(request, position);
+    return answer == null ? null : longResults.before(request, answer.to(request, position));
   }
 
   @Override

@@ -48,8 +48,8 @@ final class Requests {
   /** A slow leader gets retries, and would become slower if each of them were another entry. */
   private boolean absorbsRetry(Request request) {
     Optional<Answer> known = raft.sessions.answerTo(request).map(raft.machine::repeat);
-    known.ifPresent(
-        answer -> raft.host.send(request.client(), answer.to(request, raft.position())));
+    known.ifPresent(answer -> raft.host.send(
+        request.client(), raft.longResults.before(request, answer.to(request, raft.position()))));
     return known.isPresent()
         || unanswered.getOrDefault(request.client(), -1L) == request.sequence();
   }

@@ -3,9 +3,12 @@ package dev.understudy.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.Client;
+import dev.understudy.cluster.ClientMessage.Rejected;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.RecordCodec;
+import dev.understudy.cluster.internal.codec.Convoy.LongResult;
 import dev.understudy.cluster.internal.control.EngineAccess;
+import dev.understudy.cluster.trace.TraceEvent;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -188,15 +191,45 @@ class ConvoyScenarioTest {
   }
 
   @Test
-  @DisplayName("An answer does not overtake its long results while the leader syncs later entries")
+  @DisplayName("Long results travel one at a time, and one that is lost is sent again")
+  void longResultsArePaced() {
+    start(1, Client.DEADLINE);
+    String leader = cluster.awaitLeader();
+    cluster.cut(leader, "web");
+    List<Future<String>> calls = submit(Collections.nCopies(4, new Echo(LONG)));
+    cluster.runFor(Duration.ofMillis(100));
+    assertThat(sent(LongResult.class)).isEqualTo(1);
+    cluster.heal();
+    assertThat(results(calls).stream().map(ConvoyScenarioTest::brief))
+        .containsExactly("1…", "2…", "3…", "4…");
+    assertThat(sent(LongResult.class)).isEqualTo(4);
+  }
+
+  @Test
+  @DisplayName("A leader lets go of long results that nobody asks for")
+  void longResultsExpire() {
+    start(1, Duration.ofMinutes(1));
+    String leader = cluster.awaitLeader();
+    List<Future<String>> calls = submit(Collections.nCopies(3, new Echo(LONG)));
+    cluster.runUntil(() -> machines.get(leader).count > 0);
+    cluster.cut("web", leader);
+    cluster.runFor(Client.DEADLINE.plusSeconds(1));
+    cluster.heal();
+    assertThat(results(calls).stream().map(ConvoyScenarioTest::brief))
+        .containsExactly("1…", "2…", null);
+  }
+
+  @Test
+  @DisplayName("An answer does not overtake the long result of its read while the leader syncs")
   void longResultsDuringSync() {
     start(1, Client.DEADLINE);
     List<Future<String>> calls = new ArrayList<>();
     for (int round = 0; round < 60; round++) {
-      calls.add(web.submit(round % 10 == 0 ? new Echo(2 * LONG) : COUNT));
+      calls.add(web.submit(round % 10 == 0 ? new Peek(2 * LONG) : COUNT));
       cluster.runFor(Duration.ofNanos(300_000));
     }
-    assertThat(results(calls).stream().map(ConvoyScenarioTest::brief)).doesNotContainNull();
+    results(calls);
+    assertThat(machines.get(cluster.awaitLeader()).reads).isEqualTo(7); // with that of start
   }
 
   @Test
@@ -215,7 +248,8 @@ class ConvoyScenarioTest {
   void longResultOfWithdrawnEntry() {
     start(1, Client.DEADLINE);
     results(submit(List.of(new Echo(LONG), new Echo(LONG), new Fail("overflow"))));
-    assertThat(cluster.trace().text()).contains("Rejected").doesNotContain("LongResult");
+    assertThat(sent(Rejected.class)).isPositive();
+    assertThat(sent(LongResult.class)).isZero();
   }
 
   @Test
@@ -351,6 +385,12 @@ class ConvoyScenarioTest {
 
   private static String brief(String result) {
     return result == null || result.length() < LONG ? result : result.replace("x", "") + "…";
+  }
+
+  private long sent(Class<?> type) {
+    return cluster.trace().events().stream()
+        .filter(event -> event instanceof TraceEvent.Sent sent && type.isInstance(sent.message()))
+        .count();
   }
 
   private RaftServer leader() {

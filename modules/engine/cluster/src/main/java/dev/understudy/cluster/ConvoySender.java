@@ -25,7 +25,7 @@ final class ConvoySender {
 
   private final Client client;
   private final Deque<Call> queue;
-  private final Map<Long, Map<Integer, String>> longResults =
+  private final Map<Long, Map<Integer, Convoy.Result>> longResults =
       new TreeMap<>(); // by convoy and place
   private int followers; // the commands in flight that are not the first of their convoy
   private Duration pausedUntil = Duration.ZERO;
@@ -96,21 +96,19 @@ final class ConvoySender {
     return convoy;
   }
 
-  /** Keeps a result of a convoy in flight until its answer comes. */
-  void onLongResult(Convoy.LongResult result) {
-    longResults
-        .computeIfAbsent(result.sequence(), _ -> new TreeMap<>())
-        .put(result.place(), result.text());
+  /** Keeps a result of this convoy until its answer comes, and asks for the next. */
+  void onLongResult(Call convoy, String member, Convoy.LongResult it) {
+    longResults.computeIfAbsent(it.sequence(), _ -> new TreeMap<>()).put(it.place(), it.result());
+    convoy.ask(member, new Convoy.Received(it.client(), it.sequence(), it.place()));
   }
 
   private void onEnd(long sequence, List<Call> calls, Outcome<String> outcome) {
     followers -= calls.size() - 1;
-    Map<Integer, String> sentAhead = longResults.remove(sequence);
+    Map<Integer, Convoy.Result> sentAhead = longResults.remove(sequence);
     if (outcome instanceof Outcome.Ok<String> answer) {
       List<Convoy.Result> results = Convoy.resultsIn(answer.value());
       if (sentAhead != null) {
-        sentAhead.forEach(
-            (place, text) -> results.set(place, new Convoy.Result(Convoy.End.DONE, text)));
+        sentAhead.forEach(results::set);
       }
       sendAgain(complete(calls, results));
     } else if (outcome instanceof Outcome.Fail) {

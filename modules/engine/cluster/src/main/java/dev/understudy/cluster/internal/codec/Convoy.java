@@ -52,8 +52,11 @@ public final class Convoy {
     public static final Result SKIPPED = new Result(End.SKIPPED, "");
   }
 
-  /** A result for which the answer to a convoy has no room. It is sent just before that answer. */
-  public record LongResult(long sequence, int place, String text) {}
+  /** A result for which the answer to a convoy has no room. It is sent before that answer. */
+  public record LongResult(String client, long sequence, int place, Result result) {}
+
+  /** The client has that result, and wants the next one or the answer. */
+  public record Received(String client, long sequence, int place) {}
 
   private Convoy() {}
 
