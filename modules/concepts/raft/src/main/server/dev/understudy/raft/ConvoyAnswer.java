@@ -13,8 +13,8 @@ import java.util.Optional;
  * a result counts as skipped.
  */
 final class ConvoyAnswer {
-  private static final Result LEFT_OUT = new Result(
-      End.UNKNOWN,
+  /** Stands for the result of a write that is not in the answer. */
+  static final Answer LEFT_OUT = Answer.forgotten(
       "the command was applied, but its result was lost, and is too long to be remembered:"
           + " read the state, and do not submit the command again");
 
@@ -48,7 +48,7 @@ final class ConvoyAnswer {
 
   /** The same for a command that must not be sent again. Without room, its outcome is unknown here. */
   Optional<Answer> addWrite(int place, Answer given) {
-    results.set(place, LEFT_OUT);
+    results.set(place, resultOf(LEFT_OUT));
     return add(place, given);
   }
 

@@ -23,6 +23,8 @@ import java.util.function.Function;
  * leader has failed, or if the answer is full.
  */
 final class Convoys {
+  private static final int MAX_WASTED = 2; // results that a follower encodes, and has no room for
+
   /** A convoy that the leader has checked: its entry, and its commands by their places. */
   record Admitted(
       Request entry, SortedMap<Integer, Decoded> writes, SortedMap<Integer, Decoded> reads) {
@@ -137,6 +139,10 @@ final class Convoys {
     }
   }
 
+  /**
+   * Only the leader that has appended the entry delivers long results. Any other member soon stops
+   * encoding them, which could block it for longer than an election timeout.
+   */
   Answer apply(Request entry) {
     List<String> texts = textsIn(entry);
     Optional<Admitted> own = admitted(entry);
@@ -145,11 +151,13 @@ final class Convoys {
     raft.snapshots.countInConvoy(writes.size());
     ConvoyAnswer answer = ConvoyAnswer.empty(texts.size());
     SortedMap<Integer, Answer> tooLong = new TreeMap<>();
-    writes.forEach((place, write) -> answer
-        .addWrite(place, write.apply())
-        .filter(_ -> own.isPresent()) // only the leader that has appended it answers
-        .ifPresent(result -> tooLong.put(place, result)));
-    raft.longResults.hold(entry, tooLong);
+    writes.forEach((place, write) -> {
+      Answer result = own.isPresent() || tooLong.size() < MAX_WASTED
+          ? write.apply()
+          : write.applyWithoutResult().orElse(ConvoyAnswer.LEFT_OUT);
+      answer.addWrite(place, result).ifPresent(left -> tooLong.put(place, left));
+    });
+    own.ifPresent(_ -> raft.longResults.hold(entry, tooLong));
     return answer.whole();
   }
 

@@ -16,10 +16,12 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** A {@link StateMachine} as the log sees it: commands, results and state are text. */
@@ -76,6 +78,9 @@ final class EncodedMachine<C, R, S> {
     boolean isReadOnly();
 
     Answer apply();
+
+    /** Does not encode the result. Empty unless the machine has thrown. */
+    Optional<Answer> applyWithoutResult();
 
     default Answer query() {
       return asRead(this::apply);
@@ -139,7 +144,7 @@ final class EncodedMachine<C, R, S> {
 
   /** What the machine throws is the same on every member, and only an answer, or a LocalError. */
   Answer apply(Request request) {
-    return sendable(apply(read(request), request, encoding));
+    return sendable(apply(read(request), request, encoding.writeResult()));
   }
 
   /** Throws like {@link #read}. */
@@ -162,12 +167,18 @@ final class EncodedMachine<C, R, S> {
 
       @Override
       public Answer apply() {
-        return EncodedMachine.this.apply(command, request, ofResult);
+        return EncodedMachine.this.apply(command, request, ofResult.writeResult());
+      }
+
+      @Override
+      public Optional<Answer> applyWithoutResult() {
+        return Optional.of(EncodedMachine.this.apply(command, request, _ -> ""))
+            .filter(answer -> answer.kind() != Answer.Kind.DONE);
       }
     };
   }
 
-  private Answer apply(C command, Request request, Encoding<C, R> ofResult) {
+  private Answer apply(C command, Request request, Function<R, String> writeResult) {
     R result;
     try {
       result = machine.apply(command);
@@ -178,7 +189,7 @@ final class EncodedMachine<C, R, S> {
       return ApplyFailure.answerTo(thrown);
     }
     try {
-      return Answer.done(ofResult.writeResult().apply(result));
+      return Answer.done(writeResult.apply(result));
     } catch (Throwable unwritable) {
       return appliedBut(unwritable);
     }

@@ -285,6 +285,23 @@ class ConvoyScenarioTest {
   }
 
   @Test
+  @DisplayName(
+      "A follower that has stopped encoding results applies the rest, and knows its refusals")
+  void unencodedResults() {
+    start(1, Client.DEADLINE);
+    String leader = cluster.awaitLeader();
+    cluster.cut(leader, "web");
+    Echo echo = new Echo(2 * LONG);
+    List<Future<String>> calls = submit(List.of(echo, echo, COUNT, new Fail("no")));
+    cluster.runUntil(() -> machines.get(leader).count > 0);
+    cluster.crash(leader);
+    assertThat(results(calls)).containsOnlyNulls();
+    assertThat(calls.get(2).cause()).hasMessageContaining("was applied, but its result was lost");
+    assertThat(calls.get(3).cause()).isInstanceOf(MachineRefusedException.class);
+    assertThat(results(submit(List.of(new Peek(0))))).containsExactly("3");
+  }
+
+  @Test
   @DisplayName("In an outage 128 commands are in doubt, as without convoys, and no other is sent")
   void outage() {
     start(1, Duration.ofSeconds(2));

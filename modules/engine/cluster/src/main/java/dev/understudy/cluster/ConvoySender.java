@@ -21,6 +21,7 @@ import java.util.TreeMap;
  */
 final class ConvoySender {
   private static final Duration PAUSE = Duration.ofSeconds(1); // of convoys, after a refusal
+  private static final Duration LONG_WAIT = Duration.ofSeconds(2); // for the next long result
   private static final int ALWAYS_FITS = 4000; // characters of a packed command, also as JSON
 
   private final Client client;
@@ -96,10 +97,10 @@ final class ConvoySender {
     return convoy;
   }
 
-  /** Keeps a result of this convoy until its answer comes, and asks for the next. */
+  /** Keeps a result of this convoy until its answer comes, and asks for the next. No other member has it. */
   void onLongResult(Call convoy, String member, Convoy.LongResult it) {
     longResults.computeIfAbsent(it.sequence(), _ -> new TreeMap<>()).put(it.place(), it.result());
-    convoy.ask(member, new Convoy.Received(it.client(), it.sequence(), it.place()));
+    convoy.ask(member, new Convoy.Received(it.client(), it.sequence(), it.place()), LONG_WAIT);
   }
 
   private void onEnd(long sequence, List<Call> calls, Outcome<String> outcome) {
