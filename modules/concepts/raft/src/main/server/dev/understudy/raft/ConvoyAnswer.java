@@ -15,8 +15,8 @@ import java.util.Optional;
 final class ConvoyAnswer {
   /** Stands for the result of a write that is not in the answer. */
   static final Answer LEFT_OUT = Answer.forgotten(
-      "the command was applied, but its result was lost, and is too long to be remembered:"
-          + " read the state, and do not submit the command again");
+      "the command was applied, but its result was lost: its convoy had more results than members"
+          + " remember. Read the state, and do not submit the command again");
 
   private final List<Result> results;
   private long length; // of their texts

@@ -144,7 +144,8 @@ final class EncodedMachine<C, R, S> {
 
   /** What the machine throws is the same on every member, and only an answer, or a LocalError. */
   Answer apply(Request request) {
-    return sendable(apply(read(request), request, encoding.writeResult()));
+    Answer answer = apply(read(request), request, encoding.writeResult());
+    return sendable(answer, it -> new Done(Long.MAX_VALUE, it.text()));
   }
 
   /** Throws like {@link #read}. */
@@ -195,11 +196,11 @@ final class EncodedMachine<C, R, S> {
     }
   }
 
-  /** This answer, or one that says why it cannot be sent. */
-  static Answer sendable(Answer answer) {
+  /** This answer, or one that says why it cannot be sent in such a message. */
+  static Answer sendable(Answer answer, Function<Answer, Record> message) {
     try {
       if (answer.length() > ALWAYS_FITS) {
-        MESSAGES.encode(new Done(Long.MAX_VALUE, answer.text()));
+        MESSAGES.encode(message.apply(answer));
       }
       return answer;
     } catch (Throwable unwritable) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Delivers the results for which a {@link ConvoyAnswer} has no room, and then that answer. They go one at
@@ -90,11 +91,9 @@ final class LongResults {
     return messageOf(delivery.entry, place, delivery.byPlace.get(place));
   }
 
-  private static LongResult messageOf(Request convoy, int place, Answer result) {
-    return new LongResult(
-        convoy.client(),
-        convoy.sequence(),
-        place,
-        ConvoyAnswer.resultOf(EncodedMachine.sendable(result)));
+  private static Record messageOf(Request convoy, int place, Answer result) {
+    Function<Answer, Record> message =
+        it -> new LongResult(convoy.client(), convoy.sequence(), place, ConvoyAnswer.resultOf(it));
+    return message.apply(EncodedMachine.sendable(result, message));
   }
 }

@@ -260,7 +260,7 @@ class ConvoyScenarioTest {
     List<Future<String>> calls = submit(List.of(
         new Echo(5000),
         new Echo(RecordCodec.MOST_BYTES - 1000),
-        new Echo(RecordCodec.MOST_BYTES),
+        new Echo(RecordCodec.MOST_BYTES - 85), // would fit into the answer to a lone command
         COUNT));
     assertThat(results(calls).stream().map(ConvoyScenarioTest::brief))
         .containsExactly("1" + "x".repeat(5000), "2…", null, "4");
