@@ -2,6 +2,7 @@ package dev.understudy.raft;
 
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.raft.EncodedMachine.Decoded;
+import dev.understudy.raft.EncodedMachine.Unreadable;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
@@ -34,13 +35,30 @@ final class OldConvoys {
     ConvoyAnswer answer = ConvoyAnswer.empty(texts.size());
     long length = 0;
     for (int place : writes.keySet()) {
-      if (length <= MAX_RESULTS) {
-        Answer result = writes.get(place).apply();
-        length += result.length();
-        answer.addWrite(place, result);
+      if (length > MAX_RESULTS) {
+        checkRelease(index);
+        break;
       }
+      Answer result = writes.get(place).apply();
+      length += result.length();
+      answer.addWrite(place, result);
     }
     return answer.whole();
+  }
+
+  /** A release that has not written the entry cannot tell whether a write that it skips was acknowledged. */
+  private void checkRelease(long index) {
+    ReleaseTable then = raft.releases.committed();
+    Readings<?, ?> own = raft.machine.readings;
+    boolean wasLast = then.last().map(own.own::equals).orElse(true)
+        && Math.max(1, then.number()) == Math.max(1, own.number);
+    if (!wasLast
+        && then.members().keySet().stream().noneMatch(it -> then.runs(it, own.own, own.number))) {
+      throw Unreadable.doubt(
+          raft.self() + " would skip commands of entry " + index + ", which may be acknowledged",
+          "another release of the application stored it with Understudy 2.0.0, and this one has long"
+              + " results. Take a snapshot on each member before you deploy this one");
+    }
   }
 
   /**

@@ -257,10 +257,12 @@ class ConvoyScenarioTest {
   @DisplayName("A result that no message can hold is unknown, and takes no other with it")
   void longestResult() {
     start(1, Client.DEADLINE);
+    String name = "w".repeat(50); // the message with a long result has it
+    web = RaftClient.of(Counter.class, cluster.join(name, inConvoys(Client.DEADLINE)));
     List<Future<String>> calls = submit(List.of(
         new Echo(5000),
         new Echo(RecordCodec.MOST_BYTES - 1000),
-        new Echo(RecordCodec.MOST_BYTES - 85), // would fit into the answer to a lone command
+        new Echo(RecordCodec.MOST_BYTES - 100), // would fit into the answer to a lone command
         COUNT));
     assertThat(results(calls).stream().map(ConvoyScenarioTest::brief))
         .containsExactly("1" + "x".repeat(5000), "2…", null, "4");

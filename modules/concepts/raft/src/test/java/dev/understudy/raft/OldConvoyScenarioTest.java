@@ -7,13 +7,17 @@ import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.Puppet;
+import dev.understudy.cluster.TypeRules;
 import dev.understudy.cluster.internal.codec.Convoy;
 import dev.understudy.raft.RaftMessage.AppendEntries;
 import dev.understudy.raft.RaftMessage.Entry;
+import dev.understudy.raft.Releases.History;
 import dev.understudy.storage.Command;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -26,7 +30,7 @@ class OldConvoyScenarioTest {
 
   record Receipt(String text, List<Long> ids, List<Boolean> flags) {}
 
-  static final class Till implements StateMachine<Sale, Receipt, Integer> {
+  static class Till implements StateMachine<Sale, Receipt, Integer> {
     private final String terms;
     private int sales;
 
@@ -57,11 +61,20 @@ class OldConvoyScenarioTest {
     }
   }
 
+  static final class SecondTill extends Till {
+    static final TypeRules TYPES = TypeRules.defaults().release(2);
+
+    SecondTill(String terms) {
+      super(terms);
+    }
+  }
+
   private static final Sale SMALL = new Sale(0, 0, 0);
   private static final int AT_LIMIT = (512 << 10) - 27; // letters: the rest of a receipt has 27
 
   private final Cluster cluster = Cluster.simulated(1);
   private final Puppet oldLeader = new Puppet(RaftMessage.class, ServerMessage.class);
+  private Function<String, Till> release = Till::new;
   private String terms = "";
   private Till till;
   private RaftServer server;
@@ -100,6 +113,23 @@ class OldConvoyScenarioTest {
   }
 
   @Test
+  @DisplayName("A later release applies such a convoy, but skips nothing in it: it stops instead")
+  void laterRelease() {
+    release = SecondTill::new;
+    startFollower();
+    History first = new History(List.of(server.machine.readings.own));
+    String table = ReleaseTable.of(new TreeMap<>(), List.of(first)).encode();
+    append(new Request("", 0, Encoding.pack(table), RequestKind.RELEASES.wish));
+    assertThat(salesAfter(SMALL, SMALL)).isEqualTo(2);
+    salesAfter(new Sale(AT_LIMIT + 1, 0, 0), SMALL);
+    cluster.runFor(RaftOptions.defaults().electionTimeout().multipliedBy(3));
+    assertThat(server.health().warnings())
+        .anyMatch(it -> it.contains("would skip commands of entry 3"));
+    assertThat(server.status().commitIndex()).isEqualTo(2);
+    assertThat(server.snapshots.last().index()).isEqualTo(2);
+  }
+
+  @Test
   @DisplayName("Further ones wait an election timeout for their snapshot, and then none is taken")
   void paced() {
     startFollower();
@@ -129,7 +159,7 @@ class OldConvoyScenarioTest {
   }
 
   private RaftServer newServer() {
-    till = new Till(terms);
+    till = release.apply(terms);
     server = new RaftServer(till);
     return server;
   }
@@ -140,8 +170,12 @@ class OldConvoyScenarioTest {
   }
 
   private void append(Command command, RequestKind kind) {
+    append(new Request("web", lastIndex + 1, command, kind.stamped(0)));
+  }
+
+  private void append(Request request) {
     long previous = lastIndex++;
-    Entry entry = new Entry(1, new Request("web", lastIndex, command, kind.stamped(0)));
+    Entry entry = new Entry(1, request);
     oldLeader.tell(
         "byzantium",
         new AppendEntries(1, previous, Math.min(1, previous), List.of(entry), lastIndex));
