@@ -22,14 +22,14 @@ import java.util.logging.Logger;
  * <p>The lease is a key in a linearizable store, such as a {@link dev.understudy.raft.KeyValueMachine}.
  * Its holder keeps changing the value with compare-and-set. Another instance takes over when it has
  * seen one value for a whole lease, so no clocks are compared. The holder gives up after four fifths
- * of that time, counted from before it wrote the value.
+ * of that time, and renews after one fifth, both counted from before it wrote the value.
  *
  * <p>An instance runs at most one copy of the job, and competes again only when that has stopped. A job
  * that ends by itself gives up the lease. One that is still starting is stopped when it has started. If a
  * job outlasts its lease, a warning is logged.
  *
- * <p>A paused holder notices too late. So each holder gets a higher fencing token, and whatever the
- * job writes to must refuse a token that is lower than one it has seen. A token is at least the last
+ * <p>A paused holder notices too late. So each start of the job gets a higher fencing token, and
+ * whatever the job writes to must refuse a token that is lower than one it has seen. A token is at least the last
  * one plus one, and at least the node's clock in milliseconds. So it rises after a restore too, if the
  * new holder's clock is not behind the last token that the restore has lost.
  */
@@ -116,7 +116,9 @@ public final class SingletonJob extends VerticleBase {
       expiry = end;
       if (!end.isComplete()) {
         end.onSuccess(over -> endUnlessRenewed(wanted));
-        startJob();
+        if (wanted.renewal() == 0) { // a late renewal's token is that of a run which has ended
+          startJob();
+        }
       }
     });
   }
@@ -133,11 +135,9 @@ public final class SingletonJob extends VerticleBase {
 
   /** Handles the result if there is one, and polls again in any case. */
   private void ask(Future<Outcome<String>> call, Consumer<String> onResult) {
-    call.onSuccess(outcome -> runOnContext(() -> {
-      if (isStopped) {
-        return;
-      }
-      vertx.setTimer(millis / 5, timer -> poll());
+    Timer nextPoll = vertx.timer(millis / 5);
+    call.onSuccess(outcome -> runUnlessStopped(() -> {
+      nextPoll.onSuccess(due -> runUnlessStopped(this::poll));
       if (outcome instanceof Outcome.Ok<String> ok) {
         onResult.accept(ok.value());
       } else {
@@ -146,9 +146,13 @@ public final class SingletonJob extends VerticleBase {
     }));
   }
 
-  private void runOnContext(Runnable task) {
+  private void runUnlessStopped(Runnable task) {
     try {
-      context.runOnContext(there -> task.run());
+      context.runOnContext(there -> {
+        if (!isStopped) {
+          task.run();
+        }
+      });
     } catch (RejectedExecutionException vertxHasClosed) {
       return; // the job has ended with it
     }
@@ -165,10 +169,9 @@ public final class SingletonJob extends VerticleBase {
   }
 
   private void startJob() {
-    if (mayStartJob()) {
-      job = new JobCopy(context, key, millis);
-      job.run(() -> jobs.apply(lease.token())).onSuccess(ended -> onJobEnded());
-    }
+    long token = lease.token();
+    job = new JobCopy(context, key, millis);
+    job.run(() -> jobs.apply(token)).onSuccess(ended -> onJobEnded());
   }
 
   private void onJobEnded() {

@@ -99,6 +99,27 @@ class SingletonJobScenarioTest {
   }
 
   @Test
+  @DisplayName("A job that a late renewal has stopped starts again only with a higher token")
+  void lateRenewal() {
+    start("alice", LEASE);
+    for (long millis = 1000; millis <= 1800; millis += 50) {
+      cluster.pause("alice-client", Duration.ofMillis(millis));
+      cluster.runFor(LEASE.multipliedBy(3));
+    }
+    assertThat(tokens).hasSizeGreaterThan(2).isSorted().doesNotHaveDuplicates();
+  }
+
+  @Test
+  @DisplayName("Slow answers do not delay the renewals, so the job goes on")
+  void slowAnswers() {
+    Duration delay = Duration.ofMillis(160); // a client waits 200 ms before it asks again
+    start("alice", Duration.ofMillis(500));
+    cluster.begin(new Fault.Delay(new Traffic("", "alice-client", "Done"), delay, delay, 0));
+    cluster.runFor(LEASE.multipliedBy(5));
+    assertThat(events).containsExactly("alice starts");
+  }
+
+  @Test
   @DisplayName("A lease whose answer comes after its end starts no job")
   void lateAnswer() {
     cluster.client("alice-client");
