@@ -31,20 +31,14 @@ final class BackupWriter {
   /**
    * Decides what to copy.
    *
-   * @param newest the link to build on; for a full one the newest of all, or null if there is none
+   * @param parent the link to build on; null for a full one
    * @throws RefusedBackupException if the store does not continue where that link ends
    */
-  BackupWriter(Kind kind, Hold hold, Link newest) {
-    if (newest != null && !newest.manifest().system().equals(hold.system())) {
-      throw new RefusedBackupException(
-          "%s in this target belongs to the system %s, and this store to %s: "
-              + "give each store a target of its own",
-          newest.id(), newest.manifest().system(), hold.system());
-    }
+  BackupWriter(Kind kind, Hold hold, Link parent) {
     this.hold = hold;
     this.kind = kind;
     this.to = new Point(hold.lsn(), hold.checksum(), hold.time());
-    this.parent = kind == Kind.FULL ? null : newest;
+    this.parent = parent;
     this.from = parent == null ? addSnapshot() : parent.manifest().to();
     if (to.lsn() < from.lsn()) {
       throw doesNotContinue("it ends with " + to);
@@ -88,10 +82,10 @@ final class BackupWriter {
    * @return the link, when it is durable. If this fails, the target contains no new link, but maybe
    *     files without a manifest
    */
-  Future<Link> write(BackupTarget target, long number, Job job, Instant created) {
+  Future<Link> write(BackupTarget target, long number, Job job, Instant created, Ownership owner) {
     String id = FileNames.id(number, kind);
     Chunks chunks = new Chunks(job, parts.stream().mapToLong(Part::bytes).sum());
-    LogCheck log = new LogCheck(from, LogCheck.NO_VISITOR, this::doesNotContinue);
+    LogCheck log = new LogCheck(from, owner, this::doesNotContinue);
     List<Piece> pieces = new ArrayList<>();
     return Steps.each(parts, part -> {
           DiskFile file = open(part);
@@ -100,6 +94,9 @@ final class BackupWriter {
         })
         .compose(copied -> {
           log.checkEnd(to);
+          return owner.claim(number, created);
+        })
+        .compose(name -> {
           Manifest manifest = new Manifest(
               id,
               kind,
@@ -109,7 +106,8 @@ final class BackupWriter {
               from,
               to,
               created,
-              pieces);
+              pieces,
+              name);
           Buffer text = manifest.write();
           return target
               .publish(FileNames.manifest(id), text)

@@ -19,6 +19,9 @@ import java.util.function.Supplier;
  * <p>Only one job at a time can work in a target. A job that fails or is cancelled leaves no link,
  * and the next job deletes the files that a crash has left.
  *
+ * <p>A target has one living store. The backups of a restored copy are refused there, until it
+ * {@linkplain #takeOver(DurableStore) takes the target over}.
+ *
  * <p>This class never makes a store keep its log. Snapshots delete log that the next incremental
  * backup needs, unless you call {@link DurableStore#backedUpTo(long)} after each backup.
  */
@@ -80,15 +83,33 @@ public final class Backups {
   }
 
   /**
+   * Makes a full backup of a restored store that replaces its original. From then on the target takes
+   * this store's backups, and refuses those of every other copy. The earlier links stay. Call it once,
+   * and never for a trial restore.
+   */
+  public Future<Link> takeOver(DurableStore store) {
+    return takeOver(store::hold);
+  }
+
+  /** Like {@link #takeOver(DurableStore)}, for a source as in {@link #create}. */
+  public Future<Link> takeOver(Supplier<Hold> source) {
+    return add(Kind.FULL, source, true);
+  }
+
+  /**
    * Creates a link while the store continues to work. It contains the commits that were durable at
    * the beginning.
    *
    * @param source holds the files of the store, for example {@code store::hold}
    * @return the link, when it is durable; or the existing one, if there are no commits since. Fails
    *     with {@link RefusedBackupException} if the store does not continue the last link, if the
-   *     target belongs to another store, or if another job is running there
+   *     target belongs to another store or to another copy of this one, or if another job is running there
    */
   public Future<Link> create(Kind kind, Supplier<Hold> source) {
+    return add(kind, source, false);
+  }
+
+  private Future<Link> add(Kind kind, Supplier<Hold> source, boolean takesOver) {
     return leased(target, "make a backup", names -> {
       String last = FileNames.newest(names, true);
       long number = last == null ? 1 : FileNames.number(last) + 1;
@@ -97,16 +118,17 @@ public final class Backups {
       Hold hold = rules.held(source);
       return Future.<Void>succeededFuture()
           .compose(now -> {
-            BackupWriter writer = new BackupWriter(kind, hold, newest);
+            Ownership owner = new Ownership(kind, hold, newest, takesOver);
+            BackupWriter writer = new BackupWriter(kind, hold, kind == Kind.FULL ? null : newest);
             return writer.isEmpty()
                 ? target.sync().map(newest) // the job that published it may not have synced it
-                : writer.write(target, number, job, created);
+                : writer.write(target, number, job, created, owner);
           })
           .onComplete(done -> hold.close());
     });
   }
 
-  /** The link to build on. A full backup builds on none, so earlier damage does not prevent it. */
+  /** The link to build on. A full backup only compares with it, and takes an older one if it is damaged. */
   private Link newest(Kind kind, String id) {
     if (id == null && kind != Kind.FULL) {
       throw new RefusedBackupException(
@@ -121,7 +143,7 @@ public final class Backups {
       return newest;
     } catch (RefusedBackupException damaged) {
       if (kind == Kind.FULL) {
-        return null;
+        return list().links().reversed().stream().findFirst().orElse(null);
       }
       throw new RefusedBackupException(
           "%s: no other backup can build on it; make a full backup", damaged.getMessage());

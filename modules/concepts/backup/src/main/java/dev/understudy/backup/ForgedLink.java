@@ -24,6 +24,22 @@ public final class ForgedLink {
     publish(target, was, parent, other.sha256(), was.created(), was.pieces());
   }
 
+  /** Takes the owner out of a link, as in those of release 2.0.0. */
+  public static void withoutOwner(BackupTarget target, String id) {
+    Manifest was = manifest(target, id);
+    Manifest forged = new Manifest(
+        id,
+        was.kind(),
+        was.system(),
+        was.parent(),
+        was.parentSha256(),
+        was.from(),
+        was.to(),
+        was.created(),
+        was.pieces());
+    result(target.publish(FileNames.manifest(id), forged.write()));
+  }
+
   /** Changes where a link claims to begin and to end. */
   public static void between(
       BackupTarget target, String id, UnaryOperator<Point> from, UnaryOperator<Point> to) {
@@ -37,7 +53,8 @@ public final class ForgedLink {
         from.apply(was.from()),
         to.apply(was.to()),
         was.created(),
-        was.pieces());
+        was.pieces(),
+        was.owner());
     result(target.publish(FileNames.manifest(id), forged.write()));
   }
 
@@ -77,7 +94,8 @@ public final class ForgedLink {
         was.from(),
         was.to(),
         created,
-        pieces);
+        pieces,
+        was.owner());
     result(target.publish(FileNames.manifest(was.id()), forged.write()));
   }
 }

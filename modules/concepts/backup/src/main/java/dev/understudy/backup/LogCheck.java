@@ -11,8 +11,6 @@ import java.util.function.Function;
  * from a snapshot or the end of the parent to the position that the manifest names.
  */
 final class LogCheck {
-  static final RecordWalk.Visitor NO_VISITOR = (lsn, checksum, end, epochMillis) -> {};
-
   private final Point from;
   private final RecordWalk.Visitor visitor;
   private final Function<String, RefusedBackupException> refusal;

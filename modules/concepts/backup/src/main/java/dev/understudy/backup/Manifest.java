@@ -1,5 +1,7 @@
 package dev.understudy.backup;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import io.vertx.core.buffer.Buffer;
 import java.time.Instant;
 import java.util.List;
@@ -17,6 +19,7 @@ import java.util.List;
  * @param to its last commit
  * @param created when it was created, by the clock of the node that made it
  * @param pieces its data, in order
+ * @param owner tells which copy of the store has made it; "" for the original
  */
 public record Manifest(
     String id,
@@ -27,12 +30,27 @@ public record Manifest(
     Point from,
     Point to,
     Instant created,
-    List<Piece> pieces) {
+    List<Piece> pieces,
+    @JsonInclude(Include.NON_EMPTY) String owner) {
   private static final String SCHEMA = "understudy-backup-1";
 
   /** Copies the list. */
   public Manifest {
     pieces = List.copyOf(pieces);
+  }
+
+  /** A link of the original store. */
+  public Manifest(
+      String id,
+      Kind kind,
+      String system,
+      String parent,
+      String parentSha256,
+      Point from,
+      Point to,
+      Instant created,
+      List<Piece> pieces) {
+    this(id, kind, system, parent, parentSha256, from, to, created, pieces, "");
   }
 
   /** The total size of its pieces. */
@@ -60,6 +78,6 @@ public record Manifest(
    * @throws RefusedBackupException if it has changed since it was written
    */
   static Manifest read(String name, Buffer text) {
-    return SealedJson.read(name, text, SCHEMA, Manifest.class);
+    return SealedJson.read(name, text, SCHEMA, Manifest.class, "owner");
   }
 }

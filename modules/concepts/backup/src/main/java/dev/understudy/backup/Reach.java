@@ -115,10 +115,27 @@ final class Reach {
   }
 
   private Optional<Chain> best(Goal goal) {
-    return spans.stream()
-        .filter(span -> span.contains(goal))
-        .max(goal instanceof Goal.ToTime time ? Span.bestAt(time) : Span.NEWEST)
-        .map(span -> Chain.endingWith(span.link(), contents, rules));
+    List<Span> found = spans.stream().filter(span -> span.contains(goal)).toList();
+    Optional<Span> best = goal instanceof Goal.ToTime time
+        ? ofOwnerAt(time, found).stream().max(Span.bestAt(time))
+        : found.stream().max(Span.NEWEST);
+    return best.map(span -> Chain.endingWith(span.link(), contents, rules));
+  }
+
+  /**
+   * A copy may have run next to its original. The store that made the next link counts then, if one of
+   * its spans has the whole millisecond.
+   */
+  private List<Span> ofOwnerAt(Goal.ToTime goal, List<Span> found) {
+    Optional<String> owner = contents.links().stream()
+        .filter(link -> !Span.of(link).isBefore(goal))
+        .reduce((a, b) -> Sightings.madeAt(a).isBefore(Sightings.madeAt(b)) ? a : b)
+        .map(link -> link.manifest().owner());
+    List<Span> own = found.stream()
+        .filter(span -> owner.equals(Optional.of(span.link().manifest().owner())))
+        .filter(span -> span.until().isAfter(goal.time()))
+        .toList();
+    return own.isEmpty() ? found : own;
   }
 
   private RefusedBackupException refusal(Goal goal) {

@@ -119,6 +119,7 @@ public final class Restore {
     return mark(disk)
         .compose(marked -> {
           clear(disk);
+          Ownership.markAsCopy(disk);
           return chain.writeTo(disk);
         })
         .compose(restored -> disk.syncDirectory()

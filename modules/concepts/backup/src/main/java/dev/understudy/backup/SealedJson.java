@@ -63,9 +63,11 @@ final class SealedJson {
    * Reads a record that {@link #write} has written.
    *
    * @param name the name of the file, for messages
+   * @param optional the texts that are "" if they are missing
    * @throws RefusedBackupException if the text has changed since, or has another schema
    */
-  static <T extends Record> T read(String name, Buffer bytes, String schema, Class<T> type) {
+  static <T extends Record> T read(
+      String name, Buffer bytes, String schema, Class<T> type, String... optional) {
     String text = bytes.toString(StandardCharsets.UTF_8);
     String body = text.substring(0, Math.max(0, text.length() - seal("").length()));
     if (!Buffer.buffer(body + seal(body)).equals(bytes)) {
@@ -78,6 +80,9 @@ final class SealedJson {
       if (!found.equals(schema)) {
         throw RefusedBackupException.damaged(
             "%s has the schema \"%s\"; this version reads \"%s\"", name, found, schema);
+      }
+      for (String field : optional) {
+        ((ObjectNode) node).put(field, node.path(field).asText(""));
       }
       return MAPPER.treeToValue(node, type);
     } catch (JsonProcessingException wrong) {

@@ -160,9 +160,9 @@ class BackupScenarioTest {
       assertThatThrownBy(() -> result(backups.incremental(store)))
           .as("%d commands", commands)
           .isInstanceOf(RefusedBackupException.class)
-          .hasMessageContaining("make a full backup");
+          .hasMessageContaining("takeOver(store)");
       if (commands == 30) {
-        result(backups.full(store));
+        result(backups.takeOver(store));
         assertThat(hashOf(Restore.from(target))).isEqualTo(store.stateHash());
       }
     }

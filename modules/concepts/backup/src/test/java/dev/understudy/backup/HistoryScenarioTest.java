@@ -80,7 +80,7 @@ class HistoryScenarioTest {
     result(backups.incremental(store));
     continueFrom(restore.toIndex(1));
     write("xyzw");
-    result(backups.full(store));
+    result(backups.takeOver(store));
     return wanted;
   }
 
@@ -102,7 +102,7 @@ class HistoryScenarioTest {
     result(backups.full(store));
     continueFrom(restore.toIndex(1));
     write("x");
-    result(backups.full(store));
+    result(backups.takeOver(store));
     assertThat(valueOf(restore.toTime(wanted))).isEqualTo("ab");
   }
 
@@ -188,7 +188,7 @@ class HistoryScenarioTest {
     result(backups.log(store));
     continueFrom(restore.toLink(full.id()));
     write("x");
-    result(backups.incremental(store));
+    result(backups.takeOver(store));
     assertThat(valueOf(restore)).isEqualTo("ax");
   }
 

@@ -157,7 +157,11 @@ class RestoreLawsTest {
         source = result(DurableStore.begin(disk(), SMALL, clock, SYSTEM, state.lsn(), data));
       }
       Backups backups = Backups.of(target, clock);
-      Future<Link> made = backups.create(isOfMoments ? Kind.FULL : kind, source::hold);
+      boolean isCopy =
+          !ever.isEmpty() && !ever.getLast().life().began().equals(life().began());
+      Future<Link> made = isCopy && !isOfMoments
+          ? backups.takeOver(source)
+          : backups.create(isOfMoments ? Kind.FULL : kind, source::hold);
       assertThat(source.backedUpTo()).as("the log is not pinned").isEqualTo(-1);
       Link link = result(made.failed() ? backups.full(source) : made);
       if (vault.stream().noneMatch(old -> old.link().equals(link))) {

@@ -17,9 +17,10 @@ import java.util.stream.Stream;
  * @param kind the kind of the link; empty if that process chooses it
  * @param copyTo a target in another region, to which all links are copied afterwards
  * @param tables if not empty, the rows of these tables are dumped instead of making a link
+ * @param takesOver true if the store is a restored copy that replaces the owner of the target
  */
 public record BackupRequest(
-    Path to, Optional<Kind> kind, Optional<Path> copyTo, List<String> tables) {
+    Path to, Optional<Kind> kind, Optional<Path> copyTo, List<String> tables, boolean takesOver) {
   /** Makes the paths absolute, because the other process may have another working directory. */
   public BackupRequest {
     to = to.toAbsolutePath().normalize();
@@ -32,6 +33,9 @@ public record BackupRequest(
       throw StoreException.refused(
           "--table writes down rows, of which there is no --kind and no --copy-to:"
               + " leave them out");
+    }
+    if (takesOver && (!tables.isEmpty() || kind.orElse(Kind.FULL) != Kind.FULL)) {
+      throw StoreException.refused("--take-over makes a full backup: leave out --kind and --table");
     }
   }
 
@@ -57,7 +61,8 @@ public record BackupRequest(
         Path.of(body.path("to").asText()),
         body.hasNonNull("kind") ? Optional.of(kind(body.path("kind").asText())) : Optional.empty(),
         Optional.ofNullable(body.path("copyTo").textValue()).map(Path::of),
-        tables);
+        tables,
+        body.path("takesOver").asBoolean());
   }
 
   /** The kind with this name. */
@@ -75,6 +80,6 @@ public record BackupRequest(
     kind.ifPresent(one -> body.put("kind", one.word()));
     copyTo.ifPresent(path -> body.put("copyTo", path.toString()));
     tables.forEach(body.withArrayProperty("tables")::add);
-    return body;
+    return body.put("takesOver", takesOver);
   }
 }

@@ -122,14 +122,13 @@ final class BackupVerb implements StoreEndpoint.Verb {
     private Future<Link> link() {
       return Future.<Void>succeededFuture().compose(now -> {
         Contents before = backups.list();
-        return request
-            .kind()
-            .map(this::create)
-            .orElseGet(() -> carriedOn(before))
-            .onSuccess(link -> {
-              answer.put("isNew", before.link(link.id()).isEmpty());
-              answer.set("link", LinkJson.of(link.manifest()));
-            });
+        Future<Link> made = request.takesOver()
+            ? backups.takeOver(source::hold)
+            : request.kind().map(this::create).orElseGet(() -> carriedOn(before));
+        return made.onSuccess(link -> {
+          answer.put("isNew", before.link(link.id()).isEmpty());
+          answer.set("link", LinkJson.of(link.manifest()));
+        });
       });
     }
 

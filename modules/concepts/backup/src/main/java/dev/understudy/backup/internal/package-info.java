@@ -1,2 +1,2 @@
-/** What the tests of this lesson share with the modules {@code zoo} and {@code suites}. */
+/** What this lesson shares with the modules {@code blueprint}, {@code zoo} and {@code suites}. */
 package dev.understudy.backup.internal;

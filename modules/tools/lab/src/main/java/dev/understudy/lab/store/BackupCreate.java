@@ -67,6 +67,11 @@ final class BackupCreate implements Callable<Integer> {
   private List<String> tables = List.of();
 
   @Option(
+      names = "--take-over",
+      description = "this restored store replaces its original, whose backups are then refused")
+  private boolean takesOver;
+
+  @Option(
       names = "--accept-loss",
       description = "back up too few or damaged folders, which may lack acknowledged writes")
   private boolean acceptsLoss;
@@ -107,6 +112,9 @@ final class BackupCreate implements Callable<Integer> {
     if (!tables.isEmpty() || (kind != null && !kind.equals("full"))) {
       throw new WrongInput("the backup of a cluster is always full: leave out --kind and --table");
     }
+    if (takesOver) {
+      throw new WrongInput("--take-over is for a store: give a restored cluster a new --to");
+    }
     kind = "full";
     request().checkIsOutside(where.data());
     return calls.withCluster(Files.createTempDirectory("backup"), store -> {
@@ -136,7 +144,8 @@ final class BackupCreate implements Callable<Integer> {
         to,
         Optional.ofNullable(kind).map(BackupRequest::kind),
         Optional.ofNullable(copyTo),
-        tables);
+        tables,
+        takesOver);
   }
 
   private int backUp(Path data, String statement) throws InterruptedException {

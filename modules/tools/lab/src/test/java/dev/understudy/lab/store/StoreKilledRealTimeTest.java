@@ -153,7 +153,8 @@ class StoreKilledRealTimeTest extends InEmptyProject {
       try (LabProcess serve = serve()) {
         client.get("x");
         client.backUp(
-            new BackupRequest(place, Optional.empty(), Optional.empty(), List.of()), progress -> {
+            new BackupRequest(place, Optional.empty(), Optional.empty(), List.of(), false),
+            progress -> {
               wasStopped.set(true);
               stop.accept(serve, client);
             });
