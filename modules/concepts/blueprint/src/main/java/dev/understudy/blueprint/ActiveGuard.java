@@ -79,7 +79,7 @@ final class ActiveGuard extends LineageGuard {
     return replica.startsWith(LINEAGE);
   }
 
-  private static Lineage lineageIn(VersionVector writes) {
+  static Lineage lineageIn(VersionVector writes) {
     return writes.numbers().entrySet().stream()
         .filter(replica -> isLineage(replica.getKey()))
         .map(it -> new Lineage(it.getKey().substring(LINEAGE.length()), it.getValue()))

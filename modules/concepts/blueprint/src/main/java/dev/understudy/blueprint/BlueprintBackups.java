@@ -10,6 +10,7 @@ import dev.understudy.backup.RefusedBackupException;
 import dev.understudy.backup.Restore;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Require;
+import dev.understudy.sim.internal.Blocking;
 import dev.understudy.storage.Commit;
 import java.time.Clock;
 import java.time.ZoneOffset;
@@ -28,6 +29,9 @@ import java.util.function.Predicate;
  *
  * <p>A full backup is one moment. With a leader, {@link #log} archives the writes since, so that a
  * restore can stop {@link #before} a write, or at a time. Later writes are not restored.
+ *
+ * <p>A vault has one living cluster. The backups of a restored copy, or of any other cluster, are
+ * refused there until it {@linkplain #takeOver takes the vault over}.
  *
  * <p>A backup has the sessions of clients, so a command that is retried across a restore is applied once.
  *
@@ -96,26 +100,50 @@ public final class BlueprintBackups {
    * <p>With a leader it first archives the log, as {@link #log} does. If that is refused, a warning
    * says which writes the archive lacks, and the full backup is made all the same.
    *
+   * @throws RefusedBackupException if another cluster has made the newest link: see {@link #takeOver}
    * @throws IllegalStateException if the cluster does not serve, or a machine's state would not read
    *     back as it is; the vault is then unchanged
    */
   public Link full(Cluster cluster) {
+    return full(cluster, false);
+  }
+
+  /**
+   * Makes a {@link #full} backup of a cluster that replaces the vault's, as after a recovery. From then
+   * on the vault takes this cluster's backups, and refuses those of every other. The earlier links
+   * stay. Call it once, and never for a trial restore. A restore in place does not need it.
+   */
+  public Link takeOver(Cluster cluster) {
+    return full(cluster, true);
+  }
+
+  private Link full(Cluster cluster, boolean takesOver) {
     Optional<BackupJob> job = BackupJob.in(cluster, MemberReading.nameIn(cluster));
+    VaultOwner owner = new VaultOwner(cluster, system, vault, clock);
+    UnnamedLinks unnamed = new UnnamedLinks(cluster, vault);
     if (job.isPresent()) {
       List<String> members = cluster.members();
       BackupContent merged = job.get().merge(members, cluster.await(job.get().askAll(members)));
-      return writeFull(cluster, merged, Optional.empty());
+      if (!takesOver) {
+        owner.check(link -> unnamed.isOf(merged, link));
+      }
+      return writeFull(cluster, owner, merged, Optional.empty());
     }
     Tip tip = tip();
     MemberReading member = tip.read(cluster, clock, true);
+    if (!takesOver) {
+      owner.check(link -> unnamed.isOf(member, link));
+    } else if (owner.changes()) {
+      return writeFull(cluster, owner, member.content(), member.end());
+    }
     Optional<String> gap = Optional.empty();
     try {
-      archive(cluster, tip, member);
+      archive(tip, member);
     } catch (RefusedBackupException refused) {
       boolean hasWrites = member.end().filter(LinkEnd::hasChanged).isPresent();
       gap = Optional.of(refused.getMessage()).filter(any -> hasWrites && !tip.equals(Tip.NONE));
     }
-    Link backup = writeFull(cluster, member.content(), member.end());
+    Link backup = writeFull(cluster, owner, member.content(), member.end());
     gap.ifPresent(reason -> System.getLogger(Blueprint.class.getName())
         .log(
             System.Logger.Level.WARNING,
@@ -128,8 +156,9 @@ public final class BlueprintBackups {
    * Archives the writes since the last link, and waits until they are durable. Call it regularly, and
    * after a mistake. It covers what {@link #full} would, and reads and writes only the new writes.
    *
-   * @throws RefusedBackupException if the design has no leader, if there is no full backup yet, or if
-   *     the log does not continue the last link: after a restore, or a failover that lost archived writes
+   * @throws RefusedBackupException if the design has no leader, if there is no full backup yet, if
+   *     another cluster has made the last link, or if the log does not continue that: after a restore
+   *     in place, or a failover that lost archived writes
    * @throws IllegalStateException if the cluster does not serve
    */
   public Link log(Cluster cluster) {
@@ -138,7 +167,10 @@ public final class BlueprintBackups {
           + " to archive: make full backups more often, or use a design with a leader");
     }
     Tip tip = tip();
-    return archive(cluster, tip, tip.read(cluster, clock, false));
+    MemberReading member = tip.read(cluster, clock, false);
+    new VaultOwner(cluster, system, vault, clock)
+        .check(link -> new UnnamedLinks(cluster, vault).isOf(member, link));
+    return archive(tip, member);
   }
 
   /**
@@ -203,7 +235,7 @@ public final class BlueprintBackups {
     }
   }
 
-  private Link archive(Cluster cluster, Tip tip, MemberReading member) {
+  private Link archive(Tip tip, MemberReading member) {
     if (member.end().isEmpty()) {
       throw new RefusedBackupException("only the members of a blueprint can archive their log");
     } else if (tip.link() == null) {
@@ -221,28 +253,28 @@ public final class BlueprintBackups {
       journal.addAll(BackupContent.refusalOfOldReleases(tip.end().millis()));
     }
     journal.addAll(end.journalSince(tip.end(), writes));
-    LinkFiles files = LinkFiles.after(tip.link(), system).with(journal, end.commit());
-    return write(cluster, Kind.LOG, files, end.clock());
+    LinkFiles files = LinkFiles.after(tip.link(), system)
+        .with(journal, end.commit())
+        .madeBy(tip.link().manifest().owner());
+    return Blocking.await(() -> Backups.of(vault, end.clock()).create(Kind.LOG, () -> files));
   }
 
   /** Its records come after all others, so that a number names one point even after a restore. */
-  private Link writeFull(Cluster cluster, BackupContent content, Optional<LinkEnd> end) {
+  private Link writeFull(
+      Cluster cluster, VaultOwner owner, BackupContent content, Optional<LinkEnd> end) {
     long record = Backups.of(vault, clock).list().links().stream()
         .mapToLong(link -> link.manifest().to().lsn() + 1)
         .reduce(content.index(), Math::max);
     Clock date = end.map(LinkEnd::clock).orElse(Clock.fixed(clock.instant(), ZoneOffset.UTC));
     LinkFiles snapshot = LinkFiles.of(system, record, date, content);
-    LinkFiles files = end.map(it -> snapshot.with(List.of(), it.commit())).orElse(snapshot);
-    Link backup = write(cluster, Kind.FULL, files, date);
+    LinkFiles files = end.map(it -> snapshot.with(List.of(), it.commit()))
+        .orElse(snapshot)
+        .madeBy(owner.claim(record, date.instant()));
+    Backups backups = Backups.of(vault, date);
+    boolean takesOver = owner.changes();
+    Link backup = Blocking.await(
+        () -> takesOver ? backups.takeOver(() -> files) : backups.create(Kind.FULL, () -> files));
     BackupNews.announceBackup(cluster, content);
     return backup;
-  }
-
-  private Link write(Cluster cluster, Kind kind, LinkFiles files, Clock date) {
-    Link link = files.addTo(Backups.of(vault, date), kind);
-    if (cluster.members().size() == 1 && cluster.placement().isEmpty()) {
-      BackupReader.remember(cluster, link);
-    }
-    return link;
   }
 }

@@ -52,7 +52,7 @@ final class DrillPerson {
     List<Entry> entries = log.stream()
         .map(entry -> new Entry(BlueprintBackups.EPOCH, entry.request()))
         .toList();
-    return rebuild(drill.blueprint.beginningWith(entries), keys);
+    return rebuild(drill.blueprint.beginningWith(Beginning.of(entries)), keys);
   }
 
   private BlueprintBackups backups() {

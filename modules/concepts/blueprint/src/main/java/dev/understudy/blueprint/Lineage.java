@@ -1,5 +1,6 @@
 package dev.understudy.blueprint;
 
+import dev.understudy.backup.Link;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.replication.Entry;
 import dev.understudy.storage.Command;
@@ -30,6 +31,11 @@ record Lineage(String backup, long entries) {
     return first != null && first.client().equals(CLIENT)
         ? new Lineage(first.command().key(), first.sequence())
         : NONE;
+  }
+
+  /** True if the data began with this link. */
+  boolean isFrom(Link link) {
+    return backup.startsWith(link.id() + " ");
   }
 
   boolean isBackup() {

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 /**
  * The last record in each link of a design with a leader. It tells the next link where to go on.
  *
- * <p>A write has the time of its leader's clock, and a link that of the backups' clock. No time decides
+ * <p>A write has the time of its {@linkplain LogClock leader's clock}, and a link that of the backups' clock. No time decides
  * what is archived. But if the times of a link do not fit together, a restore to any of them is refused.
  *
  * @param hasChanged false if the cluster had no write since it began
@@ -26,9 +26,6 @@ import java.util.regex.Pattern;
  * @param clocksAgree true if the leader's clock showed that date too
  */
 record LinkEnd(Position position, boolean hasChanged, long millis, boolean clocksAgree) {
-  /** Clocks that differ by no more count as the same. */
-  private static final long MAX_SKEW_MILLIS = 100;
-
   private static final String CLIENT = "(log)";
   private static final Pattern TEXT =
       Pattern.compile("(\\d+) writes, hash (-?\\d+), clocks (\\w+)(, unchanged)?");
@@ -104,7 +101,7 @@ record LinkEnd(Position position, boolean hasChanged, long millis, boolean clock
   }
 
   private static boolean isNear(long one, long other) {
-    return Math.abs(one - other) <= MAX_SKEW_MILLIS;
+    return Math.abs(one - other) <= LogClock.MAX_SKEW_MILLIS;
   }
 
   private static Commit note(long time, String text) {

@@ -1,12 +1,11 @@
 package dev.understudy.blueprint;
 
 import dev.understudy.backup.BackupTarget;
-import dev.understudy.backup.Backups;
-import dev.understudy.backup.Kind;
 import dev.understudy.backup.Link;
 import dev.understudy.backup.Piece;
 import dev.understudy.backup.Point;
 import dev.understudy.backup.RefusedBackupException;
+import dev.understudy.backup.internal.OwnerFile;
 import dev.understudy.launch.internal.Hashes;
 import dev.understudy.sim.internal.Blocking;
 import dev.understudy.storage.Commit;
@@ -64,9 +63,10 @@ record LinkFiles(
     return new LinkFiles(disk, system, to, snapshots, log.extents());
   }
 
-  /** Writes these files as the next link, and waits until that is durable. */
-  Link addTo(Backups backups, Kind kind) {
-    return Blocking.await(() -> backups.create(kind, () -> this));
+  /** Names the cluster that these files are from. */
+  LinkFiles madeBy(String owner) {
+    OwnerFile.write(disk, owner);
+    return this;
   }
 
   private WriteAheadLog append(WriteAheadLog.Options sizes, List<Commit> commits) {

@@ -1,9 +1,12 @@
 package dev.understudy.blueprint;
 
+import dev.understudy.blueprint.ElectedReplica.FetchedLog;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Log;
 import dev.understudy.cluster.internal.control.EngineAccess;
 import dev.understudy.replication.Entry;
+import dev.understudy.replication.ReplicationMessage.Append;
+import dev.understudy.replication.ReplicationMessage.Flushed;
 import dev.understudy.replication.ReplicationMessage.Standing;
 import java.util.Collection;
 import java.util.List;
@@ -13,8 +16,8 @@ import java.util.function.LongSupplier;
 
 /**
  * The {@link LineageGuard} of a member with a log. If that began with a backup, the member is cut off
- * from each peer until the peer has named the same one. It also dates the requests, for the archive,
- * and stops those for which the {@link LogQuota} has no room.
+ * from each peer until the peer has named the same one. It also has the {@link LogClock} date the
+ * requests, and stops those for which the {@link LogQuota} has no room.
  */
 final class LogGuard extends LineageGuard {
   /** The lineage of a log that is still empty. */
@@ -22,6 +25,7 @@ final class LogGuard extends LineageGuard {
 
   private final ElectedReplica member;
   private final LongSupplier commitIndex;
+  final LogClock clock = new LogClock(node);
 
   // Durable.
   private Log<Entry> log;
@@ -43,6 +47,8 @@ final class LogGuard extends LineageGuard {
 
   void start(Log<Entry> opened, List<Entry> restored, Runnable store) {
     log = opened;
+    clock.start();
+    clock.onEntries(log.entries());
     quota = new LogQuota(node, log, commitIndex, member.stores);
     adopted = node.storage().load(Adopted.class).map(Adopted::lineage).orElse(Lineage.NONE);
     start(restored, log.lastIndex() > 0 || adopted.isBackup(), store);
@@ -86,11 +92,18 @@ final class LogGuard extends LineageGuard {
   @Override
   public Object inbound(String from, Object message) {
     if (message instanceof Request request) {
-      return quota.admits(request)
-          ? RecordingStore.dated(request, node.machine().wallClock().millis())
-          : null;
+      return quota.admits(request) ? clock.dated(request) : null;
     }
-    return passes(from, message) ? message : null;
+    if (!passes(from, message)) {
+      return null;
+    }
+    switch (message) {
+      case Append append -> clock.onEntries(append.entries());
+      case FetchedLog(Append append) -> clock.onEntries(append.entries());
+      case Standing _, Flushed _ -> clock.compareWith(from);
+      default -> {}
+    }
+    return message;
   }
 
   @Override

@@ -115,8 +115,8 @@ record MemberReading(
 
   /** True for the read with which a backup marks its moment. */
   static boolean isMark(Request request) {
-    return Envelope.nodeOf(request.client()).endsWith(BackupClient.NAME)
-        && request.command().isReadOnly();
+    return request.command().isReadOnly()
+        && Envelope.nodeOf(request.client()).endsWith(BackupClient.NAME);
   }
 
   private static Request mark(Cluster cluster) {

@@ -27,8 +27,7 @@ final class OneServerRestore {
           + " would replace that: if you mean to, call crash and loseDisk first");
     }
     RestoredLog latest = RestoredLog.read(Restore.from(vault));
-    boolean hasSameClients = BackupReader.remembers(cluster, latest.link());
-    Design design = old.design.beginningWith(latest.entries(client -> hasSameClients));
+    Design design = old.design.beginningWith(Beginning.of(latest));
     OwnState.checkBackup(design.restored(), design.state());
     member.restartAs(() ->
         old instanceof StandInReplica ? new StandInReplica(design) : new ElectedReplica(design));

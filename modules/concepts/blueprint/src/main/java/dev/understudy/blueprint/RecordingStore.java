@@ -64,7 +64,7 @@ final class RecordingStore implements ReplicatedStore {
         : new Request(request.client(), request.sequence(), request.command(), DATED + millis);
   }
 
-  /** 0 if a leader of release 1.6.0 has logged it. */
+  /** 0 if its leader doubted its clock, or was of release 1.6.0. */
   private static long millisOf(Request request) {
     String wish = request.wish();
     try {

@@ -97,6 +97,12 @@ record RestoredLog(Link link, long record, BackupContent content, List<Commit> c
     return !Envelope.nodeOf(client).equals(Envelope.withoutLane(client));
   }
 
+  /** The clients that have a session at this point. */
+  Stream<String> clients() {
+    return Stream.concat(
+        content.sessions().keySet().stream(), commands.stream().map(Commit::client));
+  }
+
   /** For a design with a leader. It keeps the sessions of the clients that may still retry. */
   List<Entry> entries(Predicate<String> mayRetry) {
     boolean isMachine = content.types().isPresent();

@@ -121,7 +121,7 @@ class ActiveBackupScenarioTest {
       cluster.runFor(SETTLE);
       assertThat(cluster.read("a", ActiveReplica.class, ActiveReplica::data))
           .containsOnlyKeys("odd");
-      backups.full(cluster);
+      backups.takeOver(cluster);
     }
     assertThat(restored(LED, "toy")).isEqualTo(Outcome.ok(null));
     assertThat(restored(LED, "odd")).isEqualTo(Outcome.ok("siblings(a | b)"));

@@ -90,7 +90,7 @@ class BackupScenarioTest {
     try (Stage next = new Stage(Stage.design(Mode.SYNC).restoring(Restore.from(vault)), 1)) {
       next.elect("a");
       assertThat(next.putsAt("a", "owl")).isTrue();
-      backups.full(next.cluster);
+      backups.takeOver(next.cluster);
     }
     assertHas(Restore.from(vault), "owl");
   }
@@ -123,7 +123,7 @@ class BackupScenarioTest {
     try (Stage next = new Stage(Stage.design(Mode.SYNC).restoring(Restore.from(vault)), 1)) {
       next.elect("a");
       assertThat(next.putsAt("a", "owl")).isTrue();
-      backups.full(next.cluster);
+      backups.takeOver(next.cluster);
     }
     assertHas(Restore.from(vault).toTime(new SettableClock().instant()), "owl");
   }

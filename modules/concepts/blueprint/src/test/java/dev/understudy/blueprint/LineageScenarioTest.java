@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.understudy.backup.BackupTarget;
 import dev.understudy.backup.DirectoryTarget;
 import dev.understudy.backup.Kind;
+import dev.understudy.backup.Link;
 import dev.understudy.backup.Restore;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.ClientMessage.Done;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A folder knows its backup, members compare theirs, and retries survive a restore. */
@@ -272,6 +274,30 @@ class LineageScenarioTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"KEYS, FULL", "KEYS, LOG", "MACHINE, FULL", "MACHINE, LOG"})
+  @DisplayName("A retry is applied once if all members begin again with a restoring design")
+  void retryAtAllMembers(Diary kind, Kind link) {
+    diary = kind;
+    plain = diary.design(Mode.QUORUM);
+    start(plain, plain, plain);
+    backups.full(cluster);
+    diary.write(cluster, "1");
+    cluster.members().forEach(member -> cluster.cut(member, "alice"));
+    var answer = diary.append(cluster.client("alice"), "!");
+    cluster.runFor(Duration.ofMillis(50));
+    Link made = link == Kind.FULL ? backups.full(cluster) : backups.log(cluster);
+    Blueprint restoring = plain.restoring(Restore.from(vault).toLink(made.id()));
+    cluster.members().forEach(cluster::crash);
+    cluster.members().forEach(cluster::loseDisk);
+    cluster.heal();
+    programs.replaceAll((member, old) -> restoring);
+    cluster.members().forEach(cluster::restart);
+    assertThat(cluster.await(answer)).contains("1");
+    backups.full(cluster);
+    assertThat(diary.at(Restore.from(vault))).isEqualTo("1!");
+  }
+
+  @ParameterizedTest
   @EnumSource(names = {"KEYS", "MACHINE"})
   @DisplayName(
       "The first write of a new client is no retry, although a backup has its name and number")
@@ -299,7 +325,7 @@ class LineageScenarioTest {
     cluster.hold("a", Done.class);
     var answer = diary.append(cluster.client("bob"), "!");
     cluster.runFor(Duration.ofMillis(50));
-    backups.full(cluster);
+    backups.takeOver(cluster);
     replace("a", plain.restoring(Restore.from(vault)));
     cluster.runFor(SECONDS);
     cluster.heal();

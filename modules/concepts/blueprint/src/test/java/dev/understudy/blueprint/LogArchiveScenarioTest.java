@@ -185,8 +185,7 @@ class LogArchiveScenarioTest {
     backups.log(cluster);
     cluster.close();
     start(diary.design(Mode.QUORUM).restoring(backups.before(Diary.writeOf("!"))));
-    assertThatThrownBy(() -> backups.log(cluster)).hasMessageContaining("make a full backup");
-    backups.full(cluster);
+    backups.takeOver(cluster);
     List.of("2", "!").forEach(word -> diary.write(cluster, word));
     long end = backups.log(cluster).manifest().to().lsn();
     assertThatThrownBy(() -> backups.before(Diary.writeOf("!")))
@@ -278,10 +277,10 @@ class LogArchiveScenarioTest {
     backups.full(cluster);
     cluster.close();
     start(Diary.MACHINE.design(Mode.QUORUM));
-    assertThatThrownBy(() -> backups.log(cluster)).hasMessageContaining("does not continue");
+    assertThatThrownBy(() -> backups.log(cluster)).hasMessageContaining("another cluster");
     cluster.close();
     start(Diary.WITHOUT_LEADER.design(Mode.ASYNC));
-    backups.full(cluster);
+    backups.takeOver(cluster);
     assertThatThrownBy(() -> backups.log(cluster)).hasMessageContaining("no single order");
     assertThatThrownBy(() -> backups.before(write -> true)).hasMessageContaining("no single order");
   }

@@ -125,7 +125,7 @@ class OldContextScenarioTest {
       second.replace("b", "bear");
       second.ok(second.at("a").put(old, "kite"));
       second.assertCart("bear", "kite");
-      backups.full(second.cluster);
+      backups.takeOver(second.cluster);
     }
     try (Shop third = new Shop(DESIGN.restoring(Restore.from(vault)))) {
       third.assertRefused(third.at("b").delete(old));

@@ -162,7 +162,10 @@ class RestoreChaosTest {
     }
 
     private void full() {
-      Link link = backups.full(cluster);
+      beginWith(backups.full(cluster));
+    }
+
+    private void beginWith(Link link) {
       base = link;
       archived(link);
     }
@@ -213,7 +216,7 @@ class RestoreChaosTest {
         cluster.restart(victim);
       }
       assertThat(diary.read(cluster)).isEqualTo(moment.text);
-      full();
+      beginWith(backups.takeOver(cluster));
       write(() -> {});
       cluster.runFor(Duration.ofSeconds(1));
       String text = diary.read(cluster);

@@ -108,6 +108,11 @@ public interface Placement {
     return 1;
   }
 
+  /** The highest format level that this member is known to work with. */
+  default int formatLevelOf(String member) {
+    return 1;
+  }
+
   /** Records durably that the folder of this process's member needs this format level. */
   default void raiseFormatLevel(int level) {}
 

@@ -7,6 +7,7 @@ import dev.understudy.activeactive.ActiveActiveMessage;
 import dev.understudy.activeactive.ConflictStrategy;
 import dev.understudy.backup.BackupTarget;
 import dev.understudy.backup.DirectoryTarget;
+import dev.understudy.backup.ForgedLink;
 import dev.understudy.backup.Restore;
 import dev.understudy.blueprint.Blueprint;
 import dev.understudy.blueprint.BlueprintBackups;
@@ -173,6 +174,34 @@ class RestoreRealTimeTest {
         assertThat(append(athens, "3")).isEqualTo(Outcome.ok("12"));
         assertThat(client.results).containsOnly("1");
       }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @DisplayName(
+      "A vault belongs to the processes that made its newest link, also one of release 2.0.0")
+  void owner(boolean hasLeader) {
+    protocol = hasLeader ? ReplicationMessage.class : ActiveActiveMessage.class;
+    Blueprint design = hasLeader ? LED : ACTIVE;
+    try (Cluster first = design.start(join("athens", listOf("athens"), "first"), "athens")) {
+      assertThat(append(first, "1").isOk()).isTrue();
+      ForgedLink.withoutOwner(vault, backups.full(first).id());
+    }
+    Blueprint restoring = design.restoring(Restore.from(vault));
+    try (Cluster first = design.start(join("athens", listOf("athens"), "first"), "athens");
+        Cluster copy = restoring.start(join("athens", listOf("athens"), "copy"), "athens")) {
+      assertThat(append(first, "2").isOk()).isTrue();
+      assertThat(append(copy, "x").isOk()).isTrue();
+      assertThatThrownBy(() -> backups.full(copy)).hasMessageContaining("takeOver");
+      backups.full(first);
+      assertThatThrownBy(() -> backups.full(copy)).hasMessageContaining("takeOver");
+      backups.takeOver(copy);
+      assertThatThrownBy(() -> backups.full(first)).hasMessageContaining("takeOver");
+    }
+    try (Cluster copy = design.start(join("athens", listOf("athens"), "copy"), "athens")) {
+      assertThat(append(copy, "y")).isEqualTo(Outcome.ok("1x"));
+      backups.full(copy);
     }
   }
 

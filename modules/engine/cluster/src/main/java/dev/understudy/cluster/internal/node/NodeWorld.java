@@ -12,6 +12,7 @@ import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /** What a running node needs from its world, in virtual and in real time. */
@@ -23,6 +24,9 @@ public interface NodeWorld extends WatchedWorld {
   void enter();
 
   Network network();
+
+  /** Names a cluster of one process in its backups; "" before the first one. */
+  AtomicReference<String> backupOwner();
 
   /**
    * All members, if a fixed list names them; empty if the members are the nodes that start here.

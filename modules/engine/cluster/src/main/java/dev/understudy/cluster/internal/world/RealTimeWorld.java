@@ -27,6 +27,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -52,6 +53,7 @@ abstract sealed class RealTimeWorld implements ClusterWorld permits LocalWorld, 
   private final Set<Promise<?>> starting = ConcurrentHashMap.newKeySet(); // of deployLater
   private List<Future<?>> stepsOfChange; // null unless a change is in progress; guarded by this
   private final AtomicBoolean isClosing = new AtomicBoolean();
+  private final AtomicReference<String> backupOwner = new AtomicReference<>("");
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
   /** Creates a world whose own timers, which belong to no node, run on this Vertx. */
@@ -74,6 +76,11 @@ abstract sealed class RealTimeWorld implements ClusterWorld permits LocalWorld, 
   @Override
   public long nowNanos() {
     return System.nanoTime() - beganNanos;
+  }
+
+  @Override
+  public AtomicReference<String> backupOwner() {
+    return backupOwner;
   }
 
   @Override

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
@@ -66,6 +67,7 @@ public final class SimulatedWorld implements ClusterWorld {
 
   private final Map<String, NodeCore> newest = new LinkedHashMap<>(); // by name
   private final Set<Runnable> dueAtClose = new LinkedHashSet<>();
+  private final AtomicReference<String> backupOwner = new AtomicReference<>("");
   private boolean isClosed;
   private OffloadTime offloadTime = OffloadTime.SEEDED;
 
@@ -92,6 +94,11 @@ public final class SimulatedWorld implements ClusterWorld {
   @Override
   public long nowNanos() {
     return world.nowNanos();
+  }
+
+  @Override
+  public AtomicReference<String> backupOwner() {
+    return backupOwner;
   }
 
   @Override
