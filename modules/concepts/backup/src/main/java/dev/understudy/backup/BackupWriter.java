@@ -141,13 +141,6 @@ final class BackupWriter {
   private RefusedBackupException doesNotContinue(String why) {
     boolean isLogDeleted = to.lsn() > from.lsn()
         && hold.extents().stream().allMatch(extent -> extent.firstLsn() > from.lsn() + 1);
-    String keep = ". So that the store keeps its log for the next backup, call"
-        + " store.backedUpTo(link.manifest().to().lsn()) after each full or incremental one";
-    return new RefusedBackupException(
-        "%s ends with %s, and the log of the store does not continue from there: %s%s",
-        parent == null ? "the snapshot" : parent.id(),
-        from,
-        why,
-        parent == null ? "" : "; make a full backup" + (isLogDeleted ? keep : ""));
+    return RefusedBackupException.doesNotContinue(parent, from, why, isLogDeleted);
   }
 }

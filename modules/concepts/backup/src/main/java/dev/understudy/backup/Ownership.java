@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.Locale;
 
 /**
- * The rule of B8: a target belongs to the store that made its newest link.
+ * The rule of B9: a target belongs to the store that made its newest link.
  *
  * <p>A restored copy has the id of its original, so each link also names an {@linkplain
  * Manifest#owner owner}. Two copies of one backup are equal in every byte. So a copy gets its name only

@@ -36,6 +36,19 @@ public final class RefusedBackupException extends RuntimeException {
     return new RefusedBackupException(true, link.id(), null, message.formatted(link.id(), why));
   }
 
+  /** The parent is null for a full link, whose log continues a snapshot. */
+  static RefusedBackupException doesNotContinue(
+      Link parent, Point from, String why, boolean isLogDeleted) {
+    String keep = ". So that the store keeps its log for the next backup, call"
+        + " store.backedUpTo(link.manifest().to().lsn()) after each full or incremental one";
+    return new RefusedBackupException(
+        "%s ends with %s, and the log of the store does not continue from there: %s%s",
+        parent == null ? "the snapshot" : parent.id(),
+        from,
+        why,
+        parent == null ? "" : "; make a full backup" + (isLogDeleted ? keep : ""));
+  }
+
   static RefusedBackupException wrongClock(String message, Object... details) {
     String doubt = message.formatted(details);
     String advice = ". Name the write instead: toIndex(N) or --to-index N restores the first N"

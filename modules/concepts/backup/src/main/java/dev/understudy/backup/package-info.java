@@ -34,7 +34,7 @@
  *       It deletes nothing unless all that remains passes its checksums.
  *   <li>B6 Only a restore that was executed makes a backup a verified one.
  *   <li>B7 A restore writes only inside its target, and only if that is empty.
- *   <li>B8 A target takes the backups of one living store: a restored copy is refused until it takes
+ *   <li>B9 A target takes the backups of one living store: a restored copy is refused until it takes
  *       the target over, and its original after that.
  * </ul>
  *

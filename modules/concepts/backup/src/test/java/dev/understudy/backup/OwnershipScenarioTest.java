@@ -19,7 +19,7 @@ import java.util.Random;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** B8: a store, its restored copies, and one target. */
+/** B9: a store, its restored copies, and one target. */
 class OwnershipScenarioTest {
   private final SettableClock clock = new SettableClock();
   private final SimulatedDisk elsewhere = disk();

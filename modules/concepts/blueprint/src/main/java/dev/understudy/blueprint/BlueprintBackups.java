@@ -10,7 +10,6 @@ import dev.understudy.backup.RefusedBackupException;
 import dev.understudy.backup.Restore;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Require;
-import dev.understudy.sim.internal.Blocking;
 import dev.understudy.storage.Commit;
 import java.time.Clock;
 import java.time.ZoneOffset;
@@ -256,7 +255,7 @@ public final class BlueprintBackups {
     LinkFiles files = LinkFiles.after(tip.link(), system)
         .with(journal, end.commit())
         .madeBy(tip.link().manifest().owner());
-    return Blocking.await(() -> Backups.of(vault, end.clock()).create(Kind.LOG, () -> files));
+    return files.addTo(Backups.of(vault, end.clock()), Kind.LOG);
   }
 
   /** Its records come after all others, so that a number names one point even after a restore. */
@@ -271,9 +270,7 @@ public final class BlueprintBackups {
         .orElse(snapshot)
         .madeBy(owner.claim(record, date.instant()));
     Backups backups = Backups.of(vault, date);
-    boolean takesOver = owner.changes();
-    Link backup = Blocking.await(
-        () -> takesOver ? backups.takeOver(() -> files) : backups.create(Kind.FULL, () -> files));
+    Link backup = owner.changes() ? files.takeOver(backups) : files.addTo(backups, Kind.FULL);
     BackupNews.announceBackup(cluster, content);
     return backup;
   }

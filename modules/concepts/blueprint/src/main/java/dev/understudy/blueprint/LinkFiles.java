@@ -1,6 +1,8 @@
 package dev.understudy.blueprint;
 
 import dev.understudy.backup.BackupTarget;
+import dev.understudy.backup.Backups;
+import dev.understudy.backup.Kind;
 import dev.understudy.backup.Link;
 import dev.understudy.backup.Piece;
 import dev.understudy.backup.Point;
@@ -67,6 +69,16 @@ record LinkFiles(
   LinkFiles madeBy(String owner) {
     OwnerFile.write(disk, owner);
     return this;
+  }
+
+  /** Writes these files as the next link, and waits until that is durable. */
+  Link addTo(Backups backups, Kind kind) {
+    return Blocking.await(() -> backups.create(kind, () -> this));
+  }
+
+  /** Likewise, as the full link with which the vault passes to their cluster. */
+  Link takeOver(Backups backups) {
+    return Blocking.await(() -> backups.takeOver(() -> this));
   }
 
   private WriteAheadLog append(WriteAheadLog.Options sizes, List<Commit> commits) {

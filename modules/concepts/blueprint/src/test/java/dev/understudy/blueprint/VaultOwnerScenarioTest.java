@@ -47,7 +47,7 @@ class VaultOwnerScenarioTest {
   @ParameterizedTest
   @EnumSource
   @DisplayName(
-      "B8: a restored copy is refused until it takes over, and then every other cluster is")
+      "B9: a restored copy is refused until it takes over, and then every other cluster is")
   void oneOwner(Diary diary) {
     Blueprint design = diary.design(Mode.QUORUM);
     Cluster original = start(design);
@@ -69,7 +69,7 @@ class VaultOwnerScenarioTest {
   }
 
   @Test
-  @DisplayName("B8: a link of release 2.0.0 belongs to the cluster whose log continues it")
+  @DisplayName("B9: a link of release 2.0.0 belongs to the cluster whose log continues it")
   void unnamed() {
     Diary diary = Diary.KEYS;
     Cluster original = start(diary.design(Mode.QUORUM));

@@ -7,7 +7,7 @@ import dev.understudy.storage.Disk;
  * the value, so one rename changes it, and a crash cannot tear it.
  */
 public final class OwnerFile {
-  private static final String PREFIX = "backup-owner-";
+  public static final String PREFIX = "backup-owner-";
 
   private OwnerFile() {}
 

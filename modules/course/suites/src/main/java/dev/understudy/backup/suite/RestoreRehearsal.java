@@ -8,6 +8,7 @@ import static dev.understudy.backup.suite.Promises.REFUSED;
 import static dev.understudy.backup.suite.Promises.SAME;
 
 import dev.understudy.backup.RefusedBackupException;
+import dev.understudy.backup.internal.OwnerFile;
 import dev.understudy.backup.internal.RememberedStore;
 import dev.understudy.backup.internal.SettableClock;
 import dev.understudy.cluster.InvariantBroken;
@@ -67,7 +68,8 @@ final class RestoreRehearsal {
   static boolean isOfStore(String name) {
     return name.equals(DurableStore.SYSTEM_FILE)
         || name.startsWith("wal-")
-        || name.startsWith("snap-");
+        || name.startsWith("snap-")
+        || name.startsWith(OwnerFile.PREFIX);
   }
 
   /** Checks that a restore is refused with these words, before anything is written. */
