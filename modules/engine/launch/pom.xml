@@ -12,4 +12,12 @@
   <artifactId>understudy-launch</artifactId>
   <name>Understudy :: launch</name>
   <description>Starts other programs and JVMs, and leaves none behind</description>
+
+  <dependencies>
+    <!-- For the JSON that people edit. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+  </dependencies>
 </project>

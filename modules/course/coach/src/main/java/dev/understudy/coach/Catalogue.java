@@ -1,17 +1,18 @@
 package dev.understudy.coach;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.core.type.TypeReference;
 import dev.understudy.launch.Program;
-import dev.understudy.launch.internal.EditedText;
+import dev.understudy.launch.internal.EditedJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  *     pN-words}
  */
 public record Catalogue(Path folder) {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final TypeReference<Facts> FACTS = new TypeReference<>() {};
   private static final Pattern NUMBER = Pattern.compile("[eE]?(\\d{1,4})");
 
   /**
@@ -38,7 +39,7 @@ public record Catalogue(Path folder) {
    */
   private record Facts(
       String title,
-      Integer minutes,
+      int minutes,
       String className,
       List<Exercise.Group> groups,
       List<String> lessonClasses,
@@ -160,43 +161,27 @@ public record Catalogue(Path folder) {
   }
 
   private Exercise load(Path folder, String argument) {
-    Path file = folder.resolve("exercise.json");
-    Facts facts = facts(folder);
-    require(file, "title, a text", facts.title() != null && !facts.title().isBlank());
-    require(file, "minutes, more than 0", facts.minutes() != null && facts.minutes() > 0);
-    require(file, "className, a Java name", isName(facts.className()));
+    EditedJson file = json(folder);
+    Facts facts = file.as(FACTS);
     require(
-        file, "groups, at least one", facts.groups() != null && !facts.groups().isEmpty());
-    int minPoints = folder.getFileName().toString().startsWith("00") ? 0 : 1; // the warm-up
-    for (Exercise.Group group : facts.groups()) {
-      boolean isWhole =
-          group.name() != null && group.title() != null && group.points() >= minPoints;
-      require(file, "for each group a name, a title and points, more than 0", isWhole);
-    }
+        file, "/title", "title, a text", facts.title() != null && !facts.title().isBlank());
+    require(file, "/minutes", "minutes, more than 0", facts.minutes() > 0);
+    require(file, "/className", "className, a Java name", isName(facts.className()));
+    checkGroups(
+        file, facts, folder.getFileName().toString().startsWith("00") ? 0 : 1); // the warm-up
     Optional<Path> earlier = Optional.ofNullable(facts.buildsOn()).map(name -> near(folder, name));
     require(
         file,
+        "/buildsOn",
         "as buildsOn the folder of an earlier exercise",
         earlier.stream()
             .allMatch(one ->
                 one.getFileName().compareTo(folder.getFileName()) < 0 && Files.isDirectory(one)));
     require(
         file,
+        "/after",
         "as after the folder of another exercise",
         facts.after() == null || facts.after().matches(Exercise.FOLDER_NAME)); // it may be left out
-    require(
-        file,
-        "as groupOfParts the name of a group",
-        facts.parts() == null
-            || facts.groups().stream().anyMatch(it -> it.name().equals(facts.groupOfParts())));
-    require(
-        file,
-        "as substitutes the names of groups",
-        facts.substitutes() == null
-            || facts.groups().stream()
-                .map(Exercise.Group::name)
-                .toList()
-                .containsAll(facts.substitutes()));
     return new Exercise(
         folder,
         facts.title(),
@@ -206,6 +191,32 @@ public record Catalogue(Path folder) {
         Objects.requireNonNullElse(facts.lessonClasses(), List.of()),
         earlier.map(this::load).map(Foundation::learners),
         argument);
+  }
+
+  private static void checkGroups(EditedJson file, Facts facts, int minPoints) {
+    require(
+        file,
+        "/groups",
+        "groups, at least one",
+        facts.groups() != null && !facts.groups().isEmpty());
+    Set<String> names = new HashSet<>();
+    for (Exercise.Group group : facts.groups()) {
+      String place = "/groups/" + names.size();
+      boolean isWhole =
+          group.name() != null && group.title() != null && group.points() >= minPoints;
+      require(file, place, "for each group a name, a title and points, more than 0", isWhole);
+      require(file, place, "another name for each group", names.add(group.name()));
+    }
+    require(
+        file,
+        "/groupOfParts",
+        "as groupOfParts the name of a group",
+        facts.parts() == null || names.contains(facts.groupOfParts()));
+    require(
+        file,
+        "/substitutes",
+        "as substitutes the names of groups",
+        facts.substitutes() == null || names.containsAll(facts.substitutes()));
   }
 
   /** True if the learner's class has tests. An exercise that is made in code has no such fact. */
@@ -221,12 +232,13 @@ public record Catalogue(Path folder) {
   }
 
   private static Facts facts(Path folder) {
+    return json(folder).as(FACTS);
+  }
+
+  private static EditedJson json(Path folder) {
     Path file = folder.resolve("exercise.json");
     try {
-      return JSON.readValue(EditedText.read(file, ExerciseException::new), Facts.class);
-    } catch (JsonProcessingException problem) {
-      throw new ExerciseException(
-          file + ": " + EditedText.jsonProblem(problem.getOriginalMessage()), problem);
+      return EditedJson.read(file, ExerciseException::new);
     } catch (IOException unreadable) {
       throw new ExerciseException("cannot read " + file + ": every exercise has one", unreadable);
     }
@@ -236,9 +248,9 @@ public record Catalogue(Path folder) {
     return text != null && text.matches("[A-Z]\\w*");
   }
 
-  private static void require(Path file, String what, boolean isThere) {
+  private static void require(EditedJson file, String pointer, String what, boolean isThere) {
     if (!isThere) {
-      throw new ExerciseException(file + " needs " + what);
+      throw file.wrong(pointer, "it needs " + what);
     }
   }
 }

@@ -74,7 +74,7 @@ class NotebookEditorRealTimeTest {
   @DisplayName("Only a whole notebook is saved, and only over the version that was opened")
   void saving() throws Exception {
     assertThat(ask("PUT", "/api/file" + query, EDITED.substring(0, 99)).body())
-        .contains("is not JSON");
+        .contains("not JSON");
     assertThat(ask("PUT", "/api/file" + query, EDITED).statusCode()).isEqualTo(200);
     assertThat(ask("PUT", "/api/file" + query, ServedNotebook.TEXT).body())
         .contains("has changed on disk");

@@ -17,6 +17,8 @@ class BrokenJsonTest {
         "[-Infinity]",
         "[// note\n]",
         "[1}",
+        "{\"cells\": [], \"cells\": []}",
+        "{} {}",
         "{",
         "]",
         "[\036]",
@@ -29,7 +31,7 @@ class BrokenJsonTest {
   @DisplayName("An error names no setting of the JSON library")
   void noAdvice(String text) {
     assertThatThrownBy(() -> Notebook.parse(Path.of("a.ipynb"), text))
-        .hasMessageContaining("is not JSON")
+        .hasMessageContaining("not JSON")
         .hasMessageNotContainingAny("Feature", "enabl", "Source", "`", "\n");
   }
 

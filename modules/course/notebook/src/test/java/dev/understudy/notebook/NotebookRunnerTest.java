@@ -58,7 +58,7 @@ class NotebookRunnerTest {
         "text-only.ipynb        | 0 | NOT_A_NOTEBOOK | no code cell",
         "other-language.ipynb   | 0 | NOT_A_NOTEBOOK | \"python\"",
         "old-format.ipynb       | 0 | NOT_A_NOTEBOOK | nbformat 3.0, expected 4    ",
-        "not-json.ipynb         | 0 | NOT_A_NOTEBOOK | is not JSON"
+        "not-json.ipynb         | 0 | NOT_A_NOTEBOOK | not JSON"
       })
   void mustFail(String name, int cell, Kind kind, String text) throws Exception {
     Path notebook = copyOf(name);

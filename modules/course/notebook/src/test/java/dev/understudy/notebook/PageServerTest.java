@@ -79,7 +79,7 @@ class PageServerTest {
       assertThat(get(home.resolve("healthy-expected.html")).body()).contains("<b>primary</b>");
       assertThat(get(home.resolve("other.html")).statusCode()).isEqualTo(404);
       Files.writeString(bad, "no notebook any more");
-      assertThat(get(home.resolve("throws.html")).body()).contains("is not JSON");
+      assertThat(get(home.resolve("throws.html")).body()).contains("not JSON");
       assertThat(get(home).body()).contains("throws.ipynb");
     }
   }

@@ -1,5 +1,6 @@
 package dev.understudy.distributed;
 
+import com.fasterxml.jackson.databind.JsonMappingException;
 import dev.understudy.cluster.RecordCodec;
 import dev.understudy.distributed.ClusterIdentity.Seat;
 import dev.understudy.distributed.internal.ProtocolName;
@@ -264,15 +265,19 @@ public record ClusterFile(
   }
 
   private static ClusterFile readFile(Path file) throws IOException {
+    byte[] bytes = TemporaryFiles.whenFree(() -> Files.readAllBytes(file));
     try {
-      JsonObject json = JsonSeal.opened(TemporaryFiles.whenFree(() -> Files.readAllBytes(file)));
+      JsonObject json = JsonSeal.opened(bytes);
       if (!json.containsKey("identity")) {
         json.put("identity", new JsonObject(CODEC.encode(ClusterIdentity.NONE)));
       }
       return CODEC.decode(json.toBuffer(), ClusterFile.class);
     } catch (IllegalArgumentException wrong) {
+      RuntimeException withLine = wrong.getCause() instanceof JsonMappingException misfit
+          ? JsonSeal.json(bytes).wrong(misfit, wrong.getMessage())
+          : wrong;
       throw new IllegalArgumentException(
-          file + " is damaged: " + wrong.getMessage()
+          file + " is damaged: " + withLine.getMessage()
               + ". Put a copy back; or delete it, which ends the members here, and start them with"
               + " their first options. If you have edited it on purpose, remove its field crc32c"
               + " and the comma before it",

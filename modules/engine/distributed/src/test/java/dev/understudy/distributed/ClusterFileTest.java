@@ -65,7 +65,7 @@ class ClusterFileTest {
     assertThatThrownBy(() -> ClusterFile.read(data)).hasMessageContaining("is damaged");
     Files.writeString(data.resolve("cluster.json"), "{\n\"protocol\":\"raft\",}");
     assertThatThrownBy(() -> ClusterFile.read(data))
-        .hasMessageContainingAll("line: 2, column: 19", "the comma before it");
+        .hasMessageContainingAll("line 2", "column 19", "the comma before it");
   }
 
   @Test
@@ -80,6 +80,24 @@ class ClusterFileTest {
     }
     try (MemberFolder second = MemberFolder.take(folder)) {
       assertThat(second.nextStart()).as("an earlier life had 1 and 2").isEqualTo(3);
+    }
+  }
+
+  @Test
+  @DisplayName("An edited file is read exactly, or refused with the line")
+  void edited() throws IOException {
+    ClusterFile list = of(Map.of("athens", "127.0.0.1:1"));
+    list.write(data);
+    Path file = data.resolve(ClusterFile.NAME);
+    String text = Files.readString(file).replaceFirst(",\"crc32c\":\"\\w+\"", "");
+    Files.writeString(file, "\uFEFF" + text.replace(",", ",\r\n"));
+    assertThat(ClusterFile.read(data)).isEqualTo(list);
+    for (String wrong : List.of(
+        text.replace("\"athens\":", "\"athens\":\"127.0.0.1:3\",\n\"athens\":"),
+        text.replace("\"timeout\":\"PT1S\"", "\n\"timeout\":1.5"),
+        text.strip() + "\n{}")) {
+      Files.writeString(file, wrong);
+      assertThatThrownBy(() -> ClusterFile.read(data)).hasMessageContaining("damaged: line 2: ");
     }
   }
 }

@@ -1,8 +1,7 @@
 package dev.understudy.display;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.understudy.launch.internal.EditedText;
+import dev.understudy.launch.internal.EditedJson;
 import dev.understudy.launch.internal.QuizReply;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -90,11 +89,10 @@ public final class Quiz {
           + file.getFileName());
     }
     try {
-      return new ObjectMapper().readTree(EditedText.read(file, IllegalArgumentException::new));
+      return EditedJson.read(file, IllegalArgumentException::new).tree();
     } catch (IOException failure) {
-      throw new IllegalArgumentException(
-          "the folder questions next to the notebook must contain " + file.getFileName()
-              + ", but reading it failed: " + EditedText.jsonProblem(failure.getMessage()));
+      throw new IllegalArgumentException("the folder questions next to the notebook must contain "
+          + file.getFileName() + ", but reading it failed: " + failure.getMessage());
     }
   }
 }

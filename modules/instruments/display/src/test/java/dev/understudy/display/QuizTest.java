@@ -55,4 +55,13 @@ class QuizTest {
         .isThrownBy(() -> Quiz.check("99", 1, 1))
         .withMessageContaining("must contain 99.json");
   }
+
+  @Test
+  @DisplayName("A question that is there twice is refused with its line")
+  void twice() throws IOException {
+    Files.writeString(file, "{\"1\": {\"right\": 1},\n\"1\": {\"right\": 2}}");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> Quiz.check(file, 1, 2))
+        .withMessageContaining("01.json, line 2: not JSON: Duplicate field '1'");
+  }
 }

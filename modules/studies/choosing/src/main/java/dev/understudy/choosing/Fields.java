@@ -1,13 +1,13 @@
 package dev.understudy.choosing;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadFeature;
 import dev.understudy.checker.Durations;
+import dev.understudy.launch.internal.EditedJson;
 import dev.understudy.launch.internal.EditedText;
 import java.io.IOException;
+import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.charset.CharacterCodingException;
@@ -28,9 +28,6 @@ import java.util.stream.Stream;
  * may be spelled in any way that has only one meaning.
  */
 final class Fields {
-  private static final JsonFactory JSON =
-      JsonFactory.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
-
   /** Also in quotes. The time to convert a number grows with the square of its length. */
   private static final int MAX_NUMBER_LENGTH = 1000;
 
@@ -54,7 +51,7 @@ final class Fields {
 
   /** Reads an object from a file in UTF-8. */
   static Fields read(byte[] json) {
-    try (JsonParser parser = JSON.createParser(EditedText.decode(json))) {
+    try (JsonParser parser = EditedJson.parser(new StringReader(EditedText.decode(json)))) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
         throw new WrongDesignException(1, "a design is a JSON object and begins with {");
       }

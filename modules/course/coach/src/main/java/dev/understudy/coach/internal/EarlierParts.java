@@ -1,14 +1,17 @@
 package dev.understudy.coach.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.understudy.coach.Catalogue;
 import dev.understudy.coach.Exercise;
+import dev.understudy.coach.ExerciseException;
 import dev.understudy.coach.Foundation;
+import dev.understudy.launch.internal.EditedJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +26,6 @@ import java.util.Map;
  * @param group the group of tests that uses the parts
  */
 public record EarlierParts(Map<String, List<Exercise>> sources, String group) {
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   /**
    * The learner's parts that can be used.
@@ -42,14 +44,11 @@ public record EarlierParts(Map<String, List<Exercise>> sources, String group) {
     JsonNode facts = factsOf(exercise);
     Map<String, List<Exercise>> sources = new LinkedHashMap<>();
     if (facts.hasNonNull("parts")) {
-      List<Exercise> all = new Catalogue(exercise.folder().resolveSibling("")).all();
+      Catalogue siblings = new Catalogue(exercise.folder().resolveSibling(""));
       for (Map.Entry<String, JsonNode> part : facts.get("parts").properties()) {
-        List<String> ids = List.of(JSON.convertValue(part.getValue(), String[].class));
-        sources.put(
-            part.getKey(),
-            ids.stream()
-                .flatMap(id -> all.stream().filter(it -> it.id().equals(id)))
-                .toList());
+        List<Exercise> found = new ArrayList<>();
+        part.getValue().forEach(id -> siblings.find(id.asText()).ifPresent(found::add));
+        sources.put(part.getKey(), List.copyOf(found));
       }
     }
     return new EarlierParts(sources, facts.path("groupOfParts").asText(""));
@@ -59,7 +58,9 @@ public record EarlierParts(Map<String, List<Exercise>> sources, String group) {
   static JsonNode factsOf(Exercise exercise) {
     Path file = exercise.folder().resolve("exercise.json");
     try {
-      return Files.exists(file) ? JSON.readTree(file.toFile()) : JSON.missingNode();
+      return Files.exists(file)
+          ? EditedJson.read(file, ExerciseException::new).tree()
+          : MissingNode.getInstance();
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }

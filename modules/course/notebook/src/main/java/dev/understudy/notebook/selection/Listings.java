@@ -1,9 +1,10 @@
 package dev.understudy.notebook.selection;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.understudy.launch.internal.EditedJson;
 import dev.understudy.notebook.Notebook;
 import dev.understudy.notebook.NotebookCell;
+import dev.understudy.notebook.NotebookException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,8 @@ record Listings(Path copy) {
     if (name.matches("notebooks/[^/]+\\.ipynb")) {
       addNotebook(file);
     } else if (name.matches("exercises/[^/]+/exercise\\.json")) {
-      addExercise(file.getParent(), new ObjectMapper().readTree(file.toFile()));
+      addExercise(
+          file.getParent(), EditedJson.read(file, NotebookException::new).tree());
     }
   }
 

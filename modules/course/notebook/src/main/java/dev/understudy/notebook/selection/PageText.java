@@ -1,9 +1,9 @@
 package dev.understudy.notebook.selection;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.understudy.launch.internal.EditedJson;
 import dev.understudy.launch.internal.EditedText;
 import dev.understudy.notebook.Notebook;
 import dev.understudy.notebook.NotebookCell;
@@ -56,10 +56,9 @@ final class PageText {
     }
   }
 
-  private static String editCells(Path file, String json, UnaryOperator<String> change)
-      throws IOException {
+  private static String editCells(Path file, String json, UnaryOperator<String> change) {
     List<NotebookCell> cells = Notebook.parse(file, json).cells();
-    JsonNode notebook = new ObjectMapper().readTree(json);
+    JsonNode notebook = EditedJson.of(file, json, NotebookException::new).tree();
     boolean isChanged = false;
     for (int i = 0; i < cells.size(); i++) {
       String before = cells.get(i).source();

@@ -1,9 +1,8 @@
 package dev.understudy.notebook.site;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.understudy.launch.internal.EditedText;
+import dev.understudy.launch.internal.EditedJson;
 import dev.understudy.notebook.NotebookException;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -41,18 +40,16 @@ final class Questions {
   private static JsonNode read(Path file, String number, Page notebook) {
     String asks = notebook.file() + " asks question " + number + " of " + file.getFileName();
     try {
-      JsonNode question = new ObjectMapper()
-          .readTree(EditedText.read(file, NotebookException::new))
-          .path(number);
+      EditedJson json = EditedJson.read(file, NotebookException::new);
+      JsonNode question = json.tree().path(number);
       if (!question.hasNonNull("right")) {
-        throw new NotebookException(asks + ", which has no \"right\" for it: add the answer there");
+        throw json.wrong(
+            "/" + number, asks + ", which has no \"right\" for it: add the answer there");
       }
       return question;
     } catch (IOException failure) {
       throw new NotebookException(
-          asks + ", which must be JSON in notebooks/questions: "
-              + EditedText.jsonProblem(failure.getMessage()),
-          failure);
+          asks + ", which cannot be read: put it into notebooks/questions", failure);
     }
   }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.understudy.launch.internal.EditedJson;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
@@ -112,12 +113,13 @@ public final class TraceJson {
       throw wrong(1, "is not the beginning of a trace: its \"schema\" should be " + SCHEMA);
     }
     first.allowOnly(List.of("schema", "seed", "hash", "events"));
-    if (!head.path("seed").isIntegralNumber()) {
+    if (!EditedJson.isWhole(head.path("seed"))) {
       throw wrong(first.number(), "has no \"seed\" of type long");
     }
     List<TraceEvent> events = new ArrayList<>();
     objects.forEachRemaining(line -> events.add(event(line)));
-    int promised = head.path("events").asInt(-1);
+    long promised =
+        EditedJson.isWhole(head.path("events")) ? head.path("events").asLong() : -1;
     if (promised != events.size()) {
       throw wrong(
           1,
@@ -165,9 +167,12 @@ public final class TraceJson {
 
   private static Object value(JsonNode node, RecordComponent field, int line) {
     Class<?> type = field.getType();
-    if (type == long.class && node != null && node.canConvertToLong()) {
+    if (type == long.class && node != null && EditedJson.isWhole(node)) {
       return node.asLong();
-    } else if (type == int.class && node != null && node.canConvertToInt()) {
+    } else if (type == int.class
+        && node != null
+        && EditedJson.isWhole(node)
+        && node.canConvertToInt()) {
       return node.asInt();
     } else if (type == boolean.class && node != null && node.isBoolean()) {
       return node.asBoolean();

@@ -99,6 +99,7 @@ class TraceJsonTest {
         "{\"event\":1,\"event\":2} | line 2: not JSON: Duplicate field 'event'",
         "{\"event\":\"Noted\",\"remrak\":1} | line 2: 'remrak' is not a field here",
         "{} | line 2 is the \"event\" '', not one of ClientCalled, ",
+        "{\"event\":\"Noted\",\"atNanos\":1.5} | line 2 has no \"atNanos\" of type long",
         "{\"event\":\"Started\"} | line 2 has no \"atNanos\" of type long",
         "{\"event\":\"Noted\",\"atNanos\":\"1\"} | line 2 has no \"atNanos\" of type long",
         "{\"event\":\"Noted\",\"atNanos\":1,\"node\":1,\"remark\":\"\"} | no \"node\" of type string",

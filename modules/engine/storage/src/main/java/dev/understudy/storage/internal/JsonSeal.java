@@ -1,9 +1,11 @@
 package dev.understudy.storage.internal;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.understudy.launch.internal.EditedJson;
+import dev.understudy.launch.internal.EditedText;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
+import java.nio.charset.CharacterCodingException;
 import java.util.zip.CRC32C;
 
 /** The checksum of a small JSON file: a last field, with the CRC32C of all the others. */
@@ -23,19 +25,27 @@ public final class JsonSeal {
 
   /** The content without its checksum, which earlier releases did not write. Refuses damage. */
   public static JsonObject opened(byte[] file) {
+    EditedJson json = json(file);
+    JsonNode tree = json.tree();
+    if (!tree.isObject()) {
+      throw json.wrong("", "it is no JSON object");
+    }
+    JsonObject content = new JsonObject(tree.toString());
+    Buffer found = content.toBuffer();
+    if (content.remove(FIELD) != null && !sealed(found).equals(found)) {
+      throw new IllegalArgumentException("it does not match its checksum");
+    }
+    return content;
+  }
+
+  /** The file as its editor sees it, with lines. An operator may edit it without the checksum. */
+  public static EditedJson json(byte[] file) {
     try {
-      JsonObject content = new JsonObject(Buffer.buffer(file));
-      Buffer found = content.toBuffer();
-      if (content.remove(FIELD) != null && !sealed(found).equals(found)) {
-        throw new IllegalArgumentException("it does not match its checksum");
-      }
-      return content;
-    } catch (DecodeException notJson) {
-      String place =
-          notJson.getCause() instanceof JsonProcessingException it && it.getLocation() != null
-              ? " (see " + it.getLocation().offsetDescription() + ")"
-              : "";
-      throw new IllegalArgumentException("it is no JSON object" + place, notJson);
+      return new EditedJson(
+          EditedText.decode(file),
+          (line, problem) -> new IllegalArgumentException("line " + line + ": " + problem));
+    } catch (CharacterCodingException other) {
+      throw new IllegalArgumentException("it is not text in UTF-8", other);
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.understudy.text.trace;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.understudy.launch.internal.EditedJson;
 import dev.understudy.launch.internal.EditedText;
 import dev.understudy.text.SharedText;
 import dev.understudy.text.SharedText.Operation;
@@ -20,7 +21,7 @@ import java.util.zip.GZIPInputStream;
  */
 public record EditingTrace(List<Transaction> transactions, String endContent) {
   /** More bytes of JSON than this are refused. */
-  public static final int MAX_BYTES = 1 << 27;
+  public static final int MAX_BYTES = EditedJson.MAX_LENGTH;
 
   /** More patches than this, or transactions, are refused. */
   public static final int MAX_PATCHES = 1_000_000;

@@ -1,9 +1,8 @@
 package dev.understudy.text.trace;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
+import dev.understudy.launch.internal.EditedJson;
 import dev.understudy.text.trace.EditingTrace.Patch;
 import dev.understudy.text.trace.EditingTrace.Transaction;
 import java.io.IOException;
@@ -18,18 +17,11 @@ import java.util.TreeSet;
 
 /** Reads traces token by token, and refuses what is too long as soon as it is. */
 final class TraceReader implements AutoCloseable {
-  private static final JsonFactory JSON = JsonFactory.builder()
-      .streamReadConstraints(StreamReadConstraints.builder()
-          .maxDocumentLength(EditingTrace.MAX_BYTES)
-          .maxStringLength(EditingTrace.MAX_BYTES)
-          .build())
-      .build();
-
   private final JsonParser parser;
   private int patches;
 
   TraceReader(Reader json) throws IOException {
-    parser = JSON.createParser(json);
+    parser = EditedJson.parser(json);
   }
 
   @Override

@@ -137,6 +137,12 @@ class EditingTraceTest {
         .hasMessageContaining(reason);
   }
 
+  @Test
+  void aRepeatedKeyIsRefused() {
+    assertThatThrownBy(() -> read("{\"txns\": [], \"endContent\": \"a\",\n\"endContent\": \"\"}"))
+        .hasMessageStartingWith("line 2: Duplicate field");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {"", "{", "not a trace", "{\"endContent\": \"x", "{\"txns\": 1e999999999999}"})

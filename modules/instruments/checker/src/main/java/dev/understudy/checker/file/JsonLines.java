@@ -3,16 +3,15 @@ package dev.understudy.checker.file;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.checker.History;
 import dev.understudy.checker.Operation;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.internal.Traces;
 import dev.understudy.cluster.trace.JsonLine;
+import dev.understudy.launch.internal.EditedJson;
 import dev.understudy.launch.internal.EditedText;
 import dev.understudy.storage.Command;
 import java.io.IOException;
@@ -44,9 +43,6 @@ public final class JsonLines {
   /** The version of this format. */
   public static final String SCHEMA = "understudy-history-1";
 
-  private static final ObjectMapper MAPPER =
-      JsonMapper.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
-
   private JsonLines() {}
 
   /**
@@ -60,7 +56,7 @@ public final class JsonLines {
           + " and a file of it would pass for the whole: " + Traces.ADVICE);
     }
     StringBuilder text = new StringBuilder();
-    text.append(MAPPER.createObjectNode().put("schema", SCHEMA)).append('\n');
+    text.append(JsonNodeFactory.instance.objectNode().put("schema", SCHEMA)).append('\n');
     Map<String, Integer> running = new LinkedHashMap<>();
     Map<Integer, String> processes = new LinkedHashMap<>();
     history.forEachMoment((index, isCall) -> {
@@ -81,7 +77,7 @@ public final class JsonLines {
   private static ObjectNode line(
       Operation<Command, String> operation, String process, boolean isCall) {
     Command command = operation.command();
-    ObjectNode line = MAPPER.createObjectNode().put("process", process);
+    ObjectNode line = JsonNodeFactory.instance.objectNode().put("process", process);
     line.put("type", isCall ? "invoke" : type(operation.outcome()));
     line.put("f", function(command)).put("key", command.key());
     if (isCall) {
@@ -148,11 +144,11 @@ public final class JsonLines {
   static void readArray(Characters characters, Readers.Taker taker)
       throws IOException, UnreadableHistoryException {
     int before = characters.line() - 1;
-    try (JsonParser parser = MAPPER.createParser(characters.asReader())) {
+    try (JsonParser parser = EditedJson.parser(characters.asReader())) {
       parser.nextToken(); // the bracket
       while (parser.nextToken() == JsonToken.START_OBJECT) {
         int line = before + parser.currentTokenLocation().getLineNr();
-        taker.take(entry(MAPPER.readTree(parser), line));
+        taker.take(entry(EditedJson.value(parser), line));
       }
       boolean isWhole = parser.currentToken() == JsonToken.END_ARRAY && parser.nextToken() == null;
       if (!isWhole) {
@@ -192,10 +188,18 @@ public final class JsonLines {
         object.hasNonNull("key") ? object.get("key").asText() : null,
         plain(object.get("value")),
         object.has("found") ? found(object.get("found"), line) : null,
-        object.path("time").asLong(-1),
+        nanos(object.path("time"), line),
         object.hasNonNull("error"),
         false);
     return FieldNames.checked(entry, names);
+  }
+
+  private static long nanos(JsonNode time, int line) throws UnreadableHistoryException {
+    boolean isNumber = time.isNumber() || time.asText().matches("\\d+\\.\\d*[1-9]\\d*");
+    if (isNumber && !EditedJson.isWhole(time)) {
+      throw new UnreadableHistoryException(line, "'time' must be a whole number of nanoseconds");
+    }
+    return time.asLong(-1);
   }
 
   private static Entry.Found found(JsonNode value, int line) throws UnreadableHistoryException {

@@ -158,6 +158,10 @@ class OddFilesTest {
         Dialect.STORE,
         HEAD + "{\"process\":0,\"found\":[1,2]," + read,
         "line 2: 'found' must be one value or null");
+    assertRefused(
+        Dialect.STORE,
+        HEAD + "{\"process\":0,\"time\":1.5," + read,
+        "line 2: 'time' must be a whole number of nanoseconds");
     for (String line :
         List.of("{\"process\":0,\"process\":1," + read, "{\"process\":0," + read + " more")) {
       assertThatThrownBy(() -> verdict(Dialect.CAS_REGISTER, HEAD + line))

@@ -1,13 +1,10 @@
 package dev.understudy.lab.notebooks;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.understudy.exam.ExamQuestion;
 import dev.understudy.exam.ExamQuestion.Part;
 import dev.understudy.lab.cli.WrongInput;
+import dev.understudy.launch.internal.EditedJson;
 import dev.understudy.launch.internal.EditedText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,43 +24,37 @@ final class QuestionFile {
   private static final int MAX_DIGITS = 15; // Moodle calculates with doubles
   private static final Pattern NOT_IN_XML =
       Pattern.compile("[\\p{Cc}\\p{Cs}\\uFFFE\\uFFFF&&[^\\t\\n\\r]]");
-  private static final JsonMapper JSON = JsonMapper.builder()
-      .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-      .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-      .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-      .build();
 
   private QuestionFile() {}
 
   /** @throws WrongInput with the question, the part and the field that is wrong */
   static List<ExamQuestion> read(Path file) {
-    JsonNode all = parse(file);
+    EditedJson json = open(file);
+    JsonNode all = json.tree();
     if (!all.isArray() || all.isEmpty() || all.size() > MAX_QUESTIONS) {
-      throw new WrongInput(file + " must be a list of 1 to " + MAX_QUESTIONS
-          + " questions in [ ]: docs/INSTRUCTOR.md has an example");
+      throw json.wrong(
+          "",
+          "it must be a list of 1 to " + MAX_QUESTIONS
+              + " questions in [ ]: docs/INSTRUCTOR.md has an example");
     }
     List<ExamQuestion> questions = new ArrayList<>();
     for (JsonNode question : all) {
       int number = questions.size() + 1;
-      questions.add(question(number, new Fields(question, file + ", question " + number)));
+      questions.add(question(
+          number, new Fields(json, "/" + questions.size(), question, "question " + number)));
     }
     return questions;
   }
 
-  private static JsonNode parse(Path file) {
+  private static EditedJson open(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
       byte[] bytes = in.readNBytes(MAX_BYTES + 1);
       if (bytes.length > MAX_BYTES) {
         throw new WrongInput(file + " is larger than 1 MB: give a JSON file of questions");
       }
-      return JSON.readTree(EditedText.decode(bytes));
+      return EditedJson.of(file, EditedText.decode(bytes), WrongInput::new);
     } catch (CharacterCodingException other) {
       throw new WrongInput(file + " " + EditedText.NOT_UTF_8);
-    } catch (JsonProcessingException broken) {
-      String line =
-          broken.getLocation() == null ? "" : ", line " + broken.getLocation().getLineNr();
-      throw new WrongInput(
-          file + line + " is not valid JSON: " + EditedText.jsonProblem(broken.getMessage()));
     } catch (IOException unreadable) {
       throw new WrongInput("cannot read " + file + ": give a JSON file of questions");
     }
@@ -73,11 +64,12 @@ final class QuestionFile {
     question.allow("title", "text", "parts");
     JsonNode all = question.json().path("parts");
     question.require(
+        "parts",
         all.isArray() && !all.isEmpty() && all.size() <= MAX_PARTS,
         "\"parts\" must be a list of 1 to " + MAX_PARTS + " parts");
     List<Part> parts = new ArrayList<>();
     for (JsonNode part : all) {
-      parts.add(part(new Fields(part, question.place() + ", part " + (char) ('a' + parts.size()))));
+      parts.add(part(question.part(parts.size(), part)));
     }
     return ExamQuestion.own(number, question.text("title"), question.optional("text"), parts);
   }
@@ -94,10 +86,11 @@ final class QuestionFile {
     }
     part.allow("prompt", "right", "within", "unit", "because", "choices");
     part.require(
+        "right",
         right.isNumber(),
         "\"right\" must be a number without quotes, true or false, or one of the part's \"choices\"");
     BigDecimal within = part.json().has("within") ? part.number("within") : BigDecimal.ZERO;
-    part.require(within.signum() >= 0, "\"within\" must be 0 or more");
+    part.require("within", within.signum() >= 0, "\"within\" must be 0 or more");
     return Part.number(
         part.text("prompt"),
         part.number("right"),
@@ -109,31 +102,40 @@ final class QuestionFile {
   private static Part choice(Fields part) {
     JsonNode all = part.json().path("choices");
     List<String> choices = new ArrayList<>();
-    all.forEach(choice -> choices.add(part.text("each choice", choice)));
+    all.forEach(choice -> choices.add(part.text("choices", "each choice", choice)));
     part.require(
+        "choices",
         all.isArray()
             && choices.size() > 1
             && choices.stream().distinct().count() == choices.size(),
         "\"choices\" must be a list of at least two texts, all different");
     String right = part.text("right");
-    part.require(choices.contains(right), "\"right\" must be exactly one of the \"choices\"");
+    part.require(
+        "right", choices.contains(right), "\"right\" must be exactly one of the \"choices\"");
     return new Part(part.text("prompt"), choices, right, part.optional("because"));
   }
 
   /** An object of the file, and the words that tell a teacher where it is. */
-  private record Fields(JsonNode json, String place) {
-    void require(boolean holds, String expected) {
+  private record Fields(EditedJson file, String pointer, JsonNode json, String place) {
+    Fields part(int index, JsonNode part) {
+      return new Fields(
+          file, pointer + "/parts/" + index, part, place + ", part " + (char) ('a' + index));
+    }
+
+    void require(String field, boolean holds, String expected) {
       if (!holds) {
-        throw new WrongInput(place + ": " + expected);
+        throw file.wrong(pointer + "/" + field, place + ": " + expected);
       }
     }
 
     void allow(String... names) {
       String known = String.join(", ", names);
-      require(json.isObject(), "expected { } with the fields " + known);
+      require("", json.isObject(), "expected { } with the fields " + known);
       json.fieldNames()
           .forEachRemaining(name -> require(
-              List.of(names).contains(name), "\"" + name + "\" is none of its fields: " + known));
+              name,
+              List.of(names).contains(name),
+              "\"" + name + "\" is none of its fields: " + known));
     }
 
     String optional(String name) {
@@ -141,12 +143,14 @@ final class QuestionFile {
     }
 
     String text(String name) {
-      return text("\"" + name + "\"", json.path(name));
+      return text(name, "\"" + name + "\"", json.path(name));
     }
 
-    String text(String what, JsonNode value) {
-      require(value.isTextual() && !value.asText().isBlank(), what + " must be a text in quotes");
+    String text(String name, String what, JsonNode value) {
       require(
+          name, value.isTextual() && !value.asText().isBlank(), what + " must be a text in quotes");
+      require(
+          name,
           !NOT_IN_XML.matcher(value.asText()).find(),
           what + " has a control character: remove it, and write a backslash as \\\\");
       return value.asText().strip();
@@ -155,6 +159,7 @@ final class QuestionFile {
     BigDecimal number(String name) {
       BigDecimal number = json.path(name).decimalValue().stripTrailingZeros();
       require(
+          name,
           json.path(name).isNumber()
               && number.precision() <= MAX_DIGITS
               && Math.abs((long) number.scale()) <= MAX_DIGITS,

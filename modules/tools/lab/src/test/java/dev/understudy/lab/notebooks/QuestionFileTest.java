@@ -66,9 +66,9 @@ class QuestionFileTest {
       """)
   @DisplayName("A wrong part is refused with its place and its field, and nothing is written")
   void wrongPart(String fields, String message) throws IOException {
-    String json = "[{'title': 't', 'parts': [{'prompt': 'p', 'right': true}, {" + fields + "}]}]";
+    String json = "[{'title': 't', 'parts': [{'prompt': 'p', 'right': true},\n{" + fields + "}]}]";
     CommandLineOnTrial.Result result = exam(json.replace('\'', '"').getBytes(UTF_8));
-    assertThat(result.err()).contains("mine.json, question 1, part b: ", message);
+    assertThat(result.err()).contains("mine.json, line 2: question 1, part b: ", message);
     assertThat(result.status()).isEqualTo(Exit.WRONG_INPUT);
     assertThat(folder.resolve("out")).doesNotExist();
   }
@@ -76,11 +76,12 @@ class QuestionFileTest {
   @Test
   @DisplayName("A file that is no list of questions is refused, and none of it is dropped silently")
   void wrongFile() throws IOException {
-    exam(new byte[0]).assertRefused("must be a list of 1 to 100");
+    exam(new byte[0]).assertRefused("line 1: not JSON: it is empty");
+    exam("[]".getBytes(UTF_8)).assertRefused("must be a list of 1 to 100");
     exam(new byte[2 << 20]).assertRefused("larger than 1 MB");
-    exam("[\n{,".getBytes(UTF_8)).assertRefused("line 2 is not valid JSON");
-    exam("[] []".getBytes(UTF_8)).assertRefused("is not valid JSON");
-    exam("[{\"text\": 1, \"text\": 2}]".getBytes(UTF_8)).assertRefused("is not valid JSON");
+    exam("[\n{,".getBytes(UTF_8)).assertRefused("line 2: not JSON");
+    exam("[] []".getBytes(UTF_8)).assertRefused("line 1: not JSON");
+    exam("[{\"text\": 1, \"text\": 2}]".getBytes(UTF_8)).assertRefused("line 1: not JSON");
     exam("[{\"title\": \"t\"}]".getBytes(UTF_8)).assertRefused("question 1: \"parts\" must be");
   }
 }

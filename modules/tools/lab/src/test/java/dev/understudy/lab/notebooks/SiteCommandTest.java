@@ -181,7 +181,7 @@ class SiteCommandTest {
     List<String> before = filesIn(folder);
     Files.writeString(project.resolve("notebooks/00-toy.ipynb"), "no notebook");
     var result = write(site);
-    assertThat(result.err()).contains("00-toy.ipynb is not JSON").hasLineCount(1);
+    assertThat(result.err()).contains("00-toy.ipynb, line 1: not JSON").hasLineCount(1);
     assertThat(result.status()).isEqualTo(Exit.WRONG_INPUT);
     assertThat(filesIn(folder)).isEqualTo(before);
     Files.delete(project.resolve("README.md"));

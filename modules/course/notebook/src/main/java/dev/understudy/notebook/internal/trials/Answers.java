@@ -1,9 +1,7 @@
 package dev.understudy.notebook.internal.trials;
 
-import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.understudy.launch.internal.EditedText;
+import dev.understudy.launch.internal.EditedJson;
 import dev.understudy.notebook.NotebookException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,14 +37,8 @@ public record Answers(Map<String, String> byCell) {
     }
     String name = notebook.getFileName().toString().replaceFirst("\\.ipynb$", "");
     try {
-      return new Answers(new TreeMap<>(new ObjectMapper()
-          .readValue(EditedText.read(file, NotebookException::new), FORM)
-          .getOrDefault(name, Map.of())));
-    } catch (JacksonException wrong) {
-      throw new NotebookException(
-          file + " is not of the form {\"notebook\": {\"cell\": \"lines\"}}: "
-              + EditedText.jsonProblem(wrong.getOriginalMessage()),
-          wrong);
+      return new Answers(new TreeMap<>(
+          EditedJson.read(file, NotebookException::new).as(FORM).getOrDefault(name, Map.of())));
     } catch (IOException failure) {
       throw new NotebookException(file + " cannot be read: " + failure.getMessage(), failure);
     }
