@@ -87,10 +87,13 @@ public final class PrivateFiles {
   }
 
   /**
-   * Why a file of a course must not be handed out: it or its folder is private, and the course's
-   * README is not. Empty if it may be.
+   * Why a file of a course must not be handed out: it is an exam's or a student's, or it or its
+   * folder is private and the course's README is not. Empty if it may be.
    */
   public static Optional<String> objectionToPublishing(Path course, Path file) throws IOException {
+    if (TeachersFiles.contains(course, file)) {
+      return Optional.of(onlyForTheTeacher(course, file));
+    }
     Path readme = course.resolve("README.md");
     if (!Files.exists(readme) || !FileModes.isShared(readme)) {
       return Optional.empty();
@@ -99,17 +102,25 @@ public final class PrivateFiles {
   }
 
   /**
-   * The same for files of any folder: one of them is private, and the folder or another one is not.
+   * The same for files of any folder, where a private one counts if the folder or another one is not.
    */
   public static Optional<String> objectionToPublishing(Path folder, List<Path> files)
       throws IOException {
     boolean isShared = FileModes.isShared(folder);
     Optional<String> objection = Optional.empty();
     for (Path file : files) {
+      if (TeachersFiles.contains(folder, file)) {
+        return Optional.of(onlyForTheTeacher(folder, file));
+      }
       isShared |= FileModes.isShared(file);
       objection = objection.isPresent() ? objection : privatePartOf(folder, file);
     }
     return isShared ? objection : Optional.empty();
+  }
+
+  private static String onlyForTheTeacher(Path folder, Path file) {
+    return folder.relativize(file) + " belongs to an exam, or has students' feedback or marks, so"
+        + " nothing was written: move it, and its folder if it has one, out of " + folder;
   }
 
   private static Optional<String> privatePartOf(Path course, Path file) throws IOException {
