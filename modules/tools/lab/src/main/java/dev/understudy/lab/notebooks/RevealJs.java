@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 
 /** The files of reveal.js for the slides of a site. npm gets them once. */
 final class RevealJs {
-  private static final String PACKAGE = "reveal.js@6.0.2";
+  static final String PACKAGE = "reveal.js@6.0.2";
   private static final List<String> FILES =
       List.of("dist/reveal.js", "dist/reveal.css", "dist/plugin/notes.js", "LICENSE");
 

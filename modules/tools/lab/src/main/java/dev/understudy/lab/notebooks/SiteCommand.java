@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.understudy.coach.Catalogue;
 import dev.understudy.coach.Exercise;
-import dev.understudy.coach.ExerciseException;
 import dev.understudy.exam.Exam;
 import dev.understudy.exam.ExamQuestion;
 import dev.understudy.lab.cli.Console;
@@ -25,11 +24,11 @@ import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -95,22 +94,22 @@ public final class SiteCommand implements Callable<Integer> {
 
   private Map<String, byte[]> read() throws IOException {
     if (!selection.isGiven()) {
-      return read(project, new Catalogue(project.exercises())::list);
+      return read(project, new Catalogue(project.exercises()).list());
     }
     Path pages = Files.createTempDirectory("understudy-site");
     try {
       SelectionOptions.Chosen chosen = selection.choose(project, console);
       chosen.files().writePages(pages);
-      return read(new Project(pages), chosen::exercises);
+      return read(new Project(pages), chosen.exercises());
     } finally {
       TemporaryFiles.delete(pages);
     }
   }
 
-  private Map<String, byte[]> read(Project course, Supplier<List<Exercise>> exercises)
-      throws IOException {
+  private Map<String, byte[]> read(Project course, List<Exercise> exercises) throws IOException {
     try {
       Site.of(course.root()); // a draft, to report a mistake in a deck before the slow parts
+      Map<String, String> stubs = stubs(exercises);
       Map<String, byte[]> attached = new TreeMap<>();
       if (!skipsJavadoc) {
         attached.putAll(javadoc());
@@ -123,27 +122,25 @@ public final class SiteCommand implements Callable<Integer> {
         RecordedMissions.files()
             .forEach((name, text) -> attached.put("play/" + name, text.getBytes(UTF_8)));
       }
-      return Site.of(
-          course.root(),
-          attached,
-          practice(notebooks),
-          stubs(exercises),
-          slip -> console.tell("warning: " + slip));
+      List<String> slips = new ArrayList<>();
+      Map<String, byte[]> site =
+          Site.of(course.root(), attached, practice(notebooks), stubs, slips::add);
+      if (!slips.isEmpty()) {
+        slips.forEach(console::tell);
+        throw new WrongInput("the site was not written: correct the decks as the lines above say");
+      }
+      return site;
     } catch (UncheckedIOException failure) {
       throw new WrongInput("cannot read the course: " + failure.getMessage());
     }
   }
 
-  /** By the paths of the learner's files. An unfinished exercise does not stop the site. */
-  private Map<String, String> stubs(Supplier<List<Exercise>> exercises) {
+  /** By the paths of the learner's files. */
+  private static Map<String, String> stubs(List<Exercise> exercises) {
     Map<String, String> stubs = new TreeMap<>();
-    try {
-      for (Exercise exercise : exercises.get()) {
-        String file = "exercises/" + exercise.id() + "/yours/" + exercise.className() + ".java";
-        stubs.put(file, exercise.stub());
-      }
-    } catch (ExerciseException unfinished) {
-      console.tell("warning: the site lacks stubs, because " + unfinished.getMessage());
+    for (Exercise exercise : exercises) {
+      String file = "exercises/" + exercise.id() + "/yours/" + exercise.className() + ".java";
+      stubs.put(file, exercise.stub());
     }
     return stubs;
   }

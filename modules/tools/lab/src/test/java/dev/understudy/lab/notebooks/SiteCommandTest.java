@@ -187,4 +187,21 @@ class SiteCommandTest {
     Files.delete(project.resolve("README.md"));
     assertThat(write(site).err()).contains("cannot read the course").hasLineCount(1);
   }
+
+  @Test
+  @DisplayName("A deck or a stub that the site would lack stops it")
+  void nothingIsLeftOut() throws IOException {
+    Path slides = Files.createDirectory(project.resolve("notebooks/slides"));
+    Files.createDirectories(
+        project.resolve(".lab/slides").resolve(RevealJs.PACKAGE)); // so npm does not run
+    Path deck = Files.writeString(slides.resolve("00.markdown"), "## A toy");
+    var result = write(site);
+    assertThat(result.err()).contains("00.markdown is left out", "the site was not written");
+    assertThat(result.status()).isEqualTo(Exit.WRONG_INPUT);
+    Files.delete(deck);
+    Files.delete(slides);
+    Files.createDirectories(project.resolve("exercises/24-draft"));
+    write(site).assertRefused("exercise.json: every exercise has one");
+    assertThat(site).doesNotExist();
+  }
 }
