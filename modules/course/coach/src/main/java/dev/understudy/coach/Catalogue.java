@@ -3,6 +3,7 @@ package dev.understudy.coach;
 import com.fasterxml.jackson.core.type.TypeReference;
 import dev.understudy.launch.Program;
 import dev.understudy.launch.internal.EditedJson;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,8 @@ import java.util.stream.Stream;
  */
 public record Catalogue(Path folder) {
   private static final TypeReference<Facts> FACTS = new TypeReference<>() {};
+  private static final String NAME =
+      "two digits, a hyphen and words in lower case, such as 24-chain-replication";
   private static final Pattern NUMBER = Pattern.compile("[eE]?(\\d{1,4})");
 
   /**
@@ -67,14 +70,16 @@ public record Catalogue(Path folder) {
    * Finds an exercise by its number (05, 5, E05, p1), its full name, or its name without the number.
    */
   public Optional<Exercise> find(String name) {
-    return all().stream().filter(exercise -> answersTo(exercise, name)).findFirst();
+    return numberedIn(folder).stream()
+        .filter(exercise -> answersTo(exercise, name))
+        .findFirst();
   }
 
   /**
    * The exercise in this folder, which may be anywhere; or else those in its subfolders, or in those
    * of its folder {@code exercises}. They may build on exercises of this catalogue.
    *
-   * @throws ExerciseException if there is no such folder
+   * @throws ExerciseException if there is no such folder, or if an exercise in it would be left out
    */
   public List<Exercise> at(Path place) {
     if (!Files.isDirectory(place)) {
@@ -84,13 +89,12 @@ public record Catalogue(Path folder) {
     boolean isExercise = Stream.of("exercise.json", "suite", "solution")
         .anyMatch(part -> Files.exists(real.resolve(part)));
     if (isExercise && !isNumbered(real)) {
-      throw new ExerciseException(place + " needs another name: two digits, a hyphen and words in"
-          + " lower case, such as 24-chain-replication");
+      throw new ExerciseException(place + " needs another name: " + NAME);
     } else if (isExercise) {
       return List.of(load(real));
     }
     Path below = real.resolve("exercises");
-    return list(Files.isDirectory(below) ? below : real);
+    return list(real, Files.isDirectory(below) ? below : real);
   }
 
   /** The exercises that count for a total if none is named. */
@@ -112,10 +116,40 @@ public record Catalogue(Path folder) {
 
   /** The same as {@link #all}, for a course that may have none. */
   public List<Exercise> list() {
-    return list(folder);
+    return list(folder, folder);
   }
 
-  private List<Exercise> list(Path parent) {
+  /** The exercises in the parent, which must be all that are anywhere below the top. */
+  private List<Exercise> list(Path top, Path parent) {
+    exerciseFoldersBelow(top)
+        .filter(found -> !isNumbered(found) || !found.getParent().equals(parent))
+        .findFirst()
+        .ifPresent(stray -> {
+          throw new ExerciseException(
+              stray + " has an exercise.json, and would be left out: put it" + " directly into "
+                  + parent + " and name it with " + NAME + ", or move it out of " + top);
+        });
+    return numberedIn(parent);
+  }
+
+  /** Skips what builds and tools write, and copies of the whole course, such as a submission. */
+  private static Stream<Path> exerciseFoldersBelow(Path top) {
+    File[] folders = top.toFile().listFiles(File::isDirectory);
+    return Stream.of(folders == null ? new File[0] : folders)
+        .sorted()
+        .map(File::toPath)
+        .flatMap(child -> {
+          if (Files.exists(child.resolve("exercise.json"))) {
+            return Stream.concat(Stream.of(child), exerciseFoldersBelow(child));
+          }
+          boolean isSkipped = child.getFileName().toString().matches("target|node_modules|\\..*")
+              || Files.isSymbolicLink(child)
+              || Files.isRegularFile(child.resolve("lab"));
+          return isSkipped ? Stream.of() : exerciseFoldersBelow(child);
+        });
+  }
+
+  private List<Exercise> numberedIn(Path parent) {
     if (!Files.isDirectory(parent)) {
       return List.of();
     }

@@ -235,11 +235,17 @@ public final class Judge implements AutoCloseable {
    * Judges a class for points. Every test runs with its usual seeds and then with the secret ones,
    * which no failure names. If the class ends or blocks its JVM, the remaining groups get a new one.
    * A group that fails only through a function with a group of its own is earned.
+   *
+   * @throws ExerciseException if the tags of the tests do not fit the groups
+   * @throws NotJudgedException if the JVM fails while no test runs
    */
   public SuiteVerdict grade(Exercise exercise, String text, String shownAs, List<Long> secretSeeds)
       throws InterruptedException {
     ClassFiles files = compiled(exercise, text, shownAs);
     SuiteVerdict verdict = gradeAllBut(Set.of(), exercise, files, secretSeeds);
+    verdict.misfitTo(exercise).ifPresent(misfit -> {
+      throw new ExerciseException(exercise.id() + " cannot be graded: " + misfit);
+    });
     Set<String> failed = verdict.groupsWith(SuiteVerdict.Result.FAILED);
     List<String> slips =
         Substitutes.groupsOf(exercise).stream().filter(failed::contains).toList();
@@ -315,6 +321,10 @@ public final class Judge implements AutoCloseable {
           exercise.isProject(),
           !keepsJvm);
       SuiteVerdict verdict = witness.hear(order, allowed);
+      if (purpose == Purpose.MARK && !verdict.problems().isEmpty()) {
+        throw new NotJudgedException(
+            exercise.className() + ".java", verdict.problems().getFirst());
+      }
       stays = witness.isFree() && verdict.problems().isEmpty();
       return new SuiteVerdict(
           verdict.tests(),

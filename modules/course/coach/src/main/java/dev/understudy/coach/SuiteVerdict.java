@@ -189,6 +189,22 @@ public record SuiteVerdict(
     return new SuiteVerdict(all, problems, printed, warnings, pictures);
   }
 
+  /** Names a test without a group, whose failure would cost nothing, or a group without a test. */
+  Optional<String> misfitTo(Exercise exercise) {
+    List<String> groups = exercise.groups().stream().map(Exercise.Group::name).toList();
+    for (Test test : tests) {
+      if (!groups.contains(test.group())) {
+        return Optional.of("the test '" + test.moral() + "' is tagged '" + test.group()
+            + "'; give it one of the groups of exercise.json: " + groups);
+      }
+    }
+    return groups.stream()
+        .filter(
+            group -> problems.isEmpty() && tests.stream().map(Test::group).noneMatch(group::equals))
+        .map(group -> "the group " + group + " of exercise.json has no test in the suite")
+        .findFirst();
+  }
+
   /** True if all tests of the suite ran and passed. */
   public boolean passed() {
     return problems.isEmpty()

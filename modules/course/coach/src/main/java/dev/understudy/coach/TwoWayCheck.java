@@ -174,7 +174,7 @@ public final class TwoWayCheck implements AutoCloseable {
   public static Optional<String> problem(Case one, SuiteVerdict verdict) {
     if (one.isRight()) {
       return verdict.passed()
-          ? groupsProblem(one.exercise(), verdict)
+          ? verdict.misfitTo(one.exercise())
           : Optional.of("the solution does not pass\n" + VerdictReport.of(one.exercise(), verdict));
     }
     if (verdict.passed()) {
@@ -192,24 +192,6 @@ public final class TwoWayCheck implements AutoCloseable {
         .filter(group -> one.kind() == Kind.STUB && group.points() > 0 && verdict.hasEarned(group))
         .map(group -> "it earns the " + group.points() + " points of the group " + group.name()
             + ", but a stub must earn none: add a test that doing nothing does not pass")
-        .findFirst();
-  }
-
-  /**
-   * Checks that every test belongs to a group and every group has tests; otherwise points could not
-   * be earned.
-   */
-  private static Optional<String> groupsProblem(Exercise exercise, SuiteVerdict verdict) {
-    List<String> groups = exercise.groups().stream().map(Exercise.Group::name).toList();
-    for (Test test : verdict.tests()) {
-      if (!groups.contains(test.group())) {
-        return Optional.of("the test '" + test.moral() + "' is tagged '" + test.group()
-            + "'; give it one of the groups of exercise.json: " + groups);
-      }
-    }
-    return exercise.groups().stream()
-        .filter(group -> !verdict.hasEarned(group))
-        .map(group -> "the group " + group.name() + " of exercise.json has no test in the suite")
         .findFirst();
   }
 

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CatalogueTest {
   @TempDir
@@ -38,6 +39,40 @@ class CatalogueTest {
     assertThatThrownBy(() -> new Catalogue(folder).all()).hasMessageContaining("no exercises in");
     assertThatThrownBy(() -> new Catalogue(folder.resolve("nowhere")).all())
         .hasMessageContaining("no exercises in");
+  }
+
+  @ParameterizedTest
+  @DisplayName("A folder with an exercise.json is listed or refused, and others can still be named")
+  @ValueSource(
+      strings = {
+        "exercises/25-Chain",
+        "exercises/5-chain",
+        "exercises/.25-chain",
+        "exercises/week/25-chain",
+        "exercises/01-tiny/25-chain",
+        "25-chain"
+      })
+  void stray(String name) {
+    Path exercises = folder.resolve("exercises");
+    Exercise tiny = TinyExercise.in(exercises);
+    TinyExercise.write(folder.resolve("in/pat/lab"), "a copy of the course");
+    TinyExercise.in(folder.resolve("in/pat/exercises"));
+    Catalogue catalogue = new Catalogue(exercises);
+    assertThat(catalogue.at(folder)).containsExactly(tiny);
+    TinyExercise.write(folder.resolve(name).resolve("exercise.json"), "{}");
+    assertThatThrownBy(() -> catalogue.at(folder))
+        .hasMessageContaining(Path.of(name) + " has an exercise.json, and would be left out");
+    assertThat(catalogue.find("01")).contains(tiny);
+  }
+
+  @Test
+  @DisplayName("A mutant with a wrong name is refused, and an editor's copy is not")
+  void misnamedMutant() {
+    Exercise tiny = TinyExercise.in(folder);
+    TinyExercise.write(tiny.folder().resolve("mutants/1.txt~"), "");
+    assertThat(tiny.mutants()).hasSize(3);
+    TinyExercise.write(tiny.folder().resolve("mutants/4.text"), "");
+    assertThatThrownBy(tiny::mutants).hasMessageContaining("4.text would not be tried");
   }
 
   @ParameterizedTest(name = "{0} -> {1}: {2}")

@@ -76,7 +76,23 @@ class FoundationRealTimeTest {
     write(folder.resolve("in/pat_Tiny.java"), tiny.stub());
     expectAllPoints("pat_Tiny.java is unfinished");
     write(folder.resolve("in/pat_Tiny.java"), tiny.solution().text());
+    write(folder.resolve("in/pat_Tiny_v2.java"), TinyExercise.with("return 1;"));
     expectAllPoints("built on pat_Tiny.java");
+  }
+
+  @Test
+  void withoutOurSolutionAnEarlierFileThatWasNotReadLeavesNoMark() throws Exception {
+    write(tiny.stubFile(), tiny.stub());
+    Files.delete(tiny.folder().resolve("solution/Tiny.java"));
+    write(folder.resolve("in/pat_More.java"), MORE);
+    Files.write(folder.resolve("in/pat_Tiny.java"), new byte[] {(byte) 0xFC});
+    assertThat(Submissions.in(folder.resolve("in"), List.of(more))
+            .people()
+            .getFirst()
+            .grade(List.of())
+            .text())
+        .contains("pat_Tiny.java: is not text in UTF-8")
+        .endsWith("no mark");
   }
 
   private void expectAllPoints(String remark) throws InterruptedException {

@@ -1,6 +1,7 @@
 package dev.understudy.coach;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.coach.instructor.Grades;
 import dev.understudy.coach.instructor.SubmissionGrades;
@@ -49,6 +50,33 @@ class GradingRealTimeTest {
         .doesNotContain("4711");
   }
 
+  @Test
+  @Tag("thorough")
+  void aTestWithAMisspeltTagStopsTheGrading() {
+    Exercise tiny = TinyExercise.in(folder);
+    TinyExercise.write(
+        tiny.folder().resolve("suite/TinyTrial.java"),
+        tiny.trialText().replace("@Order(2) @Tag(\"small\")", "@Order(2) @Tag(\"smal\")"));
+    assertThatThrownBy(() -> grade(tiny, "return number == 4 ? 0 : 2 * number;"))
+        .isInstanceOf(ExerciseException.class)
+        .hasMessageContaining("'Twice four is eight' is tagged 'smal'");
+  }
+
+  @Test
+  @Tag("thorough")
+  void aJvmThatEndsBeforeTheTestsGivesNoMark() throws InterruptedException {
+    Exercise tiny = TinyExercise.in(folder);
+    TinyExercise.write(
+        tiny.folder().resolve("suite/TinyTrial.java"),
+        tiny.trialText().replace("MethodOrderer.OrderAnnotation", "Halt") + """
+        class Halt implements MethodOrderer {
+          public void orderMethods(MethodOrdererContext context) { Outside.endJvm(); }
+        }
+        """);
+    Grades.Grade grade = Grades.Grade.of(tiny, tiny.solution().text(), "Tiny.java", List.of());
+    assertThat(new Grades(List.of(grade)).text()).contains("the judge failed").endsWith("no mark");
+  }
+
   /** Grades with the seeds in its environment, as {@code ./lab} does. */
   static final class Instructor {
     public static void main(String[] folder) throws InterruptedException {
@@ -80,7 +108,8 @@ class GradingRealTimeTest {
     SuiteVerdict thrown = grade(tiny, "throw new IllegalStateException(" + shout + ");");
     SuiteVerdict uncompiled = grade(tiny, "return " + "x".repeat(50_000) + ";");
     for (SuiteVerdict verdict : List.of(thrown, uncompiled)) {
-      Grades grades = new Grades(List.of(new Grades.Grade(tiny, verdict, "Tiny.java", List.of())));
+      Grades grades =
+          new Grades(List.of(new Grades.Grade(tiny, verdict, "Tiny.java", List.of(), true)));
       assertThat(VerdictReport.of(tiny, verdict)).hasSizeLessThan(20_000).doesNotContain("\u001b");
       assertThat(new SubmissionGrades(
                   List.of("pat"), List.of(grades), List.of(), List.of(List.of()), List.of())

@@ -98,12 +98,14 @@ public final class Feedback {
   private static String gradescope(Grades grades) {
     ObjectNode results = JsonNodeFactory.instance
         .objectNode()
-        .put("score", grades.points())
         .put(
             "output",
             grades.grades().stream().map(Feedback::summary).collect(Collectors.joining("\n")))
         .put("output_format", "text");
-    ArrayNode tests = results.putArray("tests");
+    if (!grades.hasMark()) {
+      return results.toPrettyString() + "\n";
+    }
+    ArrayNode tests = results.put("score", grades.points()).putArray("tests");
     for (Grade grade : grades.grades()) {
       for (Exercise.Group group : grade.exercise().groups()) {
         tests
@@ -125,13 +127,12 @@ public final class Feedback {
   private static String page(String name, Grades grades, List<WrittenAnswer> answers) {
     StringBuilder page = new StringBuilder(HEAD)
         .append(element("title", "Feedback for " + name))
-        .append(element(
-            "h1", name + ": " + grades.points() + " of " + grades.mostPoints() + " points"));
+        .append(element("h1", name + ": " + grades.score()));
     for (Grade grade : grades.grades()) {
       page.append(element("h2", grade.exercise().name()));
       summary(grade).lines().forEach(line -> page.append(element("p", line)));
       grade.verdict().problems().forEach(problem -> page.append(element("pre", problem)));
-      for (Exercise.Group group : grade.exercise().groups()) {
+      for (Exercise.Group group : grade.markedGroups()) {
         page.append(grade.earned(group) > 0 ? "<section class=\"earned\">" : "<section>")
             .append(
                 element("h3", grade.earned(group) + " of " + group.points() + ": " + group.title()))
@@ -187,6 +188,9 @@ public final class Feedback {
   }
 
   private static String summary(Grade grade) {
+    if (!grade.hasMark()) {
+      return "No mark for " + grade.exercise().name() + ": " + String.join("\n", grade.notes());
+    }
     String file = grade.file().isEmpty()
         ? "No file for " + grade.exercise().name()
         : "Graded: " + grade.file();

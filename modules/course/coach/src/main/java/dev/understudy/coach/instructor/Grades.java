@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.coach.Bounded;
 import dev.understudy.coach.Exercise;
 import dev.understudy.coach.Judge;
+import dev.understudy.coach.NotJudgedException;
 import dev.understudy.coach.SuiteVerdict;
 import dev.understudy.coach.internal.EarlierParts;
 import dev.understudy.coach.internal.FailureText;
@@ -23,8 +24,10 @@ public record Grades(List<Grade> grades) {
    *
    * @param file the file that was graded, or ""
    * @param remarks the file that it builds on, and those that were passed over, with the reason
+   * @param hasMark false if the person's work was not judged, so that its points are unknown
    */
-  public record Grade(Exercise exercise, SuiteVerdict verdict, String file, List<String> remarks) {
+  public record Grade(
+      Exercise exercise, SuiteVerdict verdict, String file, List<String> remarks, boolean hasMark) {
     /** Grades the text of a file, with the usual seeds and these. */
     public static Grade of(Exercise exercise, String text, String file, List<Long> secretSeeds)
         throws InterruptedException {
@@ -38,13 +41,27 @@ public record Grades(List<Grade> grades) {
             exercise,
             verdict,
             file,
-            parts.isEmpty() ? List.of() : List.of("built on our " + parts));
+            parts.isEmpty() ? List.of() : List.of("built on our " + parts),
+            true);
+      } catch (NotJudgedException failure) {
+        return withoutMark(exercise, failure.getMessage());
       }
     }
 
-    /** An exercise that could not be judged. */
+    /** An exercise that earns no points, because there is nothing to judge. */
     public static Grade none(Exercise exercise, String problem) {
-      return new Grade(exercise, new SuiteVerdict(List.of(), List.of(problem), ""), "", List.of());
+      return new Grade(
+          exercise, new SuiteVerdict(List.of(), List.of(problem), ""), "", List.of(), true);
+    }
+
+    /** An exercise whose points are unknown. */
+    public static Grade withoutMark(Exercise exercise, String problem) {
+      return new Grade(exercise, none(exercise, problem).verdict(), "", List.of(), false);
+    }
+
+    /** The points as a table shows them; "" if there is no mark. */
+    String mark() {
+      return hasMark ? String.valueOf(points()) : "";
     }
 
     Grade withRemarks(List<String> more) {
@@ -52,7 +69,12 @@ public record Grades(List<Grade> grades) {
           exercise,
           verdict,
           file,
-          Stream.concat(remarks.stream(), more.stream()).toList());
+          Stream.concat(remarks.stream(), more.stream()).toList(),
+          hasMark);
+    }
+
+    List<Exercise.Group> markedGroups() {
+      return hasMark ? exercise.groups() : List.of();
     }
 
     Optional<SuiteVerdict.Test> firstFailure(Exercise.Group group) {
@@ -93,6 +115,20 @@ public record Grades(List<Grade> grades) {
     return grades.stream().mapToInt(Grade::points).sum();
   }
 
+  /** False if an exercise has no mark. Then the sum is unknown too. */
+  public boolean hasMark() {
+    return grades.stream().allMatch(Grade::hasMark);
+  }
+
+  String mark() {
+    return hasMark() ? String.valueOf(points()) : "";
+  }
+
+  /** "7 of 10 points", or "no mark". */
+  public String score() {
+    return hasMark() ? points() + " of " + mostPoints() + " points" : "no mark";
+  }
+
   public int mostPoints() {
     return grades.stream().mapToInt(grade -> grade.exercise().points()).sum();
   }
@@ -102,10 +138,10 @@ public record Grades(List<Grade> grades) {
     List<String> lines = new ArrayList<>();
     for (Grade grade : grades) {
       Exercise exercise = grade.exercise();
-      lines.add(exercise.id() + ": " + grade.points() + " of " + exercise.points() + " points");
+      lines.add(exercise.id() + ": " + new Grades(List.of(grade)).score());
       grade.verdict().problems().forEach(problem -> lines.add("  " + problem));
       grade.remarks().forEach(remark -> lines.add("  " + remark));
-      for (Exercise.Group group : exercise.groups()) {
+      for (Exercise.Group group : grade.markedGroups()) {
         lines.add(String.format(
             Locale.ROOT,
             "  %3d of %3d  %s: %s",
@@ -115,26 +151,28 @@ public record Grades(List<Grade> grades) {
             group.title()));
       }
     }
-    lines.add(points() + " of " + mostPoints() + " points");
+    lines.add(score());
     return String.join("\n", lines);
   }
 
-  /** Adds points and exercises to an object. */
+  /** Adds points and exercises to an object. The points are null where there is no mark. */
   public ObjectNode writeTo(ObjectNode object) {
-    object.put("points", points()).put("mostPoints", mostPoints());
+    object
+        .put("points", hasMark() ? Integer.valueOf(points()) : null)
+        .put("mostPoints", mostPoints());
     ArrayNode exercises = object.putArray("exercises");
     for (Grade grade : grades) {
       ObjectNode one = exercises
           .addObject()
           .put("id", grade.exercise().id())
           .put("title", grade.exercise().title())
-          .put("points", grade.points())
+          .put("points", grade.hasMark() ? Integer.valueOf(grade.points()) : null)
           .put("mostPoints", grade.exercise().points())
           .put("passed", grade.verdict().passed());
       ArrayNode problems = one.putArray("problems");
       grade.verdict().problems().forEach(problems::add);
       ArrayNode groups = one.putArray("groups");
-      grade.exercise().groups().forEach(group -> writeGroup(groups.addObject(), grade, group));
+      grade.markedGroups().forEach(group -> writeGroup(groups.addObject(), grade, group));
       one.put("file", grade.file());
       grade.notes().forEach(one.putArray("notes")::add);
     }

@@ -16,8 +16,9 @@ public record IdenticalFiles(String exercise, List<String> names) {
   static List<IdenticalFiles> among(List<Submission> people, Exercise exercise) {
     Map<String, List<String>> byCode = new LinkedHashMap<>();
     for (Submission person : people) {
-      person.candidates(exercise).stream()
-          .findFirst()
+      person
+          .choice(exercise)
+          .file()
           .flatMap(Upload::text)
           .map(SourceText::code)
           .ifPresent(

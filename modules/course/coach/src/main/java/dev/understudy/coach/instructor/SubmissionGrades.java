@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The grades of all submissions, for people, programs and spreadsheets.
@@ -39,20 +40,29 @@ public record SubmissionGrades(
   public String text() {
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < names.size(); i++) {
-      text.append(line(grades.get(i).points(), grades.get(i).mostPoints(), names.get(i)));
+      text.append(line(grades.get(i).mark(), grades.get(i).mostPoints(), names.get(i)));
       for (Grade grade : grades.get(i).grades()) {
         String file = grade.file().isEmpty() ? "" : ": " + grade.file();
         text.append(line(
-            grade.points(), grade.exercise().points(), "  " + grade.exercise().id() + file));
+            grade.mark(), grade.exercise().points(), "  " + grade.exercise().id() + file));
         grade.notes().forEach(note -> text.append(" ".repeat(18)).append(note).append('\n'));
       }
     }
     return text.toString().stripTrailing();
   }
 
+  /** The persons who lack the mark for an exercise. */
+  public List<String> withoutMark() {
+    return IntStream.range(0, names.size())
+        .filter(i -> !grades.get(i).hasMark())
+        .mapToObj(names::get)
+        .toList();
+  }
+
   /** How many were graded, a line for everything that was left out, and what a teacher should read. */
   public String summary() {
-    StringBuilder text = new StringBuilder(names.size() + " graded; left out:")
+    StringBuilder text = new StringBuilder(
+            (names.size() - withoutMark().size()) + " graded; left out:")
         .append(leftOut.isEmpty() ? " nothing" : "\n  " + String.join("\n  ", leftOut));
     long authors = answers.stream().filter(own -> !own.isEmpty()).count();
     if (authors > 0) {
@@ -67,8 +77,8 @@ public record SubmissionGrades(
     return text.toString();
   }
 
-  private static String line(int points, int most, String what) {
-    return String.format(Locale.ROOT, "%4d of %4d  %s\n", points, most, what);
+  private static String line(String mark, int most, String what) {
+    return String.format(Locale.ROOT, "%4s of %4d  %s\n", mark.isEmpty() ? "?" : mark, most, what);
   }
 
   /** Adds the grades of each person to an object. */
@@ -97,9 +107,9 @@ public record SubmissionGrades(
     for (int i = 0; i < names.size(); i++) {
       lines.add(cell(names.get(i)) + ","
           + grades.get(i).grades().stream()
-              .map(grade -> grade.points() + ",")
+              .map(grade -> grade.mark() + ",")
               .collect(Collectors.joining())
-          + grades.get(i).points() + "," + grades.get(i).mostPoints() + ","
+          + grades.get(i).mark() + "," + grades.get(i).mostPoints() + ","
           + cell(files(grades.get(i))) + "," + cell(notes(grades.get(i))));
     }
     return String.join("\n", lines);

@@ -73,6 +73,14 @@ public final class Submissions {
         .toList();
   }
 
+  /** The files that may hold a solution, but that belong to no person. So nobody has their mark. */
+  public List<String> withoutOwner() {
+    return unassigned.stream()
+        .filter(file -> file.mayHideSources() || exercises.stream().anyMatch(file::isFor))
+        .map(Upload::shown)
+        .toList();
+  }
+
   /** The people who handed in the same code, by exercise. */
   public List<IdenticalFiles> identical() {
     return exercises.stream()
@@ -86,8 +94,10 @@ public final class Submissions {
         entries.values().stream().filter(files -> isFolder(files, level)).count() == 1;
     entries.forEach((name, files) -> {
       boolean isInZip = isZipped || Export.isZip(name);
-      if (name.startsWith(".")) {
-        leftOut.add(files.get(0).shown() + ": its path is hidden or leaves the archive");
+      if (name.equals("..")) {
+        unassigned.addAll(files);
+      } else if (name.startsWith(".")) {
+        leftOut.add(files.get(0).shown() + ": its path is hidden");
       } else if (holdsAClass(name, byName(files, level + 1), hasOneFolder, isInZip)) {
         assign(files, level + 1, isInZip);
       } else if (Export.isZip(name)) {

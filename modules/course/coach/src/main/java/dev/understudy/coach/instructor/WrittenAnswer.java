@@ -72,8 +72,11 @@ public record WrittenAnswer(String file, Optional<String> text) {
         .map(name -> name.group(1));
   }
 
+  static boolean isDocument(Upload file) {
+    return IS_DOCUMENT.matcher(file.name()).matches();
+  }
+
   private static boolean mayBe(Upload file) {
-    return IS_DOCUMENT.matcher(file.name()).matches()
-        && !OURS.matcher(file.shown()).find();
+    return isDocument(file) && !OURS.matcher(file.shown()).find();
   }
 }

@@ -80,7 +80,9 @@ final class CheckCommand implements Callable<Integer> {
     String verdict = wrong == 0
         ? ""
         : "FAILED for " + wrong + " of " + outcomes.size() + " sources, see above. Of the others, ";
-    desk.console().answer(exercises.size() + " exercises: " + verdict + right);
+    long checked =
+        outcomes.stream().map(one -> one.judged().exercise()).distinct().count();
+    desk.console().answer(checked + " exercises: " + verdict + right);
     return Exit.of(wrong == 0);
   }
 
@@ -94,8 +96,8 @@ final class CheckCommand implements Callable<Integer> {
 
   private int sweep(TwoWayCheck check, List<Exercise> exercises) throws InterruptedException {
     List<Exercise> projects = exercises.stream().filter(Exercise::isProject).toList();
-    if (projects.isEmpty()) {
-      throw new WrongInput("--sweep is for projects: name one, such as p1");
+    if (projects.isEmpty() || (!names.isEmpty() && !projects.equals(exercises))) {
+      throw new WrongInput("--sweep is for projects: name only those, such as p1");
     }
     List<Callable<SeedSweep>> jobs = new ArrayList<>();
     for (Case one : cases(projects)) {

@@ -13,14 +13,17 @@ import dev.understudy.coach.instructor.SubmissionGrades;
 import dev.understudy.coach.instructor.Submissions;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Jobs;
+import dev.understudy.lab.cli.Judgement;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.WrongInput;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -42,7 +45,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "Exit code: 0 all points, or all submissions graded; 1 fewer points; 2 wrong usage or input;"
-          + " 130 interrupted."
+          + " 3 a file was not read or judged, and has no mark; 130 interrupted."
     })
 final class GradeCommand implements Callable<Integer> {
   private static final String SCHEMA = "understudy-grade-1";
@@ -105,12 +108,12 @@ final class GradeCommand implements Callable<Integer> {
     chosen.forEach(exercise -> jobs.add(() -> grade(exercise, seeds)));
     Grades grades = new Grades(new Jobs(desk.interruption()).run(1, jobs));
     output.answer(() -> grades.writeTo(object(SCHEMA, seeds)), grades::text);
-    return Exit.of(grades.points() == grades.mostPoints());
+    return grades.hasMark() ? Exit.of(grades.points() == grades.mostPoints()) : Exit.UNKNOWN;
   }
 
   /**
-   * Grades an exercise. A missing or empty file earns no points, and does not prevent the others
-   * from being graded.
+   * Grades an exercise. A missing or empty file earns no points, and one that cannot be judged gets
+   * no mark. Neither prevents the others from being graded.
    */
   private Grade grade(Exercise exercise, List<Long> seeds) throws InterruptedException {
     try {
@@ -121,7 +124,9 @@ final class GradeCommand implements Callable<Integer> {
       }
       return grade;
     } catch (ExerciseException problem) {
-      return Grade.none(exercise, problem.getMessage());
+      return Files.notExists(exercise.learnersFile())
+          ? Grade.none(exercise, problem.getMessage())
+          : Grade.withoutMark(exercise, problem.getMessage());
     }
   }
 
@@ -136,7 +141,7 @@ final class GradeCommand implements Callable<Integer> {
       Grades grades = person.grade(seeds);
       desk.console()
           .tell("[" + done.incrementAndGet() + "/" + people.size() + "] " + person.name() + ": "
-              + grades.points() + " of " + grades.mostPoints() + " points");
+              + grades.score());
       return grades;
     }));
     List<Grades> all = new Jobs(desk.interruption())
@@ -146,7 +151,15 @@ final class GradeCommand implements Callable<Integer> {
         () -> answer.writeTo(object(SUBMISSIONS_SCHEMA, seeds)), csv ? answer::csv : answer::text);
     desk.console().tell(answer.summary());
     pages.ifPresent(folder -> folder.write(answer));
-    return Exit.HOLDS;
+    List<String> open = Stream.concat(answer.withoutMark().stream(), export.withoutOwner().stream())
+        .toList();
+    if (open.isEmpty()) {
+      return Exit.HOLDS;
+    }
+    desk.console()
+        .tell(Judgement.UNKNOWN.line("no mark for " + String.join(", ", open)
+            + ": correct what is named above, and grade again"));
+    return Exit.UNKNOWN;
   }
 
   private static ObjectNode object(String schema, List<Long> seeds) {

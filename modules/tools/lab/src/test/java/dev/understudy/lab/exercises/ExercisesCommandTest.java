@@ -261,6 +261,15 @@ class ExercisesCommandTest extends InEmptyProject {
   }
 
   @Test
+  @DisplayName("A learner's file that cannot be read gets no mark")
+  void gradesUnread() throws IOException {
+    Files.write(tiny.yours(), new byte[] {(byte) 0xFC});
+    var result = exercises("grade");
+    assertThat(result.out()).contains("UTF-8", "no mark").doesNotContain("0 of");
+    assertThat(result.status()).isEqualTo(Exit.UNKNOWN);
+  }
+
+  @Test
   @DisplayName("A file that cannot be graded earns nothing, and says why")
   void gradesNothing() throws IOException {
     Files.delete(tiny.yours());

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Execution(ExecutionMode.CONCURRENT)
 class GradeSubmissionsTest {
@@ -74,7 +76,7 @@ class GradeSubmissionsTest {
     assertThat(grade("01").out())
         .contains("   1 of    3  Bob\n")
         .contains("there is no Tiny.java")
-        .contains("Carol/one/Tiny.java: ambiguous");
+        .contains("Carol/two/Tiny.java: Carol/one/Tiny.java was graded instead");
   }
 
   @Test
@@ -99,5 +101,44 @@ class GradeSubmissionsTest {
     lab.call("exercises", "grade", "--submissions", folder + "/nowhere")
         .assertRefused("cannot read");
     assertThat(lab.call("exercises", "grade", "--csv").status()).isEqualTo(Exit.WRONG_INPUT);
+  }
+
+  @Test
+  @DisplayName("A file that was not read has no mark in any format, and the exit code says so")
+  void unread() throws IOException {
+    handIn("al/notes.txt", "I was ill");
+    handIn("jo/Tiny.java", "\0");
+    var csv = grade("--csv", "--feedback", folder + "/back");
+    assertThat(csv.out()).contains("\"al\",0,0,3,", "\"jo\",,,3,");
+    assertThat(csv.err()).contains("1 graded", "unknown: no mark for jo:");
+    assertThat(csv.status()).isEqualTo(Exit.UNKNOWN);
+    assertThat(folder.resolve("back/jo/results.json"))
+        .content()
+        .contains("UTF-8")
+        .doesNotContain("score");
+    assertThat(folder.resolve("back/jo/feedback.html"))
+        .content()
+        .contains("jo: no mark")
+        .doesNotContain("0 of");
+    assertThat(grade().out()).contains("? of    3  jo");
+    assertThat(new ObjectMapper()
+            .readTree(grade("--json").out())
+            .at("/submissions/1")
+            .findValues("points"))
+        .hasSize(2)
+        .allMatch(JsonNode::isNull);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Tiny.java", "jo.7z"})
+  @DisplayName("Work that belongs to no person is no success either")
+  void withoutOwner(String file) throws IOException {
+    handIn("al/notes.txt", "I was ill");
+    handIn("index.html", "from the platform");
+    assertThat(grade().status()).isEqualTo(Exit.HOLDS);
+    handIn(file, RIGHT);
+    var result = grade();
+    assertThat(result.err()).contains("no mark for " + file);
+    assertThat(result.status()).isEqualTo(Exit.UNKNOWN);
   }
 }

@@ -147,9 +147,12 @@ class OwnFolderTest {
     handOut().assertRefused("has the number of another exercise");
     handOut("--exercises", "02").assertRefused("no exercise '02'");
     lab.call("hint", folder + "/nowhere").assertRefused("there is no folder");
-    lab.call("hint", "" + folder).assertRefused("has no exercise.json");
+    lab.call("hint", "" + folder).assertRefused("would be left out");
+    lab.call("hint", mine + "/exercises/01-tiny/hints").assertRefused("has no exercise.json");
     Path renamed = Files.move(mine.resolve("exercises/01-tiny"), mine.resolve("Tiny"));
     lab.call("hint", "" + renamed).assertRefused("needs another name");
+    handOut().assertRefused("Tiny has an exercise.json, and would be left out");
+    Files.delete(renamed.resolve("exercise.json"));
     handOut().assertRefused("nothing to hand out");
     mine = folder.resolve("course/exercises");
     handOut().assertRefused("is a part of the course");
