@@ -6,7 +6,6 @@ import dev.understudy.activeactive.ActiveActiveNode.Withdrawn;
 import dev.understudy.cluster.protocol.NodeAccess;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -18,15 +17,7 @@ import java.util.stream.Stream;
  *
  * <p>Peers refuse the versions of a node whose clock is too far ahead. From the moment that the node
  * can know this, it refuses writes. Once its clock is set right, it withdraws those versions, and
- * writes their values again.
- *
- * <p>That assumes that a peer which has refused a version does not accept it later, as it would if its
- * own clock jumped ahead. Such a peer keeps both the withdrawn version and the new one. They have the
- * same value, so a read shows it once, but the nodes differ until a client that has read both writes.
- *
- * <p>A withdrawal does not bring back what {@link Compaction} has dropped. That matters only with last
- * writer wins, if a dropped version is later than the new write: peers that have it keep it, so the nodes
- * differ until a still later write of that key.
+ * writes their values again. {@link Reconciliation} then tells the peers.
  */
 final class ClockRepair {
   private final ActiveActiveNode replica;
@@ -34,7 +25,7 @@ final class ClockRepair {
   private final HybridClock clock;
 
   // Durable.
-  private final SortedSet<Dot> withdrawn = new TreeSet<>();
+  final SortedSet<Dot> withdrawn = new TreeSet<>();
 
   // Volatile.
   private long refused; // messages with a time too far ahead of the wall clock
@@ -114,6 +105,14 @@ final class ClockRepair {
     refusals.clear();
   }
 
+  /** Takes over the withdrawals of a peer, which has written the values again. */
+  void withdraw(List<Dot> writes) {
+    if (withdrawn.addAll(writes)) {
+      node.save(new Withdrawn(List.copyOf(withdrawn)));
+      replica.replayLog();
+    }
+  }
+
   /** The versions of an update that were not withdrawn. */
   List<Version> validVersions(Update update) {
     return withdrawn.isEmpty()
@@ -121,16 +120,26 @@ final class ClockRepair {
         : update.versions().stream().filter(it -> !withdrawn.contains(it.dot())).toList();
   }
 
-  /** The version with the latest time, also if it was dropped. */
-  Optional<Version> latestVersion() {
-    return logged().max(Comparator.comparing(Version::time));
+  /**
+   * The versions whose times the clock needs, also if they were dropped: the latest one, and the latest
+   * by the clock of a peer. If the first is withdrawn, its value is written again after the second.
+   */
+  Stream<Version> latestVersions() {
+    String own = replica.replica();
+    long ofPeers = logged()
+        .filter(version -> !version.dot().replica().equals(own))
+        .mapToLong(version -> version.time().millis())
+        .reduce(Long.MIN_VALUE, Math::max);
+    return Stream.of(logged(), logged().filter(version -> version.time().millis() <= ofPeers))
+        .flatMap(versions -> versions.max(Comparator.comparing(Version::time)).stream())
+        .distinct();
   }
 
   private Stream<Version> logged() {
     return replica.compaction.updates().flatMap(update -> validVersions(update).stream());
   }
 
-  private List<Version> tooFarAhead(Stream<Version> candidates) {
+  List<Version> tooFarAhead(Stream<Version> candidates) {
     return candidates.filter(version -> isTooFarAhead(version.time())).toList();
   }
 

@@ -110,11 +110,11 @@ final class Compaction {
     List<Version> current = replica.index.unknownTo(VersionVector.EMPTY).toList();
     List<Update> records =
         new ArrayList<>(UpdateRecords.of(new Update(VersionVector.EMPTY, current, known)));
-    // The clock must observe the latest time again, although its version may have been dropped.
+    // The clock must observe the latest times again, although their versions may have been dropped.
     replica
         .clockRepair
-        .latestVersion()
-        .ifPresent(latest -> records.add(new Update(known, List.of(latest), known)));
+        .latestVersions()
+        .forEach(latest -> records.add(new Update(known, List.of(latest), known)));
     snapshot =
         records.stream().map(record -> new Compacted(record, replica.lost())).toList();
     replica.log().compact(replica.log().lastIndex(), snapshot);

@@ -18,10 +18,10 @@
  *   <li>C1 a write has a later hybrid time than every write that its client or its node had seen;
  *   <li>C2 a time too far ahead of a node's wall clock is refused and counted;
  *   <li>C3 the hybrid times of a node increase, also over a restart and when its clock is set back,
- *       except that it withdraws times that all peers refuse;
+ *       except that it withdraws times that are too far ahead;
  *   <li>C4 a version replaces another one if and only if its client had seen that one;
- *   <li>C5 the nodes end with the same versions, in whatever order these arrive, provided that no
- *       peer accepts a version that is being withdrawn (see {@code ClockRepair});
+ *   <li>C5 the nodes end with the same versions, in whatever order these arrive, also after a wrong clock
+ *       has been set right;
  *   <li>C6 the nodes count each write that was dropped for one that had not seen it;
  *   <li>C7 no write is dropped for one that its client had seen, unless wall clocks decide;
  *   <li>C8 siblings and merge lose no acknowledged write, unless a disk is lost.

@@ -155,4 +155,27 @@ class CompactionScenarioTest {
         .extracting(Version::value)
         .containsExactly("rabbit");
   }
+
+  @ParameterizedTest
+  @EnumSource(names = {"WALL_CLOCK", "HYBRID_CLOCK"})
+  @DisplayName("C5 A snapshot does not change which write wins after a withdrawal")
+  void droppedForWithdrawn(Strategy strategy) {
+    start(strategy);
+    cluster.skew("cyrene", Duration.ofHours(1)); // within the allowed offset
+    overwrite("cyrene", "toy", "rabbit");
+    cluster.runFor(A_WHILE);
+    cluster.isolate("cyrene");
+    long ahead = cluster.begin(new Fault.Skew("athens", Duration.ofDays(365)));
+    overwrite("athens", "toy", "bear");
+    compact("athens");
+    cluster.end(ahead);
+    cluster.heal();
+    cluster.runFor(A_WHILE.multipliedBy(3));
+    restart("athens");
+
+    assertThat(state("athens").versions()).isEqualTo(state("cyrene").versions());
+    assertThat(state("athens").versions().get("toy"))
+        .extracting(Version::value)
+        .containsExactly(strategy == Strategy.WALL_CLOCK ? "rabbit" : "bear");
+  }
 }

@@ -100,7 +100,7 @@ class WrongClockScenarioTest {
   }
 
   @Test
-  @DisplayName("A peer that accepts what it had refused keeps a duplicate, which no read shows")
+  @DisplayName("A peer that accepts what it had refused learns of the withdrawal")
   void acceptedAfterAll() {
     Shopper alice = start(Strategy.SIBLINGS);
     long wrong = skew("athens", 365);
@@ -114,9 +114,8 @@ class WrongClockScenarioTest {
     cluster.end(alsoWrong);
     cluster.heal();
     cluster.runFor(CONVERGED);
-    assertThat(versions("athens")).hasSize(1);
-    assertThat(versions("byzantium")).hasSize(2);
-    assertThat(Strategy.SIBLINGS.rule().read(versions("byzantium"))).containsExactly("apples");
+    assertEverywhere("apples");
+    assertThat(cluster.await(alice.add("byzantium", "x", "bread"))).isTrue();
   }
 
   private List<Version> versions(String node) {
