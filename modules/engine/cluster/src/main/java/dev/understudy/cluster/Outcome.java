@@ -10,9 +10,9 @@ import java.util.Objects;
  * client cannot tell which.
  *
  * <p>Unless it is {@link Ok}, it has a reason for people, and a {@link Cause} for the program that made
- * the call. Switch on the cause, and do not search the reason. The cause is not printed or compared,
- * and an outcome that is read from a disk or a socket has {@link Cause#OTHER}. To save or send a
- * cause, give it a field of its own.
+ * the call. Switch on the cause, and do not search the reason. The cause is not printed or compared.
+ * A node's disk keeps it. A message to another process, a codec, and the commands, results and
+ * snapshots of a state machine have {@link Cause#OTHER} instead: there, give it a field of its own.
  *
  * @param <T> the type of the result
  */
