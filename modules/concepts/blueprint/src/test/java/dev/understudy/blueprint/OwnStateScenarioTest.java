@@ -9,6 +9,7 @@ import dev.understudy.backup.DirectoryTarget;
 import dev.understudy.backup.RefusedBackupException;
 import dev.understudy.backup.Restore;
 import dev.understudy.blueprint.Till.Pay;
+import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.SteadyWriter;
 import dev.understudy.cluster.WithCluster;
@@ -166,6 +167,20 @@ class OwnStateScenarioTest extends WithCluster {
         .isExactlyInstanceOf(RefusedException.class)
         .hasMessageContaining("other types");
     assertThat(pay(3)).isEqualTo(3);
+  }
+
+  @Test
+  @DisplayName("A member with other types stops, and does not skip the commands of its cluster")
+  void memberOfOtherTypes() {
+    Blueprint other = Till.keysIn(Mode.QUORUM).replicating(Counter::new);
+    cluster.startEach(
+        name -> (name.equals("a") ? other : Till.in(Mode.QUORUM)).newMember(), "a", "b", "c");
+    Client ann = cluster.join("ann", new Client(cluster.awaitLeader()));
+    assertThatThrownBy(() -> {
+          RaftClient.of(Till.class, ann).submit(new Till.Pay(3));
+          cluster.runFor(Duration.ofSeconds(1));
+        })
+        .hasStackTraceContaining("the log of its cluster has commands of other types");
   }
 
   @Test
