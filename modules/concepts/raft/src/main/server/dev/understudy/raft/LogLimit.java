@@ -1,5 +1,7 @@
 package dev.understudy.raft;
 
+import dev.understudy.cluster.ClientMessage.Request;
+import dev.understudy.cluster.internal.control.EngineAccess;
 import java.util.Optional;
 
 /**
@@ -8,27 +10,36 @@ import java.util.Optional;
  */
 final class LogLimit {
   private static final long MAX_BYTES = 64 << 20; // of entries after the snapshot
-  private static final long MAX_REFUSAL_BYTES = 16 << 20; // of entries after that
+  private static final int HEAP_SHARE = 16; // an entry takes two to five times its size in the heap
+  private static final int REFUSAL_SHARE = 4; // of the limit, on top of it
   private static final String TOPIC = "log limit";
 
   private final RaftServer raft;
 
-  // Volatile, and found again by the first snapshot after a start.
+  /** The heap of a simulated member, whose run must not depend on the JVM. A test may lower it. */
+  long simulatedHeapBytes = Long.MAX_VALUE;
+
+  // Volatile, and found again by the replay and the first snapshot after a start.
   private String cause; // null unless the limit is reached
-  private long bytesSince;
+  private long refusalBytes; // of the entries after the snapshot
 
   LogLimit(RaftServer raft) {
     this.raft = raft;
   }
 
   /** True for a log of this size, if a snapshot is due after this interval. Both are in bytes. */
-  static boolean isFull(long bytes, long interval) {
-    return bytes >= MAX_BYTES && bytes / 2 >= interval;
+  boolean isFull(long bytes, long interval) {
+    return (bytes >= MAX_BYTES && bytes / 2 >= interval) || bytes >= shareOfHeap();
+  }
+
+  /** The size of a log that this member can afford, whenever a snapshot would be due. */
+  long shareOfHeap() {
+    boolean isSimulated = EngineAccess.of(raft).world().isSimulated();
+    return (isSimulated ? simulatedHeapBytes : Runtime.getRuntime().maxMemory()) / HEAP_SHARE;
   }
 
   /** A snapshot of a full log has failed. */
   void reach(Throwable failure) {
-    bytesSince = cause == null ? 0 : bytesSince;
     cause =
         "the log of " + raft.self() + " is full, and its snapshot fails: " + failure.getMessage();
     raft.monitor.warn(TOPIC, "refuses commands while it leads, because " + cause);
@@ -39,8 +50,12 @@ final class LogLimit {
     raft.monitor.clear(TOPIC);
   }
 
-  void onApplied(long bytes) {
-    bytesSince += bytes;
+  void onApplied(Request request, long bytes) {
+    refusalBytes += RequestKind.of(request) == RequestKind.REFUSAL ? bytes : 0;
+  }
+
+  void onSnapshot() {
+    refusalBytes = 0;
   }
 
   /** Why writes are refused; empty unless the limit is reached. */
@@ -50,6 +65,6 @@ final class LogLimit {
 
   /** A refusal is an entry too, so clients that keep trying would fill the heap. */
   boolean hasRoomForRefusal() {
-    return cause == null || bytesSince < MAX_REFUSAL_BYTES;
+    return cause == null || refusalBytes < Math.min(MAX_BYTES, shareOfHeap()) / REFUSAL_SHARE;
   }
 }

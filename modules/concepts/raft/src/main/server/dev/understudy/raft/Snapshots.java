@@ -68,7 +68,7 @@ final class Snapshots {
   void applied(Request request) {
     long bytes = Followers.bytes(request);
     appliedBytes += bytes;
-    raft.logLimit.onApplied(bytes);
+    raft.logLimit.onApplied(request, bytes);
   }
 
   void countInConvoy(int commands) {
@@ -137,7 +137,9 @@ final class Snapshots {
     long interval = Math.max(raft.options.snapshotBytes(), large);
     boolean yields = hintHeardAt != null && raft.isWithin(2 + rank, hintHeardAt);
     double share = isSmall() || snapshotBytes >= LARGE ? 1 : 32.0 / (32 + rank);
-    boolean isDue = appliedBytes - (yields ? interval / 2 : 0) >= share * interval
+    boolean isFull = raft.logLimit.isFull(appliedBytes, interval);
+    boolean isDue = isFull
+        || appliedBytes - (yields ? interval / 2 : 0) >= share * interval
         || Math.max(raft.commitIndex - last.index(), inConvoys)
             >= share * raft.options.snapshotEvery()
         || raft.oldConvoys.needSnapshot();
@@ -145,11 +147,12 @@ final class Snapshots {
       return;
     }
     long start = startOfLog(interval);
-    boolean isOverdue = appliedBytes / MOST_INTERVALS >= interval;
+    boolean isOverdue =
+        appliedBytes / MOST_INTERVALS >= interval || appliedBytes >= raft.logLimit.shareOfHeap();
     BooleanSupplier mayCompact =
         () -> !demands.isEmpty() || isOverdue || !raft.catchUp.isAwaited(start);
     if (mayCompact.getAsBoolean()) {
-      compact(start, LogLimit.isFull(appliedBytes, interval), mayCompact);
+      compact(start, isFull, mayCompact);
     }
   }
 
@@ -368,6 +371,7 @@ final class Snapshots {
     kept = raft.isKeyValueStore && !isKeptTwice ? null : pieces;
     appliedBytes = bytesSince;
     inConvoys = 0;
+    raft.logLimit.onSnapshot();
     raft.membership.beginAt(last.index(), header.members());
   }
 

@@ -364,7 +364,7 @@ class ConvoyScenarioTest {
       List<Future<String>> calls = submit(List.of(COUNT, new Peek(0)));
       assertThat(results(calls).get(1)).isNotNull();
       assertThat(calls.get(0).cause()).isInstanceOf(failure).hasMessageContaining("is full");
-      leader().logLimit.onApplied(16 << 20); // as if that many refusals had followed
+      leader().logLimit.simulatedHeapBytes = 0; // leaves no room for another refusal
     }
   }
 

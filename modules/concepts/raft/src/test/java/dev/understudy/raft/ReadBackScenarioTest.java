@@ -116,6 +116,7 @@ class ReadBackScenarioTest {
   private final Map<String, Store<?>> machines = new TreeMap<>();
   private Supplier<Store<?>> release;
   private RaftOptions options = OPTIONS;
+  private long heapBytes = Long.MAX_VALUE;
 
   private void start(Supplier<Store<?>> first, String... names) {
     release = first;
@@ -127,6 +128,7 @@ class ReadBackScenarioTest {
   private RaftServer newServer(String name) {
     machines.put(name, release.get());
     servers.put(name, new RaftServer(machines.get(name), options));
+    servers.get(name).logLimit.simulatedHeapBytes = heapBytes;
     return servers.get(name);
   }
 
@@ -336,6 +338,40 @@ class ReadBackScenarioTest {
     assertThat(warnings("athens").toString()).contains("cannot read it");
     fill(3);
     assertThat(servers.get("athens").status().logStart()).isPositive();
+  }
+
+  @Test
+  @DisplayName("A small heap lowers the limit, also below the size at which a snapshot is due")
+  void smallHeap() {
+    heapBytes = 32 << 20;
+    options = OPTIONS.withSnapshotBytes(100 << 20);
+    start(Users::new, "athens");
+    fill(10);
+    assertThat(warnings("athens"))
+        .as("a healthy member takes snapshots instead")
+        .isEmpty();
+    snapshot("athens");
+    put("alice", "h4sh", "");
+    fill(3);
+    assertThat(failureOfWrite()).isExactlyInstanceOf(RefusedException.class);
+    heapBytes = 1 << 20;
+    restart("athens");
+    assertThat(machines.get("athens").all).as("a replay has no limit").containsKey("ballast");
+  }
+
+  @Test
+  @DisplayName("A restart makes no room for further refusals")
+  void refusalsOverRestart() {
+    heapBytes = 1 << 20;
+    start(Pages::new, "athens");
+    fill(1);
+    int refused = 0;
+    while (refused < 1000 && failureOfWrite() instanceof RefusedException) {
+      refused++;
+    }
+    assertThat(refused).as("refusals in 16 KiB").isBetween(10, 100);
+    restart("athens");
+    assertThat(failureOfWrite()).isInstanceOf(OutcomeUnknownException.class);
   }
 
   @Test
