@@ -17,13 +17,15 @@ import java.util.function.LongSupplier;
 /**
  * Keeps a leader's log from filling the heap, since no snapshot ever shortens it. At its {@link
  * MemoryLimit} the leader refuses writes. Reads are entries too, and are refused a quarter above it.
- * The read of a backup always passes.
+ * Deletes get another eighth, so that a backup and a restore can free room even after many reads. The
+ * read of a backup always passes.
  *
  * <p>A refusal must not hide that the log has an earlier attempt of the same write. So clients get
  * {@link Busy} until all writes are applied, and a retry then gets the answer from its session.
  */
 final class LogQuota {
-  private static final int RESERVE_SHARE = 4;
+  private static final int READ_SHARE = 4;
+  private static final int DELETE_SHARE = 8;
 
   /** An entry that is not applied yet, and what it may add then. */
   private record Pending(long index, long bytes, long appended) {}
@@ -69,13 +71,15 @@ final class LogQuota {
     RecordingStore store = stores.recording();
     countPending(store.footprint());
     long applied = store.footprint().bytes();
-    if (applied + pendingBytes < limit) {
+    long reserveOfReads = limit / READ_SHARE;
+    long allowed = isDelete(request) ? limit + reserveOfReads + limit / DELETE_SHARE : limit;
+    if (applied + pendingBytes < allowed) {
       lastWriteIndex = log.lastIndex() + 1;
       return true;
     } else if (MemberReading.isMark(request) || store.objection(request).isPresent()) {
       return true;
     }
-    long allowed = store.isWrite(request) ? limit : limit + limit / RESERVE_SHARE;
+    allowed += store.isWrite(request) ? 0 : reserveOfReads;
     if (applied + pendingBytes < allowed) {
       return true;
     }
@@ -86,6 +90,20 @@ final class LogQuota {
             ? new Busy(request.sequence(), pending.size())
             : store.answerTo(request).orElseGet(() -> refusal(request)));
     return false;
+  }
+
+  private boolean isDelete(Request request) {
+    return hasKeys()
+        && switch (request.command()) {
+          case Command.Delete _ -> true;
+          case Command.CompareAndSet change -> change.value() == null;
+          case Command.Conditional change -> change.value() == null;
+          case Command.Put _, Command.Append _, Command.Get _ -> false;
+        };
+  }
+
+  private boolean hasKeys() {
+    return stores.latest().isEmpty();
   }
 
   private void countPending(LogFootprint footprint) {
@@ -116,7 +134,8 @@ final class LogQuota {
         "the log of '" + node.self() + "' has reached its limit of " + MemoryLimit.text(limit)
             + ": " + MemoryLimit.howToRaise(node)
             + ". If most writes have replaced earlier ones, a Java program needs no larger heap: a"
-            + " restore of a full backup drops them";
+            + " restore of a full backup drops them"
+            + (hasKeys() ? ", and the keys that you delete before it" : "");
     if (!hasWarned) {
       hasWarned = true;
       node.trace(text);
