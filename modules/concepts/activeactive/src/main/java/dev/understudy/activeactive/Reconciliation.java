@@ -4,9 +4,9 @@ import dev.understudy.activeactive.ActiveActiveMessage.Update;
 import dev.understudy.cluster.protocol.NodeAccess;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -23,7 +23,7 @@ final class Reconciliation {
 
   /** Marks an update in the log whose versions count although their writes are known. */
   private static final VersionVector RECOVERED =
-      new VersionVector(new TreeMap<>(Map.of("recovered", 0L)));
+      new VersionVector(new TreeMap<>(Collections.singletonMap("recovered", 0L)));
 
   /** Some versions of a node that knows these writes. The peer answers with the receipt. */
   record Offer(

@@ -162,6 +162,9 @@ class CompactionScenarioTest {
   void droppedForWithdrawn(Strategy strategy) {
     start(strategy);
     cluster.skew("cyrene", Duration.ofHours(1)); // within the allowed offset
+    for (int i = 0; i < 6; i++) { // so that the toy is not in the first offer
+      overwrite("cyrene", "photo" + i, TENTH);
+    }
     overwrite("cyrene", "toy", "rabbit");
     cluster.runFor(A_WHILE);
     cluster.isolate("cyrene");

@@ -14,10 +14,12 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Mixes wrong clocks, partitions, compactions and restarts. */
+@Tag("thorough")
 class WrongClockChaosTest {
   private static final int SEEDS = Integer.getInteger("understudy.chaos.seeds", 12);
   private static final List<String> NAMES = List.of("athens", "byzantium", "cyrene");
