@@ -42,6 +42,7 @@ final class DesignRun<C, R, S> implements Subject.Play {
   private final DesignSubject<C, R, S> subject;
   private final Cluster cluster;
   private final Answers<C, R> answers;
+  private final Failovers failovers;
   private final Codecs<C, R, S> codecs;
   private final RaftClient<C, R> client;
   private final List<Call<R>> calls = new ArrayList<>(); // the client numbers them from 1
@@ -54,6 +55,7 @@ final class DesignRun<C, R, S> implements Subject.Play {
     this.subject = subject;
     this.cluster = cluster;
     answers = new Answers<>(subject.onRaft().promises, sometimes);
+    failovers = new Failovers(cluster, sometimes);
     codecs = Codecs.of(subject.onRaft().type);
     client = RaftClient.of(subject.onRaft().type, cluster.client(MachineSubject.CLIENT));
     cluster.listen(event -> {
@@ -69,6 +71,7 @@ final class DesignRun<C, R, S> implements Subject.Play {
       int index = calls.size();
       Future<R> answer = client.submit(codecs.commands().decode(submit.json()));
       answer.onComplete(ended -> answeredAt.put(index, cluster.now()));
+      answer.onSuccess(_ -> failovers.onResult());
       calls.add(new Call<>(submit.json(), answer));
     } else {
       isCutDue = cut == null && cluster.members().size() > 1; // shrinking may leave one

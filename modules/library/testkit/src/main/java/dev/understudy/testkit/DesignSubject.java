@@ -37,8 +37,9 @@ record DesignSubject<C, R, S>(
       MachineSubject<C, R, S> onRaft,
       Supplier<? extends StateMachine<C, R, S>> machines,
       Map<String, Predicate<S>> invariants,
-      Blueprint design) {
-    Pace pace = Pace.of(design, onRaft.names().subList(0, sizeOf(design)));
+      Blueprint design,
+      boolean needsFailover) {
+    Pace pace = Pace.of(design, onRaft.names().subList(0, sizeOf(design)), needsFailover);
     return new DesignSubject<>(onRaft, machines, invariants, design, pace);
   }
 

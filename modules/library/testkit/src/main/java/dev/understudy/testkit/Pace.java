@@ -5,10 +5,10 @@ import dev.understudy.chaos.Schedule;
 import dev.understudy.chaos.Step;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.trace.Recorder.Keep;
+import dev.understudy.testkit.MachineChaos.Check;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.logging.Logger;
 
 /**
  * Fits the runs to the timeouts of a design. Schedules last a few seconds, so with long timeouts they
@@ -22,11 +22,10 @@ record Pace(Duration start, long factor, Duration maxWait) {
   /** For a design that has a leader, and replaces it, in less than two seconds. */
   static final Pace USUAL = new Pace(Duration.ZERO, 1, Duration.ofMinutes(1));
 
-  private static final Logger LOG = Logger.getLogger(MachineChaos.class.getName());
   private static final Duration MAX_ELECTION = Duration.ofMinutes(10);
 
   /** Measures the first election, the replacement of a leader that is cut off, and its return. */
-  static Pace of(Blueprint design, List<String> members) {
+  static Pace of(Blueprint design, List<String> members, boolean needsFailover) {
     try (Cluster cluster = Cluster.simulated(1)) {
       cluster.keep(Keep.NOTHING);
       design.start(cluster, members.toArray(String[]::new));
@@ -36,7 +35,8 @@ record Pace(Duration start, long factor, Duration maxWait) {
             + " timeouts and leases, or correct its election or the parts of your own");
       }
       Duration first = cluster.now();
-      Duration failover = members.size() > 1 ? replaceLeader(design, cluster) : Duration.ZERO;
+      Duration failover =
+          members.size() > 1 ? replaceLeader(design, cluster, needsFailover) : Duration.ZERO;
       long factor = Collections.max(List.of(1L, first.toSeconds(), failover.toSeconds()));
       Duration reboot = timeUntilAllRun(cluster);
       return new Pace(
@@ -46,18 +46,18 @@ record Pace(Duration start, long factor, Duration maxWait) {
     }
   }
 
-  /** Zero if nobody takes over, which a design need not promise. */
-  private static Duration replaceLeader(Blueprint design, Cluster cluster) {
+  /** Zero if nobody takes over, and nobody needs to. */
+  private static Duration replaceLeader(Blueprint design, Cluster cluster, boolean needsFailover) {
     Duration before = cluster.now();
     String old = cluster.leaders().get(0);
     cluster.cutOff(old);
     boolean isReplaced = cluster.waitFor(
         () -> cluster.leaders().stream().anyMatch(leader -> !leader.equals(old)), MAX_ELECTION);
     cluster.heal();
-    if (!isReplaced) {
-      LOG.warning("in " + design + ", no member replaces a leader that is cut off for "
-          + MAX_ELECTION.toMinutes() + " minutes, so the runs test no failover: give it shorter"
-          + " timeouts, if it should");
+    if (!isReplaced && needsFailover) {
+      throw new AssertionError("the verdict is unknown: in " + design + ", no member replaces a"
+          + " leader that is cut off for " + MAX_ELECTION.toMinutes() + " minutes, so no run"
+          + " would test a failover. Give it shorter timeouts. " + Check.FAILOVER.advice());
     }
     return isReplaced ? cluster.now().minus(before) : Duration.ZERO;
   }

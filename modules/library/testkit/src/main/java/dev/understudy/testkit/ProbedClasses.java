@@ -3,27 +3,33 @@ package dev.understudy.testkit;
 import dev.understudy.raft.StateMachine;
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.reflect.Array;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.net.URL;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.objectweb.asm.Type;
 
 /**
  * A second copy of an application's classes, with {@link Probes}. It walks every hash collection in a
  * given order, and notes what it reads from outside. Libraries are shared, and have no probes.
+ *
+ * <p>The classes around the machine's supplier are the <i>tests</i>. Their static initializers may
+ * start servers or read options, so their static fields are copied from the originals instead.
  */
 final class ProbedClasses extends ClassLoader {
   private static final Pattern HASHED = Pattern.compile("java\\.util\\.((Identity|Weak)?HashMap"
@@ -36,13 +42,48 @@ final class ProbedClasses extends ClassLoader {
   /** The places that have walked a hash collection, the latest first. */
   final List<String> walks = new ArrayList<>();
 
+  /** The fields of a test that could not be copied, which the machine may not need. */
+  final List<String> gaps = new ArrayList<>();
+
+  private final Supplier<?> machines;
   private final Class<?> machine;
   private final Comparator<Object> order;
+  private final Counterparts counterparts = new Counterparts(this);
+  private final Map<Class<?>, Boolean> isOwn = new LinkedHashMap<>();
+  private final Set<String> usedStatics = new TreeSet<>();
+  private final List<Class<?>> tests; // a superclass first
+  private boolean areTestsInitialized;
 
-  ProbedClasses(Class<?> machine, Comparator<Object> order) {
-    super(machine.getClassLoader());
+  ProbedClasses(Supplier<?> machines, Class<?> machine, Comparator<Object> order) {
+    Class<?> source = Counterparts.sourceOf(machines.getClass());
+    super(loaderOf(source, machine));
+    this.machines = machines;
     this.machine = machine;
     this.order = order;
+    tests = Stream.of(source, source.getNestHost())
+        .flatMap(type -> Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass))
+        .filter(type -> !type.isAssignableFrom(machine) && !type.isInterface() && !type.isEnum())
+        .filter(this::isOfApplication)
+        .distinct()
+        .toList()
+        .reversed();
+  }
+
+  /** A test may have a loader of its own, as a single source file has. */
+  private static ClassLoader loaderOf(Class<?> source, Class<?> machine) {
+    boolean seesMachine = Stream.iterate(
+            source.getClassLoader(), Objects::nonNull, ClassLoader::getParent)
+        .anyMatch(machine.getClassLoader()::equals);
+    return (seesMachine ? source : machine).getClassLoader();
+  }
+
+  /** The suppliers among these classes of which one is the user's, always in the same order. */
+  List<Supplier<?>> suppliers() throws ReflectiveOperationException {
+    return counterparts.ofSupplier(machines, machine);
+  }
+
+  boolean isTest(Class<?> original) {
+    return tests.contains(original);
   }
 
   @Override
@@ -53,19 +94,28 @@ final class ProbedClasses extends ClassLoader {
     if (loaded != null || !isOfApplication(original)) {
       return original;
     }
+    List<String> names = tests.stream().map(Type::getInternalName).toList();
+    byte[] probed = Probes.insert(bytesOf(original), names);
+    return defineClass(name, probed, 0, probed.length);
+  }
+
+  byte[] bytesOf(Class<?> original) throws ClassNotFoundException {
     try (InputStream file = getParent().getResourceAsStream(fileOf(original))) {
       if (file == null) {
-        throw new IOException("it has no class file");
+        throw new ClassNotFoundException(original.getName() + " has no class file");
       }
-      byte[] probed = Probes.insert(file.readAllBytes());
-      return defineClass(name, probed, 0, probed.length);
+      return file.readAllBytes();
     } catch (IOException unreadable) {
-      throw new ClassNotFoundException(name, unreadable);
+      throw new ClassNotFoundException(original.getName(), unreadable);
     }
   }
 
+  boolean isOfApplication(Class<?> type) {
+    return isOwn.computeIfAbsent(type, this::isNearMachine);
+  }
+
   /** In the machine's jar, in any folder of classes, or in a package that begins like the machine's. */
-  private boolean isOfApplication(Class<?> type) {
+  private boolean isNearMachine(Class<?> type) {
     String home = homeOf(type);
     if (type.getName().startsWith("dev.understudy.")) {
       return home.equals(homeOf(machine)) && !home.equals(homeOf(StateMachine.class));
@@ -88,70 +138,34 @@ final class ProbedClasses extends ClassLoader {
     return type.getPackageName().replaceFirst("^(\\w+\\.\\w+)\\..*", "$1");
   }
 
-  /**
-   * The counterpart of a new object among these classes. Each argument of its shortest constructor
-   * comes from a field of that type, or is a stand-in.
-   */
-  Object copyOf(Object original) throws ReflectiveOperationException {
-    if (original == null
-        || original.getClass().isHidden()
-        || original.getClass().isArray()) {
-      return original;
-    }
-    Class<?> type = loadClass(original.getClass().getName());
-    if (type == original.getClass()) {
-      return original;
-    }
-    if (original instanceof Enum<?> constant) {
-      Field field = loadClass(constant.getDeclaringClass().getName()).getField(constant.name());
-      field.setAccessible(true);
-      return field.get(null);
-    }
-    Constructor<?> shortest = Arrays.stream(type.getDeclaredConstructors())
-        .min(Comparator.<Constructor<?>>comparingInt(Constructor::getParameterCount)
-            .thenComparing(Constructor::toString))
-        .orElseThrow();
-    List<Field> fields = fieldsOf(original.getClass());
-    List<Object> arguments = new ArrayList<>();
-    for (Class<?> parameter : shortest.getParameterTypes()) {
-      Field field = fields.stream()
-          .filter(one -> one.getType().getName().equals(parameter.getName()))
-          .findFirst()
-          .orElse(null);
-      arguments.add(fields.remove(field) ? copyOf(field.get(original)) : standIn(parameter, type));
-    }
-    reads.clear(); // an argument, such as the enclosing test, may read what it likes
-    shortest.setAccessible(true);
-    return shortest.newInstance(arguments.toArray());
-  }
-
-  /**
-   * Null or zero, but a new enclosing instance if one can be made: an inner class does not keep the
-   * one that only its constructor reads.
-   */
-  private static Object standIn(Class<?> parameter, Class<?> type)
-      throws ReflectiveOperationException {
-    if (parameter == type.getEnclosingClass() && !Modifier.isAbstract(parameter.getModifiers())) {
-      for (Constructor<?> constructor : parameter.getDeclaredConstructors()) {
-        if (constructor.getParameterCount() == 0) {
-          constructor.setAccessible(true);
-          return constructor.newInstance();
+  /** What a machine takes from a test's static fields may have come from a clock. */
+  private void initializeTests() throws ReflectiveOperationException {
+    areTestsInitialized = true;
+    for (Class<?> test : tests) {
+      for (Method method : loadClass(test.getName()).getDeclaredMethods()) {
+        if (method.getName().equals(Probes.INITIALIZER)) {
+          method.setAccessible(true);
+          method.invoke(null);
         }
       }
     }
-    return Array.get(Array.newInstance(parameter, 1), 0);
   }
 
-  /** Final fields come first: a constructor keeps its arguments there. */
-  private static List<Field> fieldsOf(Class<?> type) {
-    List<Field> fields = new ArrayList<>();
-    for (Class<?> owner = type; owner != null; owner = owner.getSuperclass()) {
-      Arrays.stream(owner.getDeclaredFields())
-          .filter(field -> !Modifier.isStatic(field.getModifiers()) && field.trySetAccessible())
-          .forEach(fields::add);
+  private void useStatic(String member, Class<?> caller) throws ReflectiveOperationException {
+    if (!areTestsInitialized && !isTest(getParent().loadClass(caller.getName()))) {
+      initializeTests();
     }
-    fields.sort(Comparator.comparing(field -> !Modifier.isFinal(field.getModifiers())));
-    return fields;
+    if (!usedStatics.add(member)) {
+      return;
+    }
+    for (Class<?> test : tests) {
+      for (Field field : test.getDeclaredFields()) {
+        if (field.getName().equals(member) && Modifier.isStatic(field.getModifiers())) {
+          field.setAccessible(true);
+          counterparts.fieldOf(test, member).set(null, counterparts.of(field.get(null)));
+        }
+      }
+    }
   }
 
   /** Public only because the rewritten classes call it. */
@@ -162,6 +176,12 @@ final class ProbedClasses extends ClassLoader {
     public static void read(String what, Class<?> caller, String method, int line) {
       ((ProbedClasses) caller.getClassLoader())
           .reads.putIfAbsent(method, "calls " + what + " in line " + line);
+    }
+
+    /** Comes before each use of a static field or method of a test. */
+    public static void useStatic(String member, Class<?> caller, String method, int line)
+        throws ReflectiveOperationException {
+      ((ProbedClasses) caller.getClassLoader()).useStatic(member, caller);
     }
 
     /** A sorted view of a hash collection; any other value as it is. */

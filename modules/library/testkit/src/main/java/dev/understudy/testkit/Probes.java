@@ -1,15 +1,23 @@
 package dev.understudy.testkit;
 
+import static org.objectweb.asm.Opcodes.ACC_FINAL;
+import static org.objectweb.asm.Opcodes.ACC_PRIVATE;
+import static org.objectweb.asm.Opcodes.ACC_STATIC;
+import static org.objectweb.asm.Opcodes.ACC_SYNTHETIC;
 import static org.objectweb.asm.Opcodes.ASM9;
+import static org.objectweb.asm.Opcodes.GETSTATIC;
 import static org.objectweb.asm.Opcodes.INVOKEINTERFACE;
 import static org.objectweb.asm.Opcodes.INVOKESPECIAL;
 import static org.objectweb.asm.Opcodes.INVOKESTATIC;
+import static org.objectweb.asm.Opcodes.PUTSTATIC;
 import static org.objectweb.asm.Opcodes.SWAP;
 
+import java.util.List;
 import java.util.regex.Pattern;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.FieldVisitor;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
@@ -37,39 +45,57 @@ final class Probes extends MethodVisitor {
   private static final Pattern COLLECTION =
       Pattern.compile("Ljava/(lang/Iterable|util/(Collection|Set|Map));");
 
-  /**
-   * An inner class begins with this check of its enclosing instance, even if it does not keep that
-   * instance. A copy may then get none, so the check is left out.
-   */
-  private static final String NULL_CHECK =
-      "java/util/Objects.requireNonNull(Ljava/lang/Object;)Ljava/lang/Object;";
+  /** The new name of a test's static initializer, which the JVM then does not run. */
+  static final String INITIALIZER = "initializer$";
 
   private final Type type;
   private final String method;
+  private final List<String> tests;
   private int line;
-  private boolean isStartOfConstructor; // until its first call
 
-  private Probes(MethodVisitor next, Type type, String method) {
+  private Probes(MethodVisitor next, Type type, String method, List<String> tests) {
     super(ASM9, next);
     this.type = type;
     this.method = type.getClassName().replaceFirst(".*\\.", "") + "."
         + method.replaceFirst("^lambda\\$(\\w+)\\$.*", "$1");
-    isStartOfConstructor = method.equals("<init>");
+    this.tests = tests;
   }
 
-  /** The class file with probes in all its methods. */
-  static byte[] insert(byte[] classFile) {
+  /**
+   * The class file with probes in all its methods, a factory for each of its lambdas, and fields that
+   * a copy can set.
+   *
+   * @param tests the internal names of the classes whose static fields are copied on first use
+   */
+  static byte[] insert(byte[] classFile, List<String> tests) {
     ClassReader reader = new ClassReader(classFile);
     ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
     Type type = Type.getObjectType(reader.getClassName());
-    ClassVisitor methods = new ClassVisitor(ASM9, writer) {
+    boolean isTest = tests.contains(reader.getClassName());
+    boolean isRecord = "java/lang/Record".equals(reader.getSuperName());
+    ClassVisitor members = new ClassVisitor(ASM9, writer) {
+      @Override
+      public FieldVisitor visitField(
+          int access, String name, String types, String generic, Object value) {
+        boolean isCopied = (access & ACC_STATIC) == 0 ? !isRecord : isTest;
+        return super.visitField(
+            isCopied ? access & ~ACC_FINAL : access, name, types, generic, value);
+      }
+
       @Override
       public MethodVisitor visitMethod(
           int access, String name, String types, String generic, String[] thrown) {
-        return new Probes(super.visitMethod(access, name, types, generic, thrown), type, name);
+        String newName = isTest && name.equals("<clinit>") ? INITIALIZER : name;
+        MethodVisitor code = super.visitMethod(access, newName, types, generic, thrown);
+        return new Probes(code, type, name, tests);
       }
     };
-    reader.accept(methods, 0);
+    reader.accept(members, 0);
+    for (LambdaSite site : LambdaSite.in(classFile)) {
+      MethodVisitor code = writer.visitMethod(
+          ACC_PRIVATE | ACC_STATIC | ACC_SYNTHETIC, site.factory(), site.types(), null, null);
+      site.writeFactory(new Probes(code, type, site.method(), tests));
+    }
     return writer.toByteArray();
   }
 
@@ -80,12 +106,18 @@ final class Probes extends MethodVisitor {
   }
 
   @Override
+  public void visitFieldInsn(int opcode, String owner, String name, String types) {
+    if (opcode == GETSTATIC || opcode == PUTSTATIC) {
+      reportIfOfTest(owner, name);
+    }
+    super.visitFieldInsn(opcode, owner, name, types);
+  }
+
+  @Override
   public void visitMethodInsn(
       int opcode, String owner, String name, String types, boolean isInterface) {
-    boolean checksEnclosing = isStartOfConstructor && NULL_CHECK.equals(owner + "." + name + types);
-    isStartOfConstructor = false;
-    if (checksEnclosing) {
-      return;
+    if (opcode == INVOKESTATIC) {
+      reportIfOfTest(owner, name + types);
     }
     reportIfOutside(owner, name, types);
     if (opcode != INVOKESPECIAL && WALK.matcher(owner + "." + name + types).matches()) {
@@ -122,6 +154,13 @@ final class Probes extends MethodVisitor {
       String simple = owner.replaceFirst(".*/", "");
       super.visitLdcInsn(name.equals("<init>") ? "new " + simple : simple + "." + name);
       callHook("read", "(Ljava/lang/String;Ljava/lang/Class;Ljava/lang/String;I)V");
+    }
+  }
+
+  private void reportIfOfTest(String owner, String member) {
+    if (tests.contains(owner)) {
+      super.visitLdcInsn(member);
+      callHook("useStatic", "(Ljava/lang/String;Ljava/lang/Class;Ljava/lang/String;I)V");
     }
   }
 

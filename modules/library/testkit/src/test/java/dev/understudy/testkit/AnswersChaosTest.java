@@ -158,7 +158,7 @@ class AnswersChaosTest {
   @DisplayName("The runs of a design with the default times are not stretched")
   void usualPace() {
     Blueprint fenced = raft(Mode.QUORUM, QUICK).fencedBy(FenceKind.values());
-    assertThat(Pace.of(fenced, List.of("a", "b", "c")).factor()).isOne();
+    assertThat(Pace.of(fenced, List.of("a", "b", "c"), true).factor()).isOne();
   }
 
   @Test

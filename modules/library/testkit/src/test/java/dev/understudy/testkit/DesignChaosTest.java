@@ -130,6 +130,31 @@ class DesignChaosTest {
   }
 
   @Test
+  @DisplayName("A design whose failover is out of reach passes only if that check is waived")
+  void noFailover() {
+    Blueprint slow = Blueprint.of(Mode.ASYNC, () -> new BullyNode(Duration.ofMinutes(11)));
+    assertThatThrownBy(() -> theatre().on(slow).run(3))
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContainingAll("unknown", ".waiving(MachineChaos.Check.FAILOVER)");
+    theatre().on(slow).waiving(MachineChaos.Check.FAILOVER).run(3);
+    theatre().on(Blueprint.oneServer()).run(3);
+  }
+
+  @Test
+  @DisplayName("However few seeds are asked for, some run has a failover")
+  void furtherSeeds() {
+    List<Integer> answered = new ArrayList<>();
+    theatre().answers("counts", told -> answered.add(told.size())).run(1);
+    int withFailover = answered.size();
+    answered.clear();
+    theatre()
+        .answers("counts", told -> answered.add(told.size()))
+        .waiving(MachineChaos.Check.FAILOVER)
+        .run(1);
+    assertThat(answered).hasSizeLessThan(withFailover);
+  }
+
+  @Test
   @DisplayName("A design has no releases")
   void noUpgrades() {
     Blueprint quorum = design(Mode.QUORUM, false, 300, FenceKind.EPOCH);
