@@ -32,17 +32,23 @@ import java.util.stream.Stream;
  */
 public final class Accounts {
   private static final String OPTION = "UNDERSTUDY_ALLOW_USERS";
-  private static final Path STATUS = Path.of("/proc/self/status");
+  private static final Path PROC = Path.of("/proc");
   private static final long ROOT = 0;
 
   /**
    * The other end of a connection.
    *
    * @param uid empty if its socket is closed, or the system does not name its owner
+   * @param isUnmapped true if that uid stands for every account outside this process's user namespace
    */
-  public record Caller(boolean isAllowed, OptionalLong uid) {
+  public record Caller(boolean isAllowed, OptionalLong uid, boolean isUnmapped) {
     /** Why a caller is not allowed, and what to do. */
     public String refusal() {
+      if (isUnmapped) {
+        return "this process cannot tell who calls, because its user namespace shows uid "
+            + uid.orElseThrow() + " for every account that it does not map: run it and its callers"
+            + " under another uid, or give all accounts full access with " + OPTION + "='*'";
+      }
       String who = uid.isPresent()
           ? "the caller has uid " + uid.getAsLong()
           : "the caller has no open socket on this machine";
@@ -66,6 +72,7 @@ public final class Accounts {
 
   private final LongPredicate allowed;
   private final SocketTable table;
+  private final OptionalLong overflowUid;
   private final BlockingQueue<Question> waiting = new LinkedBlockingQueue<>();
 
   // A thread of its own, so that a flood of connections delays no write to a disk. It ends when
@@ -75,17 +82,19 @@ public final class Accounts {
 
   /** The accounts whose uid passes this test. */
   public Accounts(LongPredicate allowed) {
-    this(allowed, SocketTable.ofThisMachine());
+    this(allowed, SocketTable.ofThisMachine(), UserNamespace.overflowUid(PROC));
   }
 
-  Accounts(LongPredicate allowed, SocketTable table) {
-    this.allowed = allowed;
+  private Accounts(LongPredicate allowed, SocketTable table, OptionalLong overflowUid) {
+    this.overflowUid = overflowUid;
+    this.allowed = allowed.and(uid -> !isUnmapped(uid));
     this.table = table;
   }
 
   /**
    * The user of this process, root, and those that the variable {@code UNDERSTUDY_ALLOW_USERS} lists
-   * by name or uid, with commas between them. {@code *} stands for all.
+   * by name or uid, with commas between them. {@code *} stands for all. A uid that may stand for an
+   * account outside the user namespace is none of these.
    *
    * @throws UnknownAccountException if a name is that of no account
    */
@@ -94,22 +103,28 @@ public final class Accounts {
   }
 
   static Accounts allowing(String list, SocketTable table) {
+    return allowing(list, table, PROC);
+  }
+
+  static Accounts allowing(String list, SocketTable table, Path proc) {
+    Path status = proc.resolve("self/status");
     List<String> names =
         Stream.of(list.split("[,\\s]+")).filter(name -> !name.isEmpty()).toList();
-    if (names.contains("*") || !Files.isReadable(STATUS)) {
-      return new Accounts(uid -> true, new SocketTable(List.of()));
+    if (names.contains("*") || !Files.isReadable(status)) {
+      return new Accounts(uid -> true, new SocketTable(List.of()), OptionalLong.empty());
     }
     Set<UserPrincipal> further = new HashSet<>();
     for (String name : names) {
       further.add(account(name).orElseThrow(() -> new UnknownAccountException(name)));
     }
-    long own = ownUid();
+    long own = ownUid(status);
     return new Accounts(
         uid -> uid == own
             || uid == ROOT
             || (!further.isEmpty()
                 && account("" + uid).filter(further::contains).isPresent()),
-        table);
+        table,
+        UserNamespace.overflowUid(proc));
   }
 
   /** Looks up who has opened this connection. The result completes on another thread. */
@@ -137,7 +152,8 @@ public final class Accounts {
     try {
       answer(open);
       answer(open); // a pass can skip a row while other sockets close
-      open.forEach(question -> question.answer().complete(new Caller(false, OptionalLong.empty())));
+      open.forEach(
+          question -> question.answer().complete(new Caller(false, OptionalLong.empty(), false)));
     } catch (IOException | RuntimeException failed) {
       open.forEach(question -> question.answer().completeExceptionally(failed));
     }
@@ -152,13 +168,19 @@ public final class Accounts {
         table.ownersOf(open.stream().map(Question::socket).toList());
     for (Question question : open) {
       if (owners.isEmpty()) {
-        question.answer().complete(new Caller(true, OptionalLong.empty()));
+        question.answer().complete(new Caller(true, OptionalLong.empty(), false));
       } else if (owners.get().containsKey(question.socket())) {
         long uid = owners.get().get(question.socket());
-        question.answer().complete(new Caller(allowed.test(uid), OptionalLong.of(uid)));
+        question
+            .answer()
+            .complete(new Caller(allowed.test(uid), OptionalLong.of(uid), isUnmapped(uid)));
       }
     }
     open.removeIf(question -> question.answer().isDone());
+  }
+
+  private boolean isUnmapped(long uid) {
+    return overflowUid.equals(OptionalLong.of(uid));
   }
 
   private static Optional<UserPrincipal> account(String nameOrUid) {
@@ -172,8 +194,8 @@ public final class Accounts {
   }
 
   /** The last of the four uids of a process is the one that owns its sockets. */
-  private static long ownUid() {
-    try (Stream<String> lines = Files.lines(STATUS, StandardCharsets.ISO_8859_1)) {
+  private static long ownUid(Path status) {
+    try (Stream<String> lines = Files.lines(status, StandardCharsets.ISO_8859_1)) {
       String uids = lines.filter(line -> line.startsWith("Uid:")).findFirst().orElseThrow();
       return Long.parseLong(uids.strip().replaceFirst(".*\\s", ""));
     } catch (IOException unreadable) {

@@ -88,6 +88,30 @@ class AccountsTest {
         .hasCauseInstanceOf(IOException.class);
   }
 
+  @ParameterizedTest
+  @DisplayName("The uid that stands for all unmapped accounts is neither our own nor a listed one")
+  @CsvSource({
+    "0 0 4294967295,               65534, '',    65534, true",
+    "65534 1000 1,                 65534, '',    65534, false",
+    "0 1000 1;1 100000 65535,      65534, '',    65534, false",
+    "'',                           65534, '',    65534, false",
+    "1000 1000 1,                  1000,  65534, 65534, false",
+    "1000 1000 1,                  1000,  '',    1000,  true",
+    "65534 1000 1,                 65534, *,     65534, true"
+  })
+  void namespace(String map, long own, String list, long uid, boolean isAllowed)
+      throws IOException {
+    Path self = Files.createDirectory(folder.resolve("self"));
+    Files.writeString(self.resolve("status"), "Uid:" + ("\t" + own).repeat(4));
+    Files.writeString(self.resolve("uid_map"), map.replace(';', '\n'));
+    Caller caller = Accounts.allowing(list, table(row(CALLER, SERVER, "01", uid)), folder)
+        .callerAt(CALLER, SERVER)
+        .toCompletableFuture()
+        .join();
+    assertThat(caller.isAllowed()).isEqualTo(isAllowed);
+    assertThat(caller.refusal().contains("user namespace")).isEqualTo(!isAllowed);
+  }
+
   @Test
   @DisplayName("A name that no account has is refused")
   void unknownName() {
