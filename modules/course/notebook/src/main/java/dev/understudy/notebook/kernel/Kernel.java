@@ -1,5 +1,6 @@
 package dev.understudy.notebook.kernel;
 
+import dev.understudy.http.Accounts;
 import dev.understudy.notebook.CellEngine;
 import dev.understudy.notebook.JavaRuntime;
 import dev.understudy.notebook.NotebookException;
@@ -19,17 +20,19 @@ public final class Kernel implements AutoCloseable {
 
   private static final long GOODBYE_MILLIS = 1_000;
 
-  private final ZContext context = new ZContext();
+  private final ZContext context = new ZContext(1); // the guard relies on one I/O thread
   private final CountDownLatch shutdown = new CountDownLatch(1);
   private final List<Thread> threads = new ArrayList<>();
   private final ConnectionFile connection;
+  private final CallerGuard guard;
   private final Wire wire;
   private final CompletableFuture<CellEngine> engine;
   private final Broadcast broadcast;
   private volatile boolean isClosing;
 
-  private Kernel(ConnectionFile connection) {
+  private Kernel(ConnectionFile connection, Accounts accounts) {
     this.connection = connection;
+    guard = new CallerGuard(accounts, System.err::println);
     wire = new Wire(connection.key());
     Message first = Message.unasked();
     broadcast = new Broadcast(wire, bind(SocketType.PUB, connection.iopubPort()), first);
@@ -37,13 +40,18 @@ public final class Kernel implements AutoCloseable {
   }
 
   /**
-   * Binds the sockets and starts to serve, while the engine starts in parallel.
+   * Binds the sockets and starts to serve, while the engine starts in parallel. It serves only the
+   * {@linkplain Accounts#ofThisProcess accounts of this process}.
    *
    * @throws NotebookException if this Java cannot run cells or a port is taken
    */
   public static Kernel start(ConnectionFile connection) {
+    return start(connection, Accounts.ofThisProcess());
+  }
+
+  static Kernel start(ConnectionFile connection, Accounts accounts) {
     JavaRuntime.requireJShell();
-    Kernel kernel = new Kernel(connection);
+    Kernel kernel = new Kernel(connection, accounts);
     kernel.serve();
     return kernel;
   }
@@ -83,6 +91,7 @@ public final class Kernel implements AutoCloseable {
     socket.setLinger((int) GOODBYE_MILLIS);
     socket.setReceiveTimeOut(GLANCE_MILLIS);
     socket.setHWM(0); // no limit: without the message "idle" a front end blocks
+    guard.protect(socket);
     try {
       socket.bind(connection.address(port));
     } catch (ZMQException failure) {

@@ -1,5 +1,6 @@
 package dev.understudy.notebook.kernel;
 
+import dev.understudy.http.Accounts.UnknownAccountException;
 import dev.understudy.notebook.NotebookException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -25,7 +26,7 @@ public final class KernelMain {
     endWith(parent(System.getenv("JPY_PARENT_PID")));
     try (Kernel kernel = Kernel.start(ConnectionFile.read(Path.of(arguments[0])))) {
       kernel.awaitShutdown();
-    } catch (NotebookException problem) {
+    } catch (NotebookException | UnknownAccountException problem) {
       System.err.println(problem.getMessage());
       Runtime.getRuntime().halt(WRONG_USAGE);
     }
