@@ -56,8 +56,8 @@ public record Batch(Subject subject, List<Result> results) {
           .text());
     }
     neverSeen()
-        .forEach(
-            hope -> problems.add("in " + results.size() + " runs this never happened: " + hope));
+        .forEach(hope -> problems.add("the verdict is unknown, because in " + results.size()
+            + " runs this never happened: " + hope));
     return problems;
   }
 

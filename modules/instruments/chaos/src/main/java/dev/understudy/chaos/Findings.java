@@ -26,6 +26,7 @@ public final class Findings implements Rendered {
   private final List<String> passedOver =
       ToleratedExceptions.ofSearch().map(ToleratedExceptions::sentences).orElse(List.of());
   private final Supplier<BrokenRun> shrinker;
+  private List<String> untested = List.of(); // why runs without a failure prove nothing
   private Supplier<String> events; // null unless the search tells them in words
   private BrokenRun shrunk; // null until it is needed
   private UnaryOperator<SpaceTimeDiagram> highlighting = UnaryOperator.identity();
@@ -82,6 +83,15 @@ public final class Findings implements Rendered {
     return findings;
   }
 
+  /**
+   * For a search of another module: says why runs without a failure have not tested what was asked for.
+   * With any such sentence they are no pass. Returns these findings.
+   */
+  public Findings unknownBecause(List<String> sentences) {
+    untested = List.copyOf(sentences);
+    return this;
+  }
+
   /** The number of seeds that were played. */
   public int runs() {
     return runs;
@@ -111,6 +121,9 @@ public final class Findings implements Rendered {
   }
 
   private String kept() {
+    if (!untested.isEmpty()) {
+      return "The verdict on " + runs + " runs is unknown: " + String.join("; ", untested) + ".";
+    }
     if (promises.isEmpty() && !passedOver.isEmpty()) {
       return "All " + runs + " runs passed, but not without exceptions.";
     }
@@ -171,9 +184,12 @@ public final class Findings implements Rendered {
     return this;
   }
 
-  /** For tests: throws an {@link AssertionError} with the shrunk run if there are {@link #failures}. */
+  /**
+   * For tests: throws an {@link AssertionError} with the shrunk run if there are {@link #failures}, and
+   * with the reason if the verdict is unknown.
+   */
   public void assertKept() {
-    if (!violations.isEmpty()) {
+    if (!violations.isEmpty() || !untested.isEmpty()) {
       throw new AssertionError(text());
     }
   }

@@ -106,7 +106,19 @@ public final class WorldChaos<S> {
 
   private WorldChaos<S> hitting(Optional<Supplier<? extends Deployable>> restart, String... nodes) {
     List<Target> all = Stream.concat(
-            targets.stream(), Stream.of(nodes).map(node -> new Target(node, restart)))
+            targets.stream(), Stream.of(nodes).map(node -> new Target(node, restart, true)))
+        .toList();
+    return new WorldChaos<>(setUp, promises, length, all, mishaps);
+  }
+
+  /**
+   * Lets these nodes of {@link #faults} send and receive nothing, as a job on a timer may. Otherwise
+   * the verdict is then unknown, because most such searches lack a client.
+   */
+  public WorldChaos<S> allowingIdle(String... nodes) {
+    List<Target> all = targets.stream()
+        .map(it ->
+            List.of(nodes).contains(it.node()) ? new Target(it.node(), it.verticle(), false) : it)
         .toList();
     return new WorldChaos<>(setUp, promises, length, all, mishaps);
   }

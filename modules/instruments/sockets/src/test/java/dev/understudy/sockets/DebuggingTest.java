@@ -65,12 +65,12 @@ class DebuggingTest {
   }
 
   @Test
-  @DisplayName("A line of another format is refused, and a fault that finds no step is warned of")
+  @DisplayName("A line of another format is refused, and a fault that finds no step is no pass")
   void otherLines() {
     System.setProperty("understudy.seed", "1_KILL.0.1udip9k.2.900");
     assertThatThrownBy(this::report).hasMessageContaining("give a whole number");
     System.setProperty("understudy.seed", "1_v2_KILL.0.1udip9k.2.900");
-    assertThat(report()).contains("only 0 of the 1 faults");
+    assertThat(report()).contains("is unknown: only 0 of the 1 faults");
   }
 
   @ParameterizedTest
@@ -89,7 +89,7 @@ class DebuggingTest {
     List<String> first = new ArrayList<>();
     for (int seed = 1; seed <= 10; seed++) {
       System.setProperty("understudy.seed", seed + marks + "PAUSE.0.0.0.100");
-      search.faults("rome").search(1).assertKept();
+      search.faults("rome").allowingIdle("rome").search(1).assertKept();
       first.add(seen.get(0));
     }
     assertThat(first.contains("timer")).isEqualTo(overtakes);

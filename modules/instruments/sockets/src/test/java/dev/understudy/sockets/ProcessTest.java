@@ -188,7 +188,12 @@ class ProcessTest {
           return world.node("oslo").deploy(noting, named("oslo"));
         })
         .only(Mishap.KILL, Mishap.CRASH);
-    search.faults("rome").faults(() -> noting, "oslo").search(5).assertKept();
+    search
+        .faults("rome")
+        .faults(() -> noting, "oslo")
+        .allowingIdle("rome", "oslo")
+        .search(5)
+        .assertKept();
     assertThat(names).hasSizeGreaterThan(15).containsOnly("rome", "oslo");
 
     assertThatThrownBy(() -> search.faults("oslo").search(1))

@@ -1,6 +1,7 @@
 package dev.understudy.sockets;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.chaos.Findings;
 import dev.understudy.sim.RandomStream;
@@ -50,7 +51,7 @@ class SearchTest {
   }
 
   @Test
-  @DisplayName("A target that nobody calls is named, but not one that only uses the event bus")
+  @DisplayName("A target that nobody calls is no pass, unlike one that only uses the event bus")
   void idle() {
     String report = WorldChaos.of(world -> {
           world.node("shop").run(vertx -> listen(vertx).mapEmpty());
@@ -61,10 +62,10 @@ class SearchTest {
         .search(3)
         .report();
     assertThat(report).contains("0 requests", "'shop' never served").doesNotContain("'ticker'");
-    assertThat(WorldChaos.of(world -> world.node("shop").run(SearchTest::listen))
-            .search(1)
-            .report())
-        .contains("Warning: no node sent anything");
+    assertThat(report).startsWith("The verdict on 3 runs is unknown");
+    assertThatThrownBy(WorldChaos.of(world -> world.node("shop").run(SearchTest::listen))
+            .search(1)::assertKept)
+        .hasMessageContaining("is unknown: no node sent anything");
   }
 
   private static Deployable ticker() {
@@ -115,6 +116,7 @@ class SearchTest {
           return world.node("shop");
         })
         .faults("db")
+        .allowingIdle("db")
         .only(Mishap.KILL)
         .eventually("the shop runs", shop -> !shop.isCrashed())
         .search(10)

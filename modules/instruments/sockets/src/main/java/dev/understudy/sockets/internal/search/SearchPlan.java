@@ -28,8 +28,13 @@ public record SearchPlan<S>(
   /** A safety or liveness promise. */
   public record Promise<S>(String words, boolean isAlways, Predicate<? super S> holds) {}
 
-  /** A node that faults may hit. Without a verticle, its process restarts. */
-  public record Target(String node, Optional<Supplier<? extends Deployable>> verticle) {
+  /**
+   * A node that faults may hit. Without a verticle, its process restarts.
+   *
+   * @param needsTraffic true if its faults test nothing unless it sends or receives
+   */
+  public record Target(
+      String node, Optional<Supplier<? extends Deployable>> verticle, boolean needsTraffic) {
     Future<?> restart(SimulatedNode host) {
       Optional<Deployable> fresh = verticle.map(Supplier::get);
       try {

@@ -40,7 +40,7 @@ final class Supervisor {
     Target target = targets.stream()
         .filter(each -> each.node().equals(name))
         .findFirst()
-        .orElse(new Target(name, Optional.empty()));
+        .orElse(new Target(name, Optional.empty(), false));
     if (!node.isCrashed()) {
       down.remove(name); // the test or the end of a fault has started it already
       return;

@@ -13,6 +13,7 @@ final class Tally {
   private final Set<String> idleTargets = new TreeSet<>();
   private final Set<String> warnings = new LinkedHashSet<>();
   private final RequestTable table = new RequestTable();
+  private final boolean hasTargets;
   private long faults;
   private long aimedFaults;
   private long requests;
@@ -20,7 +21,10 @@ final class Tally {
   private long otherMessages;
 
   Tally(List<SearchPlan.Target> targets) {
-    targets.forEach(target -> idleTargets.add(target.node()));
+    hasTargets = !targets.isEmpty();
+    targets.stream()
+        .filter(SearchPlan.Target::needsTraffic)
+        .forEach(target -> idleTargets.add(target.node()));
   }
 
   void add(WorldRun<?> run) {
@@ -50,18 +54,23 @@ final class Tally {
         + (otherMessages == 0 ? "." : " over HTTP, and " + otherMessages + " other messages.");
   }
 
+  /** What the runs should have tested, and have not. */
+  List<String> untested() {
+    if (!hasTargets && requests + otherMessages == 0) {
+      return List.of(
+          "no node sent anything to another: start a client in the set-up, and add faults(...)");
+    }
+    return idleTargets.stream()
+        .map(node -> "'" + node + "' never served or sent anything in the time of the faults, so"
+            + " they tested nothing: start a client that calls it. If it needs none, add"
+            + " .allowingIdle(\"" + node + "\") after faults(...)")
+        .toList();
+  }
+
   /** Also logs them, because a test that passes prints no report. */
   List<String> warnings() {
     List<String> all = new ArrayList<>(warnings);
     all.addAll(table.warnings());
-    for (String node : idleTargets) {
-      all.add("'" + node + "' never served or sent anything in the time of the faults, so they"
-          + " tested nothing: start a client that calls it, in the set-up");
-    }
-    if (idleTargets.isEmpty() && requests + otherMessages == 0) {
-      all.add(
-          "no node sent anything to another: start a client in the set-up, and add faults(...)");
-    }
     all.forEach(Warnings::logOnce);
     all.addAll(Agent.unchangedClasses()); // the agent has printed these
     return all.stream().map(warning -> "Warning: " + warning + ".").toList();

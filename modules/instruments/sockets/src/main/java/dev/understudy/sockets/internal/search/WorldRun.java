@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -121,14 +122,12 @@ final class WorldRun<S> {
   }
 
   /** For a replay that keeps its promises, perhaps only because the service now takes other steps. */
-  void warnOfMissedFaults() {
-    if (violation == null && faults.size() < outages.size()) {
-      inside
-          .warnings()
-          .add("only " + faults.size() + " of the " + outages.size() + " faults of this"
-              + " replay came about, so it does not show that the bug is gone: search again without -D"
-              + ReplayLine.PROPERTY);
-    }
+  Optional<String> missedFaults() {
+    return faults.size() < outages.size()
+        ? Optional.of("only " + faults.size() + " of the " + outages.size() + " faults of this"
+            + " replay came about, so it does not show that the bug is gone: search again without -D"
+            + ReplayLine.PROPERTY)
+        : Optional.empty();
   }
 
   private void watch(String node) {

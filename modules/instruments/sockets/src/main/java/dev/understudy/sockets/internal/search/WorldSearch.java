@@ -53,6 +53,7 @@ public final class WorldSearch<S> {
   private Findings search(LongStream seeds, List<Outage> given) {
     Tally tally = new Tally(plan.targets());
     List<Failed> failed = new ArrayList<>();
+    List<String> untested = new ArrayList<>();
     AtomicReference<WorldRun<S>> shown = new AtomicReference<>();
     long[] all = seeds.toArray();
     for (long seed : all) {
@@ -60,7 +61,7 @@ public final class WorldSearch<S> {
       WorldRun<S> run = given == null ? play(seed, outages) : playInFull(seed, outages);
       shown.set(given == null ? null : run);
       if (given != null) {
-        run.warnOfMissedFaults();
+        run.missedFaults().ifPresent(untested::add);
       }
       tally.add(run);
       if (run.violation != null) {
@@ -68,7 +69,8 @@ public final class WorldSearch<S> {
       }
     }
     List<String> warnings = tally.warnings();
-    return Findings.of(
+    untested.addAll(tally.untested());
+    Findings findings = Findings.of(
         all.length,
         plan.promises().stream().map(SearchPlan.Promise::words).toList(),
         Stream.concat(bounds(tally), warnings.stream()).toList(),
@@ -85,6 +87,7 @@ public final class WorldSearch<S> {
         },
         () -> shown.get().inside.log().story() + "\nreplay: -D" + ReplayLine.PROPERTY + "="
             + shown.get().line());
+    return findings.unknownBecause(untested);
   }
 
   /** Half of the faults follow a step, and half of them are short. */
