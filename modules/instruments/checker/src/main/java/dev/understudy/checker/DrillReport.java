@@ -1,5 +1,6 @@
 package dev.understudy.checker;
 
+import dev.understudy.checker.internal.Objections;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -70,7 +71,7 @@ public record DrillReport(List<DrillRun> runs) {
 
   /** All broken promises of all runs, each with its seed. */
   public List<String> violations() {
-    return runs.stream().flatMap(run -> run.violations().stream()).toList();
+    return Objections.ofAll(runs.stream().map(DrillRun::violations));
   }
 
   /** The figures in one line. */

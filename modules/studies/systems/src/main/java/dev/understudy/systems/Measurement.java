@@ -4,6 +4,7 @@ import dev.understudy.checker.DrillReport;
 import dev.understudy.checker.DrillReport.Distribution;
 import dev.understudy.checker.DrillRun;
 import dev.understudy.checker.History;
+import dev.understudy.checker.internal.Objections;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent.FaultBegan;
 import dev.understudy.cluster.trace.TraceEvent.RoleChanged;
@@ -127,11 +128,10 @@ public record Measurement(RealSystem system, List<Run> crashes, List<Run> partit
         partitions.stream().map(run -> (double) run.drill().lost()).sorted().toList());
   }
 
-  /** The broken promises of all runs, in words. */
+  /** The broken promises of all runs, and the checks that gave up, in words. */
   public List<String> violations() {
-    return Stream.of(crashes, partitions)
-        .flatMap(runs -> report(runs).violations().stream())
-        .toList();
+    return Objections.ofAll(
+        Stream.of(crashes, partitions).map(runs -> report(runs).violations()));
   }
 
   private static DrillReport report(List<Run> runs) {

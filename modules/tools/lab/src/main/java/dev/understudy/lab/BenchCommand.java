@@ -6,6 +6,7 @@ import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Interruption;
 import dev.understudy.lab.cli.NearMisses;
+import dev.understudy.lab.cli.NoVerdict;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.Project;
 import dev.understudy.lab.cli.WrongInput;
@@ -61,7 +62,8 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "",
-      "Exit code: 0 measured, 1 a benchmark or a test failed, 2 wrong usage, 130 interrupted."
+      "Exit code: 0 measured, 1 the class of --node fails its tests, 2 wrong usage, 3 unknown (a"
+          + " benchmark could not be completed), 130 interrupted."
     })
 final class BenchCommand implements Callable<Integer> {
   private static final Duration LIMIT = Duration.ofHours(2);
@@ -188,9 +190,8 @@ final class BenchCommand implements Callable<Integer> {
       throw new WrongInput(Installation.MISSING);
     }
     if (parts.contains("library") && !buildPeer()) {
-      console.tell(
-          "lab: SOFAJRaft could not be fetched and built, see above; nothing was measured");
-      return Exit.DOES_NOT_HOLD;
+      throw new NoVerdict(
+          "SOFAJRaft could not be fetched and built, see above; nothing was measured");
     }
     if (fetch) {
       // If this fails, the report says what is missing.
@@ -282,8 +283,7 @@ final class BenchCommand implements Callable<Integer> {
         .with(quick ? "quick" : "full", results.toString(), project.histories().toString(), peers())
         .with(parts.stream().distinct().toList());
     if (!run(benchmarks)) {
-      console.tell("lab: a benchmark failed, see above; nothing was written");
-      return Exit.DOES_NOT_HOLD;
+      throw new NoVerdict("a benchmark failed, see above; nothing was written");
     }
     if (out != null || node != null || !quick) {
       keep(results, out == null ? project.privateFolder("bench") : out);

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 public final class SoakFigures {
   private static final String SCHEMA = "understudy-soak-1";
 
-  /** After this number of runs, everything that a subject expects to see must have been seen. */
+  /** After this number of runs, a hope that was never seen makes the verdict unknown. */
   private static final long RUNS_TO_HOPE = 100;
 
   private final List<Subject> subjects;
@@ -94,8 +94,8 @@ public final class SoakFigures {
     failures.add(report);
   }
 
-  /** The hopes that were never seen although there were enough runs. */
-  List<String> neverSeen() {
+  /** The hopes that were never seen although their subject had many runs. */
+  public List<String> neverSeen() {
     List<String> never = new ArrayList<>();
     for (Subject subject : subjects) {
       SortedMap<String, Long> counts = seen.getOrDefault(subject.name(), new TreeMap<>());
@@ -108,12 +108,7 @@ public final class SoakFigures {
     return never;
   }
 
-  /** True if every run kept its promises and all hopes were seen. */
-  public boolean holds() {
-    return failures.isEmpty() && neverSeen().isEmpty();
-  }
-
-  /** The failures, followed by the figures. The last line says whether everything held. */
+  /** The failures, followed by the figures. Each line ends with a line break. */
   public String text(Duration wall) {
     StringBuilder text = new StringBuilder();
     failures.forEach(report -> text.append(report).append("\n\n"));
@@ -130,10 +125,7 @@ public final class SoakFigures {
     });
     passedOver.sentences().forEach(sentence -> text.append(line("%s", sentence)));
     neverSeen().forEach(hope -> text.append(line("NEVER SEEN %s", hope)));
-    return text
-        + (holds()
-            ? "holds: " + worlds + " worlds broke no promise"
-            : "DOES NOT HOLD: " + failures.size() + " of " + worlds + " worlds broke a promise");
+    return text.toString();
   }
 
   public ObjectNode json(Duration wall) {
@@ -145,8 +137,7 @@ public final class SoakFigures {
         .put("worlds", worlds)
         .put("worldsPerSecond", Math.round(perSecond(worlds, wall) * 10) / 10.0)
         .put("simulatedSeconds", seconds(simulated))
-        .put("wallSeconds", seconds(wall))
-        .put("holds", holds());
+        .put("wallSeconds", seconds(wall));
     put(object.putObject("faults"), faults);
     ObjectNode sometimes = object.putObject("seen");
     seen.forEach((subject, counts) -> put(sometimes.putObject(subject), counts));

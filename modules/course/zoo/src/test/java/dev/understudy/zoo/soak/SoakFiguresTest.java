@@ -30,10 +30,9 @@ class SoakFiguresTest {
         new Trace(1, List.of(), 0),
         Duration.ofSeconds(1));
     for (int run = 1; run <= 100; run++) {
-      assertThat(figures.holds()).isTrue();
+      assertThat(figures.neverSeen()).isEmpty();
       figures.add(subject, nothing);
     }
-    assertThat(figures.holds()).isFalse();
     assertThat(figures.text(Duration.ofSeconds(1)))
         .contains("NEVER SEEN replication-quorum: a leader is promoted");
   }

@@ -4,6 +4,7 @@ import dev.understudy.checker.DrillRun;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The immutable violations of a drill. Public reports offer them as a list of sentences, and this
@@ -22,6 +23,11 @@ public final class Objections extends AbstractList<String> {
     return violations instanceof Objections known
         ? known
         : new Objections(violations.stream().map(Objection::broken).toList());
+  }
+
+  /** The violations of several reports, in their order. */
+  public static Objections ofAll(Stream<List<String>> violations) {
+    return new Objections(violations.flatMap(some -> of(some).all.stream()).toList());
   }
 
   /** A copy of the run with one more violation, to whose text the seed is added. */

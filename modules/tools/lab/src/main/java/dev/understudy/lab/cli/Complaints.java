@@ -48,6 +48,10 @@ public final class Complaints implements IParameterExceptionHandler, IExecutionE
       complain(known.get().getMessage());
       return known.get() instanceof WrongInput ? Exit.WRONG_INPUT : Exit.DOES_NOT_HOLD;
     }
+    if (problem instanceof NoVerdict) {
+      complain(Judgement.UNKNOWN.line(problem.getMessage()));
+      return Exit.UNKNOWN;
+    }
     if (problem instanceof NotebookException
         || problem instanceof ExerciseException
         || problem instanceof UnknownAccountException) {

@@ -63,7 +63,8 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "Exit code: 0 the mode kept its promise and the objectives are met, 1 they are not, 2 wrong"
-          + " usage, 3 unknown (the checker gave up), 130 interrupted."
+          + " usage, 3 unknown (the checker gave up, or PostgreSQL failed),"
+          + " 130 interrupted."
     })
 public final class DrillCommand implements Callable<Integer> {
   private static final List<String> MODES =
@@ -158,7 +159,7 @@ public final class DrillCommand implements Callable<Integer> {
         throw new WrongInput(
             "real processes have no seeds: leave out --seeds, --seed and --svg with --processes");
       }
-      warnOfOptionsBut(
+      refuseOptionsBut(
           "--processes", "--vertx-ha", "--kills", "--pauses", "--timeout", "--manager");
       return processes.run(mode, console, output, interruption);
     }
@@ -167,7 +168,7 @@ public final class DrillCommand implements Callable<Integer> {
         throw new WrongInput(
             "a real database has no seeds: leave out --seeds, --seed and --svg with --postgres");
       }
-      warnOfOptionsBut("--postgres", "--failovers", "--data", "--failure");
+      refuseOptionsBut("--postgres", "--failovers", "--data", "--failure");
       Failure kind = EnumNames.named("failure", failure, Failure.values());
       return new PostgresFailovers(console, interruption, postgres)
           .run(mode, kind, output.isJson());
@@ -205,14 +206,16 @@ public final class DrillCommand implements Callable<Integer> {
             runs -> answer(task, assumptions, new DrillReport(runs), clock.elapsed()));
   }
 
-  /** Names the options that were typed, but that a drill with these options does not read. */
-  private void warnOfOptionsBut(String... read) {
+  /** An option that the drill does not read, such as --rto, would seem to have been checked. */
+  private void refuseOptionsBut(String... read) {
     spec.commandLine().getParseResult().matchedOptions().stream()
         .map(option -> option.longestName())
         .filter(name ->
             !List.of(read).contains(name) && !List.of("--mode", "--json").contains(name))
-        .forEach(
-            name -> console.tell("lab: " + name + " has no effect in a drill of real processes"));
+        .findFirst()
+        .ifPresent(name -> {
+          throw new WrongInput(name + " has no effect with " + read[0] + ": leave it out");
+        });
   }
 
   private LongFunction<DrillRun> measured(DrillTask task, FailoverDrill.Protocol protocol) {

@@ -3,6 +3,7 @@ package dev.understudy.lab.drill;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.checker.DrillReport.Distribution;
+import dev.understudy.checker.internal.Objections;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.FileFormat;
 import dev.understudy.lab.cli.Interruption;
@@ -47,7 +48,8 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "",
-      "Exit code: 0 each system kept its promise, 1 one did not, 2 wrong usage, 130 interrupted."
+      "Exit code: 0 each system kept its promise, 1 one did not, 2 wrong usage, 3 unknown (the"
+          + " checker gave up), 130 interrupted."
     })
 public final class SystemsCommand implements Callable<Integer> {
   private static final String SCHEMA = "understudy-systems-1";
@@ -129,12 +131,12 @@ public final class SystemsCommand implements Callable<Integer> {
 
   Judgement answer(List<Measurement> measured) {
     Comparison comparison = new Comparison(measured);
-    List<String> violations =
-        measured.stream().flatMap(one -> one.violations().stream()).toList();
+    Objections violations = Objections.ofAll(measured.stream().map(Measurement::violations));
     long first = seeds.list().get(0);
     List<WeakSpots> spots =
         measured.stream().map(one -> WeakSpots.measure(one.system(), first)).toList();
-    Judgement judgement = output.overall(Judgement.of(violations.isEmpty()));
+    Judgement judgement =
+        output.overall(Judgement.of(!violations.broken().isEmpty(), violations.isEmpty()));
     output.answer(
         () -> json(measured, spots, violations, judgement),
         () -> text(comparison, spots, violations, judgement));
@@ -143,17 +145,20 @@ public final class SystemsCommand implements Callable<Integer> {
   }
 
   private static String text(
-      Comparison comparison, List<WeakSpots> spots, List<String> violations, Judgement judgement) {
+      Comparison comparison, List<WeakSpots> spots, Objections violations, Judgement judgement) {
     StringBuilder text = new StringBuilder(comparison.table().text()).append("\n\n");
     text.append(WeakSpots.table(spots).text()).append("\n\n");
     comparison.notes().forEach(note -> text.append(note).append("\n\n"));
     comparison.differences().forEach(line -> text.append(line).append("\n\n"));
     violations.forEach(violation -> text.append(violation).append('\n'));
+    if (judgement == Judgement.UNKNOWN) {
+      return text + judgement.line("the checker gave up on " + violations.size() + " runs");
+    }
     return text
         + judgement.line(
             violations.isEmpty()
                 ? "each system recovered, and lost only what its settings allow"
-                : violations.size() + " broken promises");
+                : violations.broken().size() + " broken promises");
   }
 
   private static ObjectNode json(

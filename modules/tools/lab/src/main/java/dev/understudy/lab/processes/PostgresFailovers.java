@@ -3,11 +3,11 @@ package dev.understudy.lab.processes;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.checker.Median;
-import dev.understudy.lab.cli.BrokenPromise;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.EnumNames;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Interruption;
+import dev.understudy.lab.cli.NoVerdict;
 import dev.understudy.lab.cli.Progress;
 import dev.understudy.lab.cli.WrongInput;
 import dev.understudy.launch.TemporaryFiles;
@@ -105,7 +105,7 @@ public final class PostgresFailovers {
       return answer(installation.version(), mode, failure, report, json);
     } catch (IOException | SQLException | IllegalStateException failed) {
       interruption.check(); // it may be the reason
-      throw new BrokenPromise("the drill cannot continue: " + failed.getMessage());
+      throw new NoVerdict("the drill cannot continue: " + failed.getMessage());
     } finally {
       end(drill, folder);
       duty.done();

@@ -14,12 +14,12 @@ import java.util.Optional;
 record SoakAnswer(SoakFigures figures, Duration wall, Optional<String> shortfall) {
   Judgement judgement() {
     return Judgement.of(
-        broken() > 0 || lacksHope(), shortfall.isEmpty() && figures.undecided() == 0);
+        broken() > 0,
+        shortfall.isEmpty() && figures.undecided() == 0 && figures.neverSeen().isEmpty());
   }
 
   String text() {
-    String text = figures.text(wall);
-    return text.substring(0, text.lastIndexOf('\n') + 1) + judgement().line(reason());
+    return figures.text(wall) + judgement().line(reason());
   }
 
   ObjectNode json() {
@@ -33,19 +33,16 @@ record SoakAnswer(SoakFigures figures, Duration wall, Optional<String> shortfall
     String worlds = figures.worlds() + " worlds";
     if (broken() > 0) {
       return broken() + " of " + worlds + " broke a promise";
-    } else if (lacksHope()) {
-      return "what must happen in some run was never seen in " + worlds;
     } else if (figures.undecided() > 0) {
       return "the checker gave up on " + figures.undecided() + " of " + worlds;
+    } else if (shortfall.isEmpty() && !figures.neverSeen().isEmpty()) {
+      return worlds + " broke no promise, but an event that they should test never happened: give"
+          + " more --seeds";
     }
     return shortfall.map(why -> why + "; until then ").orElse("") + worlds + " broke no promise";
   }
 
   private long broken() {
     return figures.failures().size() - figures.undecided();
-  }
-
-  private boolean lacksHope() {
-    return figures.failures().isEmpty() && !figures.holds();
   }
 }

@@ -45,9 +45,8 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "",
-      "Exit code: 0 every promise held, 1 one did not, or what is hoped for was never seen, 2 wrong"
-          + " usage, 3 unknown (the time ended before --seeds, or the checker gave up), 130"
-          + " interrupted."
+      "Exit code: 0 every promise held, 1 one did not, 2 wrong usage, 3 unknown (the time ended"
+          + " before --seeds, the checker gave up, or an event was never seen), 130 interrupted."
     })
 public final class SoakCommand implements Callable<Integer> {
   private static final double MOST_MINUTES = 100_000;

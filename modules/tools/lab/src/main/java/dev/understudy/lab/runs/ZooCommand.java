@@ -5,11 +5,11 @@ import dev.understudy.chaos.hunt.Finding;
 import dev.understudy.chaos.hunt.Hunt;
 import dev.understudy.chaos.hunt.Quarry;
 import dev.understudy.lab.cli.AtomicFile;
-import dev.understudy.lab.cli.BrokenPromise;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Folders;
 import dev.understudy.lab.cli.Interruption;
+import dev.understudy.lab.cli.Judgement;
 import dev.understudy.lab.cli.NearMisses;
 import dev.understudy.lab.cli.Stoppable;
 import dev.understudy.lab.cli.WrongInput;
@@ -43,7 +43,11 @@ import picocli.CommandLine.Parameters;
       "An interrupted hunt keeps what it has printed. To trace or draw a run that was found,"
           + " save it with --out, and give its file to ./lab replay with --trace, --svg or --html."
     },
-    footer = {"", "Exit code: 0 all were caught, 1 one was not, 2 wrong usage, 130 interrupted."})
+    footer = {
+      "",
+      "Exit code: 0 all were caught, 1 a correct class broke a promise, 2 wrong usage, 3 unknown (a"
+          + " twin was not caught within --seeds), 130 interrupted."
+    })
 public final class ZooCommand implements Callable<Integer> {
   private static final int MOST_SEEDS = 1_000_000; // the next search begins with a later seed
   private static final long LOOK_UP_EVERY_MILLIS = 100;
@@ -108,8 +112,9 @@ public final class ZooCommand implements Callable<Integer> {
     }
     List<Long> reported = Canary.reported();
     if (!reported.equals(Canary.planted())) {
-      throw new BrokenPromise("the canary was to be reported with the seeds " + Canary.planted()
-          + ", but it was with " + reported + ": no other report can be trusted");
+      throw new IllegalStateException(
+          "the canary was to be reported with the seeds " + Canary.planted() + ", but it was with "
+              + reported + ": no other report can be trusted");
     }
     console.tell("zoo: the canary was reported with each of its planted seeds");
     ExecutorService pool = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
@@ -127,6 +132,7 @@ public final class ZooCommand implements Callable<Integer> {
       List<Exhibit> wanted, List<Future<Quarry>> hunts, ZooAnswer answer, Stoppable stoppable)
       throws InterruptedException {
     int caught = 0;
+    boolean isSoundBroken = false;
     for (int i = 0; i < wanted.size(); i++) {
       console.tell(
           "zoo: hunting " + wanted.get(i).number() + ", " + (i + 1) + " of " + wanted.size());
@@ -138,9 +144,10 @@ public final class ZooCommand implements Callable<Integer> {
       console.answer(answer.hunted(quarry.get()));
       quarry.get().finding().ifPresent(this::keep);
       caught += quarry.get().isCaught() ? 1 : 0;
+      isSoundBroken |= !quarry.get().soundBroke().isEmpty();
     }
     console.answer(answer.end(caught));
-    return Exit.of(caught == wanted.size());
+    return Judgement.of(isSoundBroken, caught == wanted.size()).exit();
   }
 
   private static Optional<Quarry> await(Future<Quarry> hunt, Stoppable stoppable)

@@ -41,6 +41,14 @@ class ComplaintsTest extends InEmptyProject {
   }
 
   @Test
+  @DisplayName("A check that could not be completed is unknown, and no broken promise")
+  void noVerdict() {
+    var result = failingWith(new NoVerdict("a benchmark failed"));
+    assertThat(result.status()).isEqualTo(Exit.UNKNOWN);
+    assertThat(result.err()).contains("unknown: a benchmark failed");
+  }
+
+  @Test
   @DisplayName("Too little memory is told in one line, wherever it was noticed")
   void memory() {
     OutOfMemoryError full = new OutOfMemoryError("Java heap space");

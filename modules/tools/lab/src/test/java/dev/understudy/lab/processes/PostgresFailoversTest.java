@@ -29,6 +29,8 @@ class PostgresFailoversTest {
     "drill --failovers 3, add --postgres",
     "drill --postgres --failovers 0, give 1 to 1000",
     "drill --postgres --mode quorum, give --mode async or --mode sync",
+    "drill --postgres --rto 1s, --rto has no effect with --postgres",
+    "drill --processes --rpo 0, --rpo has no effect with --processes",
     "drill --postgres --seed 1, leave out --seeds",
   })
   void refuses(String line, String advice) {

@@ -113,7 +113,7 @@ class SoakOffloadTest extends InEmptyProject {
         7);
     soak.run(() -> false);
     assertThat(soak.figures().text(Duration.ZERO))
-        .containsPattern("SoakOffloadTest.java:\\d+: java.lang.NumberFormatException.*\nholds");
+        .containsPattern("SoakOffloadTest.java:\\d+: java.lang.NumberFormatException");
     assertThat(soak.figures().json(Duration.ZERO).path("passedOver")).hasSize(1);
   }
 

@@ -52,8 +52,7 @@ class SoakTest extends InEmptyProject {
     String text = figures.text(Duration.ofSeconds(2));
     assertThat(text)
         .contains("seeds      2 complete, from 1 on", "worlds     " + worlds + ", " + worlds / 2.0)
-        .contains("replication-quorum: ", "a write is acknowledged ")
-        .endsWith("holds: " + worlds + " worlds broke no promise");
+        .contains("replication-quorum: ", "a write is acknowledged ");
     assertThat(folder).isEmptyDirectory();
   }
 
@@ -66,7 +65,7 @@ class SoakTest extends InEmptyProject {
         soak(List.of(twin), List.of(), so -> so.failures().isEmpty() && so.worlds() < 60);
     assertThat(figures.failures())
         .hasSize(1); // each one more takes hundreds of runs to be made small
-    assertThat(figures.holds()).isFalse();
+    assertThat(figures.failures()).isNotEmpty();
     String report = figures.failures().get(0);
     assertThat(report)
         .containsPattern("^R[12] what (was|is) acknowledged")
@@ -77,7 +76,6 @@ class SoakTest extends InEmptyProject {
     assertThat(Path.of(kept.toString().replace(".jsonl", ".svg"))).isRegularFile();
     var replayed = lab.call("replay", kept.toString());
     assertThat(replayed.status()).as("the sound replicas hold").isEqualTo(Exit.HOLDS);
-    assertThat(figures.text(Duration.ofSeconds(1))).contains("DOES NOT HOLD: ");
   }
 
   @Test

@@ -155,14 +155,15 @@ class SoakVerdictsTest {
   }
 
   @Test
-  @DisplayName("What must happen in some run, and never does, fails the soak")
+  @DisplayName("An event that never happens makes the verdict unknown, and blames no code")
   void neverSeen() {
     Result result = soak("--seeds 100", new Idle("hopeful", List.of("it snows"), () -> {}));
     assertThat(result.out()).contains("NEVER SEEN hopeful: it snows");
     assertEnds(
         result,
-        Exit.DOES_NOT_HOLD,
-        "DOES NOT HOLD: what must happen in some run was never seen in 100 worlds");
+        Exit.UNKNOWN,
+        "unknown: 100 worlds broke no promise, but an event that they should test never happened:"
+            + " give more --seeds");
   }
 
   @Test

@@ -95,7 +95,8 @@ class ZooCommandTest extends InEmptyProject {
 
   @Test
   @Tag("thorough")
-  @DisplayName("A twin that nobody catches is said in its line, and the exit code is 1")
+  @DisplayName(
+      "A twin that nobody catches is said in its line, and only a failing correct class exits with 1")
   void notCaught() {
     Exhibit one = Lessons.twins().get(0);
     Exhibit sound = new Exhibit(
@@ -108,10 +109,21 @@ class ZooCommandTest extends InEmptyProject {
         one.sound(),
         one.sound(),
         one.draw());
-    assertThat(call(List.of(sound), "--seeds", "2")).isEqualTo(Exit.DOES_NOT_HOLD);
+    assertThat(call(List.of(sound), "--seeds", "2")).isEqualTo(Exit.UNKNOWN);
     assertThat(screen.out())
         .contains("NOT CAUGHT: 0 of 9 searches found it")
         .endsWith("0 of 1 caught\n");
+    Exhibit broken = new Exhibit(
+        one.number(),
+        one.twin(),
+        one.variant(),
+        one.invariant(),
+        one.fault(),
+        one.source(),
+        one.broken(),
+        one.broken(),
+        one.draw());
+    assertThat(call(List.of(broken))).isEqualTo(Exit.DOES_NOT_HOLD);
   }
 
   @Test
