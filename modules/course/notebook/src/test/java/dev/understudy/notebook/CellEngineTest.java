@@ -61,6 +61,14 @@ public class CellEngineTest {
   }
 
   @Test
+  @DisplayName("A class of a cell has a class file, as MachineChaos needs it")
+  void classFile() {
+    run("record Toy() {}");
+    run("var toyFile = \"/\" + Toy.class.getName().replace('.', '/') + \".class\";");
+    assertThat(run("Toy.class.getResourceAsStream(toyFile).read()")).isEqualTo(text("" + 0xCA));
+  }
+
+  @Test
   @DisplayName("What a cell declares is there for the next, and may be declared anew")
   void declarationsLive() {
     run("record Point(int x) {}\nsealed interface S { record A() implements S {} }");

@@ -29,7 +29,8 @@ import org.objectweb.asm.Type;
  * given order, and notes what it reads from outside. Libraries are shared, and have no probes.
  *
  * <p>The classes around the machine's supplier are the <i>tests</i>. Their static initializers may
- * start servers or read options, so their static fields are copied from the originals instead.
+ * start servers or read options, so their static fields are copied from the originals instead. So
+ * are the variables of other classes that they use, such as those of a notebook.
  */
 final class ProbedClasses extends ClassLoader {
   private static final Pattern HASHED = Pattern.compile("java\\.util\\.((Identity|Weak)?HashMap"
@@ -151,18 +152,22 @@ final class ProbedClasses extends ClassLoader {
     }
   }
 
-  private void useStatic(String member, Class<?> caller) throws ReflectiveOperationException {
+  private void useStatic(String owner, String member, Class<?> caller)
+      throws ReflectiveOperationException {
     if (!areTestsInitialized && !isTest(getParent().loadClass(caller.getName()))) {
       initializeTests();
     }
-    if (!usedStatics.add(member)) {
+    if (!usedStatics.add(owner + "." + member)) {
       return;
     }
-    for (Class<?> test : tests) {
-      for (Field field : test.getDeclaredFields()) {
-        if (field.getName().equals(member) && Modifier.isStatic(field.getModifiers())) {
+    for (Class<?> type = getParent().loadClass(owner);
+        type != null && isOfApplication(type);
+        type = type.getSuperclass()) {
+      for (Field field : type.getDeclaredFields()) {
+        boolean isCopied = isTest(type) || !Modifier.isFinal(field.getModifiers());
+        if (field.getName().equals(member) && Modifier.isStatic(field.getModifiers()) && isCopied) {
           field.setAccessible(true);
-          counterparts.fieldOf(test, member).set(null, counterparts.of(field.get(null)));
+          counterparts.fieldOf(type, member).set(null, counterparts.of(field.get(null)));
         }
       }
     }
@@ -178,10 +183,11 @@ final class ProbedClasses extends ClassLoader {
           .reads.putIfAbsent(method, "calls " + what + " in line " + line);
     }
 
-    /** Comes before each use of a static field or method of a test. */
-    public static void useStatic(String member, Class<?> caller, String method, int line)
+    /** Comes before each use of a test's static field or method, and of any static field by a test. */
+    public static void useStatic(
+        String owner, String member, Class<?> caller, String method, int line)
         throws ReflectiveOperationException {
-      ((ProbedClasses) caller.getClassLoader()).useStatic(member, caller);
+      ((ProbedClasses) caller.getClassLoader()).useStatic(owner, member, caller);
     }
 
     /** A sorted view of a hash collection; any other value as it is. */

@@ -107,8 +107,9 @@ final class Probes extends MethodVisitor {
 
   @Override
   public void visitFieldInsn(int opcode, String owner, String name, String types) {
-    if (opcode == GETSTATIC || opcode == PUTSTATIC) {
-      reportIfOfTest(owner, name);
+    if ((opcode == GETSTATIC || opcode == PUTSTATIC)
+        && (tests.contains(owner) || tests.contains(type.getInternalName()))) {
+      reportStatic(owner, name);
     }
     super.visitFieldInsn(opcode, owner, name, types);
   }
@@ -116,8 +117,8 @@ final class Probes extends MethodVisitor {
   @Override
   public void visitMethodInsn(
       int opcode, String owner, String name, String types, boolean isInterface) {
-    if (opcode == INVOKESTATIC) {
-      reportIfOfTest(owner, name + types);
+    if (opcode == INVOKESTATIC && tests.contains(owner)) {
+      reportStatic(owner, name + types);
     }
     reportIfOutside(owner, name, types);
     if (opcode != INVOKESPECIAL && WALK.matcher(owner + "." + name + types).matches()) {
@@ -157,11 +158,11 @@ final class Probes extends MethodVisitor {
     }
   }
 
-  private void reportIfOfTest(String owner, String member) {
-    if (tests.contains(owner)) {
-      super.visitLdcInsn(member);
-      callHook("useStatic", "(Ljava/lang/String;Ljava/lang/Class;Ljava/lang/String;I)V");
-    }
+  private void reportStatic(String owner, String member) {
+    super.visitLdcInsn(Type.getObjectType(owner).getClassName());
+    super.visitLdcInsn(member);
+    callHook(
+        "useStatic", "(Ljava/lang/String;Ljava/lang/String;Ljava/lang/Class;Ljava/lang/String;I)V");
   }
 
   /** Only the last two arguments are within reach on the stack, and the JDK has its collections there. */

@@ -166,6 +166,8 @@ class ArgumentsTest {
   void staticFields() {
     SHELF.add("book 1");
     chaos(() -> new Library(List.of(new Book(SHELF.getFirst(), Term.FIXED)))).run(SEEDS);
+    Catalogue.term = Term.OPEN;
+    readsDate(chaos(() -> new Library(2, Catalogue.term)));
     var dated = chaos(() -> new Library(2, Term.FIXED) {
       @Override
       public Integer apply(Loan loan) {
@@ -192,16 +194,18 @@ class ArgumentsTest {
   }
 
   static final class Catalogue {
-    static int books;
+    static final List<String> TITLES = new ArrayList<>();
+    static Term term;
   }
 
   @Test
   @DisplayName("A copy that answers otherwise than the original proves nothing")
   void otherAnswers() {
-    Catalogue.books = 2;
+    Catalogue.TITLES.addAll(List.of("book 0", "book 1"));
     long marker = 0; // no other supplier captures a long
-    assertThatThrownBy(() ->
-            chaos(() -> new Library(Catalogue.books + (int) marker, Term.OPEN)).run(SEEDS))
+    assertThatThrownBy(() -> chaos(
+                () -> new Library(Catalogue.TITLES.size() + (int) marker, Term.OPEN))
+            .run(SEEDS))
         .hasMessageContainingAll("could not be checked", "a refusal in a copy of it");
   }
 }

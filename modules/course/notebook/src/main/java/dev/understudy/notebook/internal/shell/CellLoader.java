@@ -1,5 +1,7 @@
 package dev.understudy.notebook.internal.shell;
 
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -26,7 +28,7 @@ public final class CellLoader extends ClassLoader implements LoaderDelegate {
   /** {@code REPL.$JShell$11}, then {@code REPL.$JShell$11B}, {@code REPL.$JShell$11C}, … */
   private static final Pattern VERSIONED = Pattern.compile("(REPL\\.\\$JShell\\$\\d+)[A-Z]*");
 
-  private final Map<String, byte[]> notYetDefined = new ConcurrentHashMap<>();
+  private final Map<String, byte[]> classFiles = new ConcurrentHashMap<>(); // by fileOf
   private final Map<String, Class<?>> newest = new HashMap<>(); // by the name of the first version
   private final List<String> lostValues = new ArrayList<>();
 
@@ -38,7 +40,7 @@ public final class CellLoader extends ClassLoader implements LoaderDelegate {
   @Override
   public void load(ClassBytecodes[] classes) throws ClassInstallException {
     for (ClassBytecodes one : classes) {
-      notYetDefined.put(one.name(), CellWeaver.weave(one.bytecodes()));
+      classFiles.put(fileOf(one.name()), CellWeaver.weave(one.bytecodes()));
     }
     List<Boolean> loaded = new ArrayList<>();
     try {
@@ -118,12 +120,23 @@ public final class CellLoader extends ClassLoader implements LoaderDelegate {
     if (loaded != null) {
       return loaded;
     }
-    byte[] bytes = notYetDefined.remove(name);
+    byte[] bytes = classFiles.get(fileOf(name));
     if (bytes == null) {
       throw new ClassNotFoundException(
           name + " is neither on the class path nor declared in a cell");
     }
     return defineClass(name, bytes, 0, bytes.length);
+  }
+
+  /** Also the class file of a cell's class, which a chaos test of a state machine reads. */
+  @Override
+  public InputStream getResourceAsStream(String name) {
+    byte[] bytes = classFiles.get(name);
+    return bytes == null ? super.getResourceAsStream(name) : new ByteArrayInputStream(bytes);
+  }
+
+  private static String fileOf(String className) {
+    return className.replace('.', '/') + ".class";
   }
 
   @Override
