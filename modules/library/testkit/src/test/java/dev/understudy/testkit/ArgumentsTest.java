@@ -145,10 +145,10 @@ class ArgumentsTest {
   void sameAnswers() {
     char marker = "x".charAt(0); // only these two capture a char
     var quiet = chaos(() -> new Desk(_ -> marker));
-    var timed = chaos(() -> new Desk(_ -> System.nanoTime() == 0 ? 0 : marker));
+    var timed = chaos(() -> new Desk(_ -> Math.random() < 2 ? marker : 0));
     for (var chaos : List.of(quiet, timed)) {
       assertThatThrownBy(() -> chaos.run(SEEDS))
-          .hasMessageContainingAll("System.nanoTime", "may come from another supplier");
+          .hasMessageContainingAll("Math.random", "may come from another supplier");
     }
   }
 
