@@ -18,7 +18,6 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -36,7 +35,7 @@ final class Counterparts {
   private record Part(int index) implements Serializable {}
 
   private final ProbedClasses classes;
-  private final Map<Object, Object> copies = new IdentityHashMap<>();
+  private final IdentityHashMap<Object, Object> copies = new IdentityHashMap<>();
 
   Counterparts(ProbedClasses classes) {
     this.classes = classes;
@@ -179,9 +178,11 @@ final class Counterparts {
   }
 
   /** Serialization rebuilds any collection of the JDK with its class, its order and its comparator. */
+  @SuppressWarnings("ReferenceEquality") // a part that needs no copy is its own counterpart
   private Object ofLibrary(Object original) throws ReflectiveOperationException {
     if (original instanceof Optional<?> optional) {
-      return Optional.ofNullable(of(optional.orElse(null)));
+      Object value = optional.orElse(null);
+      return of(value) == value ? optional : Optional.of(of(value));
     } else if (!(original instanceof Serializable)) {
       return original;
     }
