@@ -1,5 +1,6 @@
 package dev.understudy.testkit;
 
+import static java.time.ZoneOffset.UTC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -21,9 +22,10 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** The check for clocks reaches a machine, whatever its constructor takes. */
+@SuppressWarnings({"TimeInStaticInitializer", "UnnecessaryLambda"}) // what the check must cope with
 class ArgumentsTest {
   private static final int SEEDS = Integer.getInteger("understudy.arguments.seeds", 1);
-  private static final int THIS_YEAR = LocalDate.now().getYear();
+  private static final int THIS_YEAR = LocalDate.now(UTC).getYear();
   private static final List<String> SHELF = new ArrayList<>();
 
   private final List<Book> ownBooks = List.of(new Book("book 1", Term.OPEN));
@@ -69,7 +71,7 @@ class ArgumentsTest {
       if (!terms.containsKey(loan.title())) {
         throw new IllegalArgumentException("no such book");
       }
-      return terms.get(loan.title()) == Term.OPEN ? LocalDate.now().getYear() : 2000;
+      return terms.get(loan.title()) == Term.OPEN ? LocalDate.now(UTC).getYear() : 2000;
     }
 
     @Override
@@ -156,7 +158,7 @@ class ArgumentsTest {
   @DisplayName("A lambda that the constructor gets is checked too, also one from outside")
   void lambdas() {
     chaos(() -> new Desk(loan -> loan.title().length())).run(SEEDS);
-    readsDate(chaos(() -> new Desk(_ -> LocalDate.now().getYear())));
+    readsDate(chaos(() -> new Desk(_ -> LocalDate.now(UTC).getYear())));
     Callable<LocalDate> today = LocalDate::now;
     readsDate(chaos(() -> new Desk(_ -> today == null ? 0 : 1)));
   }
