@@ -63,6 +63,11 @@ final class LogLimit {
     return Optional.ofNullable(cause);
   }
 
+  /** Why leases are refused too. Their renewals are few, so they go on while the heap has room. */
+  Optional<String> causeForLeases() {
+    return cause().filter(any -> raft.snapshots.appliedBytes() >= shareOfHeap() / 2 * 3);
+  }
+
   /** A refusal is an entry too, so clients that keep trying would fill the heap. */
   boolean hasRoomForRefusal() {
     return cause == null || refusalBytes < Math.min(MAX_BYTES, shareOfHeap()) / REFUSAL_SHARE;

@@ -87,9 +87,10 @@ final class Requests {
       if (!isForLease(request)) {
         request = raft.releases.admit(request);
         isReadOnly = raft.machine.isReadOnly(request);
-        objection = isReadOnly
-            ? Optional.empty()
-            : raft.logLimit.cause().map(why -> "the command is refused, because " + why);
+      }
+      if (!isReadOnly) {
+        objection = (isForLease(sent) ? raft.logLimit.causeForLeases() : raft.logLimit.cause())
+            .map(why -> "the command is refused, because " + why);
       }
     } catch (RefusedException unreadable) {
       objection = Optional.of(unreadable.getMessage());

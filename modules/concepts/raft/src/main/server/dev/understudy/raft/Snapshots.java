@@ -71,6 +71,10 @@ final class Snapshots {
     raft.logLimit.onApplied(request, bytes);
   }
 
+  long appliedBytes() {
+    return appliedBytes;
+  }
+
   void countInConvoy(int commands) {
     inConvoys += commands;
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.TypeRules;
 import dev.understudy.cluster.fault.Fault;
@@ -357,6 +358,23 @@ class ReadBackScenarioTest {
     heapBytes = 1 << 20;
     restart("athens");
     assertThat(machines.get("athens").all).as("a replay has no limit").containsKey("ballast");
+  }
+
+  @Test
+  @DisplayName("Renewals of a lease outlast the commands, but do not fill the heap")
+  void leases() {
+    heapBytes = 24 << 20;
+    start(Pages::new, "athens");
+    fill(2);
+    assertThat(failureOfWrite()).isExactlyInstanceOf(RefusedException.class);
+    Client holder = cluster.client("holder");
+    String value = "x".repeat(900);
+    int renewals = 0;
+    while (renewals < 2000
+        && cluster.await(holder.compareAndSet("job", null, value)).isOk()) {
+      renewals++;
+    }
+    assertThat(renewals).isBetween(1, 600);
   }
 
   @Test
