@@ -6,6 +6,7 @@ import dev.understudy.cluster.internal.node.NodeCore;
 import dev.understudy.replication.Entry;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -99,9 +100,8 @@ final class LogClock {
   /** A reply that took long would agree with almost any clock. */
   private void onTimeReply(String peer, TimeReply reply) {
     long now = monotonicMillis();
-    if (askedMillis.get(peer) instanceof Long asked
-        && asked == reply.askedMillis()
-        && now - asked < INTERVAL_MILLIS) {
+    long asked = reply.askedMillis();
+    if (Objects.equals(askedMillis.get(peer), asked) && now - asked < INTERVAL_MILLIS) {
       witnesses.put(peer, new Witness(reply.epochMillis() - now, reply.epochMillis() - asked));
     }
   }

@@ -335,7 +335,7 @@ class AccessibilityBrowserTest {
         new SuiteVerdict.Test("One leader", "a", SuiteVerdict.Result.FAILED, Optional.of(failure));
     SuiteVerdict verdict = new SuiteVerdict(List.of(test), List.of(), "");
     Grades grades =
-        new Grades(List.of(new Grades.Grade(exercise, verdict, "Voter.java", List.of())));
+        new Grades(List.of(new Grades.Grade(exercise, verdict, "Voter.java", List.of(), true)));
     Feedback.in(folder.resolve("feedback"))
         .write(new SubmissionGrades(
             List.of("pat"), List.of(grades), List.of(), List.of(List.of()), List.of()));
