@@ -4,7 +4,6 @@ import dev.understudy.checker.DrillReport;
 import dev.understudy.checker.DrillReport.Distribution;
 import dev.understudy.checker.DrillRun;
 import dev.understudy.checker.History;
-import dev.understudy.checker.internal.Objections;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent.FaultBegan;
 import dev.understudy.cluster.trace.TraceEvent.RoleChanged;
@@ -130,8 +129,7 @@ public record Measurement(RealSystem system, List<Run> crashes, List<Run> partit
 
   /** The broken promises of all runs, and the checks that gave up, in words. */
   public List<String> violations() {
-    return Objections.ofAll(
-        Stream.of(crashes, partitions).map(runs -> report(runs).violations()));
+    return report(Stream.concat(crashes.stream(), partitions.stream()).toList()).violations();
   }
 
   private static DrillReport report(List<Run> runs) {
