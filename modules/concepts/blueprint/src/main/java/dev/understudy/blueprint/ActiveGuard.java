@@ -8,10 +8,14 @@ import dev.understudy.activeactive.Dot;
 import dev.understudy.activeactive.HybridTime;
 import dev.understudy.activeactive.Version;
 import dev.understudy.activeactive.VersionVector;
+import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.internal.control.EngineAccess;
 import dev.understudy.replication.Entry;
 import dev.understudy.storage.Command;
+import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
@@ -26,8 +30,14 @@ final class ActiveGuard extends LineageGuard {
 
   private static final String LINEAGE = Lineage.CLIENT + " ";
 
+  /** How long after its start a member lets clients wait for the values of its backup. */
+  private static final Duration MAX_WAIT = Duration.ofSeconds(1);
+
   private final Supplier<VersionVector> known;
   private final Consumer<Update> store;
+  private List<Entry> restored;
+  private Duration waitsUntil;
+  private final Set<String> peersWithoutMore = new TreeSet<>(); // volatile: of the backup's values
   private boolean hasMetPeer; // volatile: one with the same lineage, since the start
 
   ActiveGuard(ActiveReplica member, Supplier<VersionVector> known, Consumer<Update> store) {
@@ -36,23 +46,42 @@ final class ActiveGuard extends LineageGuard {
     this.store = store;
   }
 
-  /** A member that lost its disk asks its peers: the backup has keys that were deleted since. */
+  /** A member that lost its disk asks its peers first: the backup has keys that were deleted since. */
   void start(List<Entry> restored) {
+    this.restored = restored;
+    waitsUntil = node.now().plus(MAX_WAIT);
     start(restored, !known.get().equals(VersionVector.EMPTY), () -> {
       if (!restored.isEmpty() && !own().isBackup()) {
         adopt(Lineage.of(restored));
       }
       if (node.disk() == 1 || node.peers().isEmpty()) {
-        restore(restored.stream()
-            .skip(1)
-            .map(entry -> (Command.Put) entry.request().command())
-            .toList());
+        restore();
       }
     });
   }
 
+  /** True if these writes began with a backup, and lack some of its values. */
+  static boolean lacksValues(VersionVector writes) {
+    return writes.last(RESTORED) < lineageIn(writes).entries() - 1;
+  }
+
+  /** If all members have lost their disks, nobody can give the values, and each needs the backup. */
+  private void restoreIfNobodyCan(String peer, VersionVector ofPeer) {
+    if (!restored.isEmpty()
+        && lacksValues(known.get())
+        && ofPeer.last(RESTORED) <= known.get().last(RESTORED)
+        && peersWithoutMore.add(peer)
+        && peersWithoutMore.containsAll(node.peers())) {
+      restore();
+    }
+  }
+
   /** Goes on after the values that the log has, so a restart brings nothing back. */
-  private void restore(List<Command.Put> values) {
+  private void restore() {
+    List<Command.Put> values = restored.stream()
+        .skip(1)
+        .map(entry -> (Command.Put) entry.request().command())
+        .toList();
     int done = (int) known.get().last(RESTORED);
     VersionVector mark = done < values.size() ? markOf(values) : VersionVector.EMPTY;
     for (; done < values.size(); done++) {
@@ -110,6 +139,12 @@ final class ActiveGuard extends LineageGuard {
         return null;
       }
       hasMetPeer = true;
+      restoreIfNobodyCan(from, sync.known());
+    }
+    if (message instanceof Request
+        && node.now().compareTo(waitsUntil) < 0
+        && lacksValues(known.get())) {
+      return null; // the client asks again
     }
     if (message instanceof Update update) {
       if (!lineageIn(update.since()).equals(own())) {

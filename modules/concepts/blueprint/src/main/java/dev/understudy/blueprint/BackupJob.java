@@ -99,6 +99,10 @@ final class BackupJob extends Node {
       throw new IllegalStateException("no backup was made, because none of " + members
           + " answered: repair the cluster, and try again");
     }
+    if (ActiveGuard.lacksValues(known)) {
+      throw new IllegalStateException("no backup was made, because the members that answered lack"
+          + " values of the backup with which they began: start all members, and try again");
+    }
     SortedMap<String, Long> counts = new TreeMap<>();
     known
         .numbers()

@@ -126,14 +126,14 @@ public final class BlueprintBackups {
       if (!takesOver) {
         owner.check(link -> unnamed.isOf(merged, link));
       }
-      return writeFull(cluster, owner, merged, Optional.empty());
+      return writeFull(cluster, owner, merged, Optional.empty(), List.of());
     }
     Tip tip = tip();
     MemberReading member = tip.read(cluster, clock, true);
     if (!takesOver) {
       owner.check(link -> unnamed.isOf(member, link));
     } else if (owner.changes()) {
-      return writeFull(cluster, owner, member.content(), member.end());
+      return writeFull(cluster, owner, member.content(), member.end(), List.of());
     }
     Optional<String> gap = Optional.empty();
     try {
@@ -142,7 +142,10 @@ public final class BlueprintBackups {
       boolean hasWrites = member.end().filter(LinkEnd::hasChanged).isPresent();
       gap = Optional.of(refused.getMessage()).filter(any -> hasWrites && !tip.equals(Tip.NONE));
     }
-    Link backup = writeFull(cluster, owner, member.content(), member.end());
+    List<Commit> doubt = member.forked().isEmpty()
+        ? List.of()
+        : SplitBrain.doubtAbout(tip.link(), vault, member.forked());
+    Link backup = writeFull(cluster, owner, member.content(), member.end(), doubt);
     gap.ifPresent(reason -> System.getLogger(Blueprint.class.getName())
         .log(
             System.Logger.Level.WARNING,
@@ -260,13 +263,17 @@ public final class BlueprintBackups {
 
   /** Its records come after all others, so that a number names one point even after a restore. */
   private Link writeFull(
-      Cluster cluster, VaultOwner owner, BackupContent content, Optional<LinkEnd> end) {
+      Cluster cluster,
+      VaultOwner owner,
+      BackupContent content,
+      Optional<LinkEnd> end,
+      List<Commit> doubt) {
     long record = Backups.of(vault, clock).list().links().stream()
         .mapToLong(link -> link.manifest().to().lsn() + 1)
         .reduce(content.index(), Math::max);
     Clock date = end.map(LinkEnd::clock).orElse(Clock.fixed(clock.instant(), ZoneOffset.UTC));
     LinkFiles snapshot = LinkFiles.of(system, record, date, content);
-    LinkFiles files = end.map(it -> snapshot.with(List.of(), it.commit()))
+    LinkFiles files = end.map(it -> snapshot.with(doubt, it.commit()))
         .orElse(snapshot)
         .madeBy(owner.claim(record, date.instant()));
     Backups backups = Backups.of(vault, date);

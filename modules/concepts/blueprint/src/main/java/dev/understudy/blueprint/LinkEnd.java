@@ -104,7 +104,7 @@ record LinkEnd(Position position, boolean hasChanged, long millis, boolean clock
     return Math.abs(one - other) <= LogClock.MAX_SKEW_MILLIS;
   }
 
-  private static Commit note(long time, String text) {
+  static Commit note(long time, String text) {
     return new Commit(time, CLIENT, 1, new Command.Get(text));
   }
 }

@@ -26,11 +26,13 @@ import java.util.stream.IntStream;
  * @param content null unless it was asked for
  * @param end empty if the member is not that of a blueprint
  * @param writes those after the position that was asked for; empty if its log does not have that
+ * @param forked in that case all its writes, if the content was asked for
  */
 record MemberReading(
     BackupContent content,
     Optional<LinkEnd> end,
     Optional<List<Commit>> writes,
+    List<Commit> forked,
     boolean isMachine) {
 
   /**
@@ -85,13 +87,15 @@ record MemberReading(
       long answered) {
     BackupContent content = withContent ? BackupContent.of(member) : null;
     if (!(member instanceof ElectedReplica elected)) {
-      return new MemberReading(content, Optional.empty(), Optional.empty(), false);
+      return new MemberReading(content, Optional.empty(), Optional.empty(), List.of(), false);
     }
     RecordingStore store = elected.stores.recording();
+    Optional<List<Commit>> writes = archived.flatMap(store::writesAfter);
     return new MemberReading(
         content,
         Optional.of(LinkEnd.of(store, asked, answered)),
-        archived.flatMap(store::writesAfter),
+        writes,
+        withContent && archived.isPresent() && writes.isEmpty() ? store.writesFrom(0) : List.of(),
         elected.stores.latest().isPresent());
   }
 

@@ -174,13 +174,16 @@ final class RecordingStore implements ReplicatedStore {
     boolean isOwn = from.writes() < writes.size()
         ? writes.get(from.writes()).hashBefore() == from.hash()
         : from.equals(position());
-    return isOwn
-        ? Optional.of(writes.subList(from.writes(), writes.size()).stream()
-            .map(Write::request)
-            .filter(store::isWrite)
-            .map(RecordingStore::commitOf)
-            .toList())
-        : Optional.empty();
+    return isOwn ? Optional.of(writesFrom(from.writes())) : Optional.empty();
+  }
+
+  /** The writes after this number of them. */
+  List<Commit> writesFrom(int first) {
+    return writes.subList(first, writes.size()).stream()
+        .map(Write::request)
+        .filter(store::isWrite)
+        .map(RecordingStore::commitOf)
+        .toList();
   }
 
   // Sessions

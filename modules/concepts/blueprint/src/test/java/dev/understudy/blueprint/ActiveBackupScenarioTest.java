@@ -99,6 +99,28 @@ class ActiveBackupScenarioTest {
 
   @ParameterizedTest
   @MethodSource("dev.understudy.blueprint.ActiveActiveScenarioTest#strategies")
+  @DisplayName("If all members lose their disks, they begin with their backup again")
+  void allDisksLost(ConflictStrategy conflicts) {
+    try (Cluster cluster = LED.start(Cluster.simulated(1), "a")) {
+      cluster.await(cluster.client("alice").put("toy", "bear"));
+      backups.full(cluster);
+    }
+    try (Cluster cluster = restore(Blueprint.activeActive(conflicts))) {
+      backups.takeOver(cluster);
+      cluster.members().forEach(cluster::crash);
+      cluster.members().forEach(cluster::loseDisk);
+      cluster.restart("a");
+      assertThatThrownBy(() -> backups.full(cluster)).hasMessageContaining("start all members");
+      cluster.crash("a");
+      cluster.members().forEach(cluster::restart);
+      assertThat(cluster.await(cluster.client("bob").get("toy"))).isEqualTo(Outcome.ok("bear"));
+      backups.full(cluster);
+    }
+    assertThat(restored(LED, "toy")).isEqualTo(Outcome.ok("bear"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.understudy.blueprint.ActiveActiveScenarioTest#strategies")
   @DisplayName("A restored key stays deleted through restarts, a lost disk and the next backup")
   void noResurrection(ConflictStrategy conflicts) {
     try (Cluster cluster = LED.start(Cluster.simulated(1), "a", "b", "c")) {

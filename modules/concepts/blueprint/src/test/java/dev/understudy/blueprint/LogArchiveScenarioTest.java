@@ -27,6 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -173,6 +174,37 @@ class LogArchiveScenarioTest {
     backups.log(cluster);
     assertThatThrownBy(() -> backups.before(Diary.writeOf("owl").or(Diary.writeOf("yak"))))
         .hasMessageContainingAll("just before 000003-full", "may be missing", "toIndex(");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"KEYS, true", "KEYS, false", "MACHINE, true", "MACHINE, false"})
+  @DisplayName("The times of a lost archive are refused if the next leader was already writing")
+  void twoLeaders(Diary diary, boolean overlaps) {
+    start(diary.design(Mode.ASYNC));
+    diary.write(cluster, "1");
+    backups.full(cluster);
+    Client bob = cluster.client("bob");
+    cluster.partition("c alice", "a b bob storage");
+    cluster.runFor(SECOND.multipliedBy(3));
+    if (overlaps) {
+      assertThat(cluster.await(diary.append(bob, "new"))).isPresent();
+    }
+    diary.write(cluster, "lost");
+    Restore then = now();
+    backups.log(cluster);
+    cluster.crash("c");
+    cluster.heal();
+    diary.write(cluster, "2");
+    backups.full(cluster);
+    diary.write(cluster, "3");
+    Restore later = now();
+    backups.log(cluster);
+    if (overlaps) {
+      assertThatThrownBy(() -> diary.at(then)).hasMessageContaining("Two leaders");
+    } else {
+      assertThat(diary.at(then)).isEqualTo("1lost");
+    }
+    assertThat(diary.at(later)).isEqualTo(overlaps ? "1new23" : "123");
   }
 
   @Test
