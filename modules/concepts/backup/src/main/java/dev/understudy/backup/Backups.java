@@ -119,6 +119,7 @@ public final class Backups {
       return Future.<Void>succeededFuture()
           .compose(now -> {
             Ownership owner = new Ownership(kind, hold, newest, takesOver);
+            owner.check();
             BackupWriter writer = new BackupWriter(kind, hold, kind == Kind.FULL ? null : newest);
             return writer.isEmpty()
                 ? target.sync().map(newest) // the job that published it may not have synced it

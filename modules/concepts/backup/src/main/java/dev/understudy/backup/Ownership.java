@@ -2,10 +2,12 @@ package dev.understudy.backup;
 
 import dev.understudy.backup.internal.OwnerFile;
 import dev.understudy.storage.Disk;
+import dev.understudy.storage.DurableStore;
 import dev.understudy.storage.Hold;
 import dev.understudy.storage.RecordWalk;
 import io.vertx.core.Future;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -24,21 +26,13 @@ final class Ownership implements RecordWalk.Visitor {
   private final boolean takesOver;
   private final Point known; // a commit that the store must have; null if there is none
 
-  /**
-   * Checks that a store may add a link.
-   *
-   * @param newest null if the target has none
-   * @throws RefusedBackupException if the target belongs to another store
-   */
+  /** For a store that wants to add a link. The newest one is null if the target has none. */
   Ownership(Kind kind, Hold hold, Link newest, boolean takesOver) {
     this.hold = hold;
     this.newest = newest;
     this.takesOver = takesOver;
     boolean hasLog = newest != null && newest.manifest().lastLogPiece() != null;
     known = kind == Kind.FULL && hasLog && !takesOver ? newest.manifest().to() : null;
-    if (newest != null) {
-      check();
-    }
   }
 
   /** Marks the files on a disk as a copy, which owns no target yet. */
@@ -46,7 +40,21 @@ final class Ownership implements RecordWalk.Visitor {
     OwnerFile.write(disk, UNNAMED_COPY);
   }
 
-  private void check() {
+  /** Refuses the rows of a copy. Those of another system cannot be taken for the owner's. */
+  static void checkDump(DurableStore store, BackupTarget target) {
+    List<Link> links = Contents.of(target).links();
+    if (!links.isEmpty() && links.getLast().manifest().system().equals(store.system())) {
+      try (Hold hold = store.hold()) {
+        new Ownership(Kind.LOG, hold, links.getLast(), false).check();
+      }
+    }
+  }
+
+  /** Throws a {@link RefusedBackupException} if the target belongs to another store. */
+  void check() {
+    if (newest == null) {
+      return;
+    }
     if (!newest.manifest().system().equals(hold.system())) {
       throw new RefusedBackupException(
           "%s in this target belongs to the system %s, and this store to %s: "

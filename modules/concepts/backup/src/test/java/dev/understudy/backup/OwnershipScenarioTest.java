@@ -59,6 +59,8 @@ class OwnershipScenarioTest {
           .isInstanceOf(RefusedBackupException.class)
           .hasMessageContainingAll("another copy", "takeOver(store)", "--take-over");
     }
+    assertThatThrownBy(() -> result(TableDump.in(target).write("rows", List.of("t"), store, clock)))
+        .hasMessageContaining("another copy");
     assertThat(target.list()).isEqualTo(before);
   }
 
