@@ -60,7 +60,8 @@ final class TeachersFiles {
     try (InputStream bytes = Files.newInputStream(file)) {
       String start = new String(bytes.readNBytes(INSPECTED), StandardCharsets.UTF_8);
       return BEGINNING.matcher(start).lookingAt()
-          || (file.endsWith("seed.txt") && SEED.matcher(start).matches());
+          || (String.valueOf(file.getFileName()).contains("seed")
+              && SEED.matcher(start).matches());
     }
   }
 }

@@ -180,7 +180,9 @@ final class Counterparts {
   /** Serialization rebuilds any collection of the JDK with its class, its order and its comparator. */
   @SuppressWarnings("ReferenceEquality") // a part that needs no copy is its own counterpart
   private Object ofLibrary(Object original) throws ReflectiveOperationException {
-    if (original instanceof Optional<?> optional) {
+    if (original instanceof RandomGenerator) {
+      throw new InstantiationException("the supplier uses a random generator from outside");
+    } else if (original instanceof Optional<?> optional) {
       Object value = optional.orElse(null);
       return of(value) == value ? optional : Optional.of(of(value));
     } else if (!(original instanceof Serializable)) {
@@ -233,7 +235,9 @@ final class Counterparts {
 
     @Override
     protected Object replaceObject(Object part) {
-      if (part instanceof Serializable && !isOfApplication(part)) {
+      if (part instanceof Serializable
+          && !isOfApplication(part)
+          && !(part instanceof RandomGenerator)) {
         return part;
       }
       parts.add(part);

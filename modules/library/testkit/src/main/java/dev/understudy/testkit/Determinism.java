@@ -226,7 +226,8 @@ final class Determinism<C, R, S> {
   private String unchecked(String reason) {
     return "the verdict is unknown: " + type.getName() + " could not be checked for clocks and hash"
         + " order, because " + reason + ". Create the machine and its arguments inside the"
-        + " supplier, as in () -> new Stock(3, price -> price * 2). " + Check.DETERMINISM.advice();
+        + " supplier, as in () -> new Stock(3, price -> price * 2), and read no static field"
+        + " that other code fills. " + Check.DETERMINISM.advice();
   }
 
   private static String failureOf(Throwable failed) {

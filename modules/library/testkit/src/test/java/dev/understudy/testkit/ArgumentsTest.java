@@ -12,6 +12,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -193,6 +194,14 @@ class ArgumentsTest {
         .upgradingTo(() -> new Desk(_ -> year.getAsInt()), _ -> new Loan("book 1"))
         .waiving(Check.DETERMINISM)
         .run(SEEDS);
+  }
+
+  @Test
+  @DisplayName("A generator from outside does not pass, however seldom it changes an answer")
+  void outsideGenerator() {
+    Random random = new Random(1);
+    assertThatThrownBy(() -> chaos(() -> new Desk(_ -> random.nextInt(1))).run(SEEDS))
+        .hasMessageContainingAll("unknown", "a random generator from outside");
   }
 
   static final class Catalogue {
