@@ -26,6 +26,7 @@ final class Borrowing extends TreePathScanner<Void, Void> implements TaskListene
   private final JavacTask task;
   private final Exercise exercise;
   private final Set<String> borrowed = new TreeSet<>();
+  private final Set<String> unknown = new TreeSet<>(); // lesson classes that do not exist
   private final Set<TypeElement> checked = new HashSet<>();
 
   private Borrowing(JavacTask task, Exercise exercise) {
@@ -40,8 +41,16 @@ final class Borrowing extends TreePathScanner<Void, Void> implements TaskListene
     return borrowing;
   }
 
-  /** A sentence for each lesson class that a file uses. */
+  /**
+   * A sentence for each lesson class that a file uses.
+   *
+   * @throws ExerciseException if a lesson class does not exist, so that nothing was checked for it
+   */
   List<String> problems() {
+    if (!unknown.isEmpty()) {
+      throw new ExerciseException(exercise.folder().resolve("exercise.json") + " has " + unknown
+          + " in lessonClasses, and there is no such class: give its full name, with the package");
+    }
     return borrowed.stream()
         .map(use -> use + ", which does the work of this"
             + " exercise. That earns no points: write this part yourself")
@@ -52,6 +61,9 @@ final class Borrowing extends TreePathScanner<Void, Void> implements TaskListene
   public void finished(TaskEvent event) {
     if (event.getKind() == TaskEvent.Kind.ANALYZE
         && JavaSource.isOfLearner(event.getSourceFile())) {
+      exercise.lessonClasses().stream()
+          .filter(name -> task.getElements().getTypeElement(name) == null)
+          .forEach(unknown::add);
       TreePath analyzed = Trees.instance(task).getPath(event.getTypeElement());
       if (analyzed != null) {
         scan(analyzed, null);

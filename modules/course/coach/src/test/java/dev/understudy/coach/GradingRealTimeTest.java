@@ -152,4 +152,22 @@ class GradingRealTimeTest {
         .hasSize(problems)
         .allMatch(problem -> problem.startsWith("Tiny.java extends or calls java."));
   }
+
+  @Test
+  @Tag("thorough")
+  void aLessonClassThatDoesNotExistIsRefused() {
+    Exercise tiny = TinyExercise.in(folder);
+    Exercise misspelt = new Exercise(
+        tiny.folder(),
+        "tiny",
+        5,
+        "Tiny",
+        tiny.groups(),
+        List.of("java.util.Randm"),
+        Optional.empty());
+    assertThatThrownBy(
+            () -> Compilation.of(misspelt, TinyExercise.with("return 0;"), "Tiny.java", folder))
+        .isInstanceOf(ExerciseException.class)
+        .hasMessageContainingAll("java.util.Randm", "lessonClasses");
+  }
 }
