@@ -84,13 +84,18 @@ record LinkEnd(Position position, boolean hasChanged, long millis, boolean clock
 
   /**
    * A restore refuses the times that a step back spans. This one spans all between the two dates,
-   * however little or much the leader's clock was wrong.
+   * however little or much the leader's clock was wrong. A write from before the first date shows that
+   * the link before came from a {@linkplain SplitBrain replaced leader}, so the doubt begins with it.
    */
   private List<Commit> inDoubtSince(LinkEnd start, List<Commit> writes) {
     List<Commit> journal = new ArrayList<>();
-    if (millis - 1 > start.millis + 1) {
+    long since = writes.stream()
+        .mapToLong(Commit::epochMillis)
+        .filter(time -> time > 0 && start.clocksAgree)
+        .reduce(start.millis + 1, Math::min);
+    if (millis - 1 > since) {
       journal.add(note(millis - 1, "a clock was wrong until here"));
-      journal.add(note(start.millis + 1, "a clock was wrong from here"));
+      journal.add(note(since, "a clock was wrong from here"));
     }
     writes.forEach(write -> journal.add(dated(write, millis)));
     return journal;

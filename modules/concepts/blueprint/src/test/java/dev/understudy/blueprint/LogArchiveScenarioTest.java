@@ -208,6 +208,24 @@ class LogArchiveScenarioTest {
   }
 
   @Test
+  @DisplayName("The times of an idle leader that was already replaced are refused")
+  void idleOldLeader() {
+    Diary diary = Diary.KEYS;
+    start(diary.design(Mode.ASYNC));
+    backups.full(cluster);
+    Client bob = cluster.client("bob");
+    cluster.partition("c", "a b bob storage");
+    assertThat(cluster.await(diary.append(bob, "new"))).isPresent();
+    Restore then = now();
+    backups.log(cluster);
+    cluster.crash("c");
+    cluster.heal();
+    cluster.runFor(SECOND.multipliedBy(10));
+    backups.log(cluster);
+    assertThatThrownBy(() -> diary.at(then)).hasMessageContaining("Two leaders");
+  }
+
+  @Test
   @DisplayName("A mistake that was made again after a restore is not taken for the first one")
   void twoHistories() {
     Diary diary = Diary.KEYS;
