@@ -189,7 +189,8 @@ class LogArchiveScenarioTest {
     if (overlaps) {
       assertThat(cluster.await(diary.append(bob, "new"))).isPresent();
     }
-    diary.write(cluster, "lost");
+    cluster.partition("c alice bob", "a b storage"); // so the archive has a later write of bob
+    assertThat(cluster.await(diary.append(bob, "lost"))).isPresent();
     Restore then = now();
     backups.log(cluster);
     cluster.crash("c");
