@@ -2,12 +2,16 @@ package dev.understudy.blueprint;
 
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Handlers;
+import dev.understudy.cluster.Log;
 import dev.understudy.cluster.internal.node.NodeCore;
 import dev.understudy.replication.Entry;
+import dev.understudy.storage.Commit;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Gives each request that a leader logs its time. A link compares only the clock of whoever leads at
@@ -45,6 +49,7 @@ final class LogClock {
   private final Map<String, Witness> witnesses = new TreeMap<>(); // by member
   private final Map<String, Long> askedMillis = new TreeMap<>(); // by peer
   private boolean isBackedUp;
+  private boolean hadAgreedAtMark; // at the last one, before its own clock became the witness
 
   LogClock(NodeCore node) {
     this.node = node;
@@ -72,15 +77,54 @@ final class LogClock {
   Request dated(Request request) {
     if (MemberReading.isMark(request)) { // the link compares this time with that of the backups
       isBackedUp = true;
+      hadAgreedAtMark = mostAgreeWith(epochMillis());
       return RecordingStore.dated(request, witnessOwnClock());
     }
     long millis = epochMillis();
-    long ahead = millis - monotonicMillis();
+    return RecordingStore.dated(request, mostAgreeWith(millis) ? millis : NO_TIME);
+  }
+
+  /**
+   * A single server has no witness but the links. So the times since the link before are unchecked if its
+   * clock has jumped, or if it has written in a start that neither link has seen.
+   */
+  boolean hasUncheckedTimes(Log<Entry> log, Request mark) {
+    if (!node.peers().isEmpty()) {
+      return false;
+    }
+    Set<Long> unseen = new TreeSet<>(); // the epochs of writes; each start has a new one
+    for (long index = log.lastIndex(); index > 0; index--) {
+      Entry entry = log.get(index);
+      Request request = entry.request();
+      if (request == null || isSame(request, mark)) {
+        continue;
+      } else if (MemberReading.isMark(request)) {
+        unseen.remove(entry.epoch());
+        break;
+      } else if (!request.command().isReadOnly()) {
+        unseen.add(entry.epoch());
+      }
+    }
+    boolean hasOwn = unseen.remove(log.get(log.lastIndex()).epoch());
+    return !unseen.isEmpty() || (hasOwn && !hadAgreedAtMark);
+  }
+
+  /** The write as if its leader had doubted its clock. */
+  static Commit withoutTime(Commit write) {
+    return new Commit(NO_TIME, write.client(), write.sequence(), write.command());
+  }
+
+  private static boolean isSame(Request one, Request other) {
+    return one.client().equals(other.client()) && one.sequence() == other.sequence();
+  }
+
+  private boolean mostAgreeWith(long epochMillis) {
+    long ahead = epochMillis - monotonicMillis();
     int agreeing = 0;
     for (Witness witness : witnesses.values()) {
       agreeing += witness.agrees(ahead) ? 1 : 0;
     }
-    return RecordingStore.dated(request, 2 * agreeing > witnesses.size() ? millis : NO_TIME);
+    return 2 * agreeing > witnesses.size();
   }
 
   /** Call it when a peer has answered this member, which leads or takes over. */

@@ -8,6 +8,7 @@ import dev.understudy.replication.Entry;
 import dev.understudy.replication.ReplicationMessage.Append;
 import dev.understudy.replication.ReplicationMessage.Flushed;
 import dev.understudy.replication.ReplicationMessage.Standing;
+import dev.understudy.storage.Commit;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -55,6 +56,13 @@ final class LogGuard extends LineageGuard {
     if (own().isBackup()) {
       node.peers().forEach(this::ask);
     }
+  }
+
+  /** The writes before a backup's mark, with only those times that were checked. */
+  List<Commit> withCheckedTimes(List<Commit> writes, Request mark) {
+    return clock.hasUncheckedTimes(log, mark)
+        ? writes.stream().map(LogClock::withoutTime).toList()
+        : writes;
   }
 
   @Override

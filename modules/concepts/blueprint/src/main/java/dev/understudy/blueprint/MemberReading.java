@@ -57,7 +57,7 @@ record MemberReading(
                 LogReplica.class,
                 it -> Optional.of(it)
                     .filter(same -> hasApplied(same, mark))
-                    .map(same -> take(same, archived, withContent, asked, clock.millis())))
+                    .map(same -> take(same, mark, archived, withContent, asked, clock.millis())))
             .stream())
         .findFirst()
         .orElseThrow(() -> new IllegalStateException(
@@ -81,6 +81,7 @@ record MemberReading(
 
   private static MemberReading take(
       LogReplica member,
+      Request mark,
       Optional<Position> archived,
       boolean withContent,
       long asked,
@@ -90,7 +91,8 @@ record MemberReading(
       return new MemberReading(content, Optional.empty(), Optional.empty(), List.of(), false);
     }
     RecordingStore store = elected.stores.recording();
-    Optional<List<Commit>> writes = archived.flatMap(store::writesAfter);
+    Optional<List<Commit>> writes =
+        archived.flatMap(store::writesAfter).map(all -> elected.backup.withCheckedTimes(all, mark));
     return new MemberReading(
         content,
         Optional.of(LinkEnd.of(store, asked, answered)),

@@ -70,7 +70,7 @@ record RestoredLog(Link link, long record, BackupContent content, List<Commit> c
     if (failure instanceof RefusedBackupException refused
         && refused.clockDoubt().isPresent()) {
       return Future.failedFuture(new RefusedBackupException(
-          "%s. Two leaders at one time look the same. Name the write instead, with backups.before(write -> ...), or a backup with toLink."
+          "%s. Two leaders at one time look the same, and so does a single server that started twice between two links. Name the write instead, with backups.before(write -> ...), or a backup with toLink."
               + " The backups of a simulated cluster need BlueprintBackups.clockOf(cluster)",
           refused.clockDoubt().get()));
     }

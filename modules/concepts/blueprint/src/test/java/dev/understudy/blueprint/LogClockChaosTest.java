@@ -123,6 +123,22 @@ class LogClockChaosTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, false, 0", "-10, false, 2", "-10, true, 2"})
+  @DisplayName("The times of a single server count only if a link has seen the clock of that start")
+  void oneServerRestarts(long skewSeconds, boolean restartsAgain, int refused) {
+    try (Story story = new Story(1, "a")) {
+      story.cluster.skew("a", Duration.ofSeconds(skewSeconds));
+      story.restart("a");
+      story.write();
+      story.cluster.skew("a", Duration.ZERO);
+      if (restartsAgain) {
+        story.restart("a");
+      }
+      assertThat(story.refusedTimes("")).isEqualTo(refused);
+    }
+  }
+
   @Test
   @DisplayName("A follower's wrong clock costs no time")
   void follower() {

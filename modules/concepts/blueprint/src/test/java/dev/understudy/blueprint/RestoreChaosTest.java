@@ -142,6 +142,9 @@ class RestoreChaosTest {
 
     private void failover() {
       String leader = cluster.awaitLeader();
+      if (names.length == 1) {
+        log(); // a single server's times count only if a link has seen that start
+      }
       write(() -> {
         cluster.reboot(leader, Duration.ofSeconds(2));
         count("failover");
