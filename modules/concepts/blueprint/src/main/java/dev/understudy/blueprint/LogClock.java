@@ -98,7 +98,8 @@ final class LogClock {
       Request request = entry.request();
       if (request == null || isSame(request, mark)) {
         continue;
-      } else if (MemberReading.isMark(request)) {
+      }
+      if (MemberReading.isMark(request)) {
         unseen.remove(entry.epoch());
         break;
       } else if (!request.command().isReadOnly()) {
