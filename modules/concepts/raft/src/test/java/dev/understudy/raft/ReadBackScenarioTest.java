@@ -239,6 +239,7 @@ class ReadBackScenarioTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName(
       "A full log refuses writes and serves reads and backups, until the class is corrected")
   void limit() {

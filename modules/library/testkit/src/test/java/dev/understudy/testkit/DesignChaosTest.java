@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -80,8 +81,8 @@ class DesignChaosTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"false, 300, EPOCH", "true, 3000, LEASE", "false, 1000, STONITH"})
-  @DisplayName("With ASYNC a short story blames the design, however slow its election is")
+  @CsvSource({"false, 300, EPOCH", "false, 1000, STONITH"})
+  @DisplayName("With ASYNC a short story blames the design")
   void forgets(boolean isRaft, long millis, FenceKind fence) {
     Throwable failure = catchThrowable(
         () -> theatre().on(design(Mode.ASYNC, isRaft, millis, fence)).run(50));
@@ -89,6 +90,13 @@ class DesignChaosTest {
         .hasMessageContainingAll(
             "SM14", "was acknowledged at", "and then forgotten", "ASYNC replication of Theatre");
     assertThat(failure.getMessage().lines()).hasSizeLessThan(10);
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("So it does however slow the election is")
+  void forgetsSlowly() {
+    forgets(true, 3000, FenceKind.LEASE);
   }
 
   @Test
