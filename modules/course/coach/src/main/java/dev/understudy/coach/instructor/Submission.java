@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What one person handed in: grades the file that counts for each exercise. */
+/** The files of one person. For each exercise, it grades the one that counts. */
 public final class Submission {
   private static final int MOST_NAMED = 5;
   private static final int MAX_REMARKS = 10;
