@@ -18,7 +18,7 @@
     <test.classes.at.once>false</test.classes.at.once>
     <commonmark.version>0.33.0</commonmark.version>
     <jeromq.version>0.6.0</jeromq.version>
-    <json-schema-validator.version>2.0.8</json-schema-validator.version>
+    <json-schema-validator.version>3.0.9</json-schema-validator.version>
   </properties>
 
   <dependencies>
@@ -39,7 +39,7 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <!-- Weaves the stop check into cells: one mechanism for every JDK, where Thread.stop has gone from the newer ones. -->
@@ -78,7 +78,7 @@
       <exclusions>
         <!-- Only for schemas in YAML. -->
         <exclusion>
-          <groupId>com.fasterxml.jackson.dataformat</groupId>
+          <groupId>tools.jackson.dataformat</groupId>
           <artifactId>jackson-dataformat-yaml</artifactId>
         </exclusion>
       </exclusions>

@@ -1,7 +1,7 @@
 package dev.understudy.benchmarks.crdt;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.launch.Program;
+import dev.understudy.launch.internal.PlainJson;
 import dev.understudy.launch.internal.Resources;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -67,7 +67,7 @@ public final class DiamondTypes implements AutoCloseable {
     if (answer == null) {
       throw new IOException("it has ended; what is above says why");
     }
-    return new ObjectMapper().readValue(answer, TextCost.class);
+    return PlainJson.MAPPER.readValue(answer, TextCost.class);
   }
 
   @Override

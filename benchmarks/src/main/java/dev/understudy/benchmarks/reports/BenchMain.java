@@ -1,10 +1,9 @@
 package dev.understudy.benchmarks.reports;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import dev.understudy.benchmarks.ModesBenchmark;
 import dev.understudy.benchmarks.crdt.Merge;
 import dev.understudy.benchmarks.processes.Parent;
+import dev.understudy.launch.internal.PlainJson;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -78,9 +77,9 @@ public final class BenchMain {
   }
 
   /** A report as indented JSON. */
-  public static String json(Object report) throws IOException {
-    return new ObjectMapper()
-            .enable(SerializationFeature.INDENT_OUTPUT)
+  public static String json(Object report) {
+    return PlainJson.MAPPER
+            .writerWithDefaultPrettyPrinter()
             .writeValueAsString(report)
             .replace("\r\n", "\n")
         + "\n";

@@ -1,9 +1,9 @@
 package dev.understudy.benchmarks.reports;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.benchmarks.reports.ModesReport.Row;
 import dev.understudy.benchmarks.statistics.Figure;
 import dev.understudy.launch.Program;
+import dev.understudy.launch.internal.PlainJson;
 import dev.understudy.replication.Mode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import tools.jackson.core.JacksonException;
 
 /** Says how far the figures of the modes can be trusted. */
 final class ModesChecks {
@@ -52,8 +53,8 @@ final class ModesChecks {
 
   private static List<Row> read(Path file) {
     try {
-      return List.of(new ObjectMapper().readValue(file.toFile(), Row[].class));
-    } catch (IOException missingOrDamaged) {
+      return List.of(PlainJson.MAPPER.readValue(file.toFile(), Row[].class));
+    } catch (JacksonException missingOrDamaged) {
       return List.of();
     }
   }

@@ -1,9 +1,7 @@
 package dev.understudy.benchmarks.reports;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.display.Rendered;
+import dev.understudy.launch.internal.PlainJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Writes the reports of a run into a folder: {@code PART.json} and the charts, which are kept, and
@@ -37,7 +37,7 @@ final class Results {
   }
 
   void add(String part, Object report) throws IOException {
-    JsonNode json = new ObjectMapper().valueToTree(report);
+    JsonNode json = PlainJson.MAPPER.valueToTree(report);
     if (effort.isQuick()) {
       json.findParents("verdict")
           .forEach(ratio -> ((ObjectNode) ratio).put("reached", false).put("verdict", ""));

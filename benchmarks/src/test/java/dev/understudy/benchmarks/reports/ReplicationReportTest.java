@@ -2,7 +2,6 @@ package dev.understudy.benchmarks.reports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.benchmarks.harness.Cell;
 import dev.understudy.benchmarks.harness.Kind;
 import dev.understudy.benchmarks.statistics.Figure;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.ObjectMapper;
 
 class ReplicationReportTest {
   private static final Machine MACHINE = new Machine(2, "amd64", "Linux", "17", "VM");

@@ -1,21 +1,18 @@
 package dev.understudy.backup;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.deser.std.StdDelegatingDeserializer;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
-import com.fasterxml.jackson.databind.util.StdConverter;
 import dev.understudy.launch.internal.EditedText;
+import dev.understudy.launch.internal.PlainJson;
 import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Writes records as JSON whose last field is the SHA-256 of everything before it, so that a damaged
@@ -25,24 +22,17 @@ import java.time.Instant;
 final class SealedJson {
   private static final String LINE = "\n";
   private static final String INDENT = "  ";
-  private static final JsonMapper MAPPER = JsonMapper.builder()
-      .addModule(new SimpleModule()
-          .addSerializer(Instant.class, ToStringSerializer.instance)
-          .addDeserializer(Instant.class, new StdDelegatingDeserializer<>(new Parsed())))
+  private static final JsonMapper MAPPER = PlainJson.builder()
+      .disable(DateTimeFeature.WRITE_DATES_AS_TIMESTAMPS)
       .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
       .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
       .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
       .build();
-  private static final ObjectWriter WRITER = MAPPER.writer(new DefaultPrettyPrinter()
-      .withObjectIndenter(new DefaultIndenter(INDENT, LINE))
-      .withArrayIndenter(new DefaultIndenter(INDENT, LINE)));
-
-  private static final class Parsed extends StdConverter<String, Instant> {
-    @Override
-    public Instant convert(String text) {
-      return Instant.parse(text);
-    }
-  }
+  private static final ObjectWriter WRITER = MAPPER
+      .writer()
+      .with(new DefaultPrettyPrinter()
+          .withObjectIndenter(new DefaultIndenter(INDENT, LINE))
+          .withArrayIndenter(new DefaultIndenter(INDENT, LINE)));
 
   private SealedJson() {}
 
@@ -50,13 +40,9 @@ final class SealedJson {
   static Buffer write(String schema, Record fields) {
     ObjectNode node = MAPPER.createObjectNode().put("schema", schema);
     node.setAll(MAPPER.<ObjectNode>valueToTree(fields));
-    try {
-      String text = WRITER.writeValueAsString(node);
-      String body = text.substring(0, text.length() - (LINE + "}").length());
-      return Buffer.buffer(body + seal(body));
-    } catch (JsonProcessingException impossible) {
-      throw new IllegalStateException("a tree of texts and numbers cannot be written", impossible);
-    }
+    String text = WRITER.writeValueAsString(node);
+    String body = text.substring(0, text.length() - (LINE + "}").length());
+    return Buffer.buffer(body + seal(body));
   }
 
   /**
@@ -76,16 +62,16 @@ final class SealedJson {
     }
     try {
       JsonNode node = MAPPER.readTree(text);
-      String found = node.path("schema").asText();
+      String found = node.path("schema").asString("");
       if (!found.equals(schema)) {
         throw RefusedBackupException.damaged(
             "%s has the schema \"%s\"; this version reads \"%s\"", name, found, schema);
       }
       for (String field : optional) {
-        ((ObjectNode) node).put(field, node.path(field).asText(""));
+        ((ObjectNode) node).put(field, node.path(field).asString(""));
       }
       return MAPPER.treeToValue(node, type);
-    } catch (JsonProcessingException wrong) {
+    } catch (JacksonException wrong) {
       throw RefusedBackupException.damaged(
           "%s cannot be read: %s", name, EditedText.jsonProblem(wrong.getOriginalMessage()));
     }

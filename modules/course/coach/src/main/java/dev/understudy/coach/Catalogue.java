@@ -1,6 +1,5 @@
 package dev.understudy.coach;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import dev.understudy.launch.Program;
 import dev.understudy.launch.internal.EditedJson;
 import java.io.File;
@@ -17,6 +16,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.core.type.TypeReference;
 
 /**
  * The exercises of the project.

@@ -1,7 +1,6 @@
 package dev.understudy.coach;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.understudy.launch.internal.PlainJson;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -48,25 +47,16 @@ record Order(
     long limitMillis,
     boolean limitsEachRun,
     boolean isLast) {
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   Path classes() {
     return Path.of(folder);
   }
 
   String line() {
-    try {
-      return JSON.writeValueAsString(this);
-    } catch (JsonProcessingException impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    return PlainJson.MAPPER.writeValueAsString(this);
   }
 
   static Order read(String line) {
-    try {
-      return JSON.readValue(line, Order.class);
-    } catch (JsonProcessingException impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    return PlainJson.MAPPER.readValue(line, Order.class);
   }
 }

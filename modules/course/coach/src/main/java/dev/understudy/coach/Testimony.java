@@ -1,18 +1,18 @@
 package dev.understudy.coach;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.coach.SuiteVerdict.Failure;
 import dev.understudy.coach.SuiteVerdict.Result;
 import dev.understudy.coach.SuiteVerdict.Test;
+import dev.understudy.launch.internal.PlainJson;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The report of a {@link JudgeJvm} for its parent process, with one JSON object per line. Each line
@@ -21,7 +21,6 @@ import java.util.Optional;
  * key of its {@link Order}.
  */
 final class Testimony {
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private final PrintStream pipe;
   private final String key;
@@ -62,8 +61,8 @@ final class Testimony {
 
   /** The text of a line that {@link #told} wrote. */
   static Optional<String> toldIn(JsonNode line) {
-    return Optional.of(line.path("text").asText())
-        .filter(text -> line.path("event").asText().equals("told"));
+    return Optional.of(line.path("text").asString(""))
+        .filter(text -> line.path("event").asString("").equals("told"));
   }
 
   boolean hasFailure() {
@@ -97,11 +96,11 @@ final class Testimony {
   }
 
   static boolean saysReady(JsonNode line) {
-    return line.path("event").asText().equals("ready");
+    return line.path("event").asString("").equals("ready");
   }
 
   private static ObjectNode line(String event) {
-    return JSON.createObjectNode().put("event", event);
+    return PlainJson.MAPPER.createObjectNode().put("event", event);
   }
 
   private void write(ObjectNode line) {
@@ -124,10 +123,10 @@ final class Testimony {
     List<String> pictures = new ArrayList<>();
     Failure broke = Failure.plain(ending, "", Optional.empty());
     for (JsonNode line : lines) {
-      printed = line.path("printed").asText(printed);
-      switch (line.path("event").asText()) {
+      printed = line.path("printed").asString(printed);
+      switch (line.path("event").asString("")) {
         case "planned" -> line.path("tests").forEach(test -> tests.add(planned(test)));
-        case "began" -> running = line.path("test").asInt();
+        case "began" -> running = line.path("test").asInt(0);
         case "told", "ready" -> {} // "done" repeats what was told
         case "ended" -> {
           tests.set(running, ended(tests.get(running), line));
@@ -135,7 +134,7 @@ final class Testimony {
         }
         case "done" -> {
           isDone = true;
-          line.path("pictures").forEach(picture -> pictures.add(picture.asText()));
+          line.path("pictures").forEach(picture -> pictures.add(picture.asString("")));
         }
         default -> broke = failure(line);
       }
@@ -154,15 +153,18 @@ final class Testimony {
   /** Parses a line without its key. An invalid one was cut off by the end of the JVM. */
   static JsonNode parse(String text) {
     try {
-      return JSON.readTree(text);
-    } catch (JsonProcessingException cutOff) {
+      return PlainJson.MAPPER.readTree(text);
+    } catch (JacksonException cutOff) {
       return line("broke").put("text", "the suite's report cannot be read");
     }
   }
 
   private static Test planned(JsonNode test) {
     return new Test(
-        test.path("moral").asText(), test.path("group").asText(), Result.NOT_RUN, Optional.empty());
+        test.path("moral").asString(""),
+        test.path("group").asString(""),
+        Result.NOT_RUN,
+        Optional.empty());
   }
 
   private static Test ended(Test test, JsonNode line) {
@@ -174,11 +176,11 @@ final class Testimony {
 
   private static Failure failure(JsonNode line) {
     return new Failure(
-        line.path("text").asText(),
-        line.has("seed") ? Optional.of(line.path("seed").asLong()) : Optional.empty(),
-        line.path("place").asText(),
-        line.path("lastEvents").asText(),
-        line.path("picture").asText(),
-        line.path("run").asText());
+        line.path("text").asString(""),
+        line.has("seed") ? Optional.of(line.path("seed").asLong(0)) : Optional.empty(),
+        line.path("place").asString(""),
+        line.path("lastEvents").asString(""),
+        line.path("picture").asString(""),
+        line.path("run").asString(""));
   }
 }

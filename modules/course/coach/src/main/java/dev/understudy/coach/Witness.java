@@ -1,6 +1,5 @@
 package dev.understudy.coach;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.launch.Program;
 import dev.understudy.launch.TemporaryFiles;
 import dev.understudy.launch.internal.UserOptions;
@@ -17,6 +16,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
 
 /** Controls the process of a {@link JudgeJvm}, with its folder and its output. */
 final class Witness implements AutoCloseable {

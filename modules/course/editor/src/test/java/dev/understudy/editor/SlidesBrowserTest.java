@@ -2,8 +2,6 @@ package dev.understudy.editor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.notebook.site.Site;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -18,6 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import testlog.OurFiles;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The slides of this course, laid out by their own script. That needs no reveal.js. */
 @Tag("browser")
@@ -104,7 +104,7 @@ class SlidesBrowserTest {
         String name = file.getFileName().toString();
         Files.copy(file, slides.resolveSibling(name));
         for (JsonNode cell : new ObjectMapper().readTree(file.toFile()).path("cells")) {
-          String id = cell.path("id").asText();
+          String id = cell.path("id").asString();
           int pictures = cell.path("outputs").toString().split("<img ", -1).length - 1;
           for (int i = 1; i <= pictures; i++) {
             deck.add("## " + name.substring(0, 3) + " " + id + "\n\n[x](../" + name + "#" + id

@@ -1,17 +1,17 @@
 package dev.understudy.notebook;
 
-import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
+import dev.understudy.launch.internal.PlainJson;
 import dev.understudy.notebook.internal.files.NotebookJson;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** An output of a code cell, as stored in a notebook file. */
 public sealed interface CellOutput {
@@ -57,13 +57,14 @@ public sealed interface CellOutput {
 
   /** Reads an output of any kernel. */
   static CellOutput fromJson(JsonNode json) {
-    return switch (json.path("output_type").asText()) {
+    return switch (json.path("output_type").asString("")) {
       case "stream" ->
-        new Printed(json.path("name").asText(), NotebookJson.text(json.path("text")));
+        new Printed(json.path("name").asString(""), NotebookJson.text(json.path("text")));
       case "error" -> {
         List<String> traceback = new ArrayList<>();
-        json.path("traceback").forEach(line -> traceback.add(line.asText()));
-        yield new Raised(json.path("ename").asText(), json.path("evalue").asText(), traceback);
+        json.path("traceback").forEach(line -> traceback.add(line.asString("")));
+        yield new Raised(
+            json.path("ename").asString(""), json.path("evalue").asString(""), traceback);
       }
       default -> {
         Map<String, String> content = new LinkedHashMap<>();
@@ -86,9 +87,9 @@ public sealed interface CellOutput {
   /** The content in the form that a front end expects: JSON as JSON, everything else as text. */
   static JsonNode content(String mime, String text) {
     try {
-      return isJson(mime) ? new ObjectMapper().readTree(text) : TextNode.valueOf(text);
+      return isJson(mime) ? PlainJson.MAPPER.readTree(text) : StringNode.valueOf(text);
     } catch (JacksonException noJson) {
-      return TextNode.valueOf(text);
+      return StringNode.valueOf(text);
     }
   }
 
@@ -104,7 +105,7 @@ public sealed interface CellOutput {
       ObjectNode data = json.putObject("data");
       shown.content().forEach((mime, text) -> {
         JsonNode content = content(mime, text);
-        data.set(mime, content.isTextual() ? NotebookJson.lines(text) : content);
+        data.set(mime, content.isString() ? NotebookJson.lines(text) : content);
       });
     } else if (this instanceof Raised raised) {
       json.put("output_type", "error").put("ename", raised.name()).put("evalue", raised.message());

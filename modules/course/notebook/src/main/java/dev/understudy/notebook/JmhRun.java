@@ -1,9 +1,8 @@
 package dev.understudy.notebook;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.launch.Program;
 import dev.understudy.launch.TemporaryFiles;
+import dev.understudy.launch.internal.PlainJson;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The results of a JMH benchmark whose source is in a cell. It can use the class path of this JVM,
@@ -34,10 +34,10 @@ public final class JmhRun {
   private JmhRun(JsonNode results, String output) {
     for (JsonNode result : results) {
       StringJoiner name = new StringJoiner(" ");
-      name.add(result.path("benchmark").asText().replaceFirst(".*\\.", ""));
-      result.path("params").forEach(value -> name.add(value.asText()));
+      name.add(result.path("benchmark").asString().replaceFirst(".*\\.", ""));
+      result.path("params").forEach(value -> name.add(value.asString()));
       if (forksByName.containsKey(name.toString())) {
-        name.add(result.path("mode").asText());
+        name.add(result.path("mode").asString());
       }
       JsonNode metric = result.path("primaryMetric");
       String field = metric.has("rawData") ? "rawData" : "rawDataHistogram";
@@ -85,7 +85,7 @@ public final class JmhRun {
         output.delete(0, Math.max(0, output.indexOf("<failure>")));
         throw new IllegalArgumentException("JMH has no results. It says:\n" + output);
       }
-      return new JmhRun(new ObjectMapper().readTree(results.toFile()), output.toString());
+      return new JmhRun(PlainJson.MAPPER.readTree(results.toFile()), output.toString());
     } finally {
       TemporaryFiles.delete(folder);
     }

@@ -1,11 +1,11 @@
 package dev.understudy.notebook;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.notebook.internal.files.NotebookJson;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A cell of a notebook, as a view of its JSON. */
 public final class NotebookCell {
@@ -40,12 +40,12 @@ public final class NotebookCell {
 
   /** True for a Markdown cell. */
   public boolean isMarkdown() {
-    return json.path("cell_type").asText().equals("markdown");
+    return json.path("cell_type").asString("").equals("markdown");
   }
 
   /** The id within the notebook; "" if it has none. */
   public String id() {
-    return json.path("id").asText("");
+    return json.path("id").asString("");
   }
 
   /** The text of the cell. */
@@ -60,12 +60,12 @@ public final class NotebookCell {
 
   /** The tags, in order. */
   public List<String> tags() {
-    return json.at("/metadata/tags").valueStream().map(JsonNode::asText).toList();
+    return json.at("/metadata/tags").valueStream().map(JsonNode::asString).toList();
   }
 
   /** Jupyter's slide type: slide, subslide, fragment, notes or skip; otherwise "-". */
   public String slideType() {
-    return json.at("/metadata/slideshow/slide_type").asText("").replaceFirst("^$", "-");
+    return json.at("/metadata/slideshow/slide_type").asString("").replaceFirst("^$", "-");
   }
 
   /** The outputs of the last run, in order. */
@@ -87,12 +87,13 @@ public final class NotebookCell {
 
   /** True if Jupyter shows only the first line of the source. */
   boolean isFolded() {
-    return json.at("/metadata/jupyter/source_hidden").asBoolean() && !source().isBlank();
+    return json.at("/metadata/jupyter/source_hidden").asBoolean(false)
+        && !source().isBlank();
   }
 
   /** True if Jupyter hides the outputs until the cell runs. */
   boolean hidesOutputs() {
-    return json.at("/metadata/jupyter/outputs_hidden").asBoolean();
+    return json.at("/metadata/jupyter/outputs_hidden").asBoolean(false);
   }
 
   /** Sets the old field and the new one, as JupyterLab does, so that saving changes nothing. */

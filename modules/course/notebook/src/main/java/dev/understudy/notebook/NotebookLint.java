@@ -1,6 +1,5 @@
 package dev.understudy.notebook;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.launch.internal.QuizReply;
 import dev.understudy.notebook.internal.trials.Answers;
 import dev.understudy.notebook.internal.trials.Trial;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Finds problems that make a notebook depend on a particular kernel, a machine, or the order in
@@ -61,7 +61,7 @@ public final class NotebookLint {
   private void checkKernel(JsonNode kernelspec) {
     Map<String, String> plain = Map.of("name", "java", "display_name", "Java", "language", "java");
     plain.keySet().stream().sorted().forEach(field -> {
-      String found = kernelspec.path(field).asText();
+      String found = kernelspec.path(field).asString("");
       if (!found.equals(plain.get(field))) {
         report(
             0,

@@ -2,7 +2,6 @@ package dev.understudy.notebook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.notebook.internal.OutputBudget;
 import dev.understudy.notebook.internal.trials.PrintedText;
 import java.io.IOException;
@@ -14,6 +13,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
 
 @Tag("later-jdk")
 class CellDisplayTest {
@@ -30,7 +30,7 @@ class CellDisplayTest {
          "cells": [{"cell_type": "code", "id": "a", "metadata": {}, "outputs": [],
           "source": "for (int i = 0; i < 2; i++) { System.out.print(i); display(i); } 7"}]}""");
     assertThat(new NotebookRunner(RunMode.REWRITE, LIMIT).run(file).passed()).isTrue();
-    assertThat(new ObjectMapper().readTree(file.toFile()).findValuesAsText("output_type"))
+    assertThat(new ObjectMapper().readTree(file.toFile()).findValuesAsString("output_type"))
         .containsExactly("stream", "display_data", "stream", "display_data", "execute_result");
     NotebookRunner comparing = new NotebookRunner(RunMode.COMPARE, LIMIT);
     assertThat(comparing.run(file).passed()).isTrue();

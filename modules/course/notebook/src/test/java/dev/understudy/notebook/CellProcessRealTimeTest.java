@@ -3,8 +3,6 @@ package dev.understudy.notebook;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -15,6 +13,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 @Tag("real-time")
 @Timeout(600)
@@ -88,7 +88,7 @@ class CellProcessRealTimeTest {
     JsonNode answer;
     do {
       answer = JSON.readTree(answers.readLine());
-      html.append(answer.path("html").asText());
+      html.append(answer.path("html").asString());
     } while (!answer.has("done"));
     return html.toString();
   }

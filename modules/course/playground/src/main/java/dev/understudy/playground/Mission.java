@@ -1,6 +1,6 @@
 package dev.understudy.playground;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.understudy.launch.internal.PlainJson;
 import dev.understudy.zoo.Lessons;
 import dev.understudy.zoo.games.Game;
 import java.io.IOException;
@@ -73,7 +73,7 @@ record Mission(
 
   private static List<Mission> read() {
     try (InputStream json = Mission.class.getResourceAsStream("missions.json")) {
-      return List.of(new ObjectMapper().readValue(json, Mission[].class));
+      return List.of(PlainJson.MAPPER.readValue(json, Mission[].class));
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }

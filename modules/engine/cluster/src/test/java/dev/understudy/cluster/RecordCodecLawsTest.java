@@ -3,9 +3,6 @@ package dev.understudy.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.cluster.Toys.Care;
 import dev.understudy.cluster.Toys.Numbers;
 import dev.understudy.cluster.Toys.Toy;
@@ -26,6 +23,9 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 class RecordCodecLawsTest {
   private record Word(String text) {}
@@ -170,7 +170,7 @@ class RecordCodecLawsTest {
 
   private static List<String> namesOf(ObjectNode node) {
     List<String> names = new ArrayList<>();
-    node.fieldNames().forEachRemaining(names::add);
+    names.addAll(node.propertyNames());
     return names;
   }
 

@@ -1,6 +1,5 @@
 package dev.understudy.distributed;
 
-import com.fasterxml.jackson.databind.JsonMappingException;
 import dev.understudy.cluster.RecordCodec;
 import dev.understudy.distributed.ClusterIdentity.Seat;
 import dev.understudy.distributed.internal.ProtocolName;
@@ -26,6 +25,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
 
 /**
  * The list of the processes of a cluster. Every process has the same list, and a process that
@@ -273,7 +273,7 @@ public record ClusterFile(
       }
       return CODEC.decode(json.toBuffer(), ClusterFile.class);
     } catch (IllegalArgumentException wrong) {
-      RuntimeException withLine = wrong.getCause() instanceof JsonMappingException misfit
+      RuntimeException withLine = wrong.getCause() instanceof JacksonException misfit
           ? JsonSeal.json(bytes).wrong(misfit, wrong.getMessage())
           : wrong;
       throw new IllegalArgumentException(

@@ -4,6 +4,7 @@ import dev.understudy.cluster.ClientMessage;
 import dev.understudy.cluster.Envelope;
 import dev.understudy.cluster.RecordCodec;
 import dev.understudy.cluster.SessionMessage;
+import dev.understudy.cluster.internal.codec.MessageTypes;
 import dev.understudy.cluster.internal.codec.RecordSerializer;
 import dev.understudy.cluster.internal.codec.RoundTrip;
 import io.vertx.core.buffer.Buffer;

@@ -1,15 +1,11 @@
 package dev.understudy.chaos;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.understudy.cluster.OffloadTime;
 import dev.understudy.cluster.RecordCodec;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.trace.JsonLine;
+import dev.understudy.launch.internal.PlainJson;
 import dev.understudy.sim.WakeOrder;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
@@ -18,6 +14,9 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Converts schedules to text and back. Each line is a JSON object: the first one describes the
@@ -51,7 +50,6 @@ public final class ScheduleFile {
   private record ActLine(Duration at, JsonNode act) {}
 
   private final RecordCodec codec = new RecordCodec();
-  private final ObjectMapper mapper = new ObjectMapper();
 
   /** Converts a schedule of this subject to text. */
   public String write(Subject subject, Schedule schedule) {
@@ -74,11 +72,7 @@ public final class ScheduleFile {
   private Buffer line(Subject subject, Step step) {
     if (step instanceof Step.Act act) {
       String json = codec.encode(act.act(), subject.acts()).toString();
-      try {
-        return codec.encode(new ActLine(act.at(), mapper.readTree(json)));
-      } catch (JsonProcessingException impossible) {
-        throw new IllegalStateException("the written schedule cannot be read: " + json, impossible);
-      }
+      return codec.encode(new ActLine(act.at(), PlainJson.MAPPER.readTree(json)));
     }
     Step.Break breaking = (Step.Break) step;
     return codec.encode(new BreakLine(breaking.at(), breaking.fault(), breaking.lasting()));
@@ -162,13 +156,13 @@ public final class ScheduleFile {
   }
 
   private FirstLine head(JsonNode line) {
-    String schema = line.path("schema").asText();
+    String schema = line.path("schema").asString("");
     if (!schema.equals(SCHEMA)) {
       throw new IllegalArgumentException(
           "its schema is '" + schema + "', and only " + SCHEMA + " can be read");
     }
-    ((ObjectNode) line).putIfAbsent("wakeOrder", TextNode.valueOf(UNNAMED_ORDER.word()));
-    ((ObjectNode) line).putIfAbsent("offloadTime", TextNode.valueOf(UNNAMED_TIME.word()));
+    ((ObjectNode) line).putIfAbsent("wakeOrder", StringNode.valueOf(UNNAMED_ORDER.word()));
+    ((ObjectNode) line).putIfAbsent("offloadTime", StringNode.valueOf(UNNAMED_TIME.word()));
     FirstLine head = codec.decode(Buffer.buffer(line.toString()), FirstLine.class);
     present(head.subject(), "subject");
     present(head.length(), "length");

@@ -1,12 +1,5 @@
 package dev.understudy.chaos;
 
-import com.fasterxml.jackson.core.exc.InputCoercionException;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonMappingException.Reference;
-import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
-import com.fasterxml.jackson.databind.exc.MismatchedInputException;
-import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
-import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.launch.internal.EditedText;
 import java.util.ArrayList;
@@ -14,6 +7,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JacksonException.Reference;
+import tools.jackson.core.exc.InputCoercionException;
+import tools.jackson.databind.exc.InvalidTypeIdException;
+import tools.jackson.databind.exc.MismatchedInputException;
+import tools.jackson.databind.exc.UnrecognizedPropertyException;
+import tools.jackson.databind.exc.ValueInstantiationException;
 
 /**
  * Describes errors in a line of a schedule in terms of the file: its fields and their valid values.
@@ -26,28 +26,24 @@ final class WrongLine {
   /** The description in one line, without class names and hints for programmers. */
   static String words(IllegalArgumentException wrong) {
     Throwable cause = wrong.getCause();
-    if (cause instanceof JsonMappingException unread) {
-      return place(unread) + value(unread);
-    }
-    if (cause instanceof InputCoercionException) {
-      return "a number in it is too large";
-    }
-    return firstLine(wrong.getMessage());
+    return cause instanceof JacksonException unread
+        ? place(unread) + value(unread)
+        : firstLine(wrong.getMessage());
   }
 
-  private static String place(JsonMappingException wrong) {
+  private static String place(JacksonException wrong) {
     StringBuilder place = new StringBuilder();
     for (Reference step : wrong.getPath()) {
-      if (step.getFieldName() == null) {
+      if (step.getPropertyName() == null) {
         place.append('[').append(step.getIndex()).append(']');
       } else {
-        place.append(place.isEmpty() ? "" : ".").append(step.getFieldName());
+        place.append(place.isEmpty() ? "" : ".").append(step.getPropertyName());
       }
     }
     return place.isEmpty() ? "the act " : "'" + place + "' "; // an act is parsed separately
   }
 
-  private static String value(JsonMappingException wrong) {
+  private static String value(JacksonException wrong) {
     if (wrong instanceof InvalidTypeIdException unknown && unknown.getTypeId() != null) {
       return "cannot be '" + unknown.getTypeId() + "', only "
           + String.join(", ", names(unknown.getBaseType().getRawClass()));
@@ -57,6 +53,9 @@ final class WrongLine {
     }
     if (wrong instanceof ValueInstantiationException refused && refused.getCause() != null) {
       return "is refused: " + firstLine(refused.getCause().getMessage());
+    }
+    if (wrong instanceof InputCoercionException) {
+      return "is too large";
     }
     Matcher missing = MISSING.matcher(firstLine(wrong.getOriginalMessage()));
     if (missing.matches()) {

@@ -1,6 +1,5 @@
 package dev.understudy.display;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.launch.internal.EditedJson;
 import dev.understudy.launch.internal.QuizReply;
 import java.io.IOException;
@@ -9,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Checks answers to the questions of a notebook, so that a cell need not contain the right one. The
@@ -55,11 +55,12 @@ public final class Quiz {
     }
     Iterable<JsonNode> accepted = right.isArray() ? right : List.of(right);
     for (JsonNode one : accepted) {
-      if (matches(given, plain(one.asText()), question.path("within").decimalValue())) {
-        return QuizReply.right(question.path("because").asText());
+      if (matches(
+          given, plain(one.asString("")), question.path("within").decimalValue(BigDecimal.ZERO))) {
+        return QuizReply.right(question.path("because").asString(""));
       }
     }
-    return "not yet: " + question.path("hint").asText();
+    return "not yet: " + question.path("hint").asString("");
   }
 
   private static boolean matches(String given, String right, BigDecimal tolerance) {

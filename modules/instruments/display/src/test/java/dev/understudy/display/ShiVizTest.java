@@ -2,9 +2,6 @@ package dev.understudy.display;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import java.time.Duration;
@@ -20,6 +17,9 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.json.JsonMapper;
 
 class ShiVizTest {
   private record Line(String host, Map<String, Long> clock, String event) {
@@ -50,7 +50,7 @@ class ShiVizTest {
       return JsonMapper.builder()
           .build()
           .readValue(matcher.group("clock"), new TypeReference<TreeMap<String, Long>>() {});
-    } catch (JsonProcessingException wrong) {
+    } catch (JacksonException wrong) {
       throw new AssertionError(matcher.group(), wrong);
     }
   }

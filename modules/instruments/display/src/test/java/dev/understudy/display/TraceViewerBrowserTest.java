@@ -2,8 +2,6 @@ package dev.understudy.display;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.understudy.cluster.trace.Trace;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +13,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The page in a browser. Each test adds a script that uses the page like a reader, and reports the
@@ -66,9 +66,9 @@ class TraceViewerBrowserTest {
         """);
     assertThat(seen.path("second").asInt()).isEqualTo(1);
     assertThat(seen.path("last").asInt()).isEqualTo(seen.path("all").asInt() - 1);
-    assertThat(seen.path("fault").asText()).contains("FAULT partition begins");
-    assertThat(seen.path("end").asText()).contains("FAULT partition ends");
-    assertThat(seen.path("back").asText()).isEqualTo("FaultBegan");
+    assertThat(seen.path("fault").asString()).contains("FAULT partition begins");
+    assertThat(seen.path("end").asString()).contains("FAULT partition ends");
+    assertThat(seen.path("back").asString()).isEqualTo("FaultBegan");
   }
 
   @Test
@@ -85,11 +85,11 @@ class TraceViewerBrowserTest {
         seen.same = events[chosen][ID] === events[at][ID];
         seen.moment = detail.textContent;
         """);
-    assertThat(seen.path("title").asText()).isEqualTo("Sent, athens");
-    assertThat(seen.path("record").asText()).startsWith("Append[\n  term=1,\n");
-    assertThat(seen.path("other").asText()).isEqualTo("Delivered, byzantium");
+    assertThat(seen.path("title").asString()).isEqualTo("Sent, athens");
+    assertThat(seen.path("record").asString()).startsWith("Append[\n  term=1,\n");
+    assertThat(seen.path("other").asString()).isEqualTo("Delivered, byzantium");
     assertThat(seen.path("same").asBoolean()).isTrue();
-    assertThat(seen.path("moment").asText()).contains("leader, epoch 1");
+    assertThat(seen.path("moment").asString()).contains("leader, epoch 1");
   }
 
   @Test
@@ -104,7 +104,7 @@ class TraceViewerBrowserTest {
         """);
     assertThat(seen.path("without").asInt()).isZero();
     assertThat(seen.path("kinds").toString()).contains("Sent").doesNotContain("Delivered");
-    assertThat(seen.path("names").asText()).contains("delphi").doesNotContain("ephesus");
+    assertThat(seen.path("names").asString()).contains("delphi").doesNotContain("ephesus");
     assertThat(seen.path("lanes").toString()).doesNotContain("ephesus");
     assertThat(seen.path("again").asInt()).isEqualTo(seen.path("all").asInt()).isPositive();
   }
@@ -143,11 +143,11 @@ class TraceViewerBrowserTest {
         byId('only').click(); seen.rows = rows.length;
         type('nobody says this'); seen.none = svg.textContent;
         """);
-    assertThat(seen.path("found").asText()).startsWith("4 events found");
-    assertThat(seen.path("first").asText()).contains("RequestVote");
+    assertThat(seen.path("found").asString()).startsWith("4 events found");
+    assertThat(seen.path("first").asString()).contains("RequestVote");
     assertThat(seen.path("again")).isEqualTo(seen.path("first"));
     assertThat(seen.path("rows").asInt()).isEqualTo(4);
-    assertThat(seen.path("none").asText()).contains("Nothing is left");
+    assertThat(seen.path("none").asString()).contains("Nothing is left");
   }
 
   @Test
@@ -171,11 +171,11 @@ class TraceViewerBrowserTest {
                 seen.title = document.title;
                 seen.lane = lanes[0][0];
                 """)));
-    assertThat(seen.path("hacked").asText()).isEqualTo("no");
+    assertThat(seen.path("hacked").asString()).isEqualTo("no");
     assertThat(seen.path("scripts").asInt()).isEqualTo(3);
     assertThat(seen.path("images").asInt()).isZero();
-    assertThat(seen.path("lane").asText()).isEqualTo(evil);
-    assertThat(seen.path("title").asText()).contains("<script>window.hacked");
+    assertThat(seen.path("lane").asString()).isEqualTo(evil);
+    assertThat(seen.path("title").asString()).contains("<script>window.hacked");
   }
 
   @Test
@@ -193,7 +193,7 @@ class TraceViewerBrowserTest {
         type('m4999'); seen.found = found;
         """);
     assertThat(seen.path("events").asInt()).isEqualTo(100_004);
-    assertThat(seen.path("last").asText()).contains("m49999");
+    assertThat(seen.path("last").asString()).contains("m49999");
     assertThat(seen.path("nodes").asInt()).isBetween(100, 2000);
     assertThat(seen.path("middle").asInt()).isEqualTo(50_000);
     assertThat(seen.path("found").asInt()).isEqualTo(22);
@@ -222,9 +222,9 @@ class TraceViewerBrowserTest {
         TraceViewer.MOST_EVENTS,
         HANDS.formatted("seen.paper = getComputedStyle(document.body).backgroundColor;"));
     String light =
-        use(page, "--blink-settings=preferredColorScheme=1").path("paper").asText();
+        use(page, "--blink-settings=preferredColorScheme=1").path("paper").asString();
     String dark =
-        use(page, "--blink-settings=preferredColorScheme=0").path("paper").asText();
+        use(page, "--blink-settings=preferredColorScheme=0").path("paper").asString();
     assertThat(List.of(light, dark)).containsExactly("rgb(255, 255, 255)", "rgb(20, 25, 28)");
   }
 
@@ -233,6 +233,6 @@ class TraceViewerBrowserTest {
   void empty() throws Exception {
     JsonNode seen = use(
         new Trace(0, List.of(), 0), "press('j', 'End', 'p', ']'); seen.text = detail.textContent;");
-    assertThat(seen.path("text").asText()).contains("Nothing happened");
+    assertThat(seen.path("text").asString()).contains("Nothing happened");
   }
 }

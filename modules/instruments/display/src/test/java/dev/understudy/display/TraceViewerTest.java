@@ -2,9 +2,6 @@ package dev.understudy.display;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.understudy.cluster.trace.Trace;
 import java.time.Duration;
 import java.util.regex.Pattern;
@@ -13,6 +10,9 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 class TraceViewerTest {
   private static String data(String page) {
@@ -21,7 +21,7 @@ class TraceViewerTest {
     return page.substring(from, page.indexOf("</script>", from));
   }
 
-  private static JsonNode json(String page) throws JsonProcessingException {
+  private static JsonNode json(String page) throws JacksonException {
     return JsonMapper.builder().build().readTree(data(page));
   }
 
@@ -32,7 +32,7 @@ class TraceViewerTest {
   @ParameterizedTest
   @MethodSource("stories")
   @DisplayName("A page contains every event, and no address from which it could load anything")
-  void complete(Trace trace) throws JsonProcessingException {
+  void complete(Trace trace) throws JacksonException {
     String page = TraceViewer.html(trace, "a title");
     assertThat(json(page).path("events").size()).isEqualTo(trace.events().size());
     assertThat(page.replace("http://www.w3.org/2000/svg", ""))
@@ -52,13 +52,13 @@ class TraceViewerTest {
   @Test
   @DisplayName(
       "A trace that is too long for a page keeps its end, with the roles and faults that still last")
-  void bounded() throws JsonProcessingException {
+  void bounded() throws JacksonException {
     Trace trace = Stories.splitBrain();
     String page = TraceViewer.html(trace, "", Duration.ZERO, 60, "");
     JsonNode data = json(page);
     assertThat(data.path("total").asInt()).isEqualTo(trace.events().size());
     int missing = data.path("first").asInt();
-    assertThat(data.path("facts").asText())
+    assertThat(data.path("facts").asString())
         .endsWith("… " + missing + " earlier events are not in this page");
     assertThat(data.path("events").size())
         .isEqualTo(trace.events().size() - missing)
@@ -73,7 +73,7 @@ class TraceViewerTest {
 
   @Test
   @DisplayName("A page opens at the requested moment, or at the nearest event")
-  void moment() throws JsonProcessingException {
+  void moment() throws JacksonException {
     Trace trace = Stories.splitBrain();
     JsonNode data = json(TraceViewer.html(trace, "", Duration.ofMillis(200)));
     int focus = data.path("focus").asInt();

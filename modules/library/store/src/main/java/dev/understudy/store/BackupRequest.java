@@ -1,14 +1,14 @@
 package dev.understudy.store;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.backup.Kind;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A request for a backup, as sent to the process that has the store open.
@@ -52,17 +52,19 @@ public record BackupRequest(
 
   /** Reads a request from JSON. */
   static BackupRequest of(JsonNode body) {
-    if (!body.path("to").isTextual()) {
+    if (!body.path("to").isString()) {
       throw StoreException.refused("the request names no target");
     }
     List<String> tables = new ArrayList<>();
-    body.path("tables").forEach(table -> tables.add(table.asText()));
+    body.path("tables").forEach(table -> tables.add(table.asString("")));
     return new BackupRequest(
-        Path.of(body.path("to").asText()),
-        body.hasNonNull("kind") ? Optional.of(kind(body.path("kind").asText())) : Optional.empty(),
-        Optional.ofNullable(body.path("copyTo").textValue()).map(Path::of),
+        Path.of(body.path("to").asString("")),
+        body.hasNonNull("kind")
+            ? Optional.of(kind(body.path("kind").asString("")))
+            : Optional.empty(),
+        Optional.ofNullable(body.path("copyTo").stringValue(null)).map(Path::of),
         tables,
-        body.path("takesOver").asBoolean());
+        body.path("takesOver").asBoolean(false));
   }
 
   /** The kind with this name. */

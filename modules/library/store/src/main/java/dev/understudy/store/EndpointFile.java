@@ -2,6 +2,7 @@ package dev.understudy.store;
 
 import dev.understudy.launch.PrivateFiles;
 import dev.understudy.launch.TemporaryFiles;
+import dev.understudy.launch.internal.PlainJson;
 import dev.understudy.storage.internal.JsonSeal;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
 
 /**
  * The port and the token of a running store. Any user who can read this file can use the store.
@@ -36,8 +38,8 @@ record EndpointFile(int port, String token) {
   static Optional<EndpointFile> read(Path folder) {
     try {
       JsonObject json = JsonSeal.opened(Files.readAllBytes(folder.resolve(NAME)));
-      return Optional.of(json.mapTo(EndpointFile.class));
-    } catch (IllegalArgumentException damaged) {
+      return Optional.of(PlainJson.MAPPER.readValue(json.encode(), EndpointFile.class));
+    } catch (IllegalArgumentException | JacksonException damaged) {
       throw StoreException.refused(folder.resolve(NAME) + " is damaged: restart the store");
     } catch (IOException notThere) {
       return Optional.empty();

@@ -1,8 +1,8 @@
 package dev.understudy.store;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.backup.Manifest;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The form in which answers describe a backup. */
 public final class LinkJson {

@@ -1,8 +1,6 @@
 package dev.understudy.store;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.understudy.launch.internal.PlainJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -18,13 +16,14 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Sends requests to the process that has a store open. Errors of that process are thrown here as if
  * they had happened here.
  */
 final class StoreClient {
-  private static final ObjectMapper MAPPER = new ObjectMapper();
   private static final Duration TO_CONNECT = Duration.ofSeconds(5);
   private static final Duration TO_GREET = Duration.ofSeconds(10);
 
@@ -118,12 +117,12 @@ final class StoreClient {
   private static Optional<JsonNode> last(Iterator<String> lines, Consumer<JsonNode> progress) {
     try {
       while (lines.hasNext()) {
-        JsonNode line = MAPPER.readTree(lines.next());
+        JsonNode line = PlainJson.MAPPER.readTree(lines.next());
         if (line.has("refused")) {
-          throw StoreException.refused(line.path("refused").asText());
+          throw StoreException.refused(line.path("refused").asString());
         }
         if (line.has("broken")) {
-          throw StoreException.broken(line.path("broken").asText());
+          throw StoreException.broken(line.path("broken").asString());
         }
         if (line.has("answer")) {
           return Optional.of(line.path("answer"));
@@ -131,7 +130,7 @@ final class StoreClient {
         progress.accept(line);
       }
       return Optional.empty();
-    } catch (JsonProcessingException | UncheckedIOException cutOff) {
+    } catch (JacksonException | UncheckedIOException cutOff) {
       return Optional.empty();
     }
   }

@@ -1,23 +1,23 @@
 package dev.understudy.store;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.http.Exchange;
 import dev.understudy.http.GuardedServer;
 import dev.understudy.http.Token;
+import dev.understudy.launch.internal.PlainJson;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The endpoint of a process that has a store open, for other processes of the same user: HTTP on
@@ -33,8 +33,6 @@ final class StoreEndpoint {
 
   /** The longest body: the longest value with every character escaped. */
   static final int MOST_BODY_BYTES = 8 << 20;
-
-  private static final ObjectMapper MAPPER = new ObjectMapper();
 
   /** A supported request. */
   @FunctionalInterface
@@ -93,8 +91,8 @@ final class StoreEndpoint {
     HttpServerResponse response = exchange.request().response();
     JsonNode asked;
     try {
-      asked = MAPPER.readTree(exchange.body().getBytes());
-    } catch (IOException noJson) {
+      asked = PlainJson.MAPPER.readTree(exchange.body().getBytes());
+    } catch (JacksonException noJson) {
       exchange.refuse(400, "the body is no JSON");
       return;
     }

@@ -1,8 +1,5 @@
 package dev.understudy.store;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.backup.DirectoryTarget;
 import dev.understudy.backup.TableDump;
 import io.vertx.core.Future;
@@ -12,6 +9,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The requests that an open store answers, for commands in the same process or in another one. */
 final class StoreVerbs {
@@ -55,7 +55,7 @@ final class StoreVerbs {
 
   private Future<ObjectNode> restoreRows(JsonNode body) {
     Set<String> keys = new TreeSet<>();
-    body.path("keys").forEach(key -> keys.add(key.asText()));
+    body.path("keys").forEach(key -> keys.add(key.asString("")));
     Path from = Path.of(text(body, "from"));
     return TableDump.in(DirectoryTarget.in(open.vertx(), from))
         .restore(text(body, "dump"), open.store(), key -> keys.isEmpty() || keys.contains(key))
@@ -79,10 +79,10 @@ final class StoreVerbs {
 
   private static String text(JsonNode body, String name) {
     JsonNode text = body.path(name);
-    if (!text.isTextual()) {
+    if (!text.isString()) {
       throw StoreException.refused("the request has no text '" + name + "'");
     }
-    return text.asText();
+    return text.asString("");
   }
 
   private static ObjectNode answer() {

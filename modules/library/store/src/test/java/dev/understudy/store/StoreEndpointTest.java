@@ -3,9 +3,6 @@ package dev.understudy.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.net.InetAddress;
@@ -28,6 +25,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 @Timeout(600)
 class StoreEndpointTest {
@@ -45,7 +45,7 @@ class StoreEndpointTest {
   void open() throws Exception {
     Map<String, StoreEndpoint.Verb> verbs = Map.of(
         "/echo",
-        (body, asker) -> Future.succeededFuture(object("said", body.path("say").asText())),
+        (body, asker) -> Future.succeededFuture(object("said", body.path("say").asString())),
         "/wait",
         StoreEndpointTest::untilNobodyWaits,
         "/refuse",

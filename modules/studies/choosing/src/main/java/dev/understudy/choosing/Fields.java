@@ -1,14 +1,9 @@
 package dev.understudy.choosing;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
 import dev.understudy.checker.Durations;
 import dev.understudy.launch.internal.EditedJson;
 import dev.understudy.launch.internal.EditedText;
-import java.io.IOException;
 import java.io.StringReader;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.charset.CharacterCodingException;
 import java.time.Duration;
@@ -22,6 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /**
  * The fields of a JSON object with their lines, so that an error message can name the line. A value
@@ -60,14 +58,12 @@ final class Fields {
         throw new WrongDesignException(lineOf(parser), "the design has ended, but more follows");
       }
       return all;
-    } catch (JsonProcessingException problem) {
+    } catch (JacksonException problem) {
       int at = problem.getLocation() == null ? 1 : problem.getLocation().getLineNr();
       String reason = EditedText.jsonProblem(problem.getOriginalMessage());
       throw new WrongDesignException(Math.max(1, at), "this is no JSON: " + reason);
     } catch (CharacterCodingException other) {
       throw new WrongDesignException(1, "this " + EditedText.NOT_UTF_8);
-    } catch (IOException problem) {
-      throw new UncheckedIOException(problem); // cannot happen: the bytes are in memory
     }
   }
 
@@ -75,7 +71,7 @@ final class Fields {
     return parser.currentTokenLocation().getLineNr();
   }
 
-  private static Fields fields(JsonParser parser, String name) throws IOException {
+  private static Fields fields(JsonParser parser, String name) {
     Fields fields = new Fields(name, lineOf(parser));
     while (parser.nextToken() != JsonToken.END_OBJECT) {
       String field = parser.currentName();
@@ -85,7 +81,7 @@ final class Fields {
     return fields;
   }
 
-  private static Value value(JsonParser parser, String field) throws IOException {
+  private static Value value(JsonParser parser, String field) {
     int at = lineOf(parser);
     Object content = switch (parser.currentToken()) {
       case START_OBJECT -> fields(parser, field);
@@ -96,9 +92,9 @@ final class Fields {
         }
         yield list;
       }
-      case VALUE_STRING -> parser.getText();
+      case VALUE_STRING -> parser.getString();
       case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
-      case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> whole(parser.getText());
+      case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> whole(parser.getString());
       default -> JsonToken.NOT_AVAILABLE;
     };
     return new Value(content, at);

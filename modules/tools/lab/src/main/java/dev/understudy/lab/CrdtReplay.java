@@ -1,7 +1,5 @@
 package dev.understudy.lab;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Output;
@@ -23,6 +21,8 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Replays a recorded editing history, and compares the final text with the recorded one. */
 @Command(
@@ -117,7 +117,7 @@ final class CrdtReplay implements Callable<Integer> {
   /** An excerpt, escaped as in JSON, so that it stays on one line. */
   private static String excerpt(String text, int begin) {
     String excerpt = text.substring(begin, Math.min(text.length(), begin + EXCERPT));
-    return JsonNodeFactory.instance.textNode(excerpt).toString();
+    return JsonNodeFactory.instance.stringNode(excerpt).toString();
   }
 
   private static String text(int histories, Outcome outcome) {

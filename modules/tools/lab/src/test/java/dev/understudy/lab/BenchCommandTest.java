@@ -3,7 +3,6 @@ package dev.understudy.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.postgres.Installation;
 import java.io.IOException;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import tools.jackson.databind.ObjectMapper;
 
 @Tag("real-time")
 @Isolated("it counts the children of the JVM")
@@ -125,15 +125,15 @@ class BenchCommandTest {
     assertThat(result.status()).as(result.err()).isEqualTo(Exit.HOLDS);
     assertThat(new ObjectMapper().readTree(result.out()).at("/reports/0/rows"))
         .hasSize(12)
-        .filteredOn(row -> row.get("setting").asText().equals("DISTANT"))
-        .filteredOn(row -> row.get("mode").asText().equals("SYNC"))
+        .filteredOn(row -> row.get("setting").asString().equals("DISTANT"))
+        .filteredOn(row -> row.get("mode").asString().equals("SYNC"))
         .allMatch(row -> row.get("p50Micros").asDouble() > 10_000)
-        .map(row -> row.get("implementation").asText())
+        .map(row -> row.get("implementation").asString())
         .containsExactly("yours", "LogReplica");
     assertThat(new ObjectMapper().readTree(result.out()).at("/reports/0/bare"))
         .hasSize(4)
         .filteredOn(work -> work.get("p50Micros").asDouble() >= 10_000)
-        .map(work -> work.get("implementation").asText())
+        .map(work -> work.get("implementation").asString())
         .contains("ROUND_TRIP", "SYNCS_AND_TRIP");
     assertThat(folder.resolve(".lab/bench/modes.svg")).content().contains("yours", "LogReplica");
   }

@@ -2,7 +2,6 @@ package dev.understudy.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +11,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class CrdtCommandTest extends InEmptyProject {
   private static final String SEQUENTIAL = """
@@ -80,7 +80,7 @@ class CrdtCommandTest extends InEmptyProject {
   @DisplayName("As JSON it is one object with the same verdict")
   void json() throws IOException {
     JsonNode equal = replay(SEQUENTIAL, "--json").json();
-    assertThat(equal.get("schema").asText()).isEqualTo("understudy-crdt-replay-1");
+    assertThat(equal.get("schema").asString()).isEqualTo("understudy-crdt-replay-1");
     assertThat(equal.get("equal").asBoolean()).isTrue();
     assertThat(equal.get("edits").asInt()).isEqualTo(3);
     assertThat(equal.get("characters").asInt()).isEqualTo(4);

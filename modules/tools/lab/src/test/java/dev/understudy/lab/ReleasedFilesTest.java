@@ -2,8 +2,6 @@ package dev.understudy.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.activeactive.ActiveActiveNode;
 import dev.understudy.activeactive.ConflictStrategy.Siblings;
 import dev.understudy.activeactive.Version;
@@ -35,6 +33,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Files of every format that users keep, as a released version wrote them: this one still opens them.
@@ -68,7 +68,7 @@ class ReleasedFilesTest {
     SortedMap<String, String> rows = new TreeMap<>();
     for (String line : Files.readAllLines(file)) {
       JsonNode row = new ObjectMapper().readTree(line);
-      rows.put(row.get("key").asText(), row.get("value").asText());
+      rows.put(row.get("key").asString(), row.get("value").asString());
     }
     return rows;
   }

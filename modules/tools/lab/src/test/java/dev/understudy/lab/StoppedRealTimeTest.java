@@ -3,8 +3,6 @@ package dev.understudy.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.zoo.Lessons;
 import java.io.IOException;
@@ -18,6 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Long commands that are stopped half-way: by Ctrl-C, and by readers that have heard enough. */
 @DisabledOnOs(OS.WINDOWS)
@@ -68,7 +68,7 @@ class StoppedRealTimeTest extends InEmptyProject {
       assertThat(soak.interrupt()).isEqualTo(Exit.INTERRUPTED);
       JsonNode answer = json(soak.rest());
       assertThat(answer.path("worlds").asInt()).isPositive();
-      assertThat(answer.path("verdict").asText()).isEqualTo("unknown");
+      assertThat(answer.path("verdict").asString()).isEqualTo("unknown");
       assertThat(complaints()).endsWith("lab: interrupted; the figures are about what was done\n");
     }
   }
@@ -80,7 +80,7 @@ class StoppedRealTimeTest extends InEmptyProject {
         LabProcess.start(folder, "explore", "replication", "--seconds", "600", "--json")) {
       awaitComplaint("explore: faults");
       assertThat(explore.interrupt()).isEqualTo(Exit.INTERRUPTED);
-      assertThat(json(explore.rest()).path("claim").asText()).startsWith("stopped: ");
+      assertThat(json(explore.rest()).path("claim").asString()).startsWith("stopped: ");
       assertThat(complaints()).endsWith("lab: interrupted; the report is about what was done\n");
     }
   }

@@ -1,8 +1,5 @@
 package dev.understudy.coach.instructor;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.coach.Exercise;
 import dev.understudy.coach.ExerciseException;
 import dev.understudy.coach.SuiteVerdict;
@@ -21,6 +18,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What each student gets back: a page with the failing runs and their prose, and Gradescope's results. */
 public final class Feedback {

@@ -1,7 +1,5 @@
 package dev.understudy.coach.internal;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.understudy.coach.Catalogue;
 import dev.understudy.coach.Exercise;
 import dev.understudy.coach.ExerciseException;
@@ -16,6 +14,8 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * The parts that an exercise can take from the learner's earlier ones. Its suite has ours, and
@@ -47,11 +47,11 @@ public record EarlierParts(Map<String, List<Exercise>> sources, String group) {
       Catalogue siblings = new Catalogue(exercise.folder().resolveSibling(""));
       for (Map.Entry<String, JsonNode> part : facts.get("parts").properties()) {
         List<Exercise> found = new ArrayList<>();
-        part.getValue().forEach(id -> siblings.find(id.asText()).ifPresent(found::add));
+        part.getValue().forEach(id -> siblings.find(id.asString("")).ifPresent(found::add));
         sources.put(part.getKey(), List.copyOf(found));
       }
     }
-    return new EarlierParts(sources, facts.path("groupOfParts").asText(""));
+    return new EarlierParts(sources, facts.path("groupOfParts").asString(""));
   }
 
   /** The catalogue has checked this file. An exercise that is made in code has none. */

@@ -20,7 +20,7 @@ public final class Substitutes {
   /** The groups of this exercise for whose function the suite has a substitute. */
   public static List<String> groupsOf(Exercise exercise) {
     List<String> groups = new ArrayList<>();
-    EarlierParts.factsOf(exercise).path("substitutes").forEach(name -> groups.add(name.asText()));
+    EarlierParts.factsOf(exercise).path("substitutes").forEach(name -> groups.add(name.asString()));
     return groups;
   }
 

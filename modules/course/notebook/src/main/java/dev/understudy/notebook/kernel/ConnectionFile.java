@@ -1,11 +1,11 @@
 package dev.understudy.notebook.kernel;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.launch.internal.EditedText;
+import dev.understudy.launch.internal.PlainJson;
 import dev.understudy.notebook.NotebookException;
-import java.io.IOException;
 import java.nio.file.Path;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The addresses at which the client expects the kernel.
@@ -31,27 +31,27 @@ public record ConnectionFile(
   public static ConnectionFile read(Path path) {
     JsonNode json;
     try {
-      json = new ObjectMapper().readTree(path.toFile());
-    } catch (IOException failure) {
+      json = PlainJson.MAPPER.readTree(path.toFile());
+    } catch (JacksonException failure) {
       throw new NotebookException(
           "The connection file " + path + " cannot be read ("
-              + EditedText.jsonProblem(failure.getMessage()) + "): Jupyter gives its path",
+              + EditedText.jsonProblem(failure.getOriginalMessage()) + "): Jupyter gives its path",
           failure);
     }
     expect(path, json, "transport", "tcp");
     expect(path, json, "signature_scheme", "hmac-sha256");
     return new ConnectionFile(
-        json.path("ip").asText("127.0.0.1"),
+        json.path("ip").asString("127.0.0.1"),
         port(path, json, "shell_port"),
         port(path, json, "control_port"),
         port(path, json, "iopub_port"),
         port(path, json, "stdin_port"),
         port(path, json, "hb_port"),
-        json.path("key").asText(""));
+        json.path("key").asString(""));
   }
 
   private static void expect(Path path, JsonNode json, String field, String value) {
-    String found = json.path(field).asText(value);
+    String found = json.path(field).asString(value);
     if (!found.equals(value)) {
       throw new NotebookException(path + " asks for " + field + " \"" + found
           + "\"; this kernel knows only \"" + value + "\"");

@@ -1,12 +1,12 @@
 package dev.understudy.notebook.kernel;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.notebook.CellEngine;
 import dev.understudy.notebook.Notebook;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Answers the requests that do not wait for a running cell. */
 final class ControlRequests {
@@ -27,7 +27,7 @@ final class ControlRequests {
         yield Optional.of(request.reply("interrupt_reply", ok()));
       }
       case "shutdown_request" -> {
-        boolean restart = request.content().path("restart").asBoolean();
+        boolean restart = request.content().path("restart").asBoolean(false);
         yield Optional.of(request.reply("shutdown_reply", ok().put("restart", restart)));
       }
       default -> Optional.empty();

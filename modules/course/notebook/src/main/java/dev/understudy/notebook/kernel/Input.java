@@ -1,6 +1,5 @@
 package dev.understudy.notebook.kernel;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -11,6 +10,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
 import org.zeromq.ZMQ.Socket;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * {@code System.in} of cells. A read asks the front end for a line. If no front end can answer, the
@@ -51,7 +51,7 @@ final class Input {
       while (isAsked(question)) {
         Optional<Message> answer = wire.receive(socket).filter(one -> answers(one, question));
         if (answer.isPresent()) {
-          String line = answer.get().content().path("value").asText() + "\n";
+          String line = answer.get().content().path("value").asString("") + "\n";
           pass(new Answer(question, line));
           return;
         }
@@ -87,8 +87,8 @@ final class Input {
    * True if this answers the input request. Some front ends do not say which request they answer.
    */
   private static boolean answers(Message answer, Message question) {
-    String asked = answer.parent().path("msg_id").asText();
-    return asked.isEmpty() || asked.equals(question.header().path("msg_id").asText());
+    String asked = answer.parent().path("msg_id").asString("");
+    return asked.isEmpty() || asked.equals(question.header().path("msg_id").asString(""));
   }
 
   private final class Lines extends InputStream {

@@ -1,9 +1,7 @@
 package dev.understudy.notebook.kernel;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.launch.TemporaryFiles;
+import dev.understudy.launch.internal.PlainJson;
 import dev.understudy.notebook.JavaCommand;
 import dev.understudy.notebook.NotebookException;
 import java.io.File;
@@ -15,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * How Jupyter starts this kernel. Its name is {@code java}, like that of IJava and JJava, so a
@@ -127,13 +127,12 @@ public record KernelSpec(JavaCommand command) {
   }
 
   private String json(Path arguments) throws IOException {
-    ObjectMapper mapper = new ObjectMapper();
-    ObjectNode spec = mapper.createObjectNode();
+    ObjectNode spec = PlainJson.MAPPER.createObjectNode();
     ArrayNode argv = spec.putArray("argv");
     command.line(arguments, KernelMain.class.getName()).forEach(argv::add);
     argv.add("{connection_file}");
     String shown = arguments.getParent().endsWith(NAME) ? DISPLAY_NAME : "Java (Understudy)";
     spec.put("display_name", shown).put("language", "java").put("interrupt_mode", "message");
-    return mapper.writerWithDefaultPrettyPrinter().writeValueAsString(spec) + "\n";
+    return PlainJson.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(spec) + "\n";
   }
 }

@@ -1,11 +1,11 @@
 package dev.understudy.notebook.kernel;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A message of the Jupyter protocol.
@@ -38,7 +38,7 @@ record Message(
 
   /** The type of the message, such as {@code execute_request}. */
   String type() {
-    return header.path("msg_type").asText();
+    return header.path("msg_type").asString("");
   }
 
   /** Creates a reply to the sender of this message. */

@@ -1,7 +1,5 @@
 package dev.understudy.notebook.kernel;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.notebook.CellEngine;
 import dev.understudy.notebook.CellResult;
 import dev.understudy.notebook.Completions;
@@ -16,6 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.zeromq.ZMQ.Socket;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Answers the requests that are handled one after the other: running cells, and questions about
@@ -84,8 +84,8 @@ final class ShellRequests {
   /** Runs a cell. Returns the requests to abort if it failed. */
   private List<Message> execute(Message request) {
     ObjectNode content = request.content();
-    String code = content.path("code").asText();
-    boolean silent = content.path("silent").asBoolean();
+    String code = content.path("code").asString("");
+    boolean silent = content.path("silent").asBoolean(false);
     if (!silent && content.path("store_history").asBoolean(true)) {
       executionCount++;
     }
@@ -96,8 +96,8 @@ final class ShellRequests {
           json().put("code", code).put("execution_count", executionCount));
       broadcast.printFor(request);
     }
-    input.readFor(content.path("allow_stdin").asBoolean() ? request : null);
-    String cellId = request.metadata().path("cellId").asText();
+    input.readFor(content.path("allow_stdin").asBoolean(false) ? request : null);
+    String cellId = request.metadata().path("cellId").asString("");
     CellResult result = silent
         ? runSilently(code)
         : engine.join().run(executionCount, code, NO_LIMIT, notebook(), cellId);
@@ -120,7 +120,7 @@ final class ShellRequests {
       ObjectNode values = reply.putObject("user_expressions");
       content
           .path("user_expressions")
-          .forEachEntry((name, expression) -> values.set(name, evaluate(expression.asText())));
+          .forEachEntry((name, expression) -> values.set(name, evaluate(expression.asString(""))));
       reply.putArray("payload");
     }
     wire.send(socket, request.reply("execute_reply", reply.put("execution_count", executionCount)));
@@ -185,7 +185,7 @@ final class ShellRequests {
       case "comm_info_request" -> reply.putObject("comms");
       case "comm_open" -> {
         ObjectNode closed =
-            json().put("comm_id", request.content().path("comm_id").asText());
+            json().put("comm_id", request.content().path("comm_id").asString(""));
         closed.putObject("data");
         broadcast.publish(request, "comm_close", closed);
         return Optional.empty();
@@ -198,7 +198,7 @@ final class ShellRequests {
   }
 
   private void complete(ObjectNode content, ObjectNode reply) {
-    String code = content.path("code").asText();
+    String code = content.path("code").asString("");
     Completions found = engine.join().complete(code, cursor(content, code));
     found.texts().forEach(reply.putArray("matches")::add);
     reply.put("cursor_start", code.codePointCount(0, found.start()));
@@ -207,7 +207,7 @@ final class ShellRequests {
   }
 
   private void inspect(ObjectNode content, ObjectNode reply) {
-    String code = content.path("code").asText();
+    String code = content.path("code").asString("");
     List<String> found = engine.join().inspect(code, cursor(content, code));
     reply.put("found", !found.isEmpty());
     ObjectNode data = reply.putObject("data");
@@ -218,7 +218,7 @@ final class ShellRequests {
   }
 
   private void isComplete(ObjectNode content, ObjectNode reply) {
-    String status = switch (engine.join().readiness(content.path("code").asText())) {
+    String status = switch (engine.join().readiness(content.path("code").asString(""))) {
       case COMPLETE -> "complete";
       case INCOMPLETE -> "incomplete";
       case INVALID -> "invalid";

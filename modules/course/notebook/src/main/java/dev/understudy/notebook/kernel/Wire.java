@@ -1,10 +1,6 @@
 package dev.understudy.notebook.kernel;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.understudy.launch.internal.PlainJson;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -16,6 +12,9 @@ import java.util.Optional;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.zeromq.ZMQ.Socket;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Sends and receives messages as frames: identities, a delimiter, the signature, and then header,
@@ -24,7 +23,6 @@ import org.zeromq.ZMQ.Socket;
 final class Wire {
   private static final byte[] DELIMITER = "<IDS|MSG>".getBytes(StandardCharsets.US_ASCII);
   private static final int SIGNED_FRAMES = 4;
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private final byte[] key;
 
@@ -84,7 +82,7 @@ final class Wire {
           object(signed.get(1)),
           object(signed.get(2)),
           object(signed.get(3))));
-    } catch (IOException notJson) {
+    } catch (JacksonException notJson) {
       return Optional.empty();
     }
   }
@@ -103,16 +101,12 @@ final class Wire {
     }
   }
 
-  private static ObjectNode object(byte[] bytes) throws IOException {
-    JsonNode node = JSON.readTree(bytes);
-    return node instanceof ObjectNode object ? object : JSON.createObjectNode();
+  private static ObjectNode object(byte[] bytes) {
+    JsonNode node = PlainJson.MAPPER.readTree(bytes);
+    return node instanceof ObjectNode object ? object : PlainJson.MAPPER.createObjectNode();
   }
 
   private static byte[] bytes(ObjectNode json) {
-    try {
-      return JSON.writeValueAsBytes(json);
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    }
+    return PlainJson.MAPPER.writeValueAsBytes(json);
   }
 }

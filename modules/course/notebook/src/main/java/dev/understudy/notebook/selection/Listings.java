@@ -1,6 +1,5 @@
 package dev.understudy.notebook.selection;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.launch.internal.EditedJson;
 import dev.understudy.notebook.Notebook;
 import dev.understudy.notebook.NotebookCell;
@@ -13,6 +12,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The lists of notebooks and exercises: two tables, and the Maven project for an IDE.
@@ -70,11 +70,11 @@ record Listings(Path copy) {
     String id = folder.getFileName().toString();
     Path task = folder.resolve("README.md");
     String page = id + (Files.exists(task) ? "/README.md" : "");
-    String link = PageText.link(LeftOut.key(id) + " " + facts.path("title").asText(), page);
+    String link = PageText.link(LeftOut.key(id) + " " + facts.path("title").asString(""), page);
     String after = Files.exists(task) ? after(PageText.of(task)) : "";
     edit(
         "exercises/README.md",
-        list -> withRow(list, page, link, facts.path("minutes").asText(), after));
+        list -> withRow(list, page, link, facts.path("minutes").asString(""), after));
     if (Files.exists(copy.resolve(PROJECT))) {
       edit(
           PROJECT,

@@ -1,8 +1,5 @@
 package dev.understudy.notebook.selection;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.launch.internal.EditedJson;
 import dev.understudy.launch.internal.EditedText;
 import dev.understudy.notebook.Notebook;
@@ -22,6 +19,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The Markdown of a page, which is a file of its own or the text cells of a notebook. */
 final class PageText {

@@ -1,7 +1,5 @@
 package dev.understudy.notebook.site;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.understudy.launch.internal.EditedJson;
 import dev.understudy.notebook.NotebookException;
 import java.io.IOException;
@@ -11,6 +9,8 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jsoup.nodes.Element;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Turns the cells that call {@code Quiz.check} into forms, which the script of the site checks. */
 final class Questions {
@@ -55,21 +55,22 @@ final class Questions {
 
   private static Element form(String prompt, JsonNode question) {
     JsonNode right = question.get("right");
-    String because = question.path("because").asText();
-    String hint = question.path("hint").asText();
+    String because = question.path("because").asString("");
+    String hint = question.path("hint").asString("");
     if (right.isBoolean()) {
-      return choice(prompt, List.of("yes", "no"), right.asBoolean() ? "yes" : "no", because, hint);
+      return choice(
+          prompt, List.of("yes", "no"), right.asBoolean(false) ? "yes" : "no", because, hint);
     }
     Element form = new Element("form")
         .attr("data-right", right.toString())
-        .attr("data-within", question.path("within").asText("0"));
+        .attr("data-within", question.path("within").asString("0"));
     form.appendElement("label")
         .text(prompt + " ")
         .appendElement("input")
         .attr("autocomplete", "off")
         .attr("autocapitalize", "none");
     form.appendElement("button").attr("hidden", true).text("Check");
-    return withAnswer(form, (right.isArray() ? right.path(0) : right).asText(), because, hint);
+    return withAnswer(form, (right.isArray() ? right.path(0) : right).asString(""), because, hint);
   }
 
   /** A question that asks for a number. */

@@ -45,7 +45,7 @@ class BroadcastTest {
     List<String> all = new ArrayList<>();
     while (broadcast.sendOne()) {
       Message next = wire.receive(receiver).orElseThrow();
-      String id = next.content().at("/transient/display_id").asText();
+      String id = next.content().at("/transient/display_id").asString();
       all.add(next.type().equals("update_display_data") ? id : next.type());
     }
     return all;

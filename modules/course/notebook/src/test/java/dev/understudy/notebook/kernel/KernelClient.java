@@ -1,8 +1,5 @@
 package dev.understudy.notebook.kernel;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.ServerSocket;
@@ -17,6 +14,9 @@ import java.util.UUID;
 import org.zeromq.SocketType;
 import org.zeromq.ZContext;
 import org.zeromq.ZMQ.Socket;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What a notebook front end does, as far as the tests need it. */
 final class KernelClient implements AutoCloseable {
@@ -157,7 +157,11 @@ final class KernelClient implements AutoCloseable {
     List<Message> all = new ArrayList<>();
     do {
       all.add(nextBroadcast(about));
-    } while (!all.get(all.size() - 1).content().path("execution_state").asText().equals("idle"));
+    } while (!all.get(all.size() - 1)
+        .content()
+        .path("execution_state")
+        .asString()
+        .equals("idle"));
     return all;
   }
 

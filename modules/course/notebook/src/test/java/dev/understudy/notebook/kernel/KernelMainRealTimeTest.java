@@ -3,8 +3,6 @@ package dev.understudy.notebook.kernel;
 import static dev.understudy.notebook.kernel.KernelClient.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.notebook.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,6 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 @Tag("real-time")
 @Timeout(600)
@@ -29,12 +29,12 @@ class KernelMainRealTimeTest {
             .install(folder.resolve("with blank"))
             .resolve("kernel.json")
             .toFile());
-    assertThat(spec.path("interrupt_mode").asText()).isEqualTo("message");
-    assertThat(spec.path("language").asText()).isEqualTo("java");
+    assertThat(spec.path("interrupt_mode").asString()).isEqualTo("message");
+    assertThat(spec.path("language").asString()).isEqualTo("java");
     List<String> line = new ArrayList<>();
     spec.path("argv")
         .forEach(word ->
-            line.add(word.asText().replace("{connection_file}", connectionFile.toString())));
+            line.add(word.asString().replace("{connection_file}", connectionFile.toString())));
     ProcessBuilder builder = new ProcessBuilder(line).inheritIO();
     builder.environment().put("JPY_PARENT_PID", String.valueOf(parent));
     return builder.start();
@@ -51,7 +51,7 @@ class KernelMainRealTimeTest {
     try (KernelClient client = new KernelClient(connection)) {
       client.awaitReady();
       client.execute("new Thread(() -> { while (true) {} }).start();");
-      assertThat(client.reply().path("status").asText()).isEqualTo("ok");
+      assertThat(client.reply().path("status").asString()).isEqualTo("ok");
       client.execute("while (true) {}");
       assertThat(client
               .command("shutdown_request", json().put("restart", true))

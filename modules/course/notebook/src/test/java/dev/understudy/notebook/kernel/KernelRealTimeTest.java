@@ -3,7 +3,6 @@ package dev.understudy.notebook.kernel;
 import static dev.understudy.notebook.kernel.KernelClient.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.notebook.Film;
 import dev.understudy.notebook.Notebook;
 import java.io.IOException;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.zeromq.SocketType;
 import org.zeromq.ZContext;
 import org.zeromq.ZMQ.Socket;
+import tools.jackson.databind.node.ObjectNode;
 
 @Tag("real-time")
 @Timeout(600)
@@ -44,7 +44,7 @@ class KernelRealTimeTest {
   @DisplayName("The kernel says what it is, and its heart beats")
   void kernelInfo() {
     ObjectNode info = client.ask("kernel_info_request", json());
-    assertThat(info.path("protocol_version").asText()).isEqualTo("5.3");
+    assertThat(info.path("protocol_version").asString()).isEqualTo("5.3");
     assertThat(info.path("language_info"))
         .as("as in the notebooks, so that saving one changes nothing")
         .isEqualTo(Notebook.languageInfo());
@@ -58,10 +58,10 @@ class KernelRealTimeTest {
     List<Message> all = client.broadcasts(request);
     client.reply();
     assertThat(all.stream()
-            .map(message -> message.header().path("session").asText())
+            .map(message -> message.header().path("session").asString())
             .distinct())
         .hasSize(1)
-        .doesNotContain("", request.header().path("session").asText());
+        .doesNotContain("", request.header().path("session").asString());
   }
 
   @Test
@@ -72,10 +72,10 @@ class KernelRealTimeTest {
     assertThat(all)
         .extracting(Message::type)
         .containsExactly("status", "execute_input", "stream", "execute_result", "status");
-    assertThat(all.get(2).content().path("text").asText()).isEqualTo("asked\n");
-    assertThat(all.get(3).content().at("/data/text~1plain").asText()).isEqualTo("42");
+    assertThat(all.get(2).content().path("text").asString()).isEqualTo("asked\n");
+    assertThat(all.get(3).content().at("/data/text~1plain").asString()).isEqualTo("42");
     ObjectNode reply = client.reply();
-    assertThat(reply.path("status").asText()).isEqualTo("ok");
+    assertThat(reply.path("status").asString()).isEqualTo("ok");
     assertThat(reply.path("execution_count"))
         .isEqualTo(all.get(1).content().path("execution_count"));
   }
@@ -92,10 +92,10 @@ class KernelRealTimeTest {
     Film.SHARED.show("the end");
     Message update = client.nextBroadcast(request);
     assertThat(update.type()).isEqualTo("update_display_data");
-    assertThat(update.content().at("/data/text~1plain").asText()).isEqualTo("the end");
-    assertThat(update.content().at("/transient/display_id").asText())
+    assertThat(update.content().at("/data/text~1plain").asString()).isEqualTo("the end");
+    assertThat(update.content().at("/transient/display_id").asString())
         .isNotEmpty()
-        .isEqualTo(all.get(2).content().at("/transient/display_id").asText());
+        .isEqualTo(all.get(2).content().at("/transient/display_id").asString());
   }
 
   @Test
@@ -123,13 +123,13 @@ class KernelRealTimeTest {
     client.type("now both wait");
     assertThat(client.broadcasts(first)).extracting(Message::type).contains("error");
     ObjectNode error = client.reply();
-    assertThat(error.path("ename").asText()).isEqualTo("java.lang.IllegalStateException");
-    assertThat(error.path("traceback").get(0).asText()).endsWith("IllegalStateException: torn");
-    assertThat(client.reply().path("status").asText()).isEqualTo("aborted");
-    assertThat(client.reply().path("status").asText()).isEqualTo("aborted");
+    assertThat(error.path("ename").asString()).isEqualTo("java.lang.IllegalStateException");
+    assertThat(error.path("traceback").get(0).asString()).endsWith("IllegalStateException: torn");
+    assertThat(client.reply().path("status").asString()).isEqualTo("aborted");
+    assertThat(client.reply().path("status").asString()).isEqualTo("aborted");
     assertThat(client.broadcasts(later)).hasSize(2);
     client.execute("1");
-    assertThat(client.reply().path("status").asText()).isEqualTo("ok");
+    assertThat(client.reply().path("status").asString()).isEqualTo("ok");
   }
 
   @Test
@@ -140,7 +140,7 @@ class KernelRealTimeTest {
     client.execute("class Lamp {}");
     client.execute("new Bright()");
     for (int i = 0; i < 3; i++) {
-      assertThat(client.reply().path("status").asText()).isEqualTo("ok");
+      assertThat(client.reply().path("status").asString()).isEqualTo("ok");
     }
     assertThat(client.reply().path("traceback").toString())
         .contains("dim has @Override", "Change Bright to fit");
@@ -154,10 +154,10 @@ class KernelRealTimeTest {
     while (!next.type().equals("stream")) {
       next = client.nextBroadcast(request);
     }
-    assertThat(next.content().path("text").asText()).isEqualTo("started");
-    assertThat(client.command("interrupt_request", json()).path("status").asText())
+    assertThat(next.content().path("text").asString()).isEqualTo("started");
+    assertThat(client.command("interrupt_request", json()).path("status").asString())
         .isEqualTo("ok");
-    assertThat(client.reply().path("ename").asText()).isEqualTo("Interrupted");
+    assertThat(client.reply().path("ename").asString()).isEqualTo("Interrupted");
   }
 
   @Test
@@ -169,10 +169,12 @@ class KernelRealTimeTest {
         client.send("execute_request", json().put("code", source).put("allow_stdin", true));
     client.type("left paw");
     assertThat(client.broadcasts(request))
-        .anyMatch(message -> message.content().at("/data/text~1plain").asText().equals("left paw"));
+        .anyMatch(
+            message -> message.content().at("/data/text~1plain").asString().equals("left paw"));
     client.reply();
     client.send("execute_request", json().put("code", source).put("allow_stdin", false));
-    assertThat(client.reply().path("ename").asText()).isEqualTo("java.util.NoSuchElementException");
+    assertThat(client.reply().path("ename").asString())
+        .isEqualTo("java.util.NoSuchElementException");
   }
 
   @Test
@@ -201,7 +203,8 @@ class KernelRealTimeTest {
     Message next = client.send("execute_request", content);
     client.type("in time");
     assertThat(client.broadcasts(next))
-        .anyMatch(message -> message.content().at("/data/text~1plain").asText().equals("in time"));
+        .anyMatch(
+            message -> message.content().at("/data/text~1plain").asString().equals("in time"));
     client.reply();
   }
 
@@ -212,10 +215,10 @@ class KernelRealTimeTest {
         "for (int i = 0; i < 1_000_000; i++) System.out.println(i); \"x\".repeat(1_000_000)"));
     client.reply();
     assertThat(all.stream()
-            .mapToInt(one -> one.content().path("text").asText().length())
+            .mapToInt(one -> one.content().path("text").asString().length())
             .sum())
         .isBetween(200_000, 200_100);
-    assertThat(all.get(all.size() - 2).content().at("/data/text~1plain").asText())
+    assertThat(all.get(all.size() - 2).content().at("/data/text~1plain").asString())
         .hasSizeBetween(200_000, 200_100);
     assertThat(client.broadcasts(client.execute("System.out.print(1); display(2); 3")))
         .extracting(Message::type)
@@ -229,8 +232,8 @@ class KernelRealTimeTest {
     ObjectNode request = json().put("code", "int paws = 4;");
     request.putObject("user_expressions").put("bad", "paws / 0").put("good", "paws + 1");
     ObjectNode reply = client.ask("execute_request", request);
-    assertThat(reply.at("/user_expressions/bad/status").asText()).isEqualTo("error");
-    assertThat(reply.at("/user_expressions/good/data/text~1plain").asText()).isEqualTo("5");
+    assertThat(reply.at("/user_expressions/bad/status").asString()).isEqualTo("error");
+    assertThat(reply.at("/user_expressions/good/data/text~1plain").asString()).isEqualTo("5");
   }
 
   @Test
@@ -252,7 +255,7 @@ class KernelRealTimeTest {
       Wire wire = new Wire("key");
       assertThat(new Broadcast(wire, sender, Message.unasked()).sendOne()).isTrue();
       Message first = wire.receive(receiver).orElseThrow();
-      assertThat(first.content().path("execution_state").asText()).isEqualTo("starting");
+      assertThat(first.content().path("execution_state").asString()).isEqualTo("starting");
       assertThat(first.parent().size()).isZero();
     }
   }
@@ -270,11 +273,12 @@ class KernelRealTimeTest {
     assertThat(client
             .ask("is_complete_request", json().put("code", "class A {"))
             .path("status")
-            .asText())
+            .asString())
         .isEqualTo("incomplete");
     ObjectNode inspection =
         client.ask("inspect_request", json().put("code", "\"a\".isBlank(").put("cursor_pos", 12));
-    assertThat(inspection.at("/data/text~1plain").asText()).startsWith("boolean String.isBlank()");
+    assertThat(inspection.at("/data/text~1plain").asString())
+        .startsWith("boolean String.isBlank()");
     assertThat(client.ask("history_request", json()).path("history").size()).isZero();
     assertThat(client.ask("comm_info_request", json()).path("comms").size()).isZero();
   }

@@ -1,8 +1,5 @@
 package dev.understudy.zoo.soak;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.chaos.ChaosRun;
 import dev.understudy.chaos.Subject;
 import dev.understudy.chaos.internal.Undecided;
@@ -15,6 +12,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The figures of a soak: the runs, the faults, the events that were seen, and the failures. */
 public final class SoakFigures {

@@ -1,12 +1,7 @@
 package dev.understudy.cluster.trace;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.launch.internal.EditedJson;
+import dev.understudy.launch.internal.PlainJson;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
@@ -17,6 +12,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Writes a trace to a file and reads it again: one JSON object per line, in ASCII. The first line
@@ -32,7 +32,7 @@ public final class TraceJson {
   public static final String SCHEMA = "understudy-trace-1";
 
   private static final JsonMapper JSON =
-      JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
+      PlainJson.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
 
   private static final Map<String, Class<?>> KINDS = kinds();
 
@@ -60,11 +60,7 @@ public final class TraceJson {
   }
 
   private static String text(JsonNode node) {
-    try {
-      return JSON.writeValueAsString(node);
-    } catch (JsonProcessingException impossible) {
-      throw new IllegalStateException("a tree that cannot be written: " + node, impossible);
-    }
+    return JSON.writeValueAsString(node);
   }
 
   private static ObjectNode object(TraceEvent event) {
@@ -109,7 +105,7 @@ public final class TraceJson {
     }
     JsonLine first = objects.next();
     JsonNode head = first.object();
-    if (!head.path("schema").asText().equals(SCHEMA)) {
+    if (!head.path("schema").asString("").equals(SCHEMA)) {
       throw wrong(1, "is not the beginning of a trace: its \"schema\" should be " + SCHEMA);
     }
     first.allowOnly(List.of("schema", "seed", "hash", "events"));
@@ -119,19 +115,19 @@ public final class TraceJson {
     List<TraceEvent> events = new ArrayList<>();
     objects.forEachRemaining(line -> events.add(event(line)));
     long promised =
-        EditedJson.isWhole(head.path("events")) ? head.path("events").asLong() : -1;
+        EditedJson.isWhole(head.path("events")) ? head.path("events").asLong(0) : -1;
     if (promised != events.size()) {
       throw wrong(
           1,
           "promises " + promised + " events, and " + events.size()
               + " follow: write the file again");
     }
-    return new Trace(head.path("seed").asLong(), events, hash(head));
+    return new Trace(head.path("seed").asLong(0), events, hash(head));
   }
 
   private static long hash(JsonNode head) {
     try {
-      return Long.parseUnsignedLong(head.path("hash").asText(), 16);
+      return Long.parseUnsignedLong(head.path("hash").asString(""), 16);
     } catch (NumberFormatException notOne) {
       throw wrong(1, "has no \"hash\" of 16 hexadecimal digits");
     }
@@ -140,11 +136,11 @@ public final class TraceJson {
   private static TraceEvent event(JsonLine read) {
     JsonNode node = read.object();
     int line = read.number();
-    Class<?> kind = KINDS.get(node.path("event").asText());
+    Class<?> kind = KINDS.get(node.path("event").asString(""));
     if (kind == null) {
       throw wrong(
           line,
-          "is the \"event\" '" + node.path("event").asText() + "', not one of "
+          "is the \"event\" '" + node.path("event").asString("") + "', not one of "
               + String.join(", ", KINDS.keySet()));
     }
     RecordComponent[] fields = kind.getRecordComponents();
@@ -168,22 +164,22 @@ public final class TraceJson {
   private static Object value(JsonNode node, RecordComponent field, int line) {
     Class<?> type = field.getType();
     if (type == long.class && node != null && EditedJson.isWhole(node)) {
-      return node.asLong();
+      return node.asLong(0);
     } else if (type == int.class
         && node != null
         && EditedJson.isWhole(node)
         && node.canConvertToInt()) {
-      return node.asInt();
+      return node.asInt(0);
     } else if (type == boolean.class && node != null && node.isBoolean()) {
-      return node.asBoolean();
+      return node.asBoolean(false);
     } else if (type == List.class && node != null && node.isArray()) {
       List<String> names = new ArrayList<>();
-      node.forEach(name -> names.add(name.asText()));
+      node.forEach(name -> names.add(name.asString("")));
       return names;
-    } else if ((type == String.class || type == Object.class) && node != null && node.isTextual()) {
-      return node.asText();
-    } else if (type.isEnum() && node != null && node.isTextual()) {
-      return constant(type, node.asText(), line);
+    } else if ((type == String.class || type == Object.class) && node != null && node.isString()) {
+      return node.asString("");
+    } else if (type.isEnum() && node != null && node.isString()) {
+      return constant(type, node.asString(""), line);
     }
     throw wrong(
         line,

@@ -11,8 +11,21 @@ public final class Advice {
   private static final String IS_TO_GO = " is meant to go, write ";
   private static final Pattern RULE = Pattern.compile("(" + Pattern.quote(WRITE) + "|"
       + Pattern.quote(IF_THE) + "\\w+" + Pattern.quote(IS_TO_GO) + ").*");
+  private static final String OR_CODEC = ", or add a codec with TypeRules.codec";
 
   private Advice() {}
+
+  static String unlisted(String place, Class<?> type) {
+    return place + " is " + type.getName()
+        + ", which cannot be stored and read back: use a record, a sealed interface of records, an"
+        + " enum, a string, a number, UUID, Currency, a type of java.time, JsonObject, or a list, set,"
+        + " map or array of these" + OR_CODEC;
+  }
+
+  /** A refusal for a node, which has no rules. */
+  static String withoutCodec(String refusal) {
+    return refusal.replace(OR_CODEC, "");
+  }
 
   /** A refusal without the rule to write, which helps only the author of the release that reads. */
   public static String withoutRule(String refusal) {

@@ -1,22 +1,19 @@
 package dev.understudy.forms.internal;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.BeanDescription;
-import com.fasterxml.jackson.databind.BeanProperty;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.SerializationConfig;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
-import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
-import com.fasterxml.jackson.databind.ser.ContextualSerializer;
-import com.fasterxml.jackson.databind.ser.ResolvableSerializer;
-import com.fasterxml.jackson.databind.util.NameTransformer;
-import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.BeanProperty;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.SerializationConfig;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.jsontype.TypeSerializer;
+import tools.jackson.databind.ser.ValueSerializerModifier;
+import tools.jackson.databind.util.NameTransformer;
 
 /**
  * Refuses a value that is not of its declared type, which an unchecked conversion can put into a list or
@@ -24,7 +21,7 @@ import java.util.stream.Collectors;
  * off a {@code Byte} or the key of a map, and take the enum constant with the same ordinal. And it would
  * write anything as a {@code Character}, a {@code UUID} key or a record without components.
  */
-public final class DeclaredTypes extends BeanSerializerModifier {
+public final class DeclaredTypes extends ValueSerializerModifier {
   /** The attribute of a writer that leaves this check out. */
   static final String UNCHECKED = "unchecked";
 
@@ -34,21 +31,20 @@ public final class DeclaredTypes extends BeanSerializerModifier {
   DeclaredTypes() {}
 
   /** A sentence to follow the message of a writer that has met such a value; else "". */
-  public static String adviceOn(IOException failure) {
-    if (!(failure instanceof JsonMappingException mapping)
-        || !(failure.getCause() instanceof ClassCastException)) {
+  public static String adviceOn(JacksonException failure) {
+    if (!(failure.getCause() instanceof ClassCastException)) {
       return "";
     }
-    String place = mapping.getPath().stream()
-        .map(step -> step.getIndex() < 0 ? step.getFieldName() : String.valueOf(step.getIndex()))
+    String place = failure.getPath().stream()
+        .map(step -> step.getIndex() < 0 ? step.getPropertyName() : String.valueOf(step.getIndex()))
         .collect(Collectors.joining("/", "/", ""));
     return ". That is at " + place + ". If it comes from an unchecked conversion, such as that of"
         + " JsonArray.getList(), convert each element to the declared type";
   }
 
   @Override
-  public JsonSerializer<?> modifySerializer(
-      SerializationConfig config, BeanDescription bean, JsonSerializer<?> usual) {
+  public ValueSerializer<?> modifySerializer(
+      SerializationConfig config, BeanDescription.Supplier bean, ValueSerializer<?> usual) {
     Class<?> type = bean.getBeanClass() == boolean.class ? Boolean.class : bean.getBeanClass();
     boolean isEmptyRecord = type.isRecord() && type.getRecordComponents().length == 0;
     return SCALARS.contains(type) || type.isEnum() || isEmptyRecord
@@ -57,58 +53,55 @@ public final class DeclaredTypes extends BeanSerializerModifier {
   }
 
   @Override
-  public JsonSerializer<?> modifyKeySerializer(
-      SerializationConfig config, JavaType key, BeanDescription bean, JsonSerializer<?> usual) {
+  public ValueSerializer<?> modifyKeySerializer(
+      SerializationConfig config,
+      JavaType key,
+      BeanDescription.Supplier bean,
+      ValueSerializer<?> usual) {
     return key.isEnumType() || key.isTypeOrSubTypeOf(Number.class) || key.hasRawClass(UUID.class)
         ? new Checking(key.getRawClass(), usual)
         : usual;
   }
 
-  private static final class Checking extends JsonSerializer<Object>
-      implements ContextualSerializer, ResolvableSerializer {
+  private static final class Checking extends ValueSerializer<Object> {
     private final Class<?> type;
-    private final JsonSerializer<Object> usual;
+    private final ValueSerializer<Object> usual;
 
     @SuppressWarnings("unchecked") // it gets only what it got without this class
-    Checking(Class<?> type, JsonSerializer<?> usual) {
+    Checking(Class<?> type, ValueSerializer<?> usual) {
       this.type = type;
-      this.usual = (JsonSerializer<Object>) usual;
+      this.usual = (ValueSerializer<Object>) usual;
     }
 
     @Override
-    public void serialize(Object value, JsonGenerator to, SerializerProvider provider)
-        throws IOException {
-      usual.serialize(checked(value, provider), to, provider);
+    public void serialize(Object value, JsonGenerator to, SerializationContext context) {
+      usual.serialize(checked(value, context), to, context);
     }
 
     @Override
     public void serializeWithType(
-        Object value, JsonGenerator to, SerializerProvider provider, TypeSerializer names)
-        throws IOException {
-      usual.serializeWithType(checked(value, provider), to, provider, names);
+        Object value, JsonGenerator to, SerializationContext context, TypeSerializer names) {
+      usual.serializeWithType(checked(value, context), to, context, names);
     }
 
-    private Object checked(Object value, SerializerProvider provider) {
-      return type.isInstance(value) || provider.getAttribute(UNCHECKED) != null
+    private Object checked(Object value, SerializationContext context) {
+      return type.isInstance(value) || context.getAttribute(UNCHECKED) != null
           ? value
           : type.cast(value);
     }
 
     @Override
-    public JsonSerializer<?> createContextual(SerializerProvider provider, BeanProperty field)
-        throws JsonMappingException {
-      return new Checking(type, provider.handlePrimaryContextualization(usual, field));
+    public ValueSerializer<?> createContextual(SerializationContext context, BeanProperty field) {
+      return new Checking(type, context.handlePrimaryContextualization(usual, field));
     }
 
     @Override
-    public void resolve(SerializerProvider provider) throws JsonMappingException {
-      if (usual instanceof ResolvableSerializer unresolved) {
-        unresolved.resolve(provider);
-      }
+    public void resolve(SerializationContext context) {
+      usual.resolve(context);
     }
 
     @Override
-    public JsonSerializer<Object> unwrappingSerializer(NameTransformer names) {
+    public ValueSerializer<Object> unwrappingSerializer(NameTransformer names) {
       return usual.unwrappingSerializer(names);
     }
   }

@@ -1,12 +1,12 @@
 package dev.understudy.forms.internal;
 
 import dev.understudy.forms.internal.TypeForm.Kind;
-import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
 
 /** A type within a form, which can be compared with a type within the form of another release. */
 record FormPart(TypeForm form, int index) {
@@ -259,7 +259,7 @@ record FormPart(TypeForm form, int index) {
 
   /** False if today's type cannot read this JSON. A type of another process cannot tell. */
   boolean reads(Object json) {
-    return form.rules == null || !(form.canonical(index, json) instanceof IOException);
+    return form.rules == null || !(form.canonical(index, json) instanceof JacksonException);
   }
 
   /** Its name for a message. */

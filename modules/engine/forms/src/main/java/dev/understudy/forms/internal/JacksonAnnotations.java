@@ -10,11 +10,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.exc.MismatchedInputException;
-import com.fasterxml.jackson.databind.introspect.Annotated;
-import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
-import java.io.IOException;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
@@ -33,6 +28,12 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.SerializationConfig;
+import tools.jackson.databind.exc.MismatchedInputException;
+import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.AnnotatedClass;
+import tools.jackson.databind.introspect.AnnotatedClassResolver;
 
 /** The Jackson annotations on an application's types, which also decide what is stored. */
 final class JacksonAnnotations {
@@ -78,6 +79,14 @@ final class JacksonAnnotations {
     return found;
   }
 
+  /** The application's own annotations on a type that stand for several of Jackson. */
+  static Stream<Class<?>> bundlesOn(Class<?> type) {
+    List<Class<?>> found = new ArrayList<>();
+    forEach(type, (note, _) -> found.add(note.annotationType()));
+    return found.stream()
+        .filter(kind -> kind != type && kind.isAnnotationPresent(JacksonAnnotationsInside.class));
+  }
+
   /** True if an annotation of this type may be why one of its values reads back as another. */
   static boolean mayAlter(Class<?> type) {
     return MAY_ALTER.get(type);
@@ -109,14 +118,14 @@ final class JacksonAnnotations {
   }
 
   /** A sentence to add to Jackson's complaint about a field of an annotated record, or no text. */
-  static String adviceOn(IOException failure) {
+  static String adviceOn(JacksonException failure) {
     if (!(failure instanceof MismatchedInputException mismatch)) {
       return "";
     }
     String advice = "";
-    for (JsonMappingException.Reference step : mismatch.getPath()) { // the innermost comes last
-      if (step.getFrom() instanceof Class<?> type && type.isRecord()) {
-        advice = on(type).isEmpty() ? "" : adviceOn(type, step.getFieldName());
+    for (JacksonException.Reference step : mismatch.getPath()) { // the innermost comes last
+      if (step.from() instanceof Class<?> type && type.isRecord()) {
+        advice = on(type).isEmpty() ? "" : adviceOn(type, step.getPropertyName());
       }
     }
     return advice;
@@ -205,10 +214,8 @@ final class JacksonAnnotations {
   }
 
   private static AnnotatedClass withInherited(Class<?> type) {
-    return ValueJson.PLAIN
-        .getSerializationConfig()
-        .introspectClassAnnotations(type)
-        .getClassInfo();
+    SerializationConfig config = ValueJson.PLAIN.serializationConfig();
+    return AnnotatedClassResolver.resolve(config, config.constructType(type), config);
   }
 
   private static Object call(Method getter, Object owner) {

@@ -1,6 +1,5 @@
 package dev.understudy.forms.internal;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.MonthDay;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The contents of a {@code TypeRules}, in the order in which they were added. */
 public final class RuleList {
@@ -132,7 +132,7 @@ public final class RuleList {
 
   /** The name under which a constant is stored. */
   String nameOf(Object constant) {
-    return mapper().valueToTree(constant).asText();
+    return mapper().valueToTree(constant).asString("");
   }
 
   synchronized JsonMapper mapper() {

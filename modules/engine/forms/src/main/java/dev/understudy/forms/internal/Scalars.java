@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
 
 /** Which scalar type can hold the values of which other. */
 final class Scalars {
@@ -71,7 +72,7 @@ final class Scalars {
       BigDecimal sent = new BigDecimal(json.toString());
       return sent.compareTo(new BigDecimal(read.toString())) == 0
           || (mayBeOwn && json.toString().contains(".") && sent.precision() <= DOUBLE_DIGITS);
-    } catch (IllegalArgumentException ofAnotherType) {
+    } catch (JacksonException | IllegalArgumentException ofAnotherType) {
       return false;
     }
   }

@@ -2,12 +2,8 @@ package dev.understudy.forms.internal;
 
 import com.fasterxml.jackson.annotation.JacksonAnnotation;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
@@ -34,6 +30,9 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.util.ClassUtil;
 
 /** The JSON of a type, described without its classes. Describing a type also checks it. */
 final class TypeForm {
@@ -126,7 +125,7 @@ final class TypeForm {
     text = ValueJson.text(parts);
   }
 
-  private TypeForm(String form) throws JsonProcessingException {
+  private TypeForm(String form) {
     String whole = form.replaceAll("(\"old\":\\[[\\d,]*])}", "$1" + NONE_DROPPED + "}");
     parts.addAll(List.of(ValueJson.PLAIN.readValue(whole, Part[].class)));
     rules = null;
@@ -145,7 +144,7 @@ final class TypeForm {
   static TypeForm parse(String form) {
     try {
       return new TypeForm(form);
-    } catch (JsonProcessingException cause) {
+    } catch (JacksonException cause) {
       throw ValueJson.refusal("not the form of a type", cause);
     }
   }
@@ -242,7 +241,7 @@ final class TypeForm {
         codecOf(part).checkIfAnnotated(value, written);
       }
       result = ValueJson.tree(written);
-    } catch (IOException | RuntimeException thrown) {
+    } catch (RuntimeException thrown) {
       throw new IllegalArgumentException(
           "the upgrade to " + parts.get(part).name() + " failed with " + thrown, thrown);
     }
@@ -259,12 +258,12 @@ final class TypeForm {
     try {
       Object value = rules.mapper().readValue(ValueJson.text(json), types.get(part));
       return ValueJson.tree(rules.mapper().writerFor(types.get(part)).writeValueAsString(value));
-    } catch (IOException unreadable) {
+    } catch (JacksonException unreadable) {
       return unreadable;
     }
   }
 
-  private <O> Object convert(RuleList.Upgrade<O> upgrade, String json) throws IOException {
+  private <O> Object convert(RuleList.Upgrade<O> upgrade, String json) {
     return upgrade.convert().apply(rules.mapper().readValue(json, upgrade.old()));
   }
 
@@ -312,7 +311,9 @@ final class TypeForm {
     RuleList.Codec<?, ?> codec = rules.codecOf(raw);
     if (codec != null && codec.type() == raw) {
       return Kind.STORED_AS;
-    } else if (SCALARS.contains(raw)) {
+    }
+    Jackson2Annotations.refuseOn(raw);
+    if (SCALARS.contains(raw)) {
       return Kind.SCALAR;
     } else if (raw.isEnum() && codec == null) {
       return Kind.ENUM;
@@ -323,10 +324,7 @@ final class TypeForm {
     } else if (raw.isSealed() && raw.isInterface()) {
       return Kind.SEALED;
     }
-    throw new IllegalArgumentException(place + " is " + raw.getName()
-        + ", which cannot be stored and read back: use a record, a sealed interface of records, an"
-        + " enum, a string, a number, UUID, Currency, a type of java.time, JsonObject, or a list, set,"
-        + " map or array of these, or add a codec with TypeRules.codec");
+    throw new IllegalArgumentException(Advice.unlisted(place, raw));
   }
 
   private Map<String, Integer> membersOf(JavaType type, Kind kind, String place) {
@@ -409,7 +407,7 @@ final class TypeForm {
   private boolean canCreate(JavaType type) {
     try {
       return rules.mapper().readValue("[]", type) != null;
-    } catch (JsonProcessingException noConstructor) {
+    } catch (JacksonException noConstructor) {
       return false;
     }
   }

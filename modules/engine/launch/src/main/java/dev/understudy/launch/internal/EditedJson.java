@@ -2,36 +2,33 @@ package dev.understudy.launch.internal;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParseException;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.exc.MismatchedInputException;
-import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ValueNode;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.exc.MismatchedInputException;
+import tools.jackson.databind.exc.UnrecognizedPropertyException;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ValueNode;
 
 /**
  * Reads the JSON that people write or edit. It cuts off no digit, and refuses a repeated key and
@@ -43,17 +40,16 @@ public record EditedJson(String text, Refusal refusal) {
   /** The longest document, in characters. A caller may have a lower limit. */
   public static final int MAX_LENGTH = 1 << 27;
 
-  private static final JsonMapper JSON = JsonMapper.builder(JsonFactory.builder()
+  private static final JsonMapper JSON = PlainJson.builder(PlainJson.factory()
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .streamReadConstraints(StreamReadConstraints.builder()
               .maxDocumentLength(MAX_LENGTH)
               .maxStringLength(MAX_LENGTH)
-              .build())
-          .build())
+              .build()))
       .nodeFactory(new ExactNumbers())
       .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
       .addModule(new SimpleModule().addDeserializer(int.class, new WholeNumbers()))
-      .defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL))
+      .changeDefaultNullHandling(_ -> JsonSetter.Value.forContentNulls(Nulls.FAIL))
       .build();
 
   /** Turns a mistake into the caller's exception. Lines count from 1. */
@@ -77,16 +73,16 @@ public record EditedJson(String text, Refusal refusal) {
   }
 
   /** For a caller that reads token by token. That caller must refuse what follows the end. */
-  public static JsonParser parser(Reader text) throws IOException {
+  public static JsonParser parser(Reader text) {
     return JSON.createParser(text);
   }
 
   /** The value at which a {@link #parser} stands; null at the end of its text. */
-  public static JsonNode value(JsonParser parser) throws IOException {
+  public static JsonNode value(JsonParser parser) {
     try {
       return JSON.readTree(parser);
     } catch (NumberFormatException tooLarge) {
-      throw new JsonParseException(parser, "the exponent of this number is too large", tooLarge);
+      throw new StreamReadException(parser, "the exponent of this number is too large", tooLarge);
     }
   }
 
@@ -99,22 +95,21 @@ public record EditedJson(String text, Refusal refusal) {
   public JsonNode tree() {
     try (JsonParser parser = parser(new StringReader(text))) {
       return onlyValue(parser);
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
     }
   }
 
-  private JsonNode onlyValue(JsonParser parser) throws IOException {
+  private JsonNode onlyValue(JsonParser parser) {
     try {
       JsonNode value = value(parser);
       if (value == null) {
         throw refusal.of(1, "not JSON: it is empty");
       } else if (parser.nextToken() != null) {
-        throw new JsonParseException(parser, "more follows the end; check the brackets");
+        throw new StreamReadException(parser, "more follows the end; check the brackets");
       }
       return value;
-    } catch (JsonProcessingException wrong) {
-      JsonLocation at = Objects.requireNonNullElse(wrong.getLocation(), parser.currentLocation());
+    } catch (JacksonException wrong) {
+      TokenStreamLocation at =
+          Objects.requireNonNullElse(wrong.getLocation(), parser.currentLocation());
       String problem = EditedText.jsonProblem(wrong.getOriginalMessage());
       throw refusal.of(
           at.getLineNr(), "not JSON: " + problem + " (column " + at.getColumnNr() + ")");
@@ -129,14 +124,12 @@ public record EditedJson(String text, Refusal refusal) {
     }
     try {
       return JSON.readerFor(type).readValue(tree);
-    } catch (JsonMappingException misfit) {
+    } catch (JacksonException misfit) {
       throw wrong(misfit, pointer(misfit) + " " + expectation(misfit));
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
     }
   }
 
-  private static String expectation(JsonMappingException misfit) {
+  private static String expectation(JacksonException misfit) {
     if (misfit instanceof UnrecognizedPropertyException unknown) {
       return "is not a field here, only "
           + unknown.getKnownPropertyIds().stream()
@@ -171,16 +164,16 @@ public record EditedJson(String text, Refusal refusal) {
   }
 
   /** The same for the value at which a mapper has failed. */
-  public RuntimeException wrong(JsonMappingException misfit, String problem) {
+  public RuntimeException wrong(JacksonException misfit, String problem) {
     return wrong(pointer(misfit).toString(), problem);
   }
 
-  private static JsonPointer pointer(JsonMappingException misfit) {
+  private static JsonPointer pointer(JacksonException misfit) {
     JsonPointer pointer = JsonPointer.empty();
-    for (JsonMappingException.Reference step : misfit.getPath()) {
-      pointer = step.getFieldName() == null
+    for (JacksonException.Reference step : misfit.getPath()) {
+      pointer = step.getPropertyName() == null
           ? pointer.appendIndex(Math.max(0, step.getIndex()))
-          : pointer.appendProperty(step.getFieldName());
+          : pointer.appendProperty(step.getPropertyName());
     }
     return pointer;
   }
@@ -188,13 +181,11 @@ public record EditedJson(String text, Refusal refusal) {
   private int lineOf(JsonPointer pointer) {
     try (JsonParser parser = parser(new StringReader(text))) {
       while (parser.nextToken() != null) {
-        if (parser.getParsingContext().pathAsPointer().equals(pointer)) {
+        if (parser.streamReadContext().pathAsPointer().equals(pointer)) {
           return parser.currentTokenLocation().getLineNr();
         }
       }
       return pointer.head() == null ? 1 : lineOf(pointer.head());
-    } catch (IOException impossible) { // the text has been parsed before
-      throw new UncheckedIOException(impossible);
     }
   }
 
@@ -212,16 +203,16 @@ public record EditedJson(String text, Refusal refusal) {
   }
 
   /** Takes 10, 10.0 and "10", and refuses 7.5. A missing number is 0. */
-  private static final class WholeNumbers extends JsonDeserializer<Integer> {
+  private static final class WholeNumbers extends ValueDeserializer<Integer> {
     @Override
     public Integer getNullValue(DeserializationContext context) {
       return 0;
     }
 
     @Override
-    public Integer deserialize(JsonParser from, DeserializationContext context) throws IOException {
+    public Integer deserialize(JsonParser from, DeserializationContext context) {
       try {
-        return new BigDecimal(from.getText().strip()).intValueExact();
+        return new BigDecimal(from.getString().strip()).intValueExact();
       } catch (ArithmeticException | NumberFormatException other) {
         throw MismatchedInputException.from(from, int.class, "no whole number");
       }

@@ -1,12 +1,13 @@
 package dev.understudy.storage.internal;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.launch.internal.EditedJson;
 import dev.understudy.launch.internal.EditedText;
+import dev.understudy.launch.internal.PlainJson;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.CharacterCodingException;
 import java.util.zip.CRC32C;
+import tools.jackson.databind.JsonNode;
 
 /** The checksum of a small JSON file: a last field, with the CRC32C of all the others. */
 public final class JsonSeal {
@@ -19,8 +20,13 @@ public final class JsonSeal {
     JsonObject content = new JsonObject(json);
     content.remove(FIELD);
     CRC32C crc = new CRC32C();
-    crc.update(content.toBuffer().getBytes());
-    return content.put(FIELD, "%08x".formatted(crc.getValue())).toBuffer();
+    crc.update(bytesOf(content).getBytes());
+    return bytesOf(content.put(FIELD, "%08x".formatted(crc.getValue())));
+  }
+
+  /** Not by Vert.x, whose bytes depend on the application's Jackson and its settings. */
+  private static Buffer bytesOf(JsonObject parsed) {
+    return Buffer.buffer(PlainJson.MAPPER.writeValueAsBytes(parsed.getMap()));
   }
 
   /** The content without its checksum, which earlier releases did not write. Refuses damage. */
@@ -31,7 +37,7 @@ public final class JsonSeal {
       throw json.wrong("", "it is no JSON object");
     }
     JsonObject content = new JsonObject(tree.toString());
-    Buffer found = content.toBuffer();
+    Buffer found = bytesOf(content);
     if (content.remove(FIELD) != null && !sealed(found).equals(found)) {
       throw new IllegalArgumentException("it does not match its checksum");
     }

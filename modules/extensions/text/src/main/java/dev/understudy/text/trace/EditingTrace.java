@@ -1,6 +1,5 @@
 package dev.understudy.text.trace;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.understudy.launch.internal.EditedJson;
 import dev.understudy.launch.internal.EditedText;
 import dev.understudy.text.SharedText;
@@ -12,6 +11,8 @@ import java.nio.charset.CharacterCodingException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.exc.JacksonIOException;
 
 /**
  * A recorded editing history, in the format of {@code github.com/josephg/editing-traces}.
@@ -86,9 +87,11 @@ public record EditingTrace(List<Transaction> transactions, String endContent) {
     try (InputStream json = isCompressed ? new GZIPInputStream(bytes, 1 << 16) : bytes;
         TraceReader reader = new TraceReader(EditedText.reader(json))) {
       return reader.read();
-    } catch (CharacterCodingException other) {
-      throw new IOException("this " + EditedText.NOT_UTF_8, other);
-    } catch (JsonProcessingException problem) {
+    } catch (JacksonIOException unread) {
+      throw unread.getCause() instanceof CharacterCodingException other
+          ? new IOException("this " + EditedText.NOT_UTF_8, other)
+          : unread.getCause();
+    } catch (JacksonException problem) {
       String where =
           problem.getLocation() == null ? "" : "line " + problem.getLocation().getLineNr() + ": ";
       throw new IOException(where + EditedText.jsonProblem(problem.getOriginalMessage()));

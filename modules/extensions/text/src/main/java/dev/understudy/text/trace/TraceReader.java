@@ -1,11 +1,8 @@
 package dev.understudy.text.trace;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import dev.understudy.launch.internal.EditedJson;
 import dev.understudy.text.trace.EditingTrace.Patch;
 import dev.understudy.text.trace.EditingTrace.Transaction;
-import java.io.IOException;
 import java.io.Reader;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,22 +11,24 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /** Reads traces token by token, and refuses what is too long as soon as it is. */
 final class TraceReader implements AutoCloseable {
   private final JsonParser parser;
   private int patches;
 
-  TraceReader(Reader json) throws IOException {
+  TraceReader(Reader json) {
     parser = EditedJson.parser(json);
   }
 
   @Override
-  public void close() throws IOException {
+  public void close() {
     parser.close();
   }
 
-  List<EditingTrace> read() throws IOException {
+  List<EditingTrace> read() {
     List<EditingTrace> traces = new ArrayList<>();
     if (parser.nextToken() == JsonToken.START_ARRAY) {
       while (parser.nextToken() != JsonToken.END_ARRAY) {
@@ -52,7 +51,7 @@ final class TraceReader implements AutoCloseable {
     private String endContent;
     private boolean hasTransactions; // the field, which may be an empty list
 
-    EditingTrace read() throws IOException {
+    EditingTrace read() {
       expect(JsonToken.START_OBJECT, "a trace");
       while (parser.nextToken() != JsonToken.END_OBJECT) {
         String field = parser.currentName();
@@ -89,7 +88,7 @@ final class TraceReader implements AutoCloseable {
       return transactions;
     }
 
-    private void readTransaction() throws IOException {
+    private void readTransaction() {
       int index = transactions.size();
       expect(JsonToken.START_OBJECT, "transaction " + index);
       refuseUnless(
@@ -108,7 +107,7 @@ final class TraceReader implements AutoCloseable {
             refuseUnless(parser.currentToken().isScalarValue(), "an agent is no text or number");
             agent = parser.currentToken() == JsonToken.VALUE_NUMBER_INT
                 ? String.format(Locale.ROOT, "%010d", parser.getIntValue()) // sorts 10 after 2
-                : parser.getText();
+                : parser.getString();
           }
           case "span" -> span = numbers(field);
           case "patches", "ops" -> made = readPatches(field);
@@ -133,7 +132,7 @@ final class TraceReader implements AutoCloseable {
       transactions.add(new Transaction(agent, parents, made));
     }
 
-    private List<Patch> readPatches(String field) throws IOException {
+    private List<Patch> readPatches(String field) {
       expect(JsonToken.START_ARRAY, field);
       List<Patch> made = new ArrayList<>(1);
       while (parser.nextToken() != JsonToken.END_ARRAY) {
@@ -155,7 +154,7 @@ final class TraceReader implements AutoCloseable {
     }
   }
 
-  private List<Integer> numbers(String what) throws IOException {
+  private List<Integer> numbers(String what) {
     expect(JsonToken.START_ARRAY, what);
     List<Integer> numbers = new ArrayList<>(1);
     while (parser.nextToken() != JsonToken.END_ARRAY) {
@@ -164,16 +163,16 @@ final class TraceReader implements AutoCloseable {
     return numbers;
   }
 
-  private int number(String what) throws IOException {
+  private int number(String what) {
     expect(JsonToken.VALUE_NUMBER_INT, what);
     int number = parser.getIntValue();
     refuseUnless(number >= 0, what + " is negative");
     return number;
   }
 
-  private String text(String what) throws IOException {
+  private String text(String what) {
     expect(JsonToken.VALUE_STRING, what);
-    return parser.getText();
+    return parser.getString();
   }
 
   private void expect(JsonToken token, String what) {

@@ -1,11 +1,5 @@
 package dev.understudy.checker.file;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.checker.History;
 import dev.understudy.checker.Operation;
 import dev.understudy.cluster.Outcome;
@@ -20,6 +14,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Our own format: one JSON object per line. The first line is
@@ -130,7 +131,7 @@ public final class JsonLines {
         JsonNode object = read.get().object();
         if (!isFirst) {
           taker.take(entry(object, number));
-        } else if (!object.path("schema").asText().equals(SCHEMA)) {
+        } else if (!object.path("schema").asString("").equals(SCHEMA)) {
           throw new UnreadableHistoryException(
               number, "expected {\"schema\":\"" + SCHEMA + "\"} in the first line");
         }
@@ -156,7 +157,9 @@ public final class JsonLines {
             before + parser.currentTokenLocation().getLineNr(),
             "expected a JSON array of objects and no more");
       }
-    } catch (JsonProcessingException problem) {
+    } catch (JacksonIOException unread) {
+      throw unread.getCause();
+    } catch (JacksonException problem) {
       int line = problem.getLocation() == null ? 1 : problem.getLocation().getLineNr();
       throw new UnreadableHistoryException(
           before + line,
@@ -178,14 +181,13 @@ public final class JsonLines {
   }
 
   private static Entry entry(JsonNode object, int line) throws UnreadableHistoryException {
-    List<String> names = new ArrayList<>();
-    object.fieldNames().forEachRemaining(names::add);
+    List<String> names = new ArrayList<>(object.propertyNames());
     Entry entry = new Entry(
         line,
         word(object, "process", line),
         Entry.Kind.of(word(object, "type", line), line),
         word(object, "f", line),
-        object.hasNonNull("key") ? object.get("key").asText() : null,
+        object.hasNonNull("key") ? object.get("key").asString("") : null,
         plain(object.get("value")),
         object.has("found") ? found(object.get("found"), line) : null,
         nanos(object.path("time"), line),
@@ -195,7 +197,7 @@ public final class JsonLines {
   }
 
   private static long nanos(JsonNode time, int line) throws UnreadableHistoryException {
-    boolean isNumber = time.isNumber() || time.asText().matches("\\d+\\.\\d*[1-9]\\d*");
+    boolean isNumber = time.isNumber() || time.asString("").matches("\\d+\\.\\d*[1-9]\\d*");
     if (isNumber && !EditedJson.isWhole(time)) {
       throw new UnreadableHistoryException(line, "'time' must be a whole number of nanoseconds");
     }
@@ -206,7 +208,7 @@ public final class JsonLines {
     if (!value.isValueNode()) {
       throw new UnreadableHistoryException(line, "'found' must be one value or null");
     }
-    return new Entry.Found(value.isNull() ? null : value.asText());
+    return new Entry.Found(value.isNull() ? null : value.asString(""));
   }
 
   private static String word(JsonNode object, String name, int line)
@@ -215,7 +217,7 @@ public final class JsonLines {
     if (value == null || !value.isValueNode() || value.isNull()) {
       throw new UnreadableHistoryException(line, "there is no '" + name + "' in it");
     }
-    return value.asText();
+    return value.asString("");
   }
 
   private static Object plain(JsonNode value) {
@@ -227,6 +229,6 @@ public final class JsonLines {
       value.forEach(part -> parts.add(plain(part)));
       return parts;
     }
-    return value.isTextual() ? value.asText() : new Entry.Literal(value.toString());
+    return value.isString() ? value.asString("") : new Entry.Literal(value.toString());
   }
 }

@@ -1,7 +1,5 @@
 package dev.understudy.lab.blueprint;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.blueprint.BlueprintDrill;
 import dev.understudy.blueprint.BlueprintDrill.Cost;
 import dev.understudy.blueprint.BlueprintDrill.Remedy;
@@ -19,6 +17,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The detailed report, with a row for each design and failure. */
 record Comparison(List<Row> rows, OwnNumbers numbers, boolean isLocal) implements CostReport {

@@ -1,9 +1,9 @@
 package dev.understudy.lab.blueprint;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.lab.cli.Judgement;
 import java.util.List;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What some drills have measured: as text, as JSON and as a chart. */
 sealed interface CostReport permits Comparison, Summary {

@@ -1,6 +1,5 @@
 package dev.understudy.lab.blueprint;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.blueprint.Blueprint;
 import dev.understudy.blueprint.BlueprintDrill;
 import dev.understudy.blueprint.BlueprintDrill.Location;
@@ -19,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The options that describe the user's world rather than a design, as a mixin. Both tables take them. */
 final class OwnNumbers {

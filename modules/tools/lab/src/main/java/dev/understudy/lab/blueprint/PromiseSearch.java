@@ -1,6 +1,5 @@
 package dev.understudy.lab.blueprint;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.blueprint.Blueprint;
 import dev.understudy.blueprint.Guarantee;
 import dev.understudy.chaos.Findings;
@@ -14,6 +13,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The options that search a promise of a design, as a mixin. */
 final class PromiseSearch {

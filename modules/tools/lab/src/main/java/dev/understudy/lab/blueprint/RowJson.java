@@ -1,13 +1,13 @@
 package dev.understudy.lab.blueprint;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.blueprint.BlueprintDrill.Cost;
 import dev.understudy.lab.cli.EnumNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A row in JSON. A time that depends on a person is null, and counts of writes are scaled. */
 final class RowJson {

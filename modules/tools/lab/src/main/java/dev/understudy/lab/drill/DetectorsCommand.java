@@ -1,7 +1,5 @@
 package dev.understudy.lab.drill;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.detection.experiment.Experiment;
 import dev.understudy.detection.experiment.Figures;
 import dev.understudy.detection.experiment.Result;
@@ -22,6 +20,8 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Compares how quickly failure detectors notice a crash, and how often they are wrong. */
 @Command(

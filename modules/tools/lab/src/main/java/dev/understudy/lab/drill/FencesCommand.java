@@ -1,7 +1,5 @@
 package dev.understudy.lab.drill;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.experiments.failover.FenceCell;
 import dev.understudy.experiments.failover.FenceFault;
 import dev.understudy.experiments.failover.FenceTable;
@@ -18,6 +16,8 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Runs failovers with each fence and each fault, and reports which of them damaged data. */
 @Command(

@@ -1,6 +1,5 @@
 package dev.understudy.lab.drill;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.display.Bar;
 import dev.understudy.display.BarChart;
 import dev.understudy.display.Display;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The durations of the phases of each outage. */
 final class OutagePhases {

@@ -1,7 +1,5 @@
 package dev.understudy.lab.drill;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.choosing.Delays;
 import dev.understudy.choosing.Design;
 import dev.understudy.choosing.Example;
@@ -36,6 +34,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reviews the design of a cluster. */
 @Command(

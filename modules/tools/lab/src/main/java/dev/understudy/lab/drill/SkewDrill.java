@@ -1,7 +1,5 @@
 package dev.understudy.lab.drill;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.activeactive.scenario.Strategy;
 import dev.understudy.experiments.activeactive.SkewCell;
 import dev.understudy.experiments.activeactive.SkewTable;
@@ -11,6 +9,8 @@ import dev.understudy.lab.cli.WrongInput;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.ParseResult;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The drill of {@code --mode active-active}: measures the writes that each strategy loses if a

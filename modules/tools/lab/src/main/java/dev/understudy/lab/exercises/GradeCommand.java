@@ -1,6 +1,5 @@
 package dev.understudy.lab.exercises;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.coach.Catalogue;
 import dev.understudy.coach.Exercise;
 import dev.understudy.coach.ExerciseException;
@@ -28,6 +27,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Grades the exercises of this project, or all submissions of a class. */
 @Command(

@@ -1,9 +1,5 @@
 package dev.understudy.lab.notebooks;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.dataformat.csv.CsvMapper;
-import com.fasterxml.jackson.dataformat.csv.CsvParser;
-import com.fasterxml.jackson.dataformat.csv.CsvSchema;
 import dev.understudy.lab.cli.WrongInput;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -16,6 +12,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.dataformat.csv.CsvMapper;
+import tools.jackson.dataformat.csv.CsvReadFeature;
+import tools.jackson.dataformat.csv.CsvSchema;
 
 /** A class list or gradebook of Moodle or Canvas, of which only names and ids are read. */
 record PlatformExport(Path file, Layout layout, char separator) {
@@ -99,10 +99,10 @@ record PlatformExport(Path file, Layout layout, char separator) {
     try {
       return new CsvMapper()
           .readerFor(String[][].class)
-          .withFeatures(CsvParser.Feature.WRAP_AS_ARRAY, CsvParser.Feature.TRIM_SPACES)
+          .withFeatures(CsvReadFeature.WRAP_AS_ARRAY, CsvReadFeature.TRIM_SPACES)
           .with(CsvSchema.emptySchema().withColumnSeparator(separator))
           .readValue(text);
-    } catch (JsonProcessingException broken) {
+    } catch (JacksonException broken) {
       throw new WrongInput(file + " has a quotation mark without its partner: export it again");
     }
   }

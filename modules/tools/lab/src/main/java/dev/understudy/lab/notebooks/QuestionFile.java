@@ -1,6 +1,5 @@
 package dev.understudy.lab.notebooks;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.exam.ExamQuestion;
 import dev.understudy.exam.ExamQuestion.Part;
 import dev.understudy.lab.cli.WrongInput;
@@ -15,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /** Reads a teacher's own exam questions. Answers have the fields of a notebook's questions. */
 final class QuestionFile {
@@ -82,7 +82,7 @@ final class QuestionFile {
     }
     if (right.isBoolean()) {
       part.allow("prompt", "right", "because");
-      return Part.yesOrNo(part.text("prompt"), right.asBoolean(), part.optional("because"));
+      return Part.yesOrNo(part.text("prompt"), right.asBoolean(false), part.optional("because"));
     }
     part.allow("prompt", "right", "within", "unit", "because", "choices");
     part.require(
@@ -131,15 +131,15 @@ final class QuestionFile {
     void allow(String... names) {
       String known = String.join(", ", names);
       require("", json.isObject(), "expected { } with the fields " + known);
-      json.fieldNames()
-          .forEachRemaining(name -> require(
+      json.propertyNames()
+          .forEach(name -> require(
               name,
               List.of(names).contains(name),
               "\"" + name + "\" is none of its fields: " + known));
     }
 
     String optional(String name) {
-      return json.has(name) && !"".equals(json.get(name).textValue()) ? text(name) : "";
+      return json.has(name) && !"".equals(json.get(name).stringValue(null)) ? text(name) : "";
     }
 
     String text(String name) {
@@ -148,16 +148,18 @@ final class QuestionFile {
 
     String text(String name, String what, JsonNode value) {
       require(
-          name, value.isTextual() && !value.asText().isBlank(), what + " must be a text in quotes");
+          name,
+          value.isString() && !value.asString("").isBlank(),
+          what + " must be a text in quotes");
       require(
           name,
-          !NOT_IN_XML.matcher(value.asText()).find(),
+          !NOT_IN_XML.matcher(value.asString("")).find(),
           what + " has a control character: remove it, and write a backslash as \\\\");
-      return value.asText().strip();
+      return value.asString("").strip();
     }
 
     BigDecimal number(String name) {
-      BigDecimal number = json.path(name).decimalValue().stripTrailingZeros();
+      BigDecimal number = json.path(name).decimalValue(BigDecimal.ZERO).stripTrailingZeros();
       require(
           name,
           json.path(name).isNumber()

@@ -1,7 +1,5 @@
 package dev.understudy.lab.processes;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.distributed.ClusterFile;
 import dev.understudy.distributed.ClusterFolder;
 import dev.understudy.distributed.FaultMessage.Condition;
@@ -19,6 +17,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Prints a line for each process of a cluster, and what its operator should know besides. */
 final class ClusterStatus {

@@ -1,7 +1,5 @@
 package dev.understudy.lab.processes;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.checker.Median;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.EnumNames;
@@ -24,6 +22,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Fails a real PostgreSQL primary over to its standby, and back, while clients write. */
 public final class PostgresFailovers {

@@ -1,6 +1,5 @@
 package dev.understudy.lab.processes;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.checker.internal.Objections;
 import dev.understudy.drills.ProcessDrill;
 import dev.understudy.drills.ProcessDrill.Plan;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The options of {@code ./lab drill} for real processes, and the drill that they ask for. */
 public final class ProcessDrillOptions {

@@ -1,6 +1,5 @@
 package dev.understudy.lab.runs;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.checker.Linearizability;
 import dev.understudy.checker.OffendingPart;
 import dev.understudy.checker.Operation;
@@ -22,6 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Checks whether a recorded history is linearizable. */
 @Command(

@@ -1,7 +1,5 @@
 package dev.understudy.lab.runs;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.explorer.Bounds;
 import dev.understudy.explorer.Choice;
 import dev.understudy.explorer.Counterexample;
@@ -11,6 +9,8 @@ import dev.understudy.lab.cli.Judgement;
 import dev.understudy.lab.cli.Output;
 import java.time.Duration;
 import java.util.Locale;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Formats the result of a search, for people and for programs. */
 record ExploreAnswer(Subject subject, Report report, Duration wall) {

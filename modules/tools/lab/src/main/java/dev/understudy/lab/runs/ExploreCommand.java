@@ -1,7 +1,5 @@
 package dev.understudy.lab.runs;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.display.Display;
 import dev.understudy.explorer.Bounds;
@@ -27,6 +25,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Explores everything that can happen in a small cluster, within bounds. */
 @Command(

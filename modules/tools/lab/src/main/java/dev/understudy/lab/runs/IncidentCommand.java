@@ -1,7 +1,5 @@
 package dev.understudy.lab.runs;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.display.Display;
 import dev.understudy.lab.cli.Choices;
 import dev.understudy.lab.cli.Console;
@@ -20,6 +18,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Replays a real failure, in the cluster that was wrong and in the repaired one. */
 @Command(

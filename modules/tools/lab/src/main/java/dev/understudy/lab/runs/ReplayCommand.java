@@ -1,6 +1,5 @@
 package dev.understudy.lab.runs;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.chaos.ChaosRun;
 import dev.understudy.chaos.Report;
 import dev.understudy.chaos.Schedule;
@@ -28,6 +27,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Replays a schedule file. The same file gives the same run on every JDK. */
 @Command(

@@ -1,7 +1,5 @@
 package dev.understudy.lab.runs;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.lab.cli.Choices;
 import dev.understudy.zoo.Lesson;
@@ -9,6 +7,8 @@ import dev.understudy.zoo.Lessons;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Lists scenarios by concept. Each line begins with a name, so that scripts can read it. */
 final class ScenarioList {

@@ -1,10 +1,10 @@
 package dev.understudy.lab.runs;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.lab.cli.Judgement;
 import dev.understudy.zoo.soak.SoakFigures;
 import java.time.Duration;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The figures of a soak, and its verdict. The figures alone do not know how much was asked for.

@@ -1,12 +1,12 @@
 package dev.understudy.lab.runs;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.chaos.hunt.Exhibit;
 import dev.understudy.chaos.hunt.Quarry;
 import dev.understudy.lab.cli.Output;
 import java.util.List;
 import java.util.Locale;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Formats twins, for people and for programs, one line each. */
 final class ZooAnswer {

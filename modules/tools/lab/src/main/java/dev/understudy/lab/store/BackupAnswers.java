@@ -1,10 +1,10 @@
 package dev.understudy.lab.store;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.lab.cli.Progress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import tools.jackson.databind.JsonNode;
 
 /** Formats links for people. */
 final class BackupAnswers {
@@ -37,7 +37,7 @@ final class BackupAnswers {
         .path("rows")
         .properties()
         .forEach(table -> tables.add(table.getValue().asLong() + " rows of " + table.getKey()));
-    return answer.path("dump").asText() + ": " + String.join(", ", tables) + " at record "
+    return answer.path("dump").asString() + ": " + String.join(", ", tables) + " at record "
         + answer.path("lsn").asLong() + ", "
         + Progress.words(answer.path("bytes").asLong());
   }
@@ -50,20 +50,20 @@ final class BackupAnswers {
     JsonNode link = answer.path("link");
     StringBuilder text = new StringBuilder();
     if (!answer.path("isNew").asBoolean()) {
-      text.append("nothing new since ").append(link.path("id").asText());
+      text.append("nothing new since ").append(link.path("id").asString());
       text.append(", so no link was made");
     } else {
-      text.append(link.path("kind").asText())
+      text.append(link.path("kind").asString())
           .append(" backup ")
-          .append(link.path("id").asText());
+          .append(link.path("id").asString());
       text.append(
-          link.path("parent").isNull() ? "" : ", on " + link.path("parent").asText());
+          link.path("parent").isNull() ? "" : ", on " + link.path("parent").asString());
       text.append(": ").append(records(link)).append(", ");
       text.append(effort(link.path("bytes").asLong(), answer.path("seconds").asDouble()));
     }
     if (answer.has("why")) {
       text.append("\nfull, since there is no chain to continue: ")
-          .append(answer.path("why").asText());
+          .append(answer.path("why").asString());
     }
     if (answer.has("copied")) {
       text.append("\ncopied ").append(answer.path("copied").size());

@@ -1,7 +1,5 @@
 package dev.understudy.lab.store;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Interruption;
@@ -22,6 +20,8 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Makes a backup. */
 @Command(
@@ -153,13 +153,13 @@ final class BackupCreate implements Callable<Integer> {
     Progress progress = new Progress(console);
     try {
       Consumer<JsonNode> show = line -> progress.bytes(
-          line.path("what").asText(),
+          line.path("what").asString(),
           line.path("bytes").asLong(),
           line.path("total").asLong());
       ObjectNode answer = calls.ask(data, "backup create", store -> store.backUp(request, show));
       progress.end();
       if (answer.has("notNoted")) {
-        console.tell("lab: " + answer.path("notNoted").asText());
+        console.tell("lab: " + answer.path("notNoted").asString());
       }
       output.answer(
           () -> statement.isEmpty() ? answer : answer.put("statement", statement),

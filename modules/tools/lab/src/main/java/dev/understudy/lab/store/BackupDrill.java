@@ -1,7 +1,5 @@
 package dev.understudy.lab.store;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.checker.Median;
 import dev.understudy.experiments.backup.BackupSchedule;
 import dev.understudy.experiments.backup.ScheduleDrill;
@@ -23,6 +21,8 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Measures the data loss with different backup schedules, in virtual weeks. */
 @Command(

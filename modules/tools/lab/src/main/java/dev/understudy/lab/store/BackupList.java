@@ -1,7 +1,5 @@
 package dev.understudy.lab.store;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.backup.Chain;
 import dev.understudy.backup.Contents;
 import dev.understudy.backup.Goal;
@@ -27,6 +25,8 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Lists backups by their manifests. Only a restore would check more. */
 @Command(

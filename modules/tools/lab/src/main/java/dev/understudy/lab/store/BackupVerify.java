@@ -1,6 +1,5 @@
 package dev.understudy.lab.store;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.backup.Contents;
 import dev.understudy.backup.RefusedBackupException;
 import dev.understudy.backup.Verification;
@@ -28,6 +27,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Restores a backup as a test. */
 @Command(

@@ -1,6 +1,5 @@
 package dev.understudy.lab.store;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.lab.cli.Console;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Interruption;
@@ -11,6 +10,7 @@ import dev.understudy.store.StoreAccess;
 import dev.understudy.store.StoreServer;
 import java.io.IOException;
 import java.nio.file.Path;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Calls a store for a command: Ctrl-C stops the call, and a full heap ends the process. */
 record StoreCalls(Console console, Interruption interruption) {

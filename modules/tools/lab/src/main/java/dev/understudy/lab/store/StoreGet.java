@@ -1,6 +1,5 @@
 package dev.understudy.lab.store;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Output;
 import dev.understudy.lab.cli.WrongInput;
@@ -8,6 +7,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads one value. */
 @Command(name = "get", description = "Prints a value; with --json a missing one is null.")
@@ -36,7 +36,7 @@ final class StoreGet implements Callable<Integer> {
     } else if (answer.path("value").isNull()) {
       throw new WrongInput("there is nothing under '" + key + "' in " + where.data());
     } else {
-      calls.console().verbatim(answer.path("value").asText());
+      calls.console().verbatim(answer.path("value").asString());
     }
     return Exit.HOLDS;
   }

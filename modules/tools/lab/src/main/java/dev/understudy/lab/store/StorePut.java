@@ -1,12 +1,12 @@
 package dev.understudy.lab.store;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.lab.cli.Output;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Writes one value. */
 @Command(

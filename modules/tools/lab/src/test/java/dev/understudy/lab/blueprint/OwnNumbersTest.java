@@ -3,7 +3,6 @@ package dev.understudy.lab.blueprint;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.lab.CommandLineOnTrial;
 import dev.understudy.lab.CommandLineOnTrial.Result;
 import dev.understudy.lab.cli.Exit;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** The commands with a user's delays, rate, timeout and fallback. */
 class OwnNumbersTest {
@@ -74,9 +74,9 @@ class OwnNumbersTest {
     assertLoses(designs.at("/2/failures/1"), 4000 * 0.5 + 2000 * 8); // the whole cut
     assertLoses(designs.at("/2/failures/2"), 4000 * 0.5); // the lag
     assertThat(designs.get(4).at("/failures/2/lost").asInt()).as("quorum").isZero();
-    assertThat(designs.get(3).get("remark").asText()).contains("never falls back");
-    assertThat(
-            row(designs.get(2).get("options").asText() + " --failure site-lost").properties())
+    assertThat(designs.get(3).get("remark").asString()).contains("never falls back");
+    assertThat(row(designs.get(2).get("options").asString() + " --failure site-lost")
+            .properties())
         .containsAll(designs.at("/2/failures/2").properties());
   }
 

@@ -2,7 +2,6 @@ package dev.understudy.lab.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.cli.Exit;
 import java.io.IOException;
@@ -10,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class DetectorsCommandTest extends InEmptyProject {
 
@@ -44,7 +44,8 @@ class DetectorsCommandTest extends InEmptyProject {
 
   private static JsonNode row(JsonNode rows, String setting) {
     for (JsonNode row : rows) {
-      if (row.path("setting").asText().equals(setting) && row.path("observers").asInt() == 1) {
+      if (row.path("setting").asString().equals(setting)
+          && row.path("observers").asInt() == 1) {
         return row;
       }
     }

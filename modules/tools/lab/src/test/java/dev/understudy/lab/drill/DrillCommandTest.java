@@ -2,8 +2,6 @@ package dev.understudy.lab.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.checker.DrillRun;
 import dev.understudy.checker.Verdict;
 import dev.understudy.checker.internal.Objection;
@@ -25,6 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class DrillCommandTest extends InEmptyProject {
   private static final String[] FIELDS = {
@@ -71,7 +71,7 @@ class DrillCommandTest extends InEmptyProject {
 
   private static List<String> fields(JsonNode object) {
     List<String> names = new ArrayList<>();
-    object.fieldNames().forEachRemaining(names::add);
+    names.addAll(object.propertyNames());
     return names;
   }
 
@@ -123,10 +123,10 @@ class DrillCommandTest extends InEmptyProject {
     JsonNode json = result.json();
     assertThat(fields(json)).containsExactly(FIELDS);
     assertThat(fields(json.path("rtoMillis"))).containsExactly("p50", "p99", "max");
-    assertThat(json.path("schema").asText()).isEqualTo("understudy-drill-1");
-    assertThat(json.path("mode").asText()).isEqualTo("sync");
-    assertThat(json.path("failure").asText()).isEqualTo("crash");
-    assertThat(json.path("victim").asText()).isEqualTo("follower");
+    assertThat(json.path("schema").asString()).isEqualTo("understudy-drill-1");
+    assertThat(json.path("mode").asString()).isEqualTo("sync");
+    assertThat(json.path("failure").asString()).isEqualTo("crash");
+    assertThat(json.path("victim").asString()).isEqualTo("follower");
     assertThat(json.path("seeds").asInt()).isEqualTo(2);
     assertThat(json.path("rtoMillis").path("p50").asDouble()).isGreaterThan(1000);
   }

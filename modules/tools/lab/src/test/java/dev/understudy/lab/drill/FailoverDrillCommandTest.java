@@ -2,7 +2,6 @@ package dev.understudy.lab.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.experiments.replica.ReplicationDrill;
 import dev.understudy.lab.CommandLineOnTrial;
 import dev.understudy.lab.InEmptyProject;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
 
 /** Drills in which nobody has to press a button. */
 class FailoverDrillCommandTest extends InEmptyProject {
@@ -53,11 +53,11 @@ class FailoverDrillCommandTest extends InEmptyProject {
     Path picture = folder.resolve("phases.svg");
     var result = drill("--mode raft --seeds 2 --json --rto 30s --svg " + picture);
     JsonNode json = result.json();
-    assertThat(json.path("mode").asText()).isEqualTo("raft");
+    assertThat(json.path("mode").asString()).isEqualTo("raft");
     assertThat(json.path("lost").asInt()).isZero();
     assertThat(json.path("objectives").path("met").asBoolean()).isTrue();
     JsonNode phases = json.path("phaseMillis");
-    assertThat(phases.fieldNames()).toIterable().containsExactly("detect", "elect", "reconnect");
+    assertThat(phases.propertyNames()).containsExactly("detect", "elect", "reconnect");
     long sum = phases.path("detect").asLong()
         + phases.path("elect").asLong()
         + phases.path("reconnect").asLong();
@@ -91,7 +91,7 @@ class FailoverDrillCommandTest extends InEmptyProject {
         .contains("STEPS ", "epoch 1 overwrites 3", "replay: ./lab drill " + run, "add --trace");
     assertThat(Files.readString(picture)).contains("seed 1", "leader, epoch 3", "Write");
     JsonNode json = drill(run + " --trace --json").json();
-    assertThat(json.path("trace").findValuesAsText("kind")).contains("FaultBegan", "Delivered");
+    assertThat(json.path("trace").findValuesAsString("kind")).contains("FaultBegan", "Delivered");
   }
 
   @Test

@@ -2,7 +2,6 @@ package dev.understudy.lab.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.cli.Exit;
 import java.io.IOException;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 @Tag("thorough")
 class FencesCommandTest extends InEmptyProject {
@@ -35,13 +35,13 @@ class FencesCommandTest extends InEmptyProject {
     var result = lab.call("fences", "--seeds", "1", "--json");
     assertThat(result.out().lines()).hasSize(1);
     JsonNode json = result.json();
-    assertThat(json.path("schema").asText()).isEqualTo("understudy-fences-1");
+    assertThat(json.path("schema").asString()).isEqualTo("understudy-fences-1");
     assertThat(json.path("runs").asInt()).isEqualTo(1);
     assertThat(json.path("holds").asBoolean()).isTrue();
     assertThat(json.path("cells")).hasSize(30).anySatisfy(cell -> {
-      assertThat(cell.path("fence").asText()).isEqualTo("lease");
-      assertThat(cell.path("fault").asText()).isEqualTo("late-write");
-      assertThat(cell.path("outcome").asText()).isEqualTo("damaged");
+      assertThat(cell.path("fence").asString()).isEqualTo("lease");
+      assertThat(cell.path("fault").asString()).isEqualTo("late-write");
+      assertThat(cell.path("outcome").asString()).isEqualTo("damaged");
       assertThat(cell.path("damaged").asInt()).isEqualTo(1);
     });
   }

@@ -2,7 +2,6 @@ package dev.understudy.lab.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.cli.Exit;
 import java.io.IOException;
@@ -12,6 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class ReviewCommandTest extends InEmptyProject {
   private Path file;
@@ -40,9 +40,9 @@ class ReviewCommandTest extends InEmptyProject {
     var review = lab.call("review", "--json", file.toString());
     assertThat(review.status()).as(review.out()).isEqualTo(Exit.HOLDS);
     JsonNode json = review.json();
-    assertThat(json.path("schema").asText()).isEqualTo("understudy-review-1");
+    assertThat(json.path("schema").asString()).isEqualTo("understudy-review-1");
     assertThat(json.path("findings")).isEmpty();
-    assertThat(json.path("losses").get(1).path("servedBy").asText()).isEqualTo("backup");
+    assertThat(json.path("losses").get(1).path("servedBy").asString()).isEqualTo("backup");
     assertThat(json.path("losses").get(1).path("rtoMillis").asLong()).isPositive();
   }
 
@@ -53,7 +53,7 @@ class ReviewCommandTest extends InEmptyProject {
     Files.writeString(file, lab.call("review", "--example", "payments").out());
     JsonNode json = lab.call("review", "--json", file.toString()).json();
     assertThat(json.path("voters"))
-        .extracting(JsonNode::asText)
+        .extracting(JsonNode::asString)
         .containsExactly("athens", "byzantium", "cyrene");
     assertThat(json.path("notExpressed")).isNotEmpty();
     assertThat(

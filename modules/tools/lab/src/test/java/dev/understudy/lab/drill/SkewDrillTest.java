@@ -2,7 +2,6 @@ package dev.understudy.lab.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.activeactive.scenario.Strategy;
 import dev.understudy.experiments.activeactive.SkewTable;
 import dev.understudy.lab.CommandLineOnTrial;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 @Tag("thorough")
 class SkewDrillTest extends InEmptyProject {
@@ -46,12 +46,12 @@ class SkewDrillTest extends InEmptyProject {
     var result = drill("--seeds 1 --json");
     assertThat(result.out().lines()).hasSize(1);
     JsonNode json = result.json();
-    assertThat(json.path("schema").asText()).isEqualTo("understudy-skew-1");
-    assertThat(json.path("mode").asText()).isEqualTo("active-active");
+    assertThat(json.path("schema").asString()).isEqualTo("understudy-skew-1");
+    assertThat(json.path("mode").asString()).isEqualTo("active-active");
     assertThat(json.path("seeds").asInt()).isEqualTo(1);
     assertThat(json.path("violations")).isEmpty();
     assertThat(json.path("cells")).hasSize(16).anySatisfy(cell -> {
-      assertThat(cell.path("strategy").asText()).isEqualTo("wall-clock");
+      assertThat(cell.path("strategy").asString()).isEqualTo("wall-clock");
       assertThat(cell.path("skewMillis").asInt()).isEqualTo(5000);
       assertThat(cell.path("lost").asInt())
           .isGreaterThan(cell.path("acknowledged").asInt() / 4);

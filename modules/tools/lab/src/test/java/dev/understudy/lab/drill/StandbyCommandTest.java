@@ -2,8 +2,6 @@ package dev.understudy.lab.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.Screen;
 import dev.understudy.lab.cli.Exit;
@@ -21,6 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 @Tag("thorough")
 class StandbyCommandTest extends InEmptyProject {
@@ -44,7 +44,7 @@ class StandbyCommandTest extends InEmptyProject {
     JsonNode rows =
         lab.call("standby", "drill", "--seeds", "2", "--json").json().path("standbys");
     assertThat(rows).hasSize(3);
-    assertThat(rows.findValuesAsText("name")).containsExactly("hot", "warm", "cold");
+    assertThat(rows.findValuesAsString("name")).containsExactly("hot", "warm", "cold");
     assertThat(rows.at("/0/lost").asLong()).isZero();
     assertThat(rows.at("/2/lost").asLong()).isGreaterThan(rows.at("/1/lost").asLong());
     for (int i = 1; i < 3; i++) {
@@ -105,7 +105,7 @@ class StandbyCommandTest extends InEmptyProject {
         .isEqualTo("lab: interrupted; the report is about 3 of 1000 runs of each\n");
     JsonNode json = new ObjectMapper().readTree(screen.out());
     assertThat(json.path("runs").asInt()).isEqualTo(3);
-    assertThat(json.path("standbys").findValuesAsText("name")).containsExactly("hot", "warm");
+    assertThat(json.path("standbys").findValuesAsString("name")).containsExactly("hot", "warm");
   }
 
   @Test
@@ -125,7 +125,7 @@ class StandbyCommandTest extends InEmptyProject {
     var result = lab.call("standby", "regions", "--disaster", "region", "--seed", "4", "--json");
     assertThat(result.status()).isEqualTo(Exit.HOLDS);
     JsonNode rows = result.json().path("standbys");
-    assertThat(rows.findValuesAsText("name")).containsExactly("region");
+    assertThat(rows.findValuesAsString("name")).containsExactly("region");
     assertThat(rows.at("/0/phaseMillis/prepare").asLong()).isBetween(120_000L, 120_005L);
     assertThat(rows.at("/0/lagMillis").asDouble()).isBetween(40.0, 80.0);
   }

@@ -2,7 +2,6 @@ package dev.understudy.lab.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.cli.Exit;
 import dev.understudy.systems.RealSystem;
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class SystemsCommandTest extends InEmptyProject {
   @Test
@@ -35,7 +35,7 @@ class SystemsCommandTest extends InEmptyProject {
   void json() throws IOException {
     var result = lab.call("systems", "--seeds", "1", "--json");
     JsonNode json = result.json();
-    assertThat(json.path("schema").asText()).isEqualTo("understudy-systems-1");
+    assertThat(json.path("schema").asString()).isEqualTo("understudy-systems-1");
     assertThat(json.path("holds").asBoolean()).isTrue();
     assertThat(json.path("systems")).hasSize(RealSystem.all().size());
     assertThat(json.path("systems").get(0).path("rtoMillis").path("p50").asDouble())

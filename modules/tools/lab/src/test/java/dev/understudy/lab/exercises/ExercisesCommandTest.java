@@ -2,8 +2,6 @@ package dev.understudy.lab.exercises;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.lab.CommandLineOnTrial;
 import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.cli.Exit;
@@ -16,6 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 @Execution(ExecutionMode.CONCURRENT)
 class ExercisesCommandTest extends InEmptyProject {
@@ -230,15 +230,15 @@ class ExercisesCommandTest extends InEmptyProject {
   void grade() throws IOException {
     tiny.learnerWrites("return 6;");
     JsonNode json = new ObjectMapper().readTree(exercises("grade", "--json").out());
-    assertThat(json.path("schema").asText()).isEqualTo("understudy-grade-1");
-    assertThat(json.path("seeds").asText()).isEqualTo("default");
+    assertThat(json.path("schema").asString()).isEqualTo("understudy-grade-1");
+    assertThat(json.path("seeds").asString()).isEqualTo("default");
     assertThat(json.path("points").asInt()).isEqualTo(1);
     assertThat(json.path("mostPoints").asInt()).isEqualTo(3);
     JsonNode groups = json.path("exercises").path(0).path("groups");
-    assertThat(groups.findValuesAsText("name")).containsExactly("small", "large");
-    assertThat(groups.findValuesAsText("points")).containsExactly("1", "0");
-    assertThat(groups.findValuesAsText("result")).containsExactly("passed", "failed");
-    assertThat(groups.findValuesAsText("failure").get(0)).contains("T1000", "[seed 1,");
+    assertThat(groups.findValuesAsString("name")).containsExactly("small", "large");
+    assertThat(groups.findValuesAsString("points")).containsExactly("1", "0");
+    assertThat(groups.findValuesAsString("result")).containsExactly("passed", "failed");
+    assertThat(groups.findValuesAsString("failure").get(0)).contains("T1000", "[seed 1,");
     assertThat(exercises("grade").out()).contains("1 of 3 points");
     tiny.learnerWrites(RIGHT);
     var full = exercises("grade", "01");

@@ -2,8 +2,6 @@ package dev.understudy.lab.exercises;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.lab.CommandLineOnTrial;
 import dev.understudy.lab.cli.Exit;
 import java.io.IOException;
@@ -18,6 +16,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 @Execution(ExecutionMode.CONCURRENT)
 class GradeSubmissionsTest {
@@ -85,11 +85,11 @@ class GradeSubmissionsTest {
   void json() throws IOException {
     handIn("Bob/Tiny.java", HALF);
     JsonNode json = new ObjectMapper().readTree(grade("--json").out());
-    assertThat(json.path("schema").asText()).isEqualTo("understudy-submissions-1");
+    assertThat(json.path("schema").asString()).isEqualTo("understudy-submissions-1");
     JsonNode bob = json.path("submissions").path(0);
-    assertThat(bob.path("name").asText()).isEqualTo("Bob");
+    assertThat(bob.path("name").asString()).isEqualTo("Bob");
     assertThat(bob.path("points").asInt()).isEqualTo(1);
-    assertThat(bob.path("exercises").path(0).path("groups").findValuesAsText("result"))
+    assertThat(bob.path("exercises").path(0).path("groups").findValuesAsString("result"))
         .containsExactly("passed", "failed");
   }
 

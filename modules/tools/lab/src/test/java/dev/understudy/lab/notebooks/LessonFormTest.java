@@ -3,8 +3,6 @@ package dev.understudy.lab.notebooks;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.notebook.Notebook;
 import dev.understudy.notebook.NotebookCell;
 import java.io.IOException;
@@ -22,6 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** What makes a notebook a lesson, as far as a program can tell from its stored text and outputs. */
 @Tag("thorough") // a learner may change the notebooks
@@ -82,7 +82,7 @@ class LessonFormTest {
   @DisplayName("A picture fits one screen: 700 pixels, six lanes and six entries in its legend")
   void pictures(Path notebook) throws IOException {
     for (JsonNode cell : new ObjectMapper().readTree(notebook.toFile()).path("cells")) {
-      String where = notebook.getFileName() + ", cell " + cell.path("id").asText();
+      String where = notebook.getFileName() + ", cell " + cell.path("id").asString();
       for (String svg : picturesOf(cell)) {
         assertThat(number(svg, " height=\"")).as(where + ": height").isLessThanOrEqualTo(700);
         if (svg.contains("data-lanes")) {
@@ -106,7 +106,7 @@ class LessonFormTest {
         seen.add(shown.toString().replaceAll("<img [^>]*>", ""));
       }
       assertThat(OF_THE_LIBRARY.matcher(String.join("\n", seen)).results().map(it -> it.group()))
-          .as(notebook.getFileName() + ", cell " + cell.path("id").asText())
+          .as(notebook.getFileName() + ", cell " + cell.path("id").asString())
           .isEmpty();
     }
   }

@@ -2,7 +2,6 @@ package dev.understudy.lab.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.checker.Verdict;
 import dev.understudy.checker.internal.Objection;
 import dev.understudy.checker.internal.Objections;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 class ProcessDrillOptionsTest {
   private static final String STALL = "replace athens: no member leads after 10 s";
@@ -45,7 +45,7 @@ class ProcessDrillOptionsTest {
   void repeatsInJson() {
     assertThat(json(STALLED).path("repeats").asInt()).isEqualTo(2);
     assertThat(json(STALLED).path("repeatReasons"))
-        .extracting(JsonNode::asText)
+        .extracting(JsonNode::asString)
         .containsExactly(STALL, STALL);
     assertThat(json(SMOOTH).toString()).contains("\"repeats\":0,\"repeatReasons\":[]");
   }

@@ -2,7 +2,6 @@ package dev.understudy.lab.runs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Scenario;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 class BrokenRunTest extends InEmptyProject {
   private static Verdict end(Cluster cluster, String how) {
@@ -73,7 +73,7 @@ class BrokenRunTest extends InEmptyProject {
     JsonNode json =
         lab.call(ending("exception"), "sim", "bad", "--trace", "--json").json();
     assertThat(json.has("holds")).isFalse();
-    assertThat(json.path("error").asText()).endsWith("odd");
+    assertThat(json.path("error").asString()).endsWith("odd");
     assertThat(json.path("trace")).isNotEmpty();
   }
 

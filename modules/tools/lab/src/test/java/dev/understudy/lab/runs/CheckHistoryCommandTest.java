@@ -2,7 +2,6 @@ package dev.understudy.lab.runs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.lab.CommandLineOnTrial;
 import dev.understudy.lab.InEmptyProject;
 import java.io.IOException;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class CheckHistoryCommandTest extends InEmptyProject {
   private static final String LOG = """
@@ -79,15 +79,15 @@ class CheckHistoryCommandTest extends InEmptyProject {
     var no = check(LOG.replace(":read\t2", ":read\t1"), "--model", "cas-register", "--json");
     JsonNode object = no.json();
     assertThat(no.status()).isEqualTo(1);
-    assertThat(object.get("schema").asText()).isEqualTo("understudy-check-history-1");
-    assertThat(object.get("verdict").asText()).isEqualTo("not linearizable");
+    assertThat(object.get("schema").asString()).isEqualTo("understudy-check-history-1");
+    assertThat(object.get("verdict").asString()).isEqualTo("not linearizable");
     assertThat(object.get("smallest").asBoolean()).isTrue();
-    assertThat(object.get("part").findValuesAsText("where"))
+    assertThat(object.get("part").findValuesAsString("where"))
         .containsExactly("lines 3 and 4", "lines 5 and 6");
     var yes = check(LOG, "--model", "cas-register", "--json");
-    assertThat(yes.json().get("verdict").asText()).isEqualTo("linearizable");
+    assertThat(yes.json().get("verdict").asString()).isEqualTo("linearizable");
     var unknown = check(LOG, "--model", "cas-register", "--json", "--steps", "1");
-    assertThat(unknown.json().get("reason").asText())
+    assertThat(unknown.json().get("reason").asString())
         .isEqualTo("key 'register' was given up after 1 steps");
   }
 

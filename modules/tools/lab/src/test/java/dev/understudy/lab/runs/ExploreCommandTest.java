@@ -2,7 +2,6 @@ package dev.understudy.lab.runs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.explorer.Act;
 import dev.understudy.explorer.Always;
 import dev.understudy.explorer.Report;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
 
 class ExploreCommandTest extends InEmptyProject {
   private static final String[] FIELDS = {
@@ -97,8 +97,8 @@ class ExploreCommandTest extends InEmptyProject {
     var result = lab.call("explore", "acknowledges-alone", "--json");
     assertThat(result.out().lines()).hasSize(1);
     JsonNode json = result.json();
-    assertThat(json.fieldNames()).toIterable().containsExactly(FIELDS);
-    assertThat(json.path("ending").asText()).isEqualTo("broken");
+    assertThat(json.propertyNames()).containsExactly(FIELDS);
+    assertThat(json.path("ending").asString()).isEqualTo("broken");
     assertThat(json.path("counterexample")).hasSize(4);
     assertThat(json.path("faults").asInt()).isZero();
   }
@@ -122,7 +122,7 @@ class ExploreCommandTest extends InEmptyProject {
     Report report = new Report(subject.bounds(), ending, 0, 1, 1, 1, 1, 1, Optional.empty());
     ExploreAnswer answer = new ExploreAnswer(subject, report, Duration.ZERO);
     assertThat(answer.text().lines()).last().asString().startsWith(word + ": ");
-    assertThat(answer.json().path("verdict").asText()).isEqualTo(word);
+    assertThat(answer.json().path("verdict").asString()).isEqualTo(word);
     assertThat(answer.json().path("holds").asBoolean()).isEqualTo(exit == Exit.HOLDS);
     assertThat(answer.judgement().exit()).isEqualTo(exit);
   }

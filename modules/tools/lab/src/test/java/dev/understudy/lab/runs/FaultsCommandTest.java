@@ -83,6 +83,6 @@ class FaultsCommandTest {
     assertThat(FaultsCommand.json(table).path("cells"))
         .hasSize(table.columns().size() * FaultTable.kinds().size())
         .allMatch(cell ->
-            cell.path("testedBy").isEmpty() != cell.path("reason").asText().isEmpty());
+            cell.path("testedBy").isEmpty() != cell.path("reason").asString().isEmpty());
   }
 }

@@ -3,7 +3,6 @@ package dev.understudy.lab.runs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Node;
@@ -30,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** That the guard works: {@code .ci/run} lets it compare all stories, on every JDK. */
 @Tag("real-time")
@@ -199,8 +199,8 @@ class GuardRealTimeTest extends InEmptyProject {
     assertThat(broken.status()).isEqualTo(Exit.DOES_NOT_HOLD);
     JsonNode json = broken.json();
     assertThat(json.path("leaks")).singleElement().satisfies(leak -> {
-      assertThat(leak.path("story").asText()).isEqualTo("counter");
-      assertThat(leak.path("oneEvent").asText()).contains("note: says ");
+      assertThat(leak.path("story").asString()).isEqualTo("counter");
+      assertThat(leak.path("oneEvent").asString()).contains("note: says ");
     });
     var last = lab.call(leaky, "guard", "counter", "--seeds", "2", "--seed", "" + Long.MAX_VALUE);
     assertThat(last.status()).as("behind the greatest seed comes the least").isEqualTo(1);
@@ -214,8 +214,8 @@ class GuardRealTimeTest extends InEmptyProject {
         .contains("zombie-leader", "chaos-store", "restore-drill")
         .doesNotHaveDuplicates();
     JsonNode json = lab.call("guard", "--list", "--json").json();
-    assertThat(json.path("schema").asText()).isEqualTo("understudy-guard-1");
-    assertThat(json.path("stories")).map(JsonNode::asText).isEqualTo(lines);
+    assertThat(json.path("schema").asString()).isEqualTo("understudy-guard-1");
+    assertThat(json.path("stories")).map(JsonNode::asString).isEqualTo(lines);
   }
 
   @Test

@@ -2,7 +2,6 @@ package dev.understudy.lab.runs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.Screen;
 import dev.understudy.lab.cli.Exit;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
 
 class IncidentCommandTest extends InEmptyProject {
 
@@ -58,7 +58,7 @@ class IncidentCommandTest extends InEmptyProject {
     JsonNode incidents = lab.call("incident", "--list", "--json").json().path("incidents");
     assertThat(incidents).hasSameSizeAs(Incident.all());
     for (String field : new String[] {"reported", "afterwards", "simplified"}) {
-      assertThat(incidents).allMatch(incident -> incident.path(field).asText().endsWith("."));
+      assertThat(incidents).allMatch(incident -> incident.path(field).asString().endsWith("."));
     }
     assertThat(incidents.toString()).contains("No user data was lost");
   }

@@ -3,7 +3,6 @@ package dev.understudy.lab.runs;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.chaos.Schedule;
 import dev.understudy.chaos.ScheduleFile;
 import dev.understudy.chaos.Step.Act;
@@ -22,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class ReplayCommandTest extends InEmptyProject {
   private static final Subject SUBJECT = Lessons.subject("replication-quorum").orElseThrow();
@@ -85,9 +85,9 @@ class ReplayCommandTest extends InEmptyProject {
     var result = lab.call("replay", file.toString(), "--json", "--svg", picture.toString());
     assertThat(result.out().lines()).hasSize(1);
     JsonNode json = result.json();
-    assertThat(json.path("schema").asText()).isEqualTo("understudy-replay-1");
+    assertThat(json.path("schema").asString()).isEqualTo("understudy-replay-1");
     assertThat(json.path("holds").asBoolean()).isFalse();
-    assertThat(json.path("invariant").asText()).isEqualTo("L");
+    assertThat(json.path("invariant").asString()).isEqualTo("L");
     assertThat(json.path("steps").asInt()).isEqualTo(2);
     assertThat(Files.readString(picture)).startsWith("<svg");
     assertThat(lab.call("replay", file.toString(), "--trace").out())

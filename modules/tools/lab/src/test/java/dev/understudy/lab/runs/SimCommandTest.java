@@ -2,7 +2,6 @@ package dev.understudy.lab.runs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 class SimCommandTest extends InEmptyProject {
 
@@ -74,14 +74,15 @@ class SimCommandTest extends InEmptyProject {
     var result = lab.call("sim", "quorum-failover", "--seed", "3", "--json", "--trace");
     assertThat(result.out().lines()).hasSize(1);
     JsonNode json = result.json();
-    assertThat(json.path("schema").asText()).isEqualTo("understudy-sim-1");
+    assertThat(json.path("schema").asString()).isEqualTo("understudy-sim-1");
     assertThat(json.path("seed").asLong()).isEqualTo(3);
     assertThat(json.path("holds").asBoolean()).isTrue();
     assertThat(json.path("classes")).hasToString("[\"Replica\"]");
     assertThat(json.path("trace").size()).isEqualTo(json.path("events").asInt()).isPositive();
     String plain = lab.call("sim", "quorum-failover", "--seed", "3").out();
     assertThat(plain)
-        .contains(json.path("traceHash").asText(), json.path("seen").asText(), "classes: Replica");
+        .contains(
+            json.path("traceHash").asString(), json.path("seen").asString(), "classes: Replica");
   }
 
   @Test
@@ -111,7 +112,8 @@ class SimCommandTest extends InEmptyProject {
     assertThat(lab.call(both, "sim", "--list").out().lines())
         .map(line -> line.endsWith("[virtual time only]"))
         .containsExactly(false, true);
-    assertThat(lab.call(both, "sim", "--list", "--json").json().findValuesAsText("whyVirtualTime"))
+    assertThat(
+            lab.call(both, "sim", "--list", "--json").json().findValuesAsString("whyVirtualTime"))
         .containsExactly("it takes days");
     var refused = lab.call(both, "sim", "long", "--local");
     assertThat(refused.out()).isEmpty();
@@ -183,7 +185,7 @@ class SimCommandTest extends InEmptyProject {
         .toList();
     assertThat(lab.call("sim", "--list").out().lines().map(line -> line.split(" +")[1]))
         .containsExactlyElementsOf(concepts);
-    assertThat(lab.call("sim", "--list", "--json").json().findValuesAsText("concept"))
+    assertThat(lab.call("sim", "--list", "--json").json().findValuesAsString("concept"))
         .isEqualTo(concepts);
   }
 

@@ -2,7 +2,6 @@ package dev.understudy.lab.runs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.chaos.Subject;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
@@ -25,6 +24,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class SoakTest extends InEmptyProject {
   private SoakFigures soak(List<Subject> subjects, List<Scenario> scenarios, int worlds)
@@ -112,7 +112,7 @@ class SoakTest extends InEmptyProject {
     assertThat(text.lastLine()).startsWith("holds: ");
     var json = lab.call("soak", "replication-quorum", "--minutes", "0.001", "--json");
     JsonNode object = json.json();
-    assertThat(object.path("schema").asText()).isEqualTo("understudy-soak-1");
+    assertThat(object.path("schema").asString()).isEqualTo("understudy-soak-1");
     assertThat(object.path("worlds").asLong()).isPositive();
     assertThat(object.path("holds").asBoolean()).isTrue();
   }

@@ -2,8 +2,6 @@ package dev.understudy.lab.runs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.understudy.chaos.hunt.Exhibit;
 import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.Screen;
@@ -22,6 +20,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class ZooCommandTest extends InEmptyProject {
   private final Screen screen = new Screen();
@@ -75,7 +75,7 @@ class ZooCommandTest extends InEmptyProject {
     List<String> lines = lab.call("zoo", "z17", "--json").out().lines().toList();
     assertThat(lines).hasSize(2);
     JsonNode twin = new ObjectMapper().readTree(lines.get(0));
-    assertThat(twin.path("number").asText()).isEqualTo("Z17");
+    assertThat(twin.path("number").asString()).isEqualTo("Z17");
     assertThat(twin.path("caught").asBoolean()).isTrue();
     assertThat(twin.path("seeds").asInt()).isPositive();
     assertThat(twin.path("steps").asInt()).isPositive();

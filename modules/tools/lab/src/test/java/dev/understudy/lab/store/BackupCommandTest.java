@@ -2,7 +2,6 @@ package dev.understudy.lab.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.understudy.lab.CommandLineOnTrial;
 import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.cli.Exit;
@@ -16,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** The commands of stores and backups, each call with the folders to itself. */
 class BackupCommandTest extends InEmptyProject {
@@ -110,7 +110,7 @@ class BackupCommandTest extends InEmptyProject {
     assertThat(get(into, "load-0000000001")).startsWith("1 ");
     restore(into).assertRefused("restored is not empty");
     Path later = folder.resolve("later");
-    String time = links.path(1).path("toTime").asText();
+    String time = links.path(1).path("toTime").asString();
     assertThat(json(restore(later, "--to-time", time, "--json")).path("lsn").asLong())
         .isEqualTo(201);
     assertThat(get(later, "load-0000000001")).isEqualTo("changed");
@@ -204,7 +204,7 @@ class BackupCommandTest extends InEmptyProject {
     store("put", "users/1", "c");
     JsonNode dump = json(create("--table", "orders", "--json"));
     assertThat(dump.path("rows").path("orders").asInt()).isEqualTo(2);
-    String name = dump.path("dump").asText();
+    String name = dump.path("dump").asString();
     assertThat(backup("list").out()).contains("rows of tables: " + name);
     store("put", "orders/1", "wrong");
     store("put", "orders/2", "wrong too");

@@ -1,6 +1,5 @@
 package dev.understudy.notebook.internal.trials;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import dev.understudy.launch.internal.EditedJson;
 import dev.understudy.notebook.NotebookException;
 import java.io.IOException;
@@ -11,6 +10,7 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import tools.jackson.core.type.TypeReference;
 
 /**
  * The answers to the questions of a notebook. A question is a code cell with lines that end in

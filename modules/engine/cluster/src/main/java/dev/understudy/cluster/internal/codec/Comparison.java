@@ -2,6 +2,7 @@ package dev.understudy.cluster.internal.codec;
 
 import dev.understudy.cluster.internal.codec.Shape.Slot;
 import dev.understudy.forms.internal.NotStored;
+import dev.understudy.forms.internal.VertxJson;
 import java.math.BigDecimal;
 import java.util.AbstractMap.SimpleEntry;
 import java.util.ArrayDeque;
@@ -78,6 +79,8 @@ final class Comparison {
     } else if (value instanceof Map.Entry<?, ?> entry && copy instanceof Map.Entry<?, ?> other) {
       Difference inKey = compare(entry.getKey(), other.getKey());
       return inKey != null ? inKey : compare(entry.getValue(), other.getValue());
+    } else if (value instanceof Optional<?> one && copy instanceof Optional<?> other) {
+      return compare(one.orElse(null), other.orElse(null));
     } else if (VertxJson.isOne(value) && VertxJson.isOne(copy)) {
       return new Comparison(slot, true).compare(VertxJson.plain(value), VertxJson.plain(copy));
     }

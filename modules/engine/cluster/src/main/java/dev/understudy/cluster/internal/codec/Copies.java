@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 
 /** Makes the copy of one part of a record for {@link RecordWalk}, or says why there can be none. */
 final class Copies {
-  private static final class UnorderedMap extends LinkedHashMap<Object, Object>
+  /** Generic like any container, or Jackson would forget the declared types of its content. */
+  private static final class UnorderedMap<K, V> extends LinkedHashMap<K, V>
       implements RecordWalk.Unordered {
     private static final long serialVersionUID = 1;
     private final boolean repeats;
@@ -41,7 +42,7 @@ final class Copies {
     }
   }
 
-  private static final class UnorderedSet extends LinkedHashSet<Object>
+  private static final class UnorderedSet<E> extends LinkedHashSet<E>
       implements RecordWalk.Unordered {
     private static final long serialVersionUID = 1;
     private final boolean repeats;
@@ -149,9 +150,9 @@ final class Copies {
     } else if (Order.hasPriorities(original)) {
       return new PriorityQueue<>((Comparator<Object>) Order.comparatorOf(original));
     } else if (original instanceof Map) {
-      return Order.isDefined(original) ? new LinkedHashMap<>() : new UnorderedMap(original);
+      return Order.isDefined(original) ? new LinkedHashMap<>() : new UnorderedMap<>(original);
     } else if (original instanceof Set) {
-      return Order.isDefined(original) ? new LinkedHashSet<>() : new UnorderedSet(original);
+      return Order.isDefined(original) ? new LinkedHashSet<>() : new UnorderedSet<>(original);
     } else if (original instanceof Queue) {
       return original instanceof ArrayDeque ? new ArrayDeque<>() : new LinkedList<>();
     }

@@ -1,20 +1,19 @@
 package dev.understudy.cluster.internal.codec;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.deser.std.StdScalarDeserializer;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.ser.std.StdScalarSerializer;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.Outcome.Cause;
-import java.io.IOException;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.deser.std.StdScalarDeserializer;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.ser.std.StdScalarSerializer;
 
 /**
  * The JSON of an {@link Outcome} that is not ok. It has its cause on a node's disk, and nowhere else.
@@ -44,25 +43,20 @@ final class OutcomeJson {
       Function<T, String> reason,
       BiFunction<Cause, String, T> create) {
     module.addSerializer(type, new StdScalarSerializer<T>(type) {
-      private static final long serialVersionUID = 1;
-
       @Override
-      public void serialize(T outcome, JsonGenerator to, SerializerProvider provider)
-          throws IOException {
+      public void serialize(T outcome, JsonGenerator to, SerializationContext context) {
         Cause cause = ((Outcome<?>) outcome).cause();
         to.writeStartObject();
-        to.writeStringField("reason", reason.apply(outcome));
-        if (cause != Cause.OTHER && provider.getAttribute(OutcomeJson.class) != null) {
-          provider.defaultSerializeField(CAUSE, cause, to);
+        to.writeStringProperty("reason", reason.apply(outcome));
+        if (cause != Cause.OTHER && context.getAttribute(OutcomeJson.class) != null) {
+          context.defaultSerializeProperty(CAUSE, cause, to);
         }
         to.writeEndObject();
       }
     });
     module.addDeserializer(type, new StdScalarDeserializer<T>(type) {
-      private static final long serialVersionUID = 1;
-
       @Override
-      public T deserialize(JsonParser from, DeserializationContext context) throws IOException {
+      public T deserialize(JsonParser from, DeserializationContext context) {
         JsonNode json = context.readTree(from);
         JsonNode cause = json instanceof ObjectNode fields ? fields.remove(CAUSE) : null;
         return create.apply(

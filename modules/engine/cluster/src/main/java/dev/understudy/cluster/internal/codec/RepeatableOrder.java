@@ -1,28 +1,25 @@
 package dev.understudy.cluster.internal.codec;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.BeanDescription;
-import com.fasterxml.jackson.databind.BeanProperty;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.SerializationConfig;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
-import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
-import com.fasterxml.jackson.databind.ser.ContextualSerializer;
-import com.fasterxml.jackson.databind.type.CollectionType;
-import com.fasterxml.jackson.databind.type.MapType;
-import java.io.IOException;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.BeanProperty;
+import tools.jackson.databind.SerializationConfig;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.jsontype.TypeSerializer;
+import tools.jackson.databind.ser.ValueSerializerModifier;
+import tools.jackson.databind.type.CollectionType;
+import tools.jackson.databind.type.MapType;
 
 /**
  * Sorts the maps and sets whose order differs from JVM to JVM as they are written. Otherwise a
  * simulated node would load that order, and its run would not repeat.
  */
-final class RepeatableOrder extends BeanSerializerModifier {
+final class RepeatableOrder extends ValueSerializerModifier {
   private static final long serialVersionUID = 1;
 
   private record Ranked(Object key, long number, String text) {
@@ -43,17 +40,20 @@ final class RepeatableOrder extends BeanSerializerModifier {
   }
 
   @Override
-  public JsonSerializer<?> modifyMapSerializer(
-      SerializationConfig config, MapType type, BeanDescription bean, JsonSerializer<?> usual) {
+  public ValueSerializer<?> modifyMapSerializer(
+      SerializationConfig config,
+      MapType type,
+      BeanDescription.Supplier bean,
+      ValueSerializer<?> usual) {
     return new Sorting(usual);
   }
 
   @Override
-  public JsonSerializer<?> modifyCollectionSerializer(
+  public ValueSerializer<?> modifyCollectionSerializer(
       SerializationConfig config,
       CollectionType type,
-      BeanDescription bean,
-      JsonSerializer<?> usual) {
+      BeanDescription.Supplier bean,
+      ValueSerializer<?> usual) {
     return type.isTypeOrSubTypeOf(List.class) ? usual : new Sorting(usual);
   }
 
@@ -70,37 +70,33 @@ final class RepeatableOrder extends BeanSerializerModifier {
     return container instanceof Map ? sorted : sorted.keySet();
   }
 
-  private static final class Sorting extends JsonSerializer<Object>
-      implements ContextualSerializer {
-    private final JsonSerializer<Object> usual;
+  private static final class Sorting extends ValueSerializer<Object> {
+    private final ValueSerializer<Object> usual;
 
     @SuppressWarnings("unchecked") // it gets a map for a map, and a set for a set
-    Sorting(JsonSerializer<?> usual) {
-      this.usual = (JsonSerializer<Object>) usual;
+    Sorting(ValueSerializer<?> usual) {
+      this.usual = (ValueSerializer<Object>) usual;
     }
 
     @Override
-    public JsonSerializer<?> createContextual(SerializerProvider provider, BeanProperty field)
-        throws JsonMappingException {
-      return new Sorting(provider.handlePrimaryContextualization(usual, field));
+    public ValueSerializer<?> createContextual(SerializationContext context, BeanProperty field) {
+      return new Sorting(context.handlePrimaryContextualization(usual, field));
     }
 
     @Override
-    public boolean isEmpty(SerializerProvider provider, Object value) {
-      return usual.isEmpty(provider, value);
+    public boolean isEmpty(SerializationContext context, Object value) {
+      return usual.isEmpty(context, value);
     }
 
     @Override
-    public void serialize(Object value, JsonGenerator to, SerializerProvider provider)
-        throws IOException {
-      usual.serialize(sorted(value), to, provider);
+    public void serialize(Object value, JsonGenerator to, SerializationContext context) {
+      usual.serialize(sorted(value), to, context);
     }
 
     @Override
     public void serializeWithType(
-        Object value, JsonGenerator to, SerializerProvider provider, TypeSerializer type)
-        throws IOException {
-      usual.serializeWithType(value, to, provider, type); // which names the class of the value
+        Object value, JsonGenerator to, SerializationContext context, TypeSerializer type) {
+      usual.serializeWithType(value, to, context, type); // which names the class of the value
     }
   }
 }

@@ -6,7 +6,6 @@ import dev.understudy.cluster.internal.codec.Convoy;
 import dev.understudy.cluster.internal.codec.RecordSerializer;
 import dev.understudy.cluster.internal.codec.RecordWalk;
 import io.vertx.core.buffer.Buffer;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
 
 /**
  * The content of a journal. Each record describes one change: a state saved, an entry appended, the
@@ -209,9 +209,9 @@ public final class WalContent {
     try {
       return kind + " " + nameOf(record) + " "
           + new String(codec.asJson(valueOf(record).getBytes(), Convoy::readable), UTF_8);
-    } catch (IOException wrong) {
+    } catch (JacksonException wrong) {
       throw new IllegalArgumentException(
-          kind + " of the journal is no record: " + wrong.getMessage(), wrong);
+          kind + " of the journal is no record: " + wrong.getOriginalMessage(), wrong);
     }
   }
 

@@ -2,6 +2,7 @@ package dev.understudy.cluster.internal.node;
 
 import dev.understudy.cluster.ClientMessage;
 import dev.understudy.cluster.Envelope;
+import dev.understudy.cluster.internal.codec.MessageTypes;
 import dev.understudy.cluster.internal.diagnostics.Failure;
 import dev.understudy.cluster.internal.diagnostics.WatchedWorld;
 import dev.understudy.sim.Network;
@@ -40,8 +41,10 @@ public interface NodeWorld extends WatchedWorld {
     return node;
   }
 
-  /** Throws an {@link IllegalArgumentException} if this world cannot carry such messages. */
-  default void expect(String node, Class<?> type, boolean isForMembersOnly) {}
+  /** Throws an {@link IllegalArgumentException} if processes could not carry such messages. */
+  default void expect(String node, Class<?> type, boolean isForMembersOnly) {
+    MessageTypes.check(type);
+  }
 
   /** Why this request cannot be sent to every member; empty if it can. */
   default Optional<String> objection(ClientMessage.Request request) {

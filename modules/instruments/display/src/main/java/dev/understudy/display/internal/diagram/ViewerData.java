@@ -1,8 +1,5 @@
 package dev.understudy.display.internal.diagram;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.understudy.cluster.internal.Traces;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
@@ -25,9 +22,8 @@ import dev.understudy.display.internal.scene.SceneReader;
 import dev.understudy.display.internal.scene.Selection;
 import dev.understudy.display.internal.scene.ShortText;
 import dev.understudy.display.internal.scene.Wording;
-import java.io.IOException;
+import dev.understudy.launch.internal.PlainJson;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -37,6 +33,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The data in the page of a {@link TraceViewer}. An event is an array of its time, kind, lane and
@@ -51,7 +50,7 @@ import java.util.stream.Collectors;
  */
 public final class ViewerData {
   private static final JsonMapper JSON =
-      JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
+      PlainJson.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
   private static final int SHORT = 90;
 
   private final Trace trace;
@@ -98,12 +97,12 @@ public final class ViewerData {
     try (JsonGenerator json = JSON.createGenerator(text)) {
       json.writeStartObject();
       int first = trace.events().size() - kept.size();
-      json.writeStringField("facts", facts(first));
-      json.writeNumberField("total", trace.events().size());
-      json.writeNumberField("first", first);
-      json.writeNumberField("focus", focus());
+      json.writeStringProperty("facts", facts(first));
+      json.writeNumberProperty("total", trace.events().size());
+      json.writeNumberProperty("first", first);
+      json.writeNumberProperty("focus", focus());
       writeLooks(json);
-      json.writeArrayFieldStart("lanes");
+      json.writeArrayPropertyStart("lanes");
       for (Lane lane : lanes) {
         json.writeStartArray();
         json.writeString(lane.name());
@@ -111,15 +110,13 @@ public final class ViewerData {
         json.writeEndArray();
       }
       json.writeEndArray();
-      json.writeArrayFieldStart("events");
+      json.writeArrayPropertyStart("events");
       for (TraceEvent event : kept) {
         write(json, event);
       }
       json.writeEndArray();
       writeBodies(json);
       json.writeEndObject();
-    } catch (IOException impossible) {
-      throw new UncheckedIOException("writing into memory failed", impossible);
     }
     return text.toString().replace("<", "\\u003c");
   }
@@ -142,36 +139,36 @@ public final class ViewerData {
         + forgotten.stream().map(words -> "  ·  " + words).collect(Collectors.joining());
   }
 
-  private void writeLooks(JsonGenerator json) throws IOException {
-    json.writeObjectFieldStart("roles");
+  private void writeLooks(JsonGenerator json) {
+    json.writeObjectPropertyStart("roles");
     for (String role : roles()) {
-      json.writeObjectFieldStart(role);
-      json.writeStringField("colour", Palette.role(role));
-      json.writeBooleanField("leads", Palette.isLeading(role));
+      json.writeObjectPropertyStart(role);
+      json.writeStringProperty("colour", Palette.role(role));
+      json.writeBooleanProperty("leads", Palette.isLeading(role));
       json.writeEndObject();
     }
     json.writeEndObject();
-    json.writeObjectFieldStart("faults");
+    json.writeObjectPropertyStart("faults");
     for (FaultKind kind : FaultKind.values()) {
-      json.writeObjectFieldStart(kind.name());
-      json.writeStringField("colour", FaultPainter.colour(kind));
-      json.writeBooleanField("narrow", FaultPainter.isNarrow(kind));
-      json.writeBooleanField("stops", kind == FaultKind.CRASH);
+      json.writeObjectPropertyStart(kind.name());
+      json.writeStringProperty("colour", FaultPainter.colour(kind));
+      json.writeBooleanProperty("narrow", FaultPainter.isNarrow(kind));
+      json.writeBooleanProperty("stops", kind == FaultKind.CRASH);
       json.writeEndObject();
     }
     json.writeEndObject();
-    json.writeStringField("ink", Palette.INK);
-    json.writeArrayFieldStart("epochs");
+    json.writeStringProperty("ink", Palette.INK);
+    json.writeArrayPropertyStart("epochs");
     for (int epoch = 0; epoch < Palette.EPOCHS; epoch++) {
       json.writeStartObject();
-      json.writeStringField("colour", Palette.epoch(epoch));
-      json.writeStringField("dashes", Palette.dashes(epoch));
+      json.writeStringProperty("colour", Palette.epoch(epoch));
+      json.writeStringProperty("dashes", Palette.dashes(epoch));
       json.writeEndObject();
     }
     json.writeEndArray();
-    json.writeObjectFieldStart("results");
+    json.writeObjectPropertyStart("results");
     for (Scene.Result result : Scene.Result.values()) {
-      json.writeStringField(result.name(), CallPainter.colour(result));
+      json.writeStringProperty(result.name(), CallPainter.colour(result));
     }
     json.writeEndObject();
   }
@@ -184,7 +181,7 @@ public final class ViewerData {
     return roles;
   }
 
-  private void write(JsonGenerator json, TraceEvent event) throws IOException {
+  private void write(JsonGenerator json, TraceEvent event) {
     json.writeStartArray();
     json.writeNumber(event.atNanos());
     json.writeString(event.getClass().getSimpleName());
@@ -203,8 +200,7 @@ public final class ViewerData {
     json.writeEndArray();
   }
 
-  private void writeMessage(JsonGenerator json, Object message, long id, String other)
-      throws IOException {
+  private void writeMessage(JsonGenerator json, Object message, long id, String other) {
     String body = wording.body(message);
     bodies.putIfAbsent(body, bodies.size());
     json.writeNumber(bodies.get(body));
@@ -212,7 +208,7 @@ public final class ViewerData {
     json.writeNumber(lane(other));
   }
 
-  private void writePairing(JsonGenerator json, TraceEvent event) throws IOException {
+  private void writePairing(JsonGenerator json, TraceEvent event) {
     if (event instanceof RoleChanged e) {
       json.writeString(e.role());
       json.writeNumber(e.epoch());
@@ -229,8 +225,7 @@ public final class ViewerData {
     }
   }
 
-  private void writeFault(JsonGenerator json, long fault, FaultKind kind, List<String> touched)
-      throws IOException {
+  private void writeFault(JsonGenerator json, long fault, FaultKind kind, List<String> touched) {
     json.writeNumber(fault);
     json.writeString(kind.name());
     json.writeStartArray();
@@ -241,8 +236,8 @@ public final class ViewerData {
   }
 
   /** Writes each message text once: the whole text, its type, and a short version. */
-  private void writeBodies(JsonGenerator json) throws IOException {
-    json.writeArrayFieldStart("bodies");
+  private void writeBodies(JsonGenerator json) {
+    json.writeArrayPropertyStart("bodies");
     for (String body : bodies.keySet()) {
       json.writeStartArray();
       json.writeString(body);

@@ -1,27 +1,28 @@
-package dev.understudy.cluster.internal.codec;
+package dev.understudy.forms.internal;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.SerializerProvider;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueSerializer;
 
 /**
  * Writes a JsonObject as {@code {"map":{...}}} and a JsonArray as {@code {"list":[...]}}, which Jackson
  * reads through their getters. Inside, everything is as Vert.x would write it.
  */
-final class VertxJson extends JsonSerializer<Object> {
-  static boolean isOne(Object value) {
+public final class VertxJson extends ValueSerializer<Object> {
+  public VertxJson() {}
+
+  public static boolean isOne(Object value) {
     return value instanceof JsonObject || value instanceof JsonArray;
   }
 
   /** The same JSON in new maps and lists. As in Vert.x, a time, an enum and bytes are texts. */
-  static Object plain(Object value) {
+  public static Object plain(Object value) {
     if (value instanceof JsonObject object) {
       Map<String, Object> fields = new LinkedHashMap<>();
       object.forEach(field -> fields.put(field.getKey(), plain(field.getValue())));
@@ -35,10 +36,9 @@ final class VertxJson extends JsonSerializer<Object> {
   }
 
   @Override
-  public void serialize(Object json, JsonGenerator to, SerializerProvider provider)
-      throws IOException {
+  public void serialize(Object json, JsonGenerator to, SerializationContext context) {
     to.writeStartObject();
-    provider.defaultSerializeField(json instanceof JsonObject ? "map" : "list", plain(json), to);
+    context.defaultSerializeProperty(json instanceof JsonObject ? "map" : "list", plain(json), to);
     to.writeEndObject();
   }
 }
