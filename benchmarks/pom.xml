@@ -13,8 +13,19 @@
   <description>JMH benchmarks</description>
 
   <properties>
-    <pekko.version>1.7.1</pekko.version>
+    <pekko.version>2.1.0</pekko.version>
   </properties>
+
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <!-- The parts of gRPC ask for two versions. -->
+        <groupId>com.google.protobuf</groupId>
+        <artifactId>protobuf-java</artifactId>
+        <version>3.25.9</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
 
   <dependencies>
     <dependency>
@@ -129,7 +140,7 @@
       <!-- The gRPC layer of etcd's Java client, without its retries and its threads. -->
       <groupId>io.etcd</groupId>
       <artifactId>jetcd-grpc</artifactId>
-      <version>0.8.7</version>
+      <version>0.8.8</version>
       <exclusions>
         <exclusion>
           <groupId>io.vertx</groupId>

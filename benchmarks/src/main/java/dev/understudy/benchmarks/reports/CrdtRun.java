@@ -92,7 +92,7 @@ final class CrdtRun {
     }
     String what = "merge of " + merge.type();
     Figure our = add(what, "understudy", "per CPU second", ours);
-    Figure their = add(what, "Pekko 1.7", "per CPU second", theirs);
+    Figure their = add(what, "Pekko 2.1", "per CPU second", theirs);
     ratios.add(Ratio.atLeast(what + ": ours / Pekko", 1, our.over(their), 2));
   }
 
