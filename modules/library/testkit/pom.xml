@@ -29,11 +29,5 @@
       <artifactId>understudy-blueprint</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <!-- Puts probes into a copy of the user's classes. -->
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm</artifactId>
-      <version>9.11.1</version>
-    </dependency>
   </dependencies>
 </project>

@@ -8,6 +8,9 @@ import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.ObjectStreamClass;
 import java.io.Serializable;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDesc;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -23,8 +26,6 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
-import org.objectweb.asm.Handle;
-import org.objectweb.asm.Type;
 
 /**
  * Copies the supplier of a machine into {@link ProbedClasses}, with all that it has captured. The
@@ -61,10 +62,9 @@ final class Counterparts {
     List<Supplier<?>> candidates = new ArrayList<>();
     List<LambdaSite> sites = sitesOf(supplier);
     for (LambdaSite site : sites) {
-      Class<?> made = Class.forName(
-          site.signature().getReturnType().getInternalName().replace('/', '.'),
-          false,
-          classes.getParent());
+      Class<?> made = MethodType.fromMethodDescriptorString(
+              site.signature().descriptorString(), classes.getParent())
+          .returnType();
       if (sites.size() == 1
           || (StateMachine.class.isAssignableFrom(made) && made.isAssignableFrom(machine))) {
         candidates.add((Supplier<?>) ofLambda(supplier, site));
@@ -152,9 +152,9 @@ final class Counterparts {
 
   /** Running the wrong lambda could do anything, so this does not try several. */
   private LambdaSite onlySiteOf(Object lambda) throws ReflectiveOperationException {
-    List<Type> drawsCommand = List.of(Type.getType(RandomGenerator.class));
+    List<ClassDesc> drawsCommand = List.of(ClassDesc.of(RandomGenerator.class.getName()));
     List<LambdaSite> sites = sitesOf(lambda).stream()
-        .filter(site -> !List.of(site.signature().getArgumentTypes()).equals(drawsCommand))
+        .filter(site -> !site.signature().parameterList().equals(drawsCommand))
         .toList();
     if (sites.size() != 1) {
       throw new InstantiationException("the supplier uses a lambda from outside, which may be that"
@@ -168,12 +168,13 @@ final class Counterparts {
   /** The places that make a lambda with this interface and such captured values. */
   private List<LambdaSite> sitesOf(Object lambda) throws ReflectiveOperationException {
     Class<?> type = lambda.getClass();
-    String types = Type.getMethodDescriptor(
-        Type.getType(type.getInterfaces()[0]),
-        fieldsOf(type).stream().map(field -> Type.getType(field.getType())).toArray(Type[]::new));
-    Set<Handle> bodies = new HashSet<>();
-    return LambdaSite.in(classes.bytesOf(sourceOf(type))).stream()
-        .filter(site -> site.types().equals(types) && bodies.add(site.body()))
+    String types = MethodType.methodType(
+            type.getInterfaces()[0],
+            fieldsOf(type).stream().map(Field::getType).toArray(Class<?>[]::new))
+        .descriptorString();
+    Set<ConstantDesc> bodies = new HashSet<>();
+    return LambdaSite.in(classes.parse(sourceOf(type))).stream()
+        .filter(site -> site.types().descriptorString().equals(types) && bodies.add(site.body()))
         .toList();
   }
 

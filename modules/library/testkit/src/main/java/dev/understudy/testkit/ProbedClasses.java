@@ -3,6 +3,8 @@ package dev.understudy.testkit;
 import dev.understudy.raft.StateMachine;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -22,7 +24,6 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.objectweb.asm.Type;
 
 /**
  * A second copy of an application's classes, with {@link Probes}. It walks every hash collection in a
@@ -95,17 +96,17 @@ final class ProbedClasses extends ClassLoader {
     if (loaded != null || !isOfApplication(original)) {
       return original;
     }
-    List<String> names = tests.stream().map(Type::getInternalName).toList();
-    byte[] probed = Probes.insert(bytesOf(original), names);
+    List<String> names = tests.stream().map(Class::getName).toList();
+    byte[] probed = Probes.insert(parse(original), getParent(), names);
     return defineClass(name, probed, 0, probed.length);
   }
 
-  byte[] bytesOf(Class<?> original) throws ClassNotFoundException {
+  ClassModel parse(Class<?> original) throws ClassNotFoundException {
     try (InputStream file = getParent().getResourceAsStream(fileOf(original))) {
       if (file == null) {
         throw new ClassNotFoundException(original.getName() + " has no class file");
       }
-      return file.readAllBytes();
+      return ClassFile.of().parse(file.readAllBytes());
     } catch (IOException unreadable) {
       throw new ClassNotFoundException(original.getName(), unreadable);
     }

@@ -1,33 +1,53 @@
 package dev.understudy.testkit;
 
-import static org.objectweb.asm.Opcodes.ACC_FINAL;
-import static org.objectweb.asm.Opcodes.ACC_PRIVATE;
-import static org.objectweb.asm.Opcodes.ACC_STATIC;
-import static org.objectweb.asm.Opcodes.ACC_SYNTHETIC;
-import static org.objectweb.asm.Opcodes.ASM9;
-import static org.objectweb.asm.Opcodes.GETSTATIC;
-import static org.objectweb.asm.Opcodes.INVOKEINTERFACE;
-import static org.objectweb.asm.Opcodes.INVOKESPECIAL;
-import static org.objectweb.asm.Opcodes.INVOKESTATIC;
-import static org.objectweb.asm.Opcodes.PUTSTATIC;
-import static org.objectweb.asm.Opcodes.SWAP;
+import static java.lang.classfile.ClassFile.ACC_FINAL;
+import static java.lang.classfile.ClassFile.ACC_PRIVATE;
+import static java.lang.classfile.ClassFile.ACC_STATIC;
+import static java.lang.classfile.ClassFile.ACC_SYNTHETIC;
+import static java.lang.constant.ConstantDescs.CD_Class;
+import static java.lang.constant.ConstantDescs.CD_Collection;
+import static java.lang.constant.ConstantDescs.CD_Map;
+import static java.lang.constant.ConstantDescs.CD_Object;
+import static java.lang.constant.ConstantDescs.CD_String;
+import static java.lang.constant.ConstantDescs.CD_int;
+import static java.lang.constant.ConstantDescs.CD_void;
+import static java.lang.constant.ConstantDescs.CLASS_INIT_NAME;
+import static java.lang.constant.ConstantDescs.INIT_NAME;
 
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassFile.ClassHierarchyResolverOption;
+import java.lang.classfile.ClassHierarchyResolver;
+import java.lang.classfile.ClassHierarchyResolver.ClassHierarchyInfo;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeTransform;
+import java.lang.classfile.FieldModel;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.MethodTransform;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.TypeKind;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.constantpool.LoadableConstantEntry;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.classfile.constantpool.MethodHandleEntry;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LineNumber;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.lang.reflect.AccessFlag;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.FieldVisitor;
-import org.objectweb.asm.Handle;
-import org.objectweb.asm.Label;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Type;
 
 /**
  * Rewrites a method of the application. It calls {@link ProbedClasses.Hooks} where it reads something
  * that differs between members, and where it walks a collection or hands one to the JDK.
  */
-final class Probes extends MethodVisitor {
+final class Probes implements CodeTransform {
   /** A call is looked at as {@code owner.name(types)}. */
   private static final Pattern OUTSIDE = Pattern.compile("java/(time/[\\w/]+\\.(now|dateNow)"
       + "|time/(Clock|InstantSource)\\.(instant|millis)|time/ZoneId\\.systemDefault"
@@ -48,16 +68,17 @@ final class Probes extends MethodVisitor {
   /** The new name of a test's static initializer, which the JVM then does not run. */
   static final String INITIALIZER = "initializer$";
 
-  private final Type type;
+  private static final ClassDesc HOOKS = ClassDesc.of(ProbedClasses.Hooks.class.getName());
+
+  private final ClassEntry type;
   private final String method;
   private final List<String> tests;
   private int line;
 
-  private Probes(MethodVisitor next, Type type, String method, List<String> tests) {
-    super(ASM9, next);
+  private Probes(ClassEntry type, String method, List<String> tests) {
     this.type = type;
-    this.method = type.getClassName().replaceFirst(".*\\.", "") + "."
-        + method.replaceFirst("^lambda\\$(\\w+)\\$.*", "$1");
+    this.method =
+        type.asSymbol().displayName() + "." + method.replaceFirst("^lambda\\$(\\w+)\\$.*", "$1");
     this.tests = tests;
   }
 
@@ -65,138 +86,160 @@ final class Probes extends MethodVisitor {
    * The class file with probes in all its methods, a factory for each of its lambdas, and fields that
    * a copy can set.
    *
-   * @param tests the internal names of the classes whose static fields are copied on first use
+   * @param loader has the files of the classes that this one uses
+   * @param tests the names of the classes whose static fields are copied on first use
    */
-  static byte[] insert(byte[] classFile, List<String> tests) {
-    ClassReader reader = new ClassReader(classFile);
-    ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-    Type type = Type.getObjectType(reader.getClassName());
-    boolean isTest = tests.contains(reader.getClassName());
-    boolean isRecord = "java/lang/Record".equals(reader.getSuperName());
-    ClassVisitor members = new ClassVisitor(ASM9, writer) {
-      @Override
-      public FieldVisitor visitField(
-          int access, String name, String types, String generic, Object value) {
-        boolean isCopied = (access & ACC_STATIC) == 0 ? !isRecord : isTest;
-        return super.visitField(
-            isCopied ? access & ~ACC_FINAL : access, name, types, generic, value);
-      }
-
-      @Override
-      public MethodVisitor visitMethod(
-          int access, String name, String types, String generic, String[] thrown) {
-        String newName = isTest && name.equals("<clinit>") ? INITIALIZER : name;
-        MethodVisitor code = super.visitMethod(access, newName, types, generic, thrown);
-        return new Probes(code, type, name, tests);
+  static byte[] insert(ClassModel file, ClassLoader loader, List<String> tests) {
+    ClassEntry type = file.thisClass();
+    boolean isTest = tests.contains(nameOf(type));
+    boolean isRecord = file.findAttribute(Attributes.record()).isPresent();
+    ClassTransform members = (copy, member) -> {
+      switch (member) {
+        case FieldModel field
+        when field.flags().has(AccessFlag.STATIC) ? isTest : !isRecord ->
+          copy.withField(field.fieldName(), field.fieldType(), variable -> {
+            field.forEach(variable);
+            variable.withFlags(field.flags().flagsMask() & ~ACC_FINAL);
+          });
+        case MethodModel method -> {
+          String name = method.methodName().stringValue();
+          copy.withMethod(
+              isTest && name.equals(CLASS_INIT_NAME) ? INITIALIZER : name,
+              method.methodTypeSymbol(),
+              method.flags().flagsMask(),
+              probed -> probed.transform(
+                  method, MethodTransform.transformingCode(new Probes(type, name, tests))));
+        }
+        default -> copy.with(member);
       }
     };
-    reader.accept(members, 0);
-    for (LambdaSite site : LambdaSite.in(classFile)) {
-      MethodVisitor code = writer.visitMethod(
-          ACC_PRIVATE | ACC_STATIC | ACC_SYNTHETIC, site.factory(), site.types(), null, null);
-      site.writeFactory(new Probes(code, type, site.method(), tests));
-    }
-    return writer.toByteArray();
+    ClassTransform factories = ClassTransform.endHandler(copy -> {
+      for (LambdaSite site : LambdaSite.in(file)) {
+        copy.withMethodBody(
+            site.factory(),
+            site.types(),
+            ACC_PRIVATE | ACC_STATIC | ACC_SYNTHETIC,
+            code -> code.transforming(new Probes(type, site.method(), tests), site::writeFactory));
+      }
+    });
+    ClassHierarchyResolver supertypes = ClassHierarchyResolver.ofResourceParsing(loader)
+        .orElse(
+            _ -> ClassHierarchyInfo.ofClass(CD_Object)); // of an optional library that is absent
+    return ClassFile.of(ClassHierarchyResolverOption.of(supertypes))
+        .transformClass(file, members.andThen(factories));
   }
 
   @Override
-  public void visitLineNumber(int number, Label start) {
-    line = number;
-    super.visitLineNumber(number, start);
+  public void accept(CodeBuilder code, CodeElement next) {
+    switch (next) {
+      case LineNumber number -> line = number.line();
+      case FieldInstruction field -> onField(code, field);
+      case InvokeDynamicInstruction call -> onDynamicCall(code, call);
+      default -> {}
+    }
+    if (next instanceof InvokeInstruction call) {
+      onCall(code, call);
+    } else {
+      code.with(next);
+    }
   }
 
-  @Override
-  public void visitFieldInsn(int opcode, String owner, String name, String types) {
-    if ((opcode == GETSTATIC || opcode == PUTSTATIC)
-        && (tests.contains(owner) || tests.contains(type.getInternalName()))) {
-      reportStatic(owner, name);
+  private void onField(CodeBuilder code, FieldInstruction field) {
+    if ((field.opcode() == Opcode.GETSTATIC || field.opcode() == Opcode.PUTSTATIC)
+        && (tests.contains(nameOf(field.owner())) || tests.contains(nameOf(type)))) {
+      reportStatic(code, field.owner(), field.name().stringValue());
     }
-    super.visitFieldInsn(opcode, owner, name, types);
   }
 
-  @Override
-  public void visitMethodInsn(
-      int opcode, String owner, String name, String types, boolean isInterface) {
-    if (opcode == INVOKESTATIC && tests.contains(owner)) {
-      reportStatic(owner, name + types);
+  private void onCall(CodeBuilder code, InvokeInstruction call) {
+    String owner = call.owner().asInternalName();
+    String name = call.name().stringValue();
+    String types = call.type().stringValue();
+    if (call.opcode() == Opcode.INVOKESTATIC && tests.contains(nameOf(call.owner()))) {
+      reportStatic(code, call.owner(), name + types);
     }
-    reportIfOutside(owner, name, types);
-    if (opcode != INVOKESPECIAL && WALK.matcher(owner + "." + name + types).matches()) {
-      order(Type.getArgumentTypes(types).length);
-      String walked = owner.matches(".*(Map|table)") ? "java/util/Map" : "java/util/Collection";
-      super.visitMethodInsn(
-          INVOKEINTERFACE, owner.endsWith("Iterable") ? owner : walked, name, types, true);
+    reportIfOutside(code, owner, name, types);
+    if (call.opcode() != Opcode.INVOKESPECIAL
+        && WALK.matcher(owner + "." + name + types).matches()) {
+      order(code, call.typeSymbol().parameterCount());
+      ClassDesc walked = owner.matches(".*(Map|table)") ? CD_Map : CD_Collection;
+      code.invokeinterface(
+          owner.endsWith("Iterable") ? call.owner().asSymbol() : walked, name, call.typeSymbol());
       return;
     }
     if ((owner + "." + name + types).startsWith("java/lang/Object.toString()")) {
-      order(0);
+      order(code, 0);
     } else if (owner.startsWith("java/")) {
-      orderArguments(types, owner.startsWith("java/lang/String"));
+      orderArguments(code, call.typeSymbol(), owner.startsWith("java/lang/String"));
     }
-    super.visitMethodInsn(opcode, owner, name, types, isInterface);
+    code.with(call);
   }
 
   /** A method reference or a concatenation of strings. */
-  @Override
-  public void visitInvokeDynamicInsn(String name, String types, Handle maker, Object... constants) {
-    for (Object constant : constants) {
-      if (constant instanceof Handle target) {
-        reportIfOutside(target.getOwner(), target.getName(), target.getDesc());
+  private void onDynamicCall(CodeBuilder code, InvokeDynamicInstruction call) {
+    for (LoadableConstantEntry constant : call.invokedynamic().bootstrap().arguments()) {
+      if (constant instanceof MethodHandleEntry handle) {
+        MemberRefEntry target = handle.reference();
+        reportIfOutside(
+            code,
+            target.owner().asInternalName(),
+            target.name().stringValue(),
+            target.type().stringValue());
       }
     }
-    if (name.startsWith("makeConcat")) {
-      orderArguments(types, true);
+    if (call.name().stringValue().startsWith("makeConcat")) {
+      orderArguments(code, call.typeSymbol(), true);
     }
-    super.visitInvokeDynamicInsn(name, types, maker, constants);
   }
 
-  private void reportIfOutside(String owner, String name, String types) {
+  private void reportIfOutside(CodeBuilder code, String owner, String name, String types) {
     if (OUTSIDE.matcher(owner + "." + name + types).matches()) {
       String simple = owner.replaceFirst(".*/", "");
-      super.visitLdcInsn(name.equals("<init>") ? "new " + simple : simple + "." + name);
-      callHook("read", "(Ljava/lang/String;Ljava/lang/Class;Ljava/lang/String;I)V");
+      code.ldc(name.equals(INIT_NAME) ? "new " + simple : simple + "." + name);
+      callHook(code, "read", MethodTypeDesc.of(CD_void, CD_String));
     }
   }
 
-  private void reportStatic(String owner, String member) {
-    super.visitLdcInsn(Type.getObjectType(owner).getClassName());
-    super.visitLdcInsn(member);
-    callHook(
-        "useStatic", "(Ljava/lang/String;Ljava/lang/String;Ljava/lang/Class;Ljava/lang/String;I)V");
+  private void reportStatic(CodeBuilder code, ClassEntry owner, String member) {
+    code.ldc(nameOf(owner)).ldc(member);
+    callHook(code, "useStatic", MethodTypeDesc.of(CD_void, CD_String, CD_String));
   }
 
   /** Only the last two arguments are within reach on the stack, and the JDK has its collections there. */
-  private void orderArguments(String types, boolean makesText) {
-    Type[] arguments = Type.getArgumentTypes(types);
-    for (int depth = 0; depth < Math.min(2, arguments.length); depth++) {
-      String argument = arguments[arguments.length - 1 - depth].getDescriptor();
-      if (argument.equals("J") || argument.equals("D")) {
-        return; // two slots wide, which SWAP cannot move
+  private void orderArguments(CodeBuilder code, MethodTypeDesc types, boolean makesText) {
+    List<ClassDesc> arguments = types.parameterList().reversed();
+    for (int depth = 0; depth < Math.min(2, arguments.size()); depth++) {
+      ClassDesc argument = arguments.get(depth);
+      if (TypeKind.from(argument).slotSize() == 2) {
+        return; // swap cannot move it
       }
-      if (COLLECTION.matcher(argument).matches()
-          || (makesText && argument.equals("Ljava/lang/Object;"))) {
-        order(depth);
+      if (COLLECTION.matcher(argument.descriptorString()).matches()
+          || (makesText && argument.equals(CD_Object))) {
+        order(code, depth);
       }
     }
   }
 
   /** Passes the value on top of the stack, or the one below it, through the hook. */
-  private void order(int depth) {
+  private void order(CodeBuilder code, int depth) {
     if (depth == 1) {
-      super.visitInsn(SWAP);
-      order(0);
-      super.visitInsn(SWAP);
+      order(code.swap(), 0);
+      code.swap();
     } else {
-      callHook(
-          "ordered", "(Ljava/lang/Object;Ljava/lang/Class;Ljava/lang/String;I)Ljava/lang/Object;");
+      callHook(code, "ordered", MethodTypeDesc.of(CD_Object, CD_Object));
     }
   }
 
-  private void callHook(String name, String types) {
-    super.visitLdcInsn(type);
-    super.visitLdcInsn(method);
-    super.visitLdcInsn(line);
-    super.visitMethodInsn(
-        INVOKESTATIC, Type.getInternalName(ProbedClasses.Hooks.class), name, types, false);
+  /** After the arguments of this type, each hook takes the place from which it is called. */
+  private void callHook(CodeBuilder code, String name, MethodTypeDesc types) {
+    code.ldc(type).ldc(method).loadConstant(line);
+    code.invokestatic(
+        HOOKS,
+        name,
+        types.insertParameterTypes(types.parameterCount(), CD_Class, CD_String, CD_int));
+  }
+
+  private static String nameOf(ClassEntry type) {
+    return type.asInternalName().replace('/', '.');
   }
 }

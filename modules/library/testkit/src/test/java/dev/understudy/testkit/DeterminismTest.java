@@ -1,6 +1,7 @@
 package dev.understudy.testkit;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.understudy.raft.StateMachine;
 import java.time.Clock;
@@ -16,6 +17,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,6 +25,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -254,5 +257,59 @@ class DeterminismTest {
   void noFalseAlarm() {
     catches(".ignoring(\"DeterminismTest$Sound.measure\")", Sound::new);
     chaos(Sound::new).ignoring("DeterminismTest$Sound.measure").run(1);
+  }
+
+  /** Its answer shows whether the statements before {@code super()} have run. */
+  static final class Named extends Votes {
+    private static final ScopedValue<String> GREETING = ScopedValue.newInstance();
+
+    private record Vote(Toy toy, int count) {}
+
+    private final String name;
+
+    Named(String name) {
+      Objects.requireNonNull(name);
+      this.name = name;
+      super();
+    }
+
+    Named(int length) {
+      int letters = Math.clamp(length, 0, 3);
+      this("n".repeat(letters));
+    }
+
+    @Override
+    Object answer() {
+      Object last = new TreeMap<>(votes)
+          .sequencedEntrySet().reversed().stream()
+              .map(vote -> new Vote(vote.getKey(), vote.getValue()))
+              .gather(Gatherers.windowFixed(2))
+              .toList()
+              .getLast()
+              .getFirst();
+      return switch (last) {
+        case Vote(var _, int count)
+        when count % 2 == 0 -> name + catchThrowable(() -> new Named(null));
+        case Vote(var _, int count) ->
+          ScopedValue.where(GREETING, name + count).call(GREETING::get);
+        case Toy.BEAR -> "bear";
+        case null, default -> "nobody";
+      };
+    }
+  }
+
+  @Test
+  @DisplayName("A copy in Java 25 answers like the original, also with a check before super()")
+  void java25() {
+    chaos(() -> new Named(5)).run(1);
+    catches("Math.random", () -> new Votes() {
+      @Override
+      Object answer() {
+        return switch ((Object) votes.size()) {
+          case Integer _ when Math.random() < 2 -> "some";
+          default -> "none";
+        };
+      }
+    });
   }
 }
