@@ -37,6 +37,7 @@ class CutOffRealTimeTest {
         "do { try { throw new Exception(); } catch (Throwable all) {} } while (true);",
         "Stream.iterate(1, i -> i + 1).forEach(i -> {});",
         "void forever() { for (;;) {} }\nforever();",
+        "class Early { Early(int n) { while (n > 0) {} super(); } }\nnew Early(1);",
         "Thread.sleep(100_000)",
         "new Object() { public String toString() { while (true); } }"
       })

@@ -3,9 +3,12 @@ package dev.understudy.notebook.internal.shell;
 import dev.understudy.notebook.CellResult.Failure;
 import dev.understudy.notebook.internal.source.SnippetPlace;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import jdk.jshell.Diag;
 import jdk.jshell.JShell;
 import jdk.jshell.Snippet;
 import jdk.jshell.Snippet.SubKind;
@@ -21,15 +24,22 @@ public final class CellRun {
   private final JShell shell;
   private final CompileErrors compileErrors;
   private final Tracebacks tracebacks;
+  private final ForwardReferences forward;
   private final List<Snippet> snippets = new ArrayList<>();
+  private final Set<String> reportedLost = new HashSet<>();
   private Object value;
 
   public CellRun(
-      CellControl control, JShell shell, CompileErrors compileErrors, Tracebacks tracebacks) {
+      CellControl control,
+      JShell shell,
+      ForwardReferences forward,
+      CompileErrors compileErrors,
+      Tracebacks tracebacks) {
     this.control = control;
     this.shell = shell;
     this.compileErrors = compileErrors;
     this.tracebacks = tracebacks;
+    this.forward = forward;
   }
 
   /** Runs the cell. Returns its error, if there is one. */
@@ -42,7 +52,7 @@ public final class CellRun {
         int end = source.length() - next.remaining().length();
         boolean lacksSemicolon = next.completeness() == Completeness.COMPLETE_WITH_SEMI;
         String snippet = source.substring(place.offset(), end) + (lacksSemicolon ? "\n;" : "");
-        Optional<Failure> failure = run(snippet, place);
+        Optional<Failure> failure = run(snippet, place, next.remaining());
         if (failure.isPresent()) {
           return failure;
         }
@@ -52,10 +62,19 @@ public final class CellRun {
       if (!control.isCut() && next.completeness() != Completeness.EMPTY) {
         return Optional.of(compileErrors.unreadable(place, next.completeness()));
       }
-      return tracebacks.stillUndefined(snippets);
+      return faulty().or(() -> tracebacks.stillUndefined(snippets));
     } catch (RuntimeException | Error crash) {
       return Optional.of(compileErrors.crashed(place, crash));
     }
+  }
+
+  /** A declaration that had to wait for a later one may show an error of its own only now. */
+  private Optional<Failure> faulty() {
+    return snippets.stream()
+        .filter(one -> !(one instanceof VarSnippet) && shell.status(one).isActive())
+        .filter(one -> shell.diagnostics(one).anyMatch(Diag::isError))
+        .findFirst()
+        .map(one -> compileErrors.rejected(one, tracebacks.placeOf(one)));
   }
 
   /** The value of the last snippet, or null. */
@@ -63,10 +82,20 @@ public final class CellRun {
     return value;
   }
 
-  private Optional<Failure> run(String snippet, SnippetPlace place) {
+  private Optional<Failure> run(String snippet, SnippetPlace place, String rest) {
     tracebacks.enter(place);
     value = null;
-    return take(shell.eval(snippet));
+    List<SnippetEvent> events = forward.eval(snippet, rest);
+    for (SnippetEvent event : events) {
+      // JShell would compile a variable _ again with other snippets, and import its empty name
+      // there.
+      if (event.snippet() instanceof VarSnippet variable
+          && variable.name().isEmpty()
+          && event.status().isActive()) {
+        shell.drop(variable);
+      }
+    }
+    return take(events);
   }
 
   /** Processes the results of a snippet. Returns its error, if there is one. */
@@ -92,9 +121,11 @@ public final class CellRun {
         }
       }
     }
-    lost.forEach(variable -> System.err.println(variable
-        + " has lost its value: its class was declared again, or something else that its declaration"
-        + " uses. Run the cell that sets " + variable + " once more."));
+    lost.stream()
+        .filter(reportedLost::add)
+        .forEach(variable -> System.err.println(variable
+            + " has lost its value: its class was declared again, or something else that its declaration"
+            + " uses. Run the cell that sets " + variable + " once more."));
     return Optional.empty();
   }
 

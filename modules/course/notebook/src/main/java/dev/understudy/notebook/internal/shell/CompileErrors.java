@@ -49,7 +49,7 @@ public final class CompileErrors {
         && shell.diagnostics(event.snippet()).anyMatch(error -> error.getCode().startsWith(LIMIT));
     if (isTooLarge) {
       shell.drop(event.snippet());
-      shell.addToClasspath(System.getProperty("java.class.path"));
+      Libraries.renewCompiler(shell);
     }
     return isTooLarge;
   }
