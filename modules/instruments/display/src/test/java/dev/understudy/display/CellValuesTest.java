@@ -104,4 +104,18 @@ class CellValuesTest {
         .hasMessageContainingAll("no 'heel'", "heal");
     assertThatThrownBy(() -> Display.source(String.class)).hasMessageContaining("not available");
   }
+
+  /** Its source is among the resources of these tests. */
+  interface Lamp {}
+
+  @Test
+  @DisplayName("A Markdown comment is cut out whole, and without the member before it")
+  void markdownComment() {
+    assertThat(Display.source(Lamp.class, "off").text()).isEqualTo("""
+        // CellValuesTest.java
+        /// Switches it off.
+        ///
+        /// It may be *off* already.
+        void off();""");
+  }
 }

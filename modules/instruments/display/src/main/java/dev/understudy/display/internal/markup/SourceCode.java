@@ -5,8 +5,8 @@ import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
+import com.sun.source.util.DocTrees;
 import com.sun.source.util.JavacTask;
-import com.sun.source.util.Trees;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -14,6 +14,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
@@ -23,9 +24,11 @@ import javax.tools.ToolProvider;
 
 /** Cuts declarations out of the source file that the build puts into the jar of a class. */
 public final class SourceCode {
+  private static final Pattern MARKDOWN = Pattern.compile("(?m)(?:^[ \\t]*///.*\\R)++");
+
   private final Class<?> type;
   private final String text;
-  private final Trees trees;
+  private final DocTrees trees;
   private final CompilationUnitTree file;
 
   private SourceCode(Class<?> type, String text) throws IOException {
@@ -44,7 +47,7 @@ public final class SourceCode {
         };
     JavacTask task = (JavacTask)
         compiler.getTask(null, null, null, List.of("-proc:none"), null, List.of(source));
-    trees = Trees.instance(task);
+    trees = DocTrees.instance(task);
     file = task.parse().iterator().next();
   }
 
@@ -146,12 +149,25 @@ public final class SourceCode {
   private String textOf(Tree declaration) {
     int start = (int) trees.getSourcePositions().getStartPosition(file, declaration);
     int end = (int) trees.getSourcePositions().getEndPosition(file, declaration);
-    if (trees.getDocComment(trees.getPath(file, declaration)) != null) {
-      start = text.lastIndexOf("/**", start);
-    }
+    start = switch (trees.getDocCommentKind(trees.getPath(file, declaration))) {
+      case TRADITIONAL -> text.lastIndexOf("/**", start);
+      case END_OF_LINE -> startOfMarkdownBefore(start);
+      case null -> start;
+    };
     int endOfLine = (text + "\n").indexOf('\n', Math.max(start, end));
     return text.substring(text.lastIndexOf('\n', start) + 1, endOfLine)
         .stripTrailing()
         .stripIndent();
+  }
+
+  /** The first of the lines with {@code ///} that come last before this position. */
+  private int startOfMarkdownBefore(int position) {
+    return MARKDOWN
+        .matcher(text)
+        .region(0, position)
+        .results()
+        .toList()
+        .getLast()
+        .start();
   }
 }
