@@ -1,8 +1,10 @@
 package dev.understudy.coach;
 
 import com.sun.source.tree.AnnotationTree;
+import com.sun.source.tree.AnyPatternTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.DeconstructionPatternTree;
 import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.MemberSelectTree;
@@ -156,6 +158,20 @@ final class AllowListCheck extends TreePathScanner<Void, Void> implements TaskLi
       checkType(variable.asType(), getCurrentPath());
     }
     return null;
+  }
+
+  /** A record pattern calls the accessor of each component that it does not skip with {@code _}. */
+  @Override
+  public Void visitDeconstructionPattern(DeconstructionPatternTree tree, Void unused) {
+    if (trees.getTypeMirror(getCurrentPath()) instanceof DeclaredType record) {
+      var components = ((TypeElement) record.asElement()).getRecordComponents();
+      for (int i = 0; i < Math.min(components.size(), tree.getNestedPatterns().size()); i++) {
+        if (!(tree.getNestedPatterns().get(i) instanceof AnyPatternTree)) {
+          checkMember(components.get(i).getAccessor(), getCurrentPath());
+        }
+      }
+    }
+    return super.visitDeconstructionPattern(tree, null);
   }
 
   @Override

@@ -64,6 +64,10 @@ class AllowListTest {
       new java.net.Socket();                                  | new java.net.Socket()
       Runtime.getRuntime().halt(0);                           | Runtime.halt(int)
       new Thread(() -> {}) {};                                | new java.lang.Thread(
+      Thread.startVirtualThread(() -> {});                    | Thread.startVirtualThread(
+      class Early { Early() { getenv(); super(); } }          | System.getenv()
+      switch ("") { case String _ when getenv() == null -> {} default -> {} } | System.getenv()
+      if ((Object) 1 instanceof dev.understudy.coach.Exercise(var at, _, _, _, _, _, _, _)) {} | Exercise.folder()
       new Timer();                                            | new java.util.Timer()
       getenv("UNDERSTUDY_SEEDS");                             | System.getenv(
       Callable<Object> all = System::getProperties;           | System.getProperties()
@@ -126,7 +130,7 @@ class AllowListTest {
   }
 
   @Test
-  @DisplayName("Pattern switches, sequenced collections, gatherers and IO.println are allowed")
+  @DisplayName("The syntax and the harmless library of Java 25 are allowed")
   void java25() {
     String source = withMethod("""
         enum Role { LEADER, FOLLOWER }
@@ -142,8 +146,30 @@ class AllowListTest {
           case LEADER -> 1;
           case Role other -> other.ordinal();
         });
+        /// A *Markdown* comment.
+        class Early {
+          final int term;
+          Early(int term) { this.term = Math.clamp(term, 0, 9); super(); }
+          Early() { var _ = new ArrayDeque<>().reversed(); this(1); }
+          void main() { new LinkedHashMap<>().sequencedKeySet().forEach(_ -> {}); }
+        }
+        ScopedValue<Vote> vote = ScopedValue.newInstance();
+        try (var _ = new StringReader("")) {
+          ScopedValue.where(vote, null).call(() -> message instanceof Position(var _, long _));
+        } catch (MatchException _) {
+          Pattern.compile("from the module");
+        }
         """);
-    assertThat(problems(tiny, IMPORTS + source)).isEmpty();
+    assertThat(problems(tiny, "import module java.base;" + IMPORTS + source)).isEmpty();
+  }
+
+  @Test
+  @DisplayName("A main method outside the class hides that class, and the judge says so")
+  void compactSourceFile() {
+    assertThat(problems(tiny, TinyExercise.with("return 0;") + "void main() {}"))
+        .singleElement()
+        .asString()
+        .contains("outside any class");
   }
 
   @Test
