@@ -17,6 +17,8 @@ import io.vertx.core.VerticleBase;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
 import java.io.IOException;
+import java.lang.classfile.ClassFile;
+import java.lang.constant.ClassDesc;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +31,6 @@ import net.bytebuddy.agent.ByteBuddyAgent;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.objectweb.asm.ClassWriter;
 import shop.Chancy;
 import shop.Statics;
 
@@ -214,9 +215,8 @@ class AgentTest {
 
   /** The JVM refuses it too, but only after the agent has seen it. */
   private static void loadClassOfAFutureJdk() {
-    ClassWriter file = new ClassWriter(0);
-    file.visit(999, 0, "shop/Future", null, "java/lang/Object", null);
-    byte[] bytes = file.toByteArray();
+    byte[] bytes =
+        ClassFile.of().build(ClassDesc.of("shop.Future"), file -> file.withVersion(999, 0));
     assertThatThrownBy(() -> new ClassLoader() {
       {
         defineClass("shop.Future", bytes, 0, bytes.length);

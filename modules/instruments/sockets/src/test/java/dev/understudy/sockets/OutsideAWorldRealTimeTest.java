@@ -16,6 +16,9 @@ import io.vertx.core.metrics.MetricsOptions;
 import io.vertx.core.spi.metrics.VertxMetrics;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.classfile.constantpool.PoolEntry;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.channels.SocketChannel;
@@ -49,10 +52,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mockito.Answers;
 import org.mockito.ScopedMock;
 import org.mockito.stubbing.Answer;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
 import shop.Chancy;
 import shop.EveryCall;
 
@@ -89,21 +88,13 @@ class OutsideAWorldRealTimeTest {
   @DisplayName("EveryCall has a call for each pattern of each rule")
   void complete() throws IOException {
     List<String> calls = new ArrayList<>();
-    MethodVisitor collector = new MethodVisitor(Opcodes.ASM9) {
-      @Override
-      public void visitMethodInsn(int code, String owner, String name, String type, boolean any) {
-        calls.add(owner + "." + name + type);
+    try (InputStream file = EveryCall.class.getResourceAsStream("EveryCall.class")) {
+      for (PoolEntry entry : ClassFile.of().parse(file.readAllBytes()).constantPool()) {
+        if (entry instanceof MemberRefEntry call) {
+          calls.add(call.owner().asInternalName() + "." + call.name() + call.type());
+        }
       }
-    };
-    new ClassReader(EveryCall.class.getName())
-        .accept(
-            new ClassVisitor(Opcodes.ASM9) {
-              @Override
-              public MethodVisitor visitMethod(int a, String b, String c, String d, String[] e) {
-                return collector;
-              }
-            },
-            0);
+    }
     for (Rule rule : Rule.values()) {
       assertThat(rule.patterns)
           .filteredOn(pattern -> !pattern.startsWith("kotlinx")) // not on the class path

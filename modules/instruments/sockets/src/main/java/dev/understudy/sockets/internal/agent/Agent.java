@@ -4,6 +4,8 @@ import dev.understudy.sim.SocketLayer;
 import dev.understudy.sockets.internal.traffic.Warnings;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
@@ -17,8 +19,6 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import net.bytebuddy.agent.ByteBuddyAgent;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.Type;
 
 /**
  * Applies the {@link Redirection} to the classes of this JVM, loaded and future ones. It leaves the
@@ -97,14 +97,14 @@ public final class Agent implements ClassFileTransformer {
 
   /** Reading a class file is much cheaper than letting the JVM redefine the class. */
   private static boolean mayChange(Class<?> type) {
-    String name = Type.getInternalName(type);
+    String name = type.getName().replace('.', '/');
     if (!covers(type.getClassLoader(), name)) {
       return false;
     }
     try (InputStream file = type.getResourceAsStream("/" + name + ".class")) {
-      ClassReader reader = file == null ? null : new ClassReader(file);
-      boolean applies = reader == null || Redirection.appliesTo(reader);
-      if (applies && reader != null && Redirection.storesClock(reader)) {
+      ClassModel model = file == null ? null : ClassFile.of().parse(file.readAllBytes());
+      boolean applies = model == null || Redirection.appliesTo(model);
+      if (applies && model != null && Redirection.storesClock(model)) {
         Warnings.logOnce(
             type + " was loaded before the first world. If its initializer has run, its method"
                 + " reference to a clock stands still in worlds: call"
@@ -144,7 +144,7 @@ public final class Agent implements ClassFileTransformer {
   }
 
   public static boolean isOfUser(Class<?> type) {
-    String name = Type.getInternalName(type);
+    String name = type.getName().replace('.', '/');
     return covers(type.getClassLoader(), name) && isOfUser(name, type.getProtectionDomain());
   }
 
@@ -167,17 +167,15 @@ public final class Agent implements ClassFileTransformer {
     LOADED.incrementAndGet();
     try {
       if (name != null && covers(loader, name)) {
-        ClassReader reader = new ClassReader(bytes);
+        ClassModel model = ClassFile.of().parse(bytes);
         boolean isOfUser = isOfUser(name, domain);
-        return isOfUser || Redirection.appliesTo(reader)
-            ? Redirection.apply(reader, isOfUser)
-            : null;
+        return isOfUser || Redirection.appliesTo(model) ? Redirection.apply(model, isOfUser) : null;
       } else if (name != null
           && loader != null
           && loader != ClassLoader.getPlatformClassLoader()
           && !isTool(name)
           && SocketLayer.running() != null
-          && Redirection.appliesTo(new ClassReader(bytes))) {
+          && Redirection.appliesTo(ClassFile.of().parse(bytes))) {
         giveUp(name, "its class loader does not descend from that of Understudy");
       }
     } catch (RuntimeException | LinkageError failed) { // the JVM would swallow it

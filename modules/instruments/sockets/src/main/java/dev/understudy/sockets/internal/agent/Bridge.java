@@ -1,12 +1,16 @@
 package dev.understudy.sockets.internal.agent;
 
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.TypeKind;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.DirectMethodHandleDesc;
+import java.lang.constant.DirectMethodHandleDesc.Kind;
+import java.lang.constant.MethodHandleDesc;
+import java.lang.constant.MethodTypeDesc;
 import java.lang.invoke.MethodHandles;
 import java.util.concurrent.atomic.AtomicLong;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.Handle;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
 
 /**
  * A method reference such as {@code LocalDate::now} has no call that could be rewritten, and a loaded
@@ -18,41 +22,40 @@ final class Bridge {
   private Bridge() {}
 
   /** Defines a static method that calls the target as a rewritten method of the caller would. */
-  static Handle to(Handle target, String caller) {
-    String owner = target.getOwner();
-    int code = switch (target.getTag()) {
-      case Opcodes.H_INVOKESTATIC -> Opcodes.INVOKESTATIC;
-      case Opcodes.H_NEWINVOKESPECIAL -> Opcodes.INVOKESPECIAL;
-      default -> target.isInterface() ? Opcodes.INVOKEINTERFACE : Opcodes.INVOKEVIRTUAL;
-    };
-    String type = switch (code) {
-      case Opcodes.INVOKESTATIC -> target.getDesc();
-      case Opcodes.INVOKESPECIAL -> target.getDesc().replace(")V", ")L" + owner + ";");
-      default -> Redirection.withReceiver(owner, target.getDesc());
-    };
-    String name = Type.getInternalName(Bridge.class) + "$" + COUNT.incrementAndGet();
-    ClassWriter file = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-    file.visit(Opcodes.V17, Opcodes.ACC_PUBLIC, name, null, "java/lang/Object", null);
-    MethodVisitor body = Redirection.of(
-        file.visitMethod(Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC, "call", type, null, null),
-        caller);
-    if (code == Opcodes.INVOKESPECIAL) {
-      body.visitTypeInsn(Opcodes.NEW, owner);
-      body.visitInsn(Opcodes.DUP);
-    }
-    int slot = 0;
-    for (Type argument : Type.getArgumentTypes(type)) {
-      body.visitVarInsn(argument.getOpcode(Opcodes.ILOAD), slot);
-      slot += argument.getSize();
-    }
-    body.visitMethodInsn(code, owner, target.getName(), target.getDesc(), target.isInterface());
-    body.visitInsn(Type.getReturnType(type).getOpcode(Opcodes.IRETURN));
-    body.visitMaxs(0, 0);
+  static DirectMethodHandleDesc to(DirectMethodHandleDesc target, String caller) {
+    ClassDesc name = ClassDesc.of(Bridge.class.getName() + "$Call" + COUNT.incrementAndGet());
+    MethodTypeDesc type = target.invocationType();
+    byte[] file = ClassFile.of()
+        .build(
+            name,
+            bridge -> bridge.withMethodBody(
+                "call",
+                type,
+                ClassFile.ACC_PUBLIC | ClassFile.ACC_STATIC,
+                code -> code.transforming(Redirection.of(caller), body -> call(body, target))));
     try {
-      MethodHandles.lookup().defineClass(file.toByteArray());
+      MethodHandles.lookup().defineClass(file);
     } catch (IllegalAccessException impossible) {
       throw new IllegalStateException("a class may define another in its package", impossible);
     }
-    return new Handle(Opcodes.H_INVOKESTATIC, name, "call", type, false);
+    return MethodHandleDesc.ofMethod(Kind.STATIC, name, "call", type);
+  }
+
+  private static void call(CodeBuilder code, DirectMethodHandleDesc target) {
+    Opcode opcode = switch (target.kind()) {
+      case STATIC, INTERFACE_STATIC -> Opcode.INVOKESTATIC;
+      case CONSTRUCTOR -> Opcode.INVOKESPECIAL;
+      default -> target.isOwnerInterface() ? Opcode.INVOKEINTERFACE : Opcode.INVOKEVIRTUAL;
+    };
+    if (target.kind() == Kind.CONSTRUCTOR) {
+      code.new_(target.owner()).dup();
+    }
+    MethodTypeDesc type = target.invocationType();
+    for (int index = 0; index < type.parameterCount(); index++) {
+      code.loadLocal(TypeKind.from(type.parameterType(index)), code.parameterSlot(index));
+    }
+    MethodTypeDesc declared = MethodTypeDesc.ofDescriptor(target.lookupDescriptor());
+    code.invoke(opcode, target.owner(), target.methodName(), declared, target.isOwnerInterface());
+    code.return_(TypeKind.from(type.returnType()));
   }
 }

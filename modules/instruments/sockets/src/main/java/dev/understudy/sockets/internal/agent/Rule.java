@@ -1,5 +1,6 @@
 package dev.understudy.sockets.internal.agent;
 
+import java.lang.classfile.constantpool.MemberRefEntry;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -99,7 +100,9 @@ public enum Rule {
   }
 
   /** The rule for a call from a class, or null. */
-  static Rule of(String caller, String owner, String name, String type) {
+  static Rule of(String caller, MemberRefEntry method) {
+    String owner = method.owner().asInternalName();
+    String name = method.name().stringValue();
     if (!owner.startsWith("java")
         && !OF_ANY_CLASS.matcher(name).matches()
         && !owner.endsWith("Ticker")
@@ -109,7 +112,7 @@ public enum Rule {
     }
     // Netty's pools and leak detector draw by the state of the whole JVM, and not of one world.
     boolean keepsChance = caller.startsWith("io/netty/") && !caller.startsWith("io/netty/handler/");
-    String call = owner + "." + name + type;
+    String call = owner + "." + name + method.type().stringValue();
     for (Rule rule : keepsChance ? EnumSet.range(RESOLVE, REFUSE) : EnumSet.allOf(Rule.class)) {
       if (rule.calls.matcher(call).matches()) {
         // The threads and files of Vert.x are confined in other ways.

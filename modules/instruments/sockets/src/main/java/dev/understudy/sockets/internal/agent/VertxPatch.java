@@ -1,11 +1,19 @@
 package dev.understudy.sockets.internal.agent;
 
+import static dev.understudy.sockets.internal.agent.Redirection.AMBIENT;
+import static dev.understudy.sockets.internal.agent.Redirection.ambient;
+
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeTransform;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.NewObjectInstruction;
+import java.lang.constant.ClassDesc;
 import java.util.List;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
 
 /** Rewrites a method of one of the few internal classes of Vert.x that the agent knows by name. */
-final class VertxPatch extends MethodVisitor {
+final class VertxPatch implements CodeTransform {
   private static final String INSTANCES = "io/vertx/core/impl/deployment/DefaultDeployment";
 
   /** They start instances, and close servers, clients and verticles, in the order of identity hashes. */
@@ -24,8 +32,7 @@ final class VertxPatch extends MethodVisitor {
   private final String method;
 
   /** {@code method} is its name, followed by its descriptor. */
-  VertxPatch(MethodVisitor next, String caller, String method) {
-    super(Opcodes.ASM9, next);
+  VertxPatch(String caller, String method) {
     this.caller = caller;
     this.method = method;
   }
@@ -35,45 +42,42 @@ final class VertxPatch extends MethodVisitor {
   }
 
   @Override
-  public void visitCode() {
-    super.visitCode();
+  public void atStart(CodeBuilder code) {
     if (caller.equals(ROUTER) && method.equals("fail(ILjava/lang/Throwable;)V")) {
-      super.visitVarInsn(Opcodes.ILOAD, 1);
-      super.visitVarInsn(Opcodes.ALOAD, 2);
-      ambient("onRouteFailure", "(ILjava/lang/Throwable;)V");
+      ambient(code.iload(1).aload(2), "onRouteFailure", "(ILjava/lang/Throwable;)V");
     }
   }
 
   @Override
-  public void visitMethodInsn(
-      int code, String owner, String name, String type, boolean onInterface) {
+  public void accept(CodeBuilder code, CodeElement next) {
+    switch (next) {
+      case InvokeInstruction call -> onCall(code, call);
+      case NewObjectInstruction creation -> code.new_(ordered(creation.className()));
+      default -> code.with(next);
+    }
+  }
+
+  private void onCall(CodeBuilder code, InvokeInstruction call) {
+    String name = call.name().stringValue();
     if (name.equals("isVirtualThreadAvailable") && caller.equals(INSTANCES)) {
-      super.visitInsn(Opcodes.DUP);
-      ambient("refuseVirtualThreads", "(Lio/vertx/core/Vertx;)V");
+      ambient(code.dup(), "refuseVirtualThreads", "(Lio/vertx/core/Vertx;)V");
     }
     if (name.equals("newKeySet") && HASH_ORDERED.contains(caller)) {
-      ambient("newOrderedSet", "()Ljava/util/Set;");
+      ambient(code, "newOrderedSet", "()Ljava/util/Set;");
     } else if (name.equals("newSetFromMap") && caller.equals(INSTANCES)) {
-      ambient(name, type);
+      code.invokestatic(AMBIENT, name, call.typeSymbol());
     } else if (name.equals("executeBlocking") && caller.equals(SESSION_IDS)) {
-      ambient("reseed", Redirection.withReceiver(owner, type));
+      code.invokestatic(AMBIENT, "reseed", Redirection.withReceiver(call));
     } else {
-      super.visitMethodInsn(code, ordered(owner), name, type, onInterface);
+      code.invoke(
+          call.opcode(), ordered(call.owner()), name, call.typeSymbol(), call.isInterface());
     }
   }
 
-  @Override
-  public void visitTypeInsn(int code, String type) {
-    super.visitTypeInsn(code, code == Opcodes.NEW ? ordered(type) : type);
-  }
-
-  private String ordered(String type) {
+  private ClassDesc ordered(ClassEntry type) {
     return HASH_ORDERED.contains(caller)
-        ? type.replace("java/util/Hash", "java/util/LinkedHash")
-        : type;
-  }
-
-  private void ambient(String name, String type) {
-    super.visitMethodInsn(Opcodes.INVOKESTATIC, Redirection.AMBIENT, name, type, false);
+        ? ClassDesc.ofDescriptor(
+            type.asSymbol().descriptorString().replace("java/util/Hash", "java/util/LinkedHash"))
+        : type.asSymbol();
   }
 }

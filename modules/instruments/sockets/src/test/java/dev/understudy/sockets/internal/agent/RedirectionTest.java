@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.objectweb.asm.ClassReader;
 
 /** Fails if a new version of Vert.x changes the internal classes that the agent knows by name. */
 class RedirectionTest {
@@ -25,11 +27,14 @@ class RedirectionTest {
   @DisplayName("Instances start in the order of their creation")
   void instances() throws IOException {
     assertThat(rewritten("io/vertx/core/impl/deployment/DefaultDeployment"))
-        .contains("newSetFromMap", Redirection.AMBIENT);
+        .contains("newSetFromMap", Redirection.AMBIENT.displayName());
   }
 
   /** The bytes of the class file as text, in which the names that it uses can be found. */
   private static String rewritten(String name) throws IOException {
-    return new String(Redirection.apply(new ClassReader(name), false), ISO_8859_1);
+    try (InputStream file = ClassLoader.getSystemResourceAsStream(name + ".class")) {
+      ClassModel original = ClassFile.of().parse(file.readAllBytes());
+      return new String(Redirection.apply(original, false), ISO_8859_1);
+    }
   }
 }
