@@ -27,23 +27,38 @@ public final class RollingProcess implements BiFunction<String, String, String> 
   static final String APPLICATION = "notes";
   private static final Duration DEADLINE = Duration.ofMinutes(5); // so no write gives up
 
-  /** Keeps all notes, so that one which is lost or applied twice shows. */
-  public static final class Notes implements StateMachine<Notes.Order, List<String>, List<String>> {
+  /**
+   * Keeps all notes, so that one which is lost or applied twice shows. It also keeps all keepsakes, so
+   * that the digests of two members differ from the moment at which one of them misreads a value.
+   */
+  public static final class Notes implements StateMachine<Notes.Order, List<String>, Notes.State> {
     sealed interface Order {}
 
     record Add(String note) implements Order {}
 
+    /** Answers with the first keepsake and this one, as the leader has them. */
+    record Keep(Keepsake keepsake) implements Order {}
+
     record All() implements Order {}
 
+    record State(List<String> notes, List<Keepsake> keepsakes) {}
+
     private List<String> notes = new ArrayList<>();
+    private List<Keepsake> keepsakes = new ArrayList<>();
 
     @Override
     public List<String> apply(Order order) {
-      if (order instanceof Add add) {
-        notes.add(add.note());
-        return List.of();
-      }
-      return notes;
+      return switch (order) {
+        case Add(String note) -> {
+          notes.add(note);
+          yield List.of();
+        }
+        case Keep(Keepsake keepsake) -> {
+          keepsakes.add(keepsake);
+          yield List.of(keepsakes.getFirst().toString(), keepsake.toString());
+        }
+        case All() -> notes;
+      };
     }
 
     @Override
@@ -52,13 +67,14 @@ public final class RollingProcess implements BiFunction<String, String, String> 
     }
 
     @Override
-    public List<String> snapshot() {
-      return notes;
+    public State snapshot() {
+      return new State(notes, keepsakes);
     }
 
     @Override
-    public void restore(List<String> state) {
-      notes = new ArrayList<>(state);
+    public void restore(State state) {
+      notes = new ArrayList<>(state.notes());
+      keepsakes = new ArrayList<>(state.keepsakes());
     }
   }
 
@@ -114,6 +130,8 @@ public final class RollingProcess implements BiFunction<String, String, String> 
         yield notes;
       }
       case "add" -> notes.submit(new Notes.Add(argument)).await();
+      case "keep" ->
+        notes.submit(new Notes.Keep(Keepsake.of(Integer.parseInt(argument)))).await();
       case "all" -> String.join(" ", notes.submit(new Notes.All()).await());
       case "ready" -> member.status().isReady();
       case "transfer" -> member.transfer(argument).map(true).otherwise(false).await();

@@ -259,6 +259,10 @@ class RollingUpgradeRealTimeTest {
         order(name, "add", note);
         longestWaitNanos.accumulateAndGet(System.nanoTime() - began, Math::max);
         acknowledged.add(note);
+        if (isApplication() && number % 10 == 0) {
+          assertThat(order(name, "keep", String.valueOf(number)))
+              .isEqualTo(List.of(Keepsake.of(0), Keepsake.of(number)).toString());
+        }
         LockSupport.parkNanos(40_000_000);
       }
     };
