@@ -111,9 +111,10 @@ final class CheckerRun {
   private static <S, C, R> String judge(HistoryFile<S, C, R> file) {
     Verdict verdict =
         Linearizability.check(file.history(), file.dialect().model(), Linearizability.MOST_STEPS);
-    if (verdict instanceof Verdict.Unknown) {
-      return "unknown";
-    }
-    return verdict instanceof Verdict.Linearizable ? "linearizable" : "not linearizable";
+    return switch (verdict) {
+      case Verdict.Linearizable _ -> "linearizable";
+      case Verdict.NotLinearizable _ -> "not linearizable";
+      case Verdict.Unknown _ -> "unknown";
+    };
   }
 }

@@ -325,18 +325,13 @@ public final class Network {
 
   @SuppressWarnings("unchecked")
   private List<Disturbance> listOf(Disturbance disturbance) {
-    List<? extends Disturbance> list;
-    if (disturbance instanceof Obstacle) {
-      list = obstacles;
-    } else if (disturbance instanceof Loss) {
-      list = losses;
-    } else if (disturbance instanceof Delay) {
-      list = delays;
-    } else if (disturbance instanceof Duplication) {
-      list = duplications;
-    } else {
-      list = reorderings;
-    }
+    List<? extends Disturbance> list = switch (disturbance) {
+      case Obstacle _ -> obstacles;
+      case Loss _ -> losses;
+      case Delay _ -> delays;
+      case Duplication _ -> duplications;
+      case Reordering _ -> reorderings;
+    };
     return (List<Disturbance>) list;
   }
 

@@ -23,18 +23,18 @@ final class Shelf {
 
   /** Applies a change. */
   void apply(Change change) {
-    if (change instanceof Copy copy) {
-      copies.put(copy.key(), copy);
-      tombstones.compute(copy.key(), (key, before) -> copy.isTombstone() ? copy : null);
-    } else if (change instanceof Claim claim) {
-      claims.put(claim.client(), claim);
-    } else if (change instanceof Hint hint) {
-      hintsFor(hint.owner()).put(hint.copy().key(), hint.copy());
-    } else if (change instanceof HandedOver done) {
-      handedOver(done);
-    } else if (change instanceof Dropped dropped) {
-      copies.remove(dropped.key());
-      tombstones.remove(dropped.key());
+    switch (change) {
+      case Copy copy -> {
+        copies.put(copy.key(), copy);
+        tombstones.compute(copy.key(), (key, before) -> copy.isTombstone() ? copy : null);
+      }
+      case Claim claim -> claims.put(claim.client(), claim);
+      case Hint hint -> hintsFor(hint.owner()).put(hint.copy().key(), hint.copy());
+      case HandedOver done -> handedOver(done);
+      case Dropped dropped -> {
+        copies.remove(dropped.key());
+        tombstones.remove(dropped.key());
+      }
     }
   }
 

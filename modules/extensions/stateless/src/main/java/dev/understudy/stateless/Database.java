@@ -40,17 +40,20 @@ public class Database extends Node {
   }
 
   private void onRequest(String from, Request request) {
-    Answer answer = apply(request);
-    if (answer instanceof Answer.Applied now) {
-      if (!request.command().isReadOnly()) {
-        append(request); // with client and number: the table of sessions is rebuilt from them
+    switch (apply(request)) {
+      case Answer.Applied now -> {
+        if (!request.command().isReadOnly()) {
+          append(request); // with client and number: the table of sessions is rebuilt from them
+        }
+        reply(new Done(request.sequence(), now.result()));
       }
-      reply(new Done(request.sequence(), now.result()));
-    } else if (answer instanceof Answer.Repeated before) {
-      trace("knows " + request.client() + " " + request.sequence() + ", answers as before");
-      reply(new Done(request.sequence(), resultOf(before)));
-    } else {
-      trace("ignores " + request.client() + " " + request.sequence() + ", its client has gone on");
+      case Answer.Repeated before -> {
+        trace("knows " + request.client() + " " + request.sequence() + ", answers as before");
+        reply(new Done(request.sequence(), resultOf(before)));
+      }
+      case Answer.Stale _ ->
+        trace(
+            "ignores " + request.client() + " " + request.sequence() + ", its client has gone on");
     }
   }
 

@@ -136,18 +136,19 @@ public class SimpleText implements SharedText {
     if (operation.end() <= known) {
       return;
     }
-    if (operation instanceof Insert insert) {
-      addNodes(insert.from(known));
-    } else if (operation instanceof Delete delete) {
-      refuseIf(
-          Character.isHighSurrogate(node(delete.last()).character)
-              || Character.isLowSurrogate(node(delete.first()).character),
-          () -> "half of a surrogate pair: " + delete);
-      List<Node> deleted = new ArrayList<>();
-      for (int i = 0; i < delete.length(); i++) {
-        deleted.add(node(delete.first().plus(i)));
+    switch (operation) {
+      case Insert insert -> addNodes(insert.from(known));
+      case Delete delete -> {
+        refuseIf(
+            Character.isHighSurrogate(node(delete.last()).character)
+                || Character.isLowSurrogate(node(delete.first()).character),
+            () -> "half of a surrogate pair: " + delete);
+        List<Node> deleted = new ArrayList<>();
+        for (int i = 0; i < delete.length(); i++) {
+          deleted.add(node(delete.first().plus(i)));
+        }
+        deleted.forEach(node -> node.isDeleted = true);
       }
-      deleted.forEach(node -> node.isDeleted = true);
     }
     record(operation);
     visible = null;

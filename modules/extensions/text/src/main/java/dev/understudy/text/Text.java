@@ -148,21 +148,24 @@ public final class Text implements SharedText {
     if (operation.end() <= known) {
       return;
     }
-    if (operation instanceof Insert insert) {
-      Insert rest = insert.from(known);
-      CharId parent = rest.parent();
-      cut(run(parent), rest.side() == Side.LEFT ? parent.number() : parent.number() + 1);
-      add(rest, run(parent));
-    } else if (operation instanceof Delete delete) {
-      List<Run> runs = runs(delete); // refuses before anything changes
-      cut(runs.get(runs.size() - 1), delete.last().number() + 1);
-      cut(runs.get(0), delete.first().number());
-      for (CharId id = delete.first(); id.number() <= delete.last().number(); ) {
-        Run run = run(id);
-        id = new CharId(id.agent(), run.end());
-        delete(run);
+    switch (operation) {
+      case Insert insert -> {
+        Insert rest = insert.from(known);
+        CharId parent = rest.parent();
+        cut(run(parent), rest.side() == Side.LEFT ? parent.number() : parent.number() + 1);
+        add(rest, run(parent));
       }
-      recordDelete(delete);
+      case Delete delete -> {
+        List<Run> runs = runs(delete); // refuses before anything changes
+        cut(runs.get(runs.size() - 1), delete.last().number() + 1);
+        cut(runs.get(0), delete.first().number());
+        for (CharId id = delete.first(); id.number() <= delete.last().number(); ) {
+          Run run = run(id);
+          id = new CharId(id.agent(), run.end());
+          delete(run);
+        }
+        recordDelete(delete);
+      }
     }
   }
 

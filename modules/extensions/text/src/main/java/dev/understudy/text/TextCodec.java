@@ -133,21 +133,24 @@ public final class TextCodec {
     int deleted; // characters
 
     void write(Operation operation) {
-      if (operation instanceof Insert insert) {
-        writeKind(insert.side() == Side.LEFT ? 'L' : 'R', insert.id(), insert.parent());
-        writeInt(insert.id().number() - agent.next);
-        writeInt(insert.parent().number() - other.cursor);
-        writeText(insert.text());
-        agent.next = insert.end();
-        agent.cursor = insert.end();
-      } else if (operation instanceof Delete delete) {
-        writeKind('D', delete.id(), delete.first());
-        writeInt(delete.id().number() - agent.next);
-        writeInt(delete.first().number() - other.cursor);
-        writeInt(delete.length());
-        deleted = addDeleted(deleted, delete.length());
-        agent.next = delete.end();
-        other.cursor = delete.first().number() + delete.length();
+      switch (operation) {
+        case Insert insert -> {
+          writeKind(insert.side() == Side.LEFT ? 'L' : 'R', insert.id(), insert.parent());
+          writeInt(insert.id().number() - agent.next);
+          writeInt(insert.parent().number() - other.cursor);
+          writeText(insert.text());
+          agent.next = insert.end();
+          agent.cursor = insert.end();
+        }
+        case Delete delete -> {
+          writeKind('D', delete.id(), delete.first());
+          writeInt(delete.id().number() - agent.next);
+          writeInt(delete.first().number() - other.cursor);
+          writeInt(delete.length());
+          deleted = addDeleted(deleted, delete.length());
+          agent.next = delete.end();
+          other.cursor = delete.first().number() + delete.length();
+        }
       }
     }
 

@@ -119,10 +119,9 @@ public final class ChaosRun {
   private void breakThings() {
     for (Step step : schedule.steps()) {
       runUntil(earlier(step.at(), schedule.length()));
-      if (step instanceof Step.Break breaking) {
-        begin(breaking);
-      } else if (step instanceof Step.Act act) {
-        play.act(act.act());
+      switch (step) {
+        case Step.Break breaking -> begin(breaking);
+        case Step.Act act -> play.act(act.act());
       }
       play.check();
     }

@@ -73,14 +73,14 @@ public final class Report {
   }
 
   private String words(Step step) {
-    if (step instanceof Act act) {
-      return subject.words(act.act());
-    }
-    Break breaking = (Break) step;
-    return words(breaking.fault())
-        + (breaking.lasting() == null
-            ? ", until all is healed"
-            : ", for " + seconds(breaking.lasting()));
+    return switch (step) {
+      case Act act -> subject.words(act.act());
+      case Break breaking ->
+        words(breaking.fault())
+            + (breaking.lasting() == null
+                ? ", until all is healed"
+                : ", for " + seconds(breaking.lasting()));
+    };
   }
 
   private static String words(Fault fault) {

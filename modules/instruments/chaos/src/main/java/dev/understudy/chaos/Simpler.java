@@ -38,13 +38,15 @@ final class Simpler {
   /** Returns simpler versions of this step, the simplest first. */
   static List<Step> steps(Subject subject, Step step) {
     List<Step> simpler = new ArrayList<>();
-    if (step instanceof Act act) {
-      subject.simpler(act.act()).forEach(one -> simpler.add(new Act(act.at(), one)));
-    } else if (step instanceof Break breaking) {
-      faults(breaking.fault())
-          .forEach(one -> simpler.add(new Break(breaking.at(), one, breaking.lasting())));
-      if (breaking.lasting() != null && breaking.lasting().compareTo(SHORT) > 0) {
-        simpler.add(new Break(breaking.at(), breaking.fault(), shorter(breaking.lasting())));
+    switch (step) {
+      case Act act ->
+        subject.simpler(act.act()).forEach(one -> simpler.add(new Act(act.at(), one)));
+      case Break breaking -> {
+        faults(breaking.fault())
+            .forEach(one -> simpler.add(new Break(breaking.at(), one, breaking.lasting())));
+        if (breaking.lasting() != null && breaking.lasting().compareTo(SHORT) > 0) {
+          simpler.add(new Break(breaking.at(), breaking.fault(), shorter(breaking.lasting())));
+        }
       }
     }
     return simpler;

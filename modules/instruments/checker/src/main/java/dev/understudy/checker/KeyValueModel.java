@@ -61,18 +61,14 @@ public final class KeyValueModel implements Model<KeyValueModel.Value, Command, 
   }
 
   private static String after(String found, Command command) {
-    if (command instanceof Command.Put put) {
-      return put.value();
-    }
-    if (command instanceof Command.Append append) {
-      return (found == null ? "" : found) + append.suffix();
-    }
-    if (command instanceof Command.CompareAndSet change) {
-      return Objects.equals(found, change.expected()) ? change.value() : found;
-    }
-    if (command instanceof Command.Conditional change) {
-      return change.holds(found) ? change.value() : found;
-    }
-    return command instanceof Command.Delete ? null : found;
+    return switch (command) {
+      case Command.Put put -> put.value();
+      case Command.Append append -> (found == null ? "" : found) + append.suffix();
+      case Command.CompareAndSet change ->
+        Objects.equals(found, change.expected()) ? change.value() : found;
+      case Command.Conditional change -> change.holds(found) ? change.value() : found;
+      case Command.Delete _ -> null;
+      case Command.Get _ -> found;
+    };
   }
 }

@@ -80,14 +80,13 @@ public final class NoLostWrite {
    * True if this command may have replaced the value; appended text may follow in what was found.
    */
   private static boolean isFound(Command command, String value) {
-    if (command instanceof Command.Put put) {
-      return isFound(put.value(), value);
-    } else if (command instanceof Command.CompareAndSet swap) {
-      return isFound(swap.value(), value);
-    } else if (command instanceof Command.Conditional change) {
-      return isFound(change.value(), value);
-    }
-    return command instanceof Command.Delete;
+    return switch (command) {
+      case Command.Put put -> isFound(put.value(), value);
+      case Command.CompareAndSet swap -> isFound(swap.value(), value);
+      case Command.Conditional change -> isFound(change.value(), value);
+      case Command.Delete _ -> true;
+      case Command.Append _, Command.Get _ -> false;
+    };
   }
 
   /** After a removal, whatever is there may have been written afterwards. */

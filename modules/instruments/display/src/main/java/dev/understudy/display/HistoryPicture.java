@@ -322,22 +322,21 @@ public final class HistoryPicture implements Picture {
   }
 
   private static String asked(Object command) {
-    if (command instanceof Command.Put put) {
-      return "write " + words(put.key()) + " = " + words(put.value());
+    if (!(command instanceof Command ofStore)) {
+      return words(command);
     }
-    if (command instanceof Command.Append append) {
-      return "append " + words(append.suffix()) + " to " + words(append.key());
-    }
-    if (command instanceof Command.CompareAndSet swap) {
-      return "swap " + words(swap.key()) + " from " + words(swap.expected()) + " to "
-          + words(swap.value());
-    }
-    if (command instanceof Command.Conditional change) {
-      return "on a condition, set " + words(change.key()) + " to " + words(change.value());
-    }
-    return command instanceof Command other
-        ? (other.isReadOnly() ? "read " : "delete ") + words(other.key())
-        : words(command);
+    return switch (ofStore) {
+      case Command.Put put -> "write " + words(put.key()) + " = " + words(put.value());
+      case Command.Append append ->
+        "append " + words(append.suffix()) + " to " + words(append.key());
+      case Command.CompareAndSet swap ->
+        "swap " + words(swap.key()) + " from " + words(swap.expected()) + " to "
+            + words(swap.value());
+      case Command.Conditional change ->
+        "on a condition, set " + words(change.key()) + " to " + words(change.value());
+      case Command.Get get -> "read " + words(get.key());
+      case Command.Delete delete -> "delete " + words(delete.key());
+    };
   }
 
   private static String words(Object value) {

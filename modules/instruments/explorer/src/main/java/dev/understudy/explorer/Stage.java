@@ -53,20 +53,16 @@ final class Stage implements Moment, AutoCloseable {
 
   /** Applies a choice to the whole cluster. */
   void take(Choice choice) {
-    if (choice instanceof Choice.Deliver deliver) {
-      steps.deliver(underWay(deliver.from(), deliver.to(), deliver.message()));
-    } else if (choice instanceof Choice.Drop drop) {
-      steps.lose(underWay(drop.from(), drop.to(), drop.message()));
-    } else if (choice instanceof Choice.Flush flush) {
-      steps.finishFlush(flush.node());
-    } else if (choice instanceof Choice.Crash crash) {
-      steps.crash(crash.node(), crash.unsynced());
-    } else if (choice instanceof Choice.Restart restart) {
-      steps.restart(restart.node());
-    } else if (choice instanceof Choice.Timer timer) {
-      steps.fire(timer.node(), Duration.ofNanos(Math.max(timer.atNanos(), due(timer.node()))));
-    } else if (choice instanceof Choice.FromOutside outside) {
-      act(outside.number());
+    switch (choice) {
+      case Choice.Deliver deliver ->
+        steps.deliver(underWay(deliver.from(), deliver.to(), deliver.message()));
+      case Choice.Drop drop -> steps.lose(underWay(drop.from(), drop.to(), drop.message()));
+      case Choice.Flush flush -> steps.finishFlush(flush.node());
+      case Choice.Crash crash -> steps.crash(crash.node(), crash.unsynced());
+      case Choice.Restart restart -> steps.restart(restart.node());
+      case Choice.Timer timer ->
+        steps.fire(timer.node(), Duration.ofNanos(Math.max(timer.atNanos(), due(timer.node()))));
+      case Choice.FromOutside outside -> act(outside.number());
     }
   }
 
@@ -96,19 +92,13 @@ final class Stage implements Moment, AutoCloseable {
   List<Envelope> take(String node, Input input) {
     int before = steps.underWay().size();
     steps.passTo(Duration.ofNanos(input.atNanos()));
-    Input.What what = input.what();
-    if (what instanceof Input.Received received) {
-      steps.receive(received.envelope());
-    } else if (what instanceof Input.Flushed) {
-      steps.finishFlush(node);
-    } else if (what instanceof Input.Crashed crashed) {
-      steps.crash(node, crashed.unsynced());
-    } else if (what instanceof Input.Restarted) {
-      steps.restart(node);
-    } else if (what instanceof Input.TimerDue) {
-      steps.fire(node, Duration.ofNanos(input.atNanos()));
-    } else if (what instanceof Input.Acted acted) {
-      act(acted.number());
+    switch (input.what()) {
+      case Input.Received received -> steps.receive(received.envelope());
+      case Input.Flushed _ -> steps.finishFlush(node);
+      case Input.Crashed crashed -> steps.crash(node, crashed.unsynced());
+      case Input.Restarted _ -> steps.restart(node);
+      case Input.TimerDue _ -> steps.fire(node, Duration.ofNanos(input.atNanos()));
+      case Input.Acted acted -> act(acted.number());
     }
     List<Envelope> all = steps.underWay();
     return all.subList(before, all.size());

@@ -511,12 +511,12 @@ public abstract class RetrySafelySuite {
   }
 
   static String words(Outcome<String> outcome) {
-    if (outcome instanceof Outcome.Ok<String> ok) {
-      return "done, with the result " + ok.value();
-    } else if (outcome instanceof Outcome.Fail<String>) {
-      return "failed";
-    }
-    return outcome == null ? "nothing yet" : "unknown";
+    return switch (outcome) {
+      case null -> "nothing yet";
+      case Outcome.Ok<String> ok -> "done, with the result " + ok.value();
+      case Outcome.Fail<String> _ -> "failed";
+      case Outcome.Unknown<String> _ -> "unknown";
+    };
   }
 
   private static Puppet silentStore(Cluster cluster) {

@@ -80,26 +80,19 @@ public final class BackupChaos {
   }
 
   public void step(BackupStep step) {
-    if (step instanceof Write write) {
-      source.write(write.commands());
-    } else if (step instanceof TakeSnapshot) {
-      source.snapshot();
-    } else if (step instanceof BackUp made) {
-      backUp(made);
-    } else if (step instanceof RestoreTime time) {
-      restoreTime(time.commit());
-    } else if (step instanceof RestoreLink restore) {
-      pick(restore.link(), link -> true, this::restore);
-    } else if (step instanceof RestoreWithoutParent restore) {
-      pick(restore.link(), BackupChaos::hasParent, this::restoreWithoutParent);
-    } else if (step instanceof RestoreOver restore) {
-      pick(restore.link(), link -> true, this::restoreOver);
-    } else if (step instanceof RestoreForged restore) {
-      pick(restore.link(), link -> !link.manifest().pieces().isEmpty(), this::restoreForged);
-    } else if (step instanceof Prune prune) {
-      prune(prune);
-    } else if (step instanceof VerifyRotten rotten) {
-      verifyRotten(rotten);
+    switch (step) {
+      case Write write -> source.write(write.commands());
+      case TakeSnapshot _ -> source.snapshot();
+      case BackUp made -> backUp(made);
+      case RestoreTime time -> restoreTime(time.commit());
+      case RestoreLink restore -> pick(restore.link(), link -> true, this::restore);
+      case RestoreWithoutParent restore ->
+        pick(restore.link(), BackupChaos::hasParent, this::restoreWithoutParent);
+      case RestoreOver restore -> pick(restore.link(), link -> true, this::restoreOver);
+      case RestoreForged restore ->
+        pick(restore.link(), link -> !link.manifest().pieces().isEmpty(), this::restoreForged);
+      case Prune prune -> prune(prune);
+      case VerifyRotten rotten -> verifyRotten(rotten);
     }
   }
 

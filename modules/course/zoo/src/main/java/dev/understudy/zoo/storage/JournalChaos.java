@@ -69,23 +69,18 @@ public final class JournalChaos {
 
   /** Plays one step. */
   public void step(JournalStep step) {
-    if (step instanceof Crash crash) {
-      cutPower(crash);
-    } else if (step instanceof EndSync) {
-      endSync();
-    } else if (flushFailed) {
-      checkNothingIsPromisedAnyMore();
-    } else if (step instanceof Append append) {
-      append(append);
-    } else if (step instanceof Flush) {
-      flush();
-    } else if (step instanceof FailSync) {
-      syncFails = true;
-      disk.failNextSync();
-    } else if (step instanceof Kill) {
-      kill();
-    } else if (step instanceof Rot rot) {
-      rot(rot);
+    switch (step) {
+      case Crash crash -> cutPower(crash);
+      case EndSync _ -> endSync();
+      case JournalStep _ when flushFailed -> checkNothingIsPromisedAnyMore();
+      case Append append -> append(append);
+      case Flush _ -> flush();
+      case FailSync _ -> {
+        syncFails = true;
+        disk.failNextSync();
+      }
+      case Kill _ -> kill();
+      case Rot rot -> rot(rot);
     }
   }
 

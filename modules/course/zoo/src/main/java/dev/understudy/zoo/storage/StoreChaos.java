@@ -95,26 +95,18 @@ public final class StoreChaos {
 
   /** Plays one step, and checks everything that is visible afterwards. */
   public void step(StoreStep step) {
-    if (step instanceof Crash crash) {
-      cutPower(crash);
-    } else if (step instanceof EndSync end) {
-      endSync(end);
-    } else if (isStopped) {
-      checkNothingIsPromisedAnyMore();
-    } else if (step instanceof Ask ask) {
-      ask(ask);
-    } else if (step instanceof TakeSnapshot) {
-      takeSnapshot();
-    } else if (step instanceof ChangeHold) {
-      changeHold();
-    } else if (step instanceof Full full) {
-      disk.full(full.bytesLeft() < 0 ? Long.MAX_VALUE : disk.used() + full.bytesLeft());
-    } else if (step instanceof FailSync) {
-      disk.failNextSync();
-    } else if (step instanceof BackUp) {
-      store.backedUpTo(store.lastLsn());
-    } else if (step instanceof RotSnapshot rot) {
-      rot(rot);
+    switch (step) {
+      case Crash crash -> cutPower(crash);
+      case EndSync end -> endSync(end);
+      case StoreStep _ when isStopped -> checkNothingIsPromisedAnyMore();
+      case Ask ask -> ask(ask);
+      case TakeSnapshot _ -> takeSnapshot();
+      case ChangeHold _ -> changeHold();
+      case Full full ->
+        disk.full(full.bytesLeft() < 0 ? Long.MAX_VALUE : disk.used() + full.bytesLeft());
+      case FailSync _ -> disk.failNextSync();
+      case BackUp _ -> store.backedUpTo(store.lastLsn());
+      case RotSnapshot rot -> rot(rot);
     }
     look();
   }

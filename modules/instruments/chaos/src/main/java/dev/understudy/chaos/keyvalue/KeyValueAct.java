@@ -37,11 +37,10 @@ public sealed interface KeyValueAct {
 
   /** The action in words: "alice appends &lt;7&gt; to x". */
   default String words() {
-    if (this instanceof Help help) {
-      return help.helper() + " is at work after " + help.delay().toMillis() + " ms";
-    }
-    Ask ask = (Ask) this;
-    return ask.client() + " " + words(ask.command());
+    return switch (this) {
+      case Help help -> help.helper() + " is at work after " + help.delay().toMillis() + " ms";
+      case Ask ask -> ask.client() + " " + words(ask.command());
+    };
   }
 
   private static String words(Command command) {

@@ -83,10 +83,13 @@ final class KeyValuePlay implements Subject.Play {
 
   @Override
   public void act(Record act) {
-    if (act instanceof Ask ask && waiting(ask.client()) < MOST_WAITING) {
-      cluster.client(ask.client()).execute(ask.command());
-    } else if (act instanceof Help help) {
-      members.help(help.helper(), help.delay());
+    switch ((KeyValueAct) act) {
+      case Ask ask -> {
+        if (waiting(ask.client()) < MOST_WAITING) {
+          cluster.client(ask.client()).execute(ask.command());
+        }
+      }
+      case Help help -> members.help(help.helper(), help.delay());
     }
   }
 

@@ -15,7 +15,10 @@ final class DesignSource {
   private DesignSource() {}
 
   static String of(Choice choice) {
-    return choice instanceof Choice.Led led ? led(led) : leaderless((Choice.Leaderless) choice);
+    return switch (choice) {
+      case Choice.Led led -> led(led);
+      case Choice.Leaderless leaderless -> leaderless(leaderless);
+    };
   }
 
   private static String led(Choice.Led led) {

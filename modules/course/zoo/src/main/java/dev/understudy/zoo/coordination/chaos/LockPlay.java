@@ -52,12 +52,13 @@ final class LockPlay implements Play {
 
   @Override
   public void act(Record act) {
-    if (act instanceof Sleep sleep) {
-      cluster.pause(sleep.writer(), sleep.length());
-    } else if (act instanceof Delay delay) {
-      cluster.end(late);
-      Traffic sent = new Traffic(delay.writer(), "", "");
-      late = cluster.begin(new Fault.Delay(sent, delay.length(), delay.length(), 0));
+    switch ((LockAct) act) {
+      case Sleep sleep -> cluster.pause(sleep.writer(), sleep.length());
+      case Delay delay -> {
+        cluster.end(late);
+        Traffic sent = new Traffic(delay.writer(), "", "");
+        late = cluster.begin(new Fault.Delay(sent, delay.length(), delay.length(), 0));
+      }
     }
   }
 

@@ -95,10 +95,11 @@ public record LockSubject(String name, Supplier<? extends Node> nodes, Supplier<
 
   @Override
   public String words(Record act) {
-    return act instanceof Sleep sleep
-        ? sleep.writer() + " is paused for " + sleep.length().toMillis() + " ms"
-        : "what " + ((Delay) act).writer() + " sends takes "
-            + ((Delay) act).length().toMillis() + " ms more";
+    return switch ((LockAct) act) {
+      case Sleep sleep -> sleep.writer() + " is paused for " + sleep.length().toMillis() + " ms";
+      case Delay delay ->
+        "what " + delay.writer() + " sends takes " + delay.length().toMillis() + " ms more";
+    };
   }
 
   @Override

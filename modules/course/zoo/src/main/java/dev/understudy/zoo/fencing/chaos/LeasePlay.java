@@ -11,6 +11,7 @@ import dev.understudy.fencing.FencedStorage;
 import dev.understudy.fencing.scenario.FencingOperator;
 import dev.understudy.fencing.scenario.Leader;
 import dev.understudy.zoo.fencing.chaos.LeaseAct.Delay;
+import dev.understudy.zoo.fencing.chaos.LeaseAct.Replace;
 import dev.understudy.zoo.fencing.chaos.LeaseAct.Sleep;
 import java.time.Duration;
 import java.util.List;
@@ -47,14 +48,14 @@ final class LeasePlay implements Play {
 
   @Override
   public void act(Record act) {
-    if (act instanceof Sleep sleep) {
-      cluster.pause(sleep.leader(), sleep.length());
-    } else if (act instanceof Delay delay) {
-      cluster.end(late);
-      Traffic writes = new Traffic(delay.leader(), "storage", "");
-      late = cluster.begin(new Fault.Delay(writes, delay.length(), delay.length(), 0));
-    } else {
-      replace();
+    switch ((LeaseAct) act) {
+      case Sleep sleep -> cluster.pause(sleep.leader(), sleep.length());
+      case Delay delay -> {
+        cluster.end(late);
+        Traffic writes = new Traffic(delay.leader(), "storage", "");
+        late = cluster.begin(new Fault.Delay(writes, delay.length(), delay.length(), 0));
+      }
+      case Replace _ -> replace();
     }
   }
 

@@ -118,12 +118,12 @@ public record LeaseSubject(
 
   @Override
   public String words(Record act) {
-    if (act instanceof Sleep sleep) {
-      return sleep.leader() + " is paused for " + sleep.length().toMillis() + " ms";
-    }
-    return act instanceof Delay delay
-        ? "what " + delay.leader() + " writes takes " + delay.length().toMillis() + " ms more"
-        : "the operator replaces the leader";
+    return switch ((LeaseAct) act) {
+      case Sleep sleep -> sleep.leader() + " is paused for " + sleep.length().toMillis() + " ms";
+      case Delay delay ->
+        "what " + delay.leader() + " writes takes " + delay.length().toMillis() + " ms more";
+      case Replace _ -> "the operator replaces the leader";
+    };
   }
 
   @Override

@@ -29,14 +29,11 @@ final class Doings {
 
   /** The client does this when its turn has come. */
   void add(QuorumAct act) {
-    Command command;
-    if (act instanceof QuorumAct.Write) {
-      command = new Command.Put(act.key(), "v" + ++written);
-    } else if (act instanceof QuorumAct.Delete) {
-      command = new Command.Delete(act.key());
-    } else {
-      command = new Command.Get(act.key());
-    }
+    Command command = switch (act) {
+      case QuorumAct.Write _ -> new Command.Put(act.key(), "v" + ++written);
+      case QuorumAct.Delete _ -> new Command.Delete(act.key());
+      case QuorumAct.Read _ -> new Command.Get(act.key());
+    };
     waiting.computeIfAbsent(act.client(), client -> new ArrayDeque<>()).add(command);
     if (!begun.containsKey(act.client())) {
       next(act.client());

@@ -64,14 +64,18 @@ final class ReadsPlay implements Subject.Play {
 
   @Override
   public void act(Record act) {
-    if (act instanceof Append append) {
-      for (int i = 0; i < append.times(); i++) {
-        append(person(append.who()));
+    switch ((ReadsAct) act) {
+      case Append append -> {
+        for (int i = 0; i < append.times(); i++) {
+          append(person(append.who()));
+        }
       }
-    } else if (act instanceof ReadHere read) {
-      person(read.who()).read(read.mostAge());
-    } else if (act instanceof Promote promote && promotion.isComplete()) {
-      promotion = operator.promoteAfter(promote.reaction());
+      case ReadHere read -> person(read.who()).read(read.mostAge());
+      case Promote promote -> {
+        if (promotion.isComplete()) {
+          promotion = operator.promoteAfter(promote.reaction());
+        }
+      }
     }
   }
 

@@ -65,19 +65,22 @@ final class ReplicationPlay implements Subject.Play {
 
   @Override
   public void act(Record act) {
-    if (act instanceof Write write) {
-      for (int i = 0; i < write.times(); i++) {
-        String token = diary.nextToken();
-        ask(write.client(), new Command.Append(Diary.KEY, token), token, write.wish());
+    switch ((ReplicationAct) act) {
+      case Write write -> {
+        for (int i = 0; i < write.times(); i++) {
+          String token = diary.nextToken();
+          ask(write.client(), new Command.Append(Diary.KEY, token), token, write.wish());
+        }
       }
-    } else if (act instanceof Read read) {
-      ask(read.client(), new Command.Get(Diary.KEY), "", read.wish());
-    } else if (act instanceof Promote promote) {
-      promote(promote);
-    } else if (act instanceof SwitchTo switching && change.isComplete()) {
-      given.mayBe(switching.mode());
-      change = operator.switchTo(switching.mode());
-      change.onSuccess(mode -> sometimes.saw(ReplicaSubject.SWITCHED));
+      case Read read -> ask(read.client(), new Command.Get(Diary.KEY), "", read.wish());
+      case Promote promote -> promote(promote);
+      case SwitchTo switching -> {
+        if (change.isComplete()) {
+          given.mayBe(switching.mode());
+          change = operator.switchTo(switching.mode());
+          change.onSuccess(mode -> sometimes.saw(ReplicaSubject.SWITCHED));
+        }
+      }
     }
   }
 

@@ -77,17 +77,16 @@ final class TogetherPlay implements Subject.Play {
 
   @Override
   public void act(Record act) {
-    if (act instanceof Members members) {
-      actOfMembers(members.act());
-    } else if (act instanceof Reads reads) {
-      person(reads.act().who()).read(reads.act().mostAge());
-    } else if (act instanceof Injure injure) {
-      injuries.begin(injure);
-    } else if (act instanceof PromoteStandby promote
-        && !leads()
-        && cluster.isRunning(promote.standby())) {
-      promotedStandby = promote.standby();
-      standbys.get(promotedStandby).promote();
+    switch ((TogetherAct) act) {
+      case Members members -> actOfMembers(members.act());
+      case Reads reads -> person(reads.act().who()).read(reads.act().mostAge());
+      case Injure injure -> injuries.begin(injure);
+      case PromoteStandby promote -> {
+        if (!leads() && cluster.isRunning(promote.standby())) {
+          promotedStandby = promote.standby();
+          standbys.get(promotedStandby).promote();
+        }
+      }
     }
   }
 

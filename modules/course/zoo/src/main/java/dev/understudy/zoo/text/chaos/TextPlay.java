@@ -62,10 +62,9 @@ final class TextPlay implements Play {
 
   @Override
   public void act(Record act) {
-    if (act instanceof Write write) {
-      write(names.get(write.node() % names.size()), write.words());
-    } else if (act instanceof Erase erase) {
-      erase(names.get(erase.node() % names.size()), erase.words());
+    switch ((TextSubject.Act) act) {
+      case Write write -> write(names.get(write.node() % names.size()), write.words());
+      case Erase erase -> erase(names.get(erase.node() % names.size()), erase.words());
     }
   }
 

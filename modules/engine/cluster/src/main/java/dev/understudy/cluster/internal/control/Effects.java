@@ -26,69 +26,46 @@ final class Effects {
 
   /** Puts a fault into effect. Returns what ends it, or null if it cannot end. */
   Runnable of(Fault fault, long number, String powerSwitch) {
-    if (fault.endsByHealing() && !(fault instanceof Fault.Flapping)) {
-      return disturb(fault);
-    } else if (fault instanceof Fault.Flapping f) {
-      return cycle(new Cycle(world, faults, f.fault(), f.there(), f.away()));
-    } else if (fault instanceof Fault.RegionLoss f) {
-      return losePower(f, powerSwitch);
-    }
-    Member member = members.get(fault.nodes().get(0));
-    Runnable undo = ofLife(fault, member, number);
-    undo = undo != null ? undo : ofPace(fault, member);
-    return undo != null ? undo : ofDisk(fault, member);
+    return switch (fault) {
+      case Fault.Partition _, Fault.Isolate _, Fault.OneWay _, Fault.Broken _ -> disturb(fault);
+      case Fault.Bridge _, Fault.MajoritiesRing _ -> disturb(fault);
+      case Fault.Loss _, Fault.Duplication _, Fault.Reordering _, Fault.Delay _ -> disturb(fault);
+      case Fault.RegionLoss f -> f.power() ? losePower(f, powerSwitch) : disturb(f);
+      case Fault.Flapping f -> cycle(new Cycle(world, faults, f.fault(), f.there(), f.away()));
+      case Fault.Crash f -> crash(member(f), f, number);
+      case Fault.DiskLost f -> loseDisk(member(f));
+      case Fault.CrashLoop f ->
+        cycle(new Cycle(world, faults, new Fault.Crash(member(f).name, null), f.down(), f.up()));
+      case Fault.Failpoint f ->
+        arm(member(f).failpoints, f.point(), f.nth(), new Fault.Crash(f.node(), null));
+      case Fault.PauseAt f ->
+        arm(member(f).pausepoints, f.point(), f.nth(), new Fault.Pause(f.node()));
+      case Fault.PowerOff f -> switchOff(member(f));
+      case Fault.Pause f -> pause(member(f));
+      case Fault.Slow f -> slow(member(f), f.perEvent().toNanos());
+      case Fault.Overload f -> world.overload(member(f).name, f.eventsPerSecond(), f.perEvent());
+      case Fault.Skew f -> {
+        Member member = member(f);
+        skew(member, f.by());
+        yield () -> skew(member, f.by().negated());
+      }
+      case Fault.Drift f -> drift(member(f), f.rate());
+      case Fault.Step f -> {
+        skew(member(f), f.by());
+        yield null;
+      }
+      case Fault.DiskFull f -> untilRevived(member(f), world.disk(f.node()).fill(f.bytesLeft()));
+      case Fault.SyncFails f -> untilRevived(member(f), world.disk(f.node()).failNextSync());
+      case Fault.SlowDisk f -> world.disk(member(f).name).slowDown(f.perSync().toMillis());
+      case Fault.BitRot f -> {
+        world.disk(member(f).name).rot();
+        yield null;
+      }
+    };
   }
 
-  private Runnable ofLife(Fault fault, Member member, long number) {
-    if (fault instanceof Fault.Crash f) {
-      return crash(member, f, number);
-    } else if (fault instanceof Fault.DiskLost) {
-      return loseDisk(member);
-    } else if (fault instanceof Fault.CrashLoop f) {
-      Fault crash = new Fault.Crash(f.node(), null);
-      return cycle(new Cycle(world, faults, crash, f.down(), f.up()));
-    } else if (fault instanceof Fault.Failpoint f) {
-      return arm(member.failpoints, f.point(), f.nth(), new Fault.Crash(f.node(), null));
-    } else if (fault instanceof Fault.PauseAt f) {
-      return arm(member.pausepoints, f.point(), f.nth(), new Fault.Pause(f.node()));
-    } else if (fault instanceof Fault.PowerOff) {
-      return switchOff(member);
-    }
-    return null;
-  }
-
-  private Runnable ofPace(Fault fault, Member member) {
-    if (fault instanceof Fault.Pause) {
-      return pause(member);
-    } else if (fault instanceof Fault.Slow f) {
-      return slow(member, f.perEvent().toNanos());
-    } else if (fault instanceof Fault.Overload f) {
-      return world.overload(member.name, f.eventsPerSecond(), f.perEvent());
-    } else if (fault instanceof Fault.Skew f) {
-      skew(member, f.by());
-      return () -> skew(member, f.by().negated());
-    } else if (fault instanceof Fault.Drift f) {
-      return drift(member, f.rate());
-    }
-    return null;
-  }
-
-  private Runnable ofDisk(Fault fault, Member member) {
-    if (fault instanceof Fault.DiskFull f) {
-      return untilRevived(member, world.disk(member.name).fill(f.bytesLeft()));
-    } else if (fault instanceof Fault.SyncFails) {
-      return untilRevived(member, world.disk(member.name).failNextSync());
-    } else if (fault instanceof Fault.SlowDisk f) {
-      return world.disk(member.name).slowDown(f.perSync().toMillis());
-    } else if (fault instanceof Fault.BitRot) {
-      world.disk(member.name).rot();
-    } else if (fault instanceof Fault.Step f) {
-      skew(member, f.by());
-    } else {
-      throw new IllegalStateException(
-          "it is not defined what " + fault + " does: add it to this class");
-    }
-    return null;
+  private Member member(Fault ofOneNode) {
+    return members.get(ofOneNode.nodes().getFirst());
   }
 
   private Runnable crash(Member member, Fault.Crash fault, long number) {

@@ -11,6 +11,7 @@ import dev.understudy.cluster.trace.TraceEvent.FaultBegan;
 import dev.understudy.cluster.trace.TraceEvent.FaultEnded;
 import dev.understudy.cluster.trace.TraceEvent.FaultKind;
 import dev.understudy.cluster.trace.TraceEvent.Flushed;
+import dev.understudy.cluster.trace.TraceEvent.Joined;
 import dev.understudy.cluster.trace.TraceEvent.Noted;
 import dev.understudy.cluster.trace.TraceEvent.RoleChanged;
 import dev.understudy.cluster.trace.TraceEvent.Saved;
@@ -85,34 +86,44 @@ public final class SceneReader {
   }
 
   private void on(TraceEvent event) {
-    if (event instanceof Sent e) {
-      sent.put(e.id(), e);
-    } else if (event instanceof Delivered e) {
-      Fate fate = arrivals.merge(e.id(), 1, Integer::sum) == 1 ? Fate.DELIVERED : Fate.AGAIN;
-      arrived(message(e.id(), e.message(), e.from(), e.to(), e.atNanos(), fate));
-    } else if (event instanceof Dropped e) {
-      arrivals.merge(e.id(), 1, Integer::sum);
-      arrived(lost(e));
-    } else if (event instanceof RoleChanged e) {
-      endRole(e.node(), e.atNanos());
-      openRoles.put(e.node(), e);
-    } else if (event instanceof FaultBegan e) {
-      onFault(e);
-    } else if (event instanceof FaultEnded e) {
-      FaultBegan began = openFaults.remove(e.fault());
-      if (began != null) {
-        addFault(began, e.atNanos(), true);
+    switch (event) {
+      case Sent e -> sent.put(e.id(), e);
+      case Delivered e -> {
+        Fate fate = arrivals.merge(e.id(), 1, Integer::sum) == 1 ? Fate.DELIVERED : Fate.AGAIN;
+        arrived(message(e.id(), e.message(), e.from(), e.to(), e.atNanos(), fate));
       }
-    } else if (event instanceof ClientCalled e) {
-      commands.learnFrom(e);
-      openCalls.put(e.client() + " " + e.call(), e);
-    } else if (event instanceof ClientReturned e) {
-      ClientCalled call = openCalls.remove(e.client() + " " + e.call());
-      if (call != null) {
-        addCall(call, e.atNanos(), result(e), String.valueOf(e.outcome()));
+      case Dropped e -> {
+        arrivals.merge(e.id(), 1, Integer::sum);
+        arrived(lost(e));
       }
-    } else {
-      onMark(event);
+      case RoleChanged e -> {
+        endRole(e.node(), e.atNanos());
+        openRoles.put(e.node(), e);
+      }
+      case FaultBegan e -> onFault(e);
+      case FaultEnded e -> {
+        FaultBegan began = openFaults.remove(e.fault());
+        if (began != null) {
+          addFault(began, e.atNanos(), true);
+        }
+      }
+      case ClientCalled e -> {
+        commands.learnFrom(e);
+        openCalls.put(e.client() + " " + e.call(), e);
+      }
+      case ClientReturned e -> {
+        ClientCalled call = openCalls.remove(e.client() + " " + e.call());
+        if (call != null) {
+          addCall(call, e.atNanos(), result(e), String.valueOf(e.outcome()));
+        }
+      }
+      case Started e ->
+        mark(e.atNanos(), e.node(), e.incarnation() > 1 ? Kind.RESTART : Kind.START, "");
+      case Saved e -> mark(e.atNanos(), e.node(), Kind.SAVE, commands.textOf(e.saved()));
+      case Flushed e -> mark(e.atNanos(), e.node(), Kind.FLUSH, "");
+      case TimerFired e when timers -> mark(e.atNanos(), e.node(), Kind.TIMER, e.timer());
+      case Noted e -> mark(e.atNanos(), e.node(), Kind.NOTE, e.remark());
+      case TimerFired _, Joined _ -> {}
     }
   }
 
@@ -129,20 +140,6 @@ public final class SceneReader {
   private boolean isDown(String node) {
     return openFaults.values().stream()
         .anyMatch(fault -> fault.kind() == FaultKind.CRASH && fault.nodes().contains(node));
-  }
-
-  private void onMark(TraceEvent event) {
-    if (event instanceof Started e) {
-      mark(e.atNanos(), e.node(), e.incarnation() > 1 ? Kind.RESTART : Kind.START, "");
-    } else if (event instanceof Saved e) {
-      mark(e.atNanos(), e.node(), Kind.SAVE, commands.textOf(e.saved()));
-    } else if (event instanceof Flushed e) {
-      mark(e.atNanos(), e.node(), Kind.FLUSH, "");
-    } else if (event instanceof TimerFired e && timers) {
-      mark(e.atNanos(), e.node(), Kind.TIMER, e.timer());
-    } else if (event instanceof Noted e) {
-      mark(e.atNanos(), e.node(), Kind.NOTE, e.remark());
-    }
   }
 
   private void onFault(FaultBegan fault) {
