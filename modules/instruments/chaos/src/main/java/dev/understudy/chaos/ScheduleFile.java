@@ -70,12 +70,14 @@ public final class ScheduleFile {
   }
 
   private Buffer line(Subject subject, Step step) {
-    if (step instanceof Step.Act act) {
-      String json = codec.encode(act.act(), subject.acts()).toString();
-      return codec.encode(new ActLine(act.at(), PlainJson.MAPPER.readTree(json)));
-    }
-    Step.Break breaking = (Step.Break) step;
-    return codec.encode(new BreakLine(breaking.at(), breaking.fault(), breaking.lasting()));
+    return switch (step) {
+      case Step.Act act -> {
+        String json = codec.encode(act.act(), subject.acts()).toString();
+        yield codec.encode(new ActLine(act.at(), PlainJson.MAPPER.readTree(json)));
+      }
+      case Step.Break breaking ->
+        codec.encode(new BreakLine(breaking.at(), breaking.fault(), breaking.lasting()));
+    };
   }
 
   /**

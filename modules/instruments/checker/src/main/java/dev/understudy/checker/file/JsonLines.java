@@ -82,43 +82,43 @@ public final class JsonLines {
     line.put("type", isCall ? "invoke" : type(operation.outcome()));
     line.put("f", function(command)).put("key", command.key());
     if (isCall) {
-      if (command instanceof Command.CompareAndSet swap) {
-        line.putArray("value").add(swap.expected()).add(swap.value());
-      } else if (command instanceof Command.Conditional change) {
-        line.putArray("value").add(change.match()).add(change.noneMatch()).add(change.value());
-      } else if (command instanceof Command.Put put) {
-        line.put("value", put.value());
-      } else if (command instanceof Command.Append append) {
-        line.put("value", append.suffix());
+      switch (command) {
+        case Command.CompareAndSet swap ->
+          line.putArray("value").add(swap.expected()).add(swap.value());
+        case Command.Conditional change ->
+          line.putArray("value").add(change.match()).add(change.noneMatch()).add(change.value());
+        case Command.Put put -> line.put("value", put.value());
+        case Command.Append append -> line.put("value", append.suffix());
+        case Command.Get _, Command.Delete _ -> {}
       }
-    } else if (operation.outcome() instanceof Outcome.Ok<String> ok) {
-      line.put(command.isReadOnly() ? "value" : "found", ok.value());
-    } else if (operation.outcome() instanceof Outcome.Fail<String> fail) {
-      line.put("error", fail.reason());
-    } else if (operation.outcome() instanceof Outcome.Unknown<String> unknown) {
-      line.put("error", unknown.reason());
+    } else {
+      switch (operation.outcome()) {
+        case Outcome.Ok<String> ok ->
+          line.put(command.isReadOnly() ? "value" : "found", ok.value());
+        case Outcome.Fail<String> fail -> line.put("error", fail.reason());
+        case Outcome.Unknown<String> unknown -> line.put("error", unknown.reason());
+      }
     }
     return line.put("time", (isCall ? operation.called() : operation.returned()).toNanos());
   }
 
   private static String type(Outcome<String> outcome) {
-    return outcome.isOk() ? "ok" : outcome instanceof Outcome.Fail ? "fail" : "info";
+    return switch (outcome) {
+      case Outcome.Ok<String> _ -> "ok";
+      case Outcome.Fail<String> _ -> "fail";
+      case Outcome.Unknown<String> _ -> "info";
+    };
   }
 
   private static String function(Command command) {
-    if (command instanceof Command.Put) {
-      return "put";
-    }
-    if (command instanceof Command.Append) {
-      return "append";
-    }
-    if (command instanceof Command.CompareAndSet) {
-      return "cas";
-    }
-    if (command instanceof Command.Conditional) {
-      return "conditional";
-    }
-    return command instanceof Command.Get ? "get" : "delete";
+    return switch (command) {
+      case Command.Put _ -> "put";
+      case Command.Append _ -> "append";
+      case Command.CompareAndSet _ -> "cas";
+      case Command.Conditional _ -> "conditional";
+      case Command.Get _ -> "get";
+      case Command.Delete _ -> "delete";
+    };
   }
 
   static void read(Characters characters, Readers.Taker taker)

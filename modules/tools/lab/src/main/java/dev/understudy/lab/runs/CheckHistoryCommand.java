@@ -99,25 +99,29 @@ public final class CheckHistoryCommand implements Callable<Integer> {
     HistoryFile<S, C, R> read = read(dialect);
     Verdict verdict =
         Linearizability.check(read.history(), dialect.model(), stepsOr(Linearizability.MOST_STEPS));
-    if (verdict instanceof Verdict.NotLinearizable no) {
-      if (!output.isJson()) {
-        console.answer("not linearizable");
+    return switch (verdict) {
+      case Verdict.NotLinearizable no -> {
+        if (!output.isJson()) {
+          console.answer("not linearizable");
+        }
+        long usual =
+            PART_STEPS + PART_STEPS_PER_OPERATION * read.history().operations().size();
+        OffendingPart<C, R> part =
+            Linearizability.offendingPart(read.history(), dialect.model(), no, stepsOr(usual));
+        output.answer(() -> object(read, no, part), () -> text(read, no, part));
+        yield Exit.DOES_NOT_HOLD;
       }
-      long usual =
-          PART_STEPS + PART_STEPS_PER_OPERATION * read.history().operations().size();
-      OffendingPart<C, R> part =
-          Linearizability.offendingPart(read.history(), dialect.model(), no, stepsOr(usual));
-      output.answer(() -> object(read, no, part), () -> text(read, no, part));
-      return Exit.DOES_NOT_HOLD;
-    }
-    boolean isLinearizable = verdict instanceof Verdict.Linearizable;
-    String word = isLinearizable ? "linearizable" : "unknown";
-    String reason = verdict instanceof Verdict.Unknown unknown ? unknown.reason() : null;
-    ObjectNode object = object(read, word);
-    output.answer(
-        () -> reason == null ? object : object.put("reason", reason),
-        () -> word + (reason == null ? "" : "\n" + reason + "; --steps allows more"));
-    return isLinearizable ? Exit.HOLDS : Exit.UNKNOWN;
+      case Verdict.Linearizable _ -> {
+        output.answer(() -> object(read, "linearizable"), () -> "linearizable");
+        yield Exit.HOLDS;
+      }
+      case Verdict.Unknown(String reason) -> {
+        output.answer(
+            () -> object(read, "unknown").put("reason", reason),
+            () -> "unknown\n" + reason + "; --steps allows more");
+        yield Exit.UNKNOWN;
+      }
+    };
   }
 
   private long stepsOr(long usual) {
