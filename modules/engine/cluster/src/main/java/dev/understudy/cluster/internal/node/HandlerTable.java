@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /** What a node has declared with {@link Handlers}. */
 public final class HandlerTable {
@@ -25,17 +26,22 @@ public final class HandlerTable {
     ignoresAll = true;
   }
 
+  /** A sealed interface stands for each of its records, so a subclass can still replace one. */
   public <M> void add(Class<M> type, BiConsumer<String, ? super M> handler) {
-    if (byType.put(type, (from, message) -> handler.accept(from, type.cast(message))) != null) {
-      throw new IllegalArgumentException("two handlers for " + type.getSimpleName()
-          + ": use replace(...) to change the first one");
+    for (Class<?> one : recordsOf(type)) {
+      if (byType.put(one, (from, message) -> handler.accept(from, type.cast(message))) != null) {
+        throw new IllegalArgumentException("two handlers for " + one.getSimpleName()
+            + ": use replace(...) to change the first one");
+      }
     }
   }
 
   public void remove(Class<?> type) {
-    if (byType.remove(type) == null) {
-      throw new IllegalArgumentException(
-          "no handler for " + type.getSimpleName() + " to replace: add one with on(...)");
+    for (Class<?> one : recordsOf(type)) {
+      if (byType.remove(one) == null) {
+        throw new IllegalArgumentException(
+            "no handler for " + one.getSimpleName() + " to replace: add one with on(...)");
+      }
     }
   }
 
@@ -69,8 +75,11 @@ public final class HandlerTable {
 
   /** Throws if a type of message has no handler. */
   void check(String node) {
-    List<String> missing = new ArrayList<>();
-    families.forEach(family -> collectMissing(family, missing));
+    List<String> missing = families.stream()
+        .flatMap(family -> recordsOf(family).stream())
+        .filter(type -> !byType.containsKey(type))
+        .map(Class::getSimpleName)
+        .toList();
     if (!missing.isEmpty()) {
       throw new IllegalStateException(
           "node '" + node + "' has no handler for " + String.join(", ", missing));
@@ -98,13 +107,13 @@ public final class HandlerTable {
     handler.accept(from, message);
   }
 
-  private void collectMissing(Class<?> type, List<String> missing) {
-    if (type.isSealed()) {
-      for (Class<?> permitted : type.getPermittedSubclasses()) {
-        collectMissing(permitted, missing);
-      }
-    } else if (!byType.containsKey(type)) {
-      missing.add(type.getSimpleName());
-    }
+  /** The type itself unless it is sealed. A record may belong to two nested interfaces. */
+  private static List<Class<?>> recordsOf(Class<?> type) {
+    return type.isSealed()
+        ? Stream.of(type.getPermittedSubclasses())
+            .flatMap(permitted -> recordsOf(permitted).stream())
+            .distinct()
+            .toList()
+        : List.of(type);
   }
 }
