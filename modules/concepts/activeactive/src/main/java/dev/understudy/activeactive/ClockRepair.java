@@ -57,7 +57,7 @@ final class ClockRepair {
     List<Version> ahead = tooFarAhead(update.versions().stream());
     if (!ahead.isEmpty()) {
       refused++;
-      node.send(peer, new TooFarAhead(ahead.get(0).dot(), known));
+      node.send(peer, new TooFarAhead(ahead.getFirst().dot(), known));
     }
     return ahead.isEmpty();
   }

@@ -71,7 +71,7 @@ final class Compaction {
 
   /** The writes that were lost before the snapshot. */
   long lost() {
-    return snapshot.isEmpty() ? 0 : snapshot.get(0).lost();
+    return snapshot.isEmpty() ? 0 : snapshot.getFirst().lost();
   }
 
   /** Logs an update. A snapshot waits for the end of the turn, when no change is half done. */

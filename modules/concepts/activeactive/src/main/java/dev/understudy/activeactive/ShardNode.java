@@ -38,10 +38,15 @@ public final class ShardNode extends Node {
 
   @Override
   protected Handlers handlers() {
-    return Handlers.of(ActiveActiveMessage.class)
-        .on(Read.class, this::onRead)
-        .on(Write.class, this::onWrite)
-        .answers(Values.class, Refused.class, Sync.class, Update.class);
+    return Handlers.of().on(ActiveActiveMessage.class, (_, message) -> onMessage(message));
+  }
+
+  private void onMessage(ActiveActiveMessage message) {
+    switch (message) {
+      case Read(String key) -> reply(isPrimaryOf(key) ? values(key) : new Refused());
+      case Write write -> onWrite(write);
+      case Values _, Refused _, Sync _, Update _ -> {} // shards do not talk to each other
+    }
   }
 
   @Override
@@ -49,14 +54,10 @@ public final class ShardNode extends Node {
     loadLog(Version.class).forEach(this::apply);
   }
 
-  private void onRead(String client, Read read) {
-    reply(isPrimaryOf(read.key()) ? values(read.key()) : new Refused());
-  }
-
   /**
    * Refuses a client that has not seen the current version, because it would overwrite it unread.
    */
-  private void onWrite(String client, Write write) {
+  private void onWrite(Write write) {
     VersionVector seen = write.context().seen();
     Version present = versions.get(write.key());
     boolean isStale = present != null && !seen.contains(present.dot());

@@ -52,7 +52,7 @@ final class BackupWriter {
     if (snapshots.isEmpty()) {
       return Point.START;
     }
-    SnapshotFile newest = snapshots.get(snapshots.size() - 1);
+    SnapshotFile newest = snapshots.getLast();
     parts.add(new Part(newest.file(), 0, newest.bytes()));
     return new Point(newest.lsn(), newest.checksum(), Instant.ofEpochMilli(newest.epochMillis()));
   }
@@ -132,7 +132,7 @@ final class BackupWriter {
         })
         .compose(
             sha256 -> copy.sync().map(new Piece(part.file(), part.offset(), part.bytes(), sha256)))
-        .onComplete(done -> {
+        .onComplete(_ -> {
           file.close();
           copy.close();
         });

@@ -117,7 +117,7 @@ public final class Backups {
       Instant created = clock.instant(); // first, since the link claims every commit until then
       Hold hold = rules.held(source);
       return Future.<Void>succeededFuture()
-          .compose(now -> {
+          .compose(_ -> {
             Ownership owner = new Ownership(kind, hold, newest, takesOver);
             owner.check();
             BackupWriter writer = new BackupWriter(kind, hold, kind == Kind.FULL ? null : newest);
@@ -125,7 +125,7 @@ public final class Backups {
                 ? target.sync().map(newest) // the job that published it may not have synced it
                 : writer.write(target, number, job, created, owner);
           })
-          .onComplete(done -> hold.close());
+          .onComplete(_ -> hold.close());
     });
   }
 
@@ -210,7 +210,7 @@ public final class Backups {
           return chunks
               .read(target, link, piece, file::append)
               .compose(read -> file.sync())
-              .onComplete(done -> file.close());
+              .onComplete(_ -> file.close());
         })
         .compose(copied -> other.publish(manifest, content));
   }
@@ -231,7 +231,7 @@ public final class Backups {
 
   /** What {@link #prune} would delete, or its refusal. Changes nothing. */
   public Future<List<Link>> wouldPrune(Retention retention) {
-    return Future.<Void>succeededFuture().compose(now -> dropped(retention, list()));
+    return Future.<Void>succeededFuture().compose(_ -> dropped(retention, list()));
   }
 
   private Future<List<Link>> dropped(Retention retention, Contents contents) {
@@ -261,12 +261,12 @@ public final class Backups {
    */
   private static <T> Future<T> leased(
       BackupTarget target, String what, Function<List<String>, Future<T>> work) {
-    return Future.<Void>succeededFuture().compose(now -> {
+    return Future.<Void>succeededFuture().compose(_ -> {
       BackupTarget.Lease lease = target.lease(what);
       return Contents.sweep(target)
           .compose(work)
           .recover(cause -> Contents.sweep(target).transform(swept -> Future.failedFuture(cause)))
-          .onComplete(done -> lease.giveBack());
+          .onComplete(_ -> lease.giveBack());
     });
   }
 }

@@ -27,12 +27,12 @@ public final class Chain {
 
   /** The full link. */
   public Link root() {
-    return links.get(0);
+    return links.getFirst();
   }
 
   /** The last link. */
   public Link tip() {
-    return links.get(links.size() - 1);
+    return links.getLast();
   }
 
   /**
@@ -94,15 +94,14 @@ public final class Chain {
 
   /** The named link; or the newest link, and those since the newest full one with the same end. */
   private static List<Link> tips(Goal goal, Contents contents) {
-    if (goal instanceof Goal.ToLink to) {
-      return contents.link(to.id()).stream().toList();
+    if (goal instanceof Goal.ToLink(String id)) {
+      return contents.link(id).stream().toList();
     }
     List<Link> links = contents.links();
     long newestFull = newestFull(links);
     return links.stream()
         .filter(link -> FileNames.number(link.id()) >= newestFull)
-        .filter(link ->
-            link.manifest().to().isSame(links.get(links.size() - 1).manifest().to()))
+        .filter(link -> link.manifest().to().isSame(links.getLast().manifest().to()))
         .toList();
   }
 
@@ -161,7 +160,7 @@ public final class Chain {
     if (goal instanceof Goal.ToLink) {
       return new RefusedBackupException(
           "there is no link %s here; the newest one is %s",
-          goal, links.get(links.size() - 1).id());
+          goal, links.getLast().id());
     }
     return new RefusedBackupException("%s is out of reach: %s", goal, ranges);
   }

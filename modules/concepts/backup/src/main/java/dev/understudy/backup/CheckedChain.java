@@ -48,8 +48,8 @@ final class CheckedChain {
   /** Adds the pieces of a link to the files. Each must begin where the one before it ended. */
   private void add(Link link) {
     for (Piece piece : link.manifest().pieces()) {
-      List<Part> parts = files.computeIfAbsent(piece.file(), file -> new ArrayList<>());
-      long end = parts.isEmpty() ? 0 : parts.get(parts.size() - 1).piece().end();
+      List<Part> parts = files.computeIfAbsent(piece.file(), _ -> new ArrayList<>());
+      long end = parts.isEmpty() ? 0 : parts.getLast().piece().end();
       if (piece.offset() != end) {
         throw RefusedBackupException.damaged(
             "%s does not fit: its piece of %s begins at offset %d, and the links before it end at %d",
@@ -81,7 +81,7 @@ final class CheckedChain {
               target, link, part.piece(), log.of(file, part.piece().offset()));
         })
         .compose(checked -> {
-          link = replayed.get(replayed.size() - 1);
+          link = replayed.getLast();
           log.checkEnd(link.manifest().to());
           return Future.succeededFuture();
         });
@@ -115,7 +115,7 @@ final class CheckedChain {
   Future<Restored> writeTo(Disk disk) {
     Map<String, Long> sizes = sizes();
     return Steps.each(sizes.entrySet(), file -> write(disk.open(file.getKey()), file.getValue()))
-        .map(done -> new Restored(
+        .map(_ -> new Restored(
             chain.links(),
             system(),
             reached,
@@ -133,6 +133,6 @@ final class CheckedChain {
               }
             }))
         .compose(written -> file.sync())
-        .onComplete(done -> file.close());
+        .onComplete(_ -> file.close());
   }
 }

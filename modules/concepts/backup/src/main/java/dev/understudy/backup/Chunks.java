@@ -24,7 +24,7 @@ final class Chunks {
 
   /** For reading that does not count as the progress of the job. */
   static Chunks silent(Job job) {
-    return new Chunks(job.withProgress((done, total) -> {}), 0);
+    return new Chunks(job.withProgress((_, total) -> {}), 0);
   }
 
   /**
@@ -49,7 +49,7 @@ final class Chunks {
           job.progress().reached(bytesDone, bytesTotal);
           return job.pace().after(length);
         })
-        .map(done -> sha256.hex());
+        .map(_ -> sha256.hex());
   }
 
   /**
@@ -62,7 +62,7 @@ final class Chunks {
     String name = FileNames.piece(link.id(), piece.file());
     DiskFile file = open(target, link, piece);
     return read(file, 0, piece.bytes(), use)
-        .onComplete(done -> file.close())
+        .onComplete(_ -> file.close())
         .compose(sha256 -> sha256.equals(piece.sha256())
             ? Future.succeededFuture()
             : Future.failedFuture(RefusedBackupException.altered(

@@ -85,9 +85,9 @@ final class ClockCheck {
           Future<Void> log = contents.incomplete().containsKey(link.id())
               ? Future.succeededFuture()
               : check.read(link, target, job);
-          return log.onSuccess(done -> check.finish(link));
+          return log.onSuccess(_ -> check.finish(link));
         })
-        .compose(done -> {
+        .compose(_ -> {
           check.refuseDoubt();
           return Future.succeededFuture();
         });
@@ -100,8 +100,8 @@ final class ClockCheck {
   static Optional<Link> momentAt(Goal goal, List<Link> links) {
     return links.stream()
         .filter(link -> link.manifest().kind() == Kind.FULL
-            && goal instanceof Goal.ToTime time
-            && Stream.of(link.manifest().from().time(), link.manifest().created(), time.time())
+            && goal instanceof Goal.ToTime(Instant time)
+            && Stream.of(link.manifest().from().time(), link.manifest().created(), time)
                 .allMatch(
                     other -> other.toEpochMilli() == link.manifest().to().time().toEpochMilli()))
         .reduce((older, newer) -> newer);

@@ -107,7 +107,7 @@ public record Contents(
    * @return the names of the files that were there before
    */
   static Future<List<String>> sweep(BackupTarget target) {
-    return Future.<Void>succeededFuture().compose(now -> {
+    return Future.<Void>succeededFuture().compose(_ -> {
       List<String> names = target.list();
       if (FileNames.areAllFinished(names)) {
         return Future.succeededFuture(names);
@@ -146,7 +146,7 @@ public record Contents(
 
   /** The result of the last restore of a chain, unless one of its links has changed since. */
   public Optional<Verified> verified(List<Link> chain) {
-    String id = chain.get(chain.size() - 1).id();
+    String id = chain.getLast().id();
     return Optional.ofNullable(restored.get(id))
         .filter(found -> found.links().equals(chain.stream().map(Link::sha256).toList()));
   }

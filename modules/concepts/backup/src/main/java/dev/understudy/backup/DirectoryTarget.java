@@ -97,11 +97,11 @@ public final class DirectoryTarget implements BackupTarget {
     disk.delete(unfinished);
     DiskFile file = create(unfinished);
     return Future.<Void>succeededFuture()
-        .compose(now -> {
+        .compose(_ -> {
           file.append(content);
           return file.sync();
         })
-        .onComplete(done -> file.close())
+        .onComplete(_ -> file.close())
         .compose(written -> disk.syncDirectory())
         .compose(durable -> {
           disk.rename(unfinished, name);

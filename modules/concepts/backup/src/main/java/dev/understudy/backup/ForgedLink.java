@@ -62,7 +62,7 @@ public final class ForgedLink {
   public static void withPiece(BackupTarget target, String id, String file) {
     Manifest was = manifest(target, id);
     List<Piece> pieces = new ArrayList<>(was.pieces());
-    Piece last = pieces.get(pieces.size() - 1);
+    Piece last = pieces.getLast();
     String copy = FileNames.piece(id, file);
     result(target.publish(copy, Contents.whole(target, FileNames.piece(id, last.file()))));
     pieces.add(new Piece(file, 0, last.bytes(), last.sha256()));

@@ -33,7 +33,7 @@ final class ForkCheck {
       ForkCheck check = new ForkCheck(link, reached);
       return check
           .read(target, job)
-          .compose(done -> check.isForked
+          .compose(_ -> check.isForked
               ? Future.failedFuture(check.refusal(chain, contents))
               : Future.succeededFuture());
     });
@@ -48,9 +48,9 @@ final class ForkCheck {
     return Steps.each(manifest.logPieces(), piece -> {
           DiskFile file = target.open(FileNames.piece(damaged.id(), piece.file()));
           return Future.<Void>succeededFuture()
-              .compose(now -> Chunks.silent(job)
+              .compose(_ -> Chunks.silent(job)
                   .read(file, 0, file.size(), log.of(piece.file(), piece.offset())))
-              .onComplete(done -> file.close());
+              .onComplete(_ -> file.close());
         })
         .recover(cause -> cause instanceof RefusedBackupException
             ? Future.succeededFuture()

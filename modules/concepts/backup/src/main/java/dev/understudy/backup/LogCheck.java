@@ -43,7 +43,7 @@ final class LogCheck {
   /** Returns the check for the chunks of the next file from this offset. It ignores snapshots. */
   Consumer<ByteBuffer> of(String file, long offset) {
     if (!FileNames.isSegment(file)) {
-      return chunk -> {};
+      return _ -> {};
     }
     check(() -> enter(file, offset));
     return chunk -> check(() -> walk.pass(chunk));

@@ -21,7 +21,7 @@ public interface Pace {
         return Future.succeededFuture();
       }
       Promise<Void> turn = Promise.promise();
-      context.runOnContext(now -> turn.complete());
+      context.runOnContext(_ -> turn.complete());
       return turn.future();
     };
   }

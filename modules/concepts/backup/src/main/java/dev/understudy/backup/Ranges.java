@@ -38,7 +38,7 @@ final class Ranges {
     for (Span span : spans.stream()
         .sorted(Comparator.comparingLong(this::begin).thenComparing(Span.NEWEST))
         .toList()) {
-      Range open = ranges.isEmpty() ? null : ranges.get(ranges.size() - 1);
+      Range open = ranges.isEmpty() ? null : ranges.getLast();
       if (open == null || begin(span) > end(open.end())) {
         ranges.add(new Range(span, span));
       } else if (byEnd.compare(span, open.end()) > 0) {
@@ -83,7 +83,7 @@ final class Ranges {
     if (before.isEmpty()) {
       return "";
     }
-    Span span = before.get(before.size() - 1).end();
+    Span span = before.getLast().end();
     String link = span.last().equals(span.link().manifest().to())
         ? "toLink(\"" + span.link().id() + "\"), "
         : "";
@@ -95,7 +95,7 @@ final class Ranges {
     if (after.isEmpty()) {
       return "";
     }
-    Span span = after.get(0).begin();
+    Span span = after.getFirst().begin();
     return " For the nearest later point, ask with %s."
         .formatted(request(span.first().lsn(), span.since()));
   }

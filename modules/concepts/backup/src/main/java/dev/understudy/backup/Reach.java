@@ -96,7 +96,7 @@ final class Reach {
     Reach reach = new Reach(contents, rules, isTime ? Sightings.savedIn(target) : List.of());
     return ClockCheck.byLogs(goal, contents, target, job)
         .compose(sound -> reach.survey(link -> Span.of(link).contains(goal), goal, target, job))
-        .compose(done -> reach
+        .compose(_ -> reach
             .best(goal)
             .map(Future::succeededFuture)
             .orElseGet(() -> reach
@@ -111,7 +111,7 @@ final class Reach {
     Reach reach = new Reach(contents, BackupRules.KEPT, List.of());
     return reach
         .survey(link -> !ids.contains(link.id()), new Goal.Latest(), target, job)
-        .compose(done -> Sightings.save(target, reach.foreign));
+        .compose(_ -> Sightings.save(target, reach.foreign));
   }
 
   private Optional<Chain> best(Goal goal) {
@@ -179,7 +179,7 @@ final class Reach {
   private Future<Void> read(Link link, BackupTarget target, Job job) {
     Walk walk = new Walk(link, link.manifest().from());
     return LogCheck.read(link, target, job, walk)
-        .onSuccess(done -> {
+        .onSuccess(_ -> {
           walk.finish();
           read = link.manifest().from();
           passed = walk.endsPassed;

@@ -75,7 +75,7 @@ public final class Restore {
    *     nothing was written. After any other failure nothing is left
    */
   public Future<Restored> into(Vertx vertx, Path folder) {
-    return Future.<Void>succeededFuture().compose(now -> {
+    return Future.<Void>succeededFuture().compose(_ -> {
       RestoreFolder place = RestoreFolder.of(folder);
       return checked()
           .compose(chain -> write(chain, new RealDisk(vertx, place.begin()))
@@ -89,7 +89,7 @@ public final class Restore {
 
   /** Like {@link #into(Vertx, Path)}, but onto an empty disk, which may be simulated. */
   public Future<Restored> into(Disk disk) {
-    return Future.<Void>succeededFuture().compose(now -> {
+    return Future.<Void>succeededFuture().compose(_ -> {
       rules.checkPlace(disk);
       return checked().compose(chain -> write(chain, disk));
     });
@@ -107,7 +107,7 @@ public final class Restore {
     if (!names.isEmpty() && !isUnfinished) {
       throw new RefusedBackupException(
           "the place to restore to is not empty, it contains %s: choose an empty one",
-          names.get(0));
+          names.getFirst());
     }
   }
 
@@ -144,7 +144,7 @@ public final class Restore {
   }
 
   private static Future<Void> mark(Disk disk) {
-    return Future.<Void>succeededFuture().compose(now -> {
+    return Future.<Void>succeededFuture().compose(_ -> {
       disk.open(MARKER).close();
       return disk.syncDirectory();
     });

@@ -75,7 +75,7 @@ public final class Retention {
     return Steps.each(
             rest,
             link -> Steps.each(
-                link.manifest().pieces(), piece -> chunks.read(target, link, piece, chunk -> {})))
+                link.manifest().pieces(), piece -> chunks.read(target, link, piece, _ -> {})))
         .recover(cause -> Future.failedFuture(
             cause instanceof RefusedBackupException ? refusal(cause.getMessage()) : cause));
   }

@@ -35,8 +35,8 @@ record Span(
 
   /** True if it ends before a goal, which is an index or a time. */
   boolean isBefore(Goal goal) {
-    return goal instanceof Goal.ToIndex index
-        ? last.lsn() < index.lsn()
+    return goal instanceof Goal.ToIndex(long lsn)
+        ? last.lsn() < lsn
         : until.isBefore(millisecondOf(goal));
   }
 
@@ -44,8 +44,8 @@ record Span(
   boolean isAfter(Goal goal) {
     boolean isFirstInParent =
         link.manifest().kind() != Kind.FULL && first.equals(link.manifest().from());
-    return goal instanceof Goal.ToIndex index
-        ? first.lsn() + (isFirstInParent ? 1 : 0) > index.lsn()
+    return goal instanceof Goal.ToIndex(long lsn)
+        ? first.lsn() + (isFirstInParent ? 1 : 0) > lsn
         : since.isAfter(millisecondOf(goal));
   }
 

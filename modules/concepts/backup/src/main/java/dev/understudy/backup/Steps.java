@@ -22,9 +22,9 @@ final class Steps {
     while (items.hasNext()) {
       T item = items.next();
       Future<Void> done =
-          Future.<Void>succeededFuture().compose(now -> step.apply(item).mapEmpty());
+          Future.<Void>succeededFuture().compose(_ -> step.apply(item).mapEmpty());
       if (!done.succeeded()) {
-        done.onSuccess(later -> run(items, step, end)).onFailure(end::fail);
+        done.onSuccess(_ -> run(items, step, end)).onFailure(end::fail);
         return;
       }
     }

@@ -70,7 +70,7 @@ public final class Verification {
    */
   public Future<Verified> on(Disk scratch) {
     return Future.<Void>succeededFuture()
-        .compose(now -> {
+        .compose(_ -> {
           List<Link> chain = Chain.to(goal, Contents.of(target), rules).links();
           return rules.verified(chain, clock, () -> restoreAndOpen(chain, scratch));
         })
@@ -79,7 +79,7 @@ public final class Verification {
 
   private Future<Void> save(Verified verified) {
     return Future.<Void>succeededFuture()
-        .compose(now -> target.publish(FileNames.verified(verified.id()), verified.write()))
+        .compose(_ -> target.publish(FileNames.verified(verified.id()), verified.write()))
         .recover(failure -> {
           boolean isReadOnly = failure instanceof UncheckedIOException
               && String.valueOf(failure.getMessage()).contains("Read-only file system");
@@ -90,18 +90,18 @@ public final class Verification {
   private Future<Verified> restoreAndOpen(List<Link> chain, Disk scratch) {
     Instant begin = clock.instant();
     return Restore.from(target, rules)
-        .toLink(chain.get(chain.size() - 1).id())
+        .toLink(chain.getLast().id())
         .as(job)
         .into(scratch)
         .compose(restored -> DurableStore.open(scratch, options, clock, restored.system())
             .map(store -> compared(store, restored, begin))
-            .onComplete(done -> scratch.list().forEach(scratch::delete)));
+            .onComplete(_ -> scratch.list().forEach(scratch::delete)));
   }
 
   private Verified compared(DurableStore store, Restored restored, Instant begin) {
     try {
       List<Link> links = restored.links();
-      String id = links.get(links.size() - 1).id();
+      String id = links.getLast().id();
       Point expected = restored.reached();
       if (store.lastLsn() != expected.lsn() || !store.lastTime().equals(expected.time())) {
         throw RefusedBackupException.damaged(

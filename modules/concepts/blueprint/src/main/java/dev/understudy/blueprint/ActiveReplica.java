@@ -229,7 +229,7 @@ final class ActiveReplica extends ActiveActiveNode implements Leaderless, WriteP
   private static Write mergedInto(KeyVersions here, String value) throws Refusal {
     String merged;
     try {
-      merged = here.valuesWith(value).get(0);
+      merged = here.valuesWith(value).getFirst();
     } catch (KeyVersions.RuleFailed failed) {
       throw new Refusal(readAgain(failed.getMessage() + ". To replace the value"));
     }

@@ -89,7 +89,7 @@ final class BackupJob extends Node {
       if (answer != null) {
         for (Version version : answer.versions()) {
           if (!known.contains(version.dot())) {
-            versions.computeIfAbsent(version.key(), key -> new ArrayList<>()).add(version);
+            versions.computeIfAbsent(version.key(), _ -> new ArrayList<>()).add(version);
           }
         }
         known = known.merge(answer.known());
@@ -118,7 +118,7 @@ final class BackupJob extends Node {
         data.put(key, SiblingText.of(values));
         notes.put(SIBLINGS + key, note(values.size()));
       } else if (values.size() == 1) {
-        data.put(key, values.get(0));
+        data.put(key, values.getFirst());
       }
     });
     long writes = counts.values().stream().mapToLong(Long::longValue).sum();

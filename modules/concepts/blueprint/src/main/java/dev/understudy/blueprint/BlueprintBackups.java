@@ -140,7 +140,7 @@ public final class BlueprintBackups {
       archive(tip, member);
     } catch (RefusedBackupException refused) {
       boolean hasWrites = member.end().filter(LinkEnd::hasChanged).isPresent();
-      gap = Optional.of(refused.getMessage()).filter(any -> hasWrites && !tip.equals(Tip.NONE));
+      gap = Optional.of(refused.getMessage()).filter(_ -> hasWrites && !tip.equals(Tip.NONE));
     }
     List<Commit> doubt = member.forked().isEmpty()
         ? List.of()

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  *
  * <pre>{@code
  * try (var cluster = Cluster.simulated(1)) {
- *   System.out.println(BlueprintDrill.of(shop, Failure.PARTITION).play(cluster));
+ *   IO.println(BlueprintDrill.of(shop, Failure.PARTITION).play(cluster));
  * }
  * }</pre>
  *
@@ -147,7 +147,7 @@ public final class BlueprintDrill {
         return Duration.ZERO;
       }
       Duration last = lostAt.get(lost() - 1);
-      return (last.isNegative() ? Duration.ZERO : last).minus(lostAt.get(0));
+      return (last.isNegative() ? Duration.ZERO : last).minus(lostAt.getFirst());
     }
 
     /** Whether service returned only through a person, whose time no drill can measure. */
@@ -250,7 +250,7 @@ public final class BlueprintDrill {
   public BlueprintDrill withSites(Location... locations) {
     List<Location> all =
         Stream.of(locations).map(it -> Require.given("site", it)).toList();
-    if (all.isEmpty() || all.size() > NAMES.size() || all.get(0) != Location.HOME) {
+    if (all.isEmpty() || all.size() > NAMES.size() || all.getFirst() != Location.HOME) {
       throw new IllegalArgumentException("cannot drill members at the sites " + all + ": give 1 to "
           + NAMES.size() + " sites, and home as the first");
     }

@@ -82,7 +82,7 @@ final class Customers {
     for (String key : List.copyOf(acknowledged.keySet())) {
       List<String> items = List.copyOf(acknowledged.get(key));
       Outcome<String> read = read(key);
-      String found = read instanceof Outcome.Ok<String> ok ? String.valueOf(ok.value()) : "";
+      String found = read instanceof Outcome.Ok(String value) ? String.valueOf(value) : "";
       for (String item : items) {
         InvariantBroken.unless(
             found.contains(item),

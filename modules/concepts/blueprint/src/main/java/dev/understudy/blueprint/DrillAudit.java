@@ -98,10 +98,12 @@ record DrillAudit(
   /** The cart has numbers between commas, or siblings of such. */
   private static boolean isKept(Operation<Command, String> write, Inventory inventory) {
     String value = inventory.data().getOrDefault(write.command().key(), "");
-    if (write.command() instanceof Command.Append item) {
-      return List.of(value.split("\\D+")).contains(item.suffix().replace(",", ""));
-    }
-    return write.command() instanceof Command.Put put && value.equals(put.value());
+    return switch (write.command()) {
+      case Command.Append item ->
+        List.of(value.split("\\D+")).contains(item.suffix().replace(",", ""));
+      case Command.Put put -> value.equals(put.value());
+      default -> false;
+    };
   }
 
   private static Duration rto(Trace trace) {
@@ -168,16 +170,13 @@ record DrillAudit(
         total += at - since;
       }
       since = at;
-      if (event instanceof RoleChanged role && NodeView.isLeading(role.role())) {
-        leading.add(role.node());
-      } else if (event instanceof RoleChanged role) {
-        leading.remove(role.node());
-      } else if (event instanceof FaultBegan one && one.kind() == FaultKind.CRASH) {
-        one.nodes().forEach(leading::remove);
-      } else if (event instanceof FaultBegan one && one.kind() == FaultKind.PAUSE) {
-        paused.addAll(one.nodes());
-      } else if (event instanceof FaultEnded one && one.kind() == FaultKind.PAUSE) {
-        one.nodes().forEach(paused::remove);
+      switch (event) {
+        case RoleChanged role when NodeView.isLeading(role.role()) -> leading.add(role.node());
+        case RoleChanged role -> leading.remove(role.node());
+        case FaultBegan it when it.kind() == FaultKind.CRASH -> it.nodes().forEach(leading::remove);
+        case FaultBegan it when it.kind() == FaultKind.PAUSE -> paused.addAll(it.nodes());
+        case FaultEnded it when it.kind() == FaultKind.PAUSE -> it.nodes().forEach(paused::remove);
+        default -> {}
       }
     }
     return Duration.ofNanos(total);

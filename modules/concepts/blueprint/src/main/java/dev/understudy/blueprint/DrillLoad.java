@@ -115,7 +115,7 @@ final class DrillLoad {
     /** None begins in an outage: the checker would have to try all orders of the unanswered ones. */
     void append(String item, Writer reader) {
       if (lastAppend.isComplete() && open.size() < maxOpenPuts) {
-        lastAppend = client.append(CART, item).onSuccess(done -> reader.client.get(CART));
+        lastAppend = client.append(CART, item).onSuccess(_ -> reader.client.get(CART));
       }
     }
 

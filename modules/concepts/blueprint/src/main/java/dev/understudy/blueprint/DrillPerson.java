@@ -68,6 +68,6 @@ final class DrillPerson {
   }
 
   private static long lastEpoch(List<Entry> log) {
-    return log.isEmpty() ? 0 : log.get(log.size() - 1).epoch();
+    return log.isEmpty() ? 0 : log.getLast().epoch();
   }
 }

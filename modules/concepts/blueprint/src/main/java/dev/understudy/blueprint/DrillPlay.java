@@ -196,7 +196,7 @@ final class DrillPlay {
   private List<Long> begin(List<Fault> faults) {
     began = cluster.now();
     List<Long> numbers = faults.stream().map(cluster::begin).toList();
-    fault = numbers.get(0);
+    fault = numbers.getFirst();
     return numbers;
   }
 

@@ -35,7 +35,7 @@ record DrillWatch(BlueprintDrill drill, Cluster cluster, List<String> members) {
 
   /** The leader, or the first member of a design without one. */
   String firstMember() {
-    return drill.blueprint.hasLeader() ? steadyLeader() : members.get(0);
+    return drill.blueprint.hasLeader() ? steadyLeader() : members.getFirst();
   }
 
   /** The first election may have several winners in turn, and STONITH may shoot the slow. */
@@ -46,7 +46,7 @@ record DrillWatch(BlueprintDrill drill, Cluster cluster, List<String> members) {
         List<String> leaders = cluster.leaders();
         if (leaders.size() == 1
             && !cluster.waitFor(() -> !cluster.leaders().equals(leaders), STEADY)) {
-          return leaders.get(0);
+          return leaders.getFirst();
         }
       }
     }
@@ -82,12 +82,12 @@ record DrillWatch(BlueprintDrill drill, Cluster cluster, List<String> members) {
       }
       calls.forEach((key, call) -> {
         Outcome<String> outcome = cluster.await(call);
-        if (!(outcome instanceof Outcome.Ok<String> ok)) {
+        if (!(outcome instanceof Outcome.Ok(String value))) {
           throw new InvariantBroken(
               Guarantee.RECOVERY.promise, command.apply(key) + " ends with " + outcome);
         }
-        if (ok.value() != null) {
-          found.put(key, ok.value());
+        if (value != null) {
+          found.put(key, value);
         }
       });
     }
@@ -98,13 +98,13 @@ record DrillWatch(BlueprintDrill drill, Cluster cluster, List<String> members) {
   private Future<Outcome<String>> call(Client client, Command command) {
     if (!(command instanceof Command.Delete)
         || drill.blueprint.hasLeader()
-        || !cluster.read(members.get(0), ActiveReplica.class, ActiveReplica::hasContexts)) {
+        || !cluster.read(members.getFirst(), ActiveReplica.class, ActiveReplica::hasContexts)) {
       return client.execute(command);
     }
     return client
         .read(command.key())
-        .compose(read -> read instanceof Outcome.Ok<Seen> ok
-            ? client.delete(ok.value())
+        .compose(read -> read instanceof Outcome.Ok(Seen seen)
+            ? client.delete(seen)
             : Future.succeededFuture(read.as(String.class)));
   }
 

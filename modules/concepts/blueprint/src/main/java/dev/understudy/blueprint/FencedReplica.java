@@ -84,8 +84,8 @@ class FencedReplica extends ElectedReplica {
     }
     if (answer.equals(Outcome.ok(new Stopped(epoch())))) {
       unconfirmed.remove(order);
-    } else if (answer instanceof Outcome.Ok<Record> other) {
-      missed(order.fence(), "answers " + order.stop() + " with " + other.value());
+    } else if (answer instanceof Outcome.Ok(Record other)) {
+      missed(order.fence(), "answers " + order.stop() + " with " + other);
     } else {
       trace("fence: no answer from " + order.fence().node());
       order(order);

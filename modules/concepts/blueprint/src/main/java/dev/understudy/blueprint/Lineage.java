@@ -27,7 +27,7 @@ record Lineage(String backup, long entries) {
 
   /** That of a log that begins with these entries. */
   static Lineage of(List<Entry> log) {
-    Request first = log.isEmpty() ? null : log.get(0).request();
+    Request first = log.isEmpty() ? null : log.getFirst().request();
     return first != null && first.client().equals(CLIENT)
         ? new Lineage(first.command().key(), first.sequence())
         : NONE;

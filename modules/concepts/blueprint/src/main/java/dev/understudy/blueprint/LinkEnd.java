@@ -43,8 +43,8 @@ record LinkEnd(Position position, boolean hasChanged, long millis, boolean clock
     if (isMissingIn(link)) {
       return Optional.empty();
     }
-    List<Commit> commits = LinkFiles.commitsIn(vault, link, pieces.get(pieces.size() - 1));
-    Commit last = commits.get(commits.size() - 1);
+    List<Commit> commits = LinkFiles.commitsIn(vault, link, pieces.getLast());
+    Commit last = commits.getLast();
     Matcher text = TEXT.matcher(last.command().key());
     if (!last.client().equals(CLIENT) || !text.matches()) {
       return Optional.empty();

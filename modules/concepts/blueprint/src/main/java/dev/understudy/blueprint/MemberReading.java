@@ -70,7 +70,7 @@ record MemberReading(
     List<Node> members =
         cluster.members().stream().map(running::get).filter(Objects::nonNull).toList();
     if (!members.isEmpty() && members.stream().noneMatch(LogReplica.class::isInstance)) {
-      Node member = members.get(0);
+      Node member = members.getFirst();
       throw new IllegalStateException("no backup was made, because the members are of the class "
           + member.getClass().getName() + ", and not those of a blueprint: "
           + (member instanceof RaftServer

@@ -48,7 +48,7 @@ final class MistakeSearch {
   Restore run() {
     contents.links().forEach(this::visit);
     contents.damaged().forEach((manifest, what) -> {
-      if (matches.isEmpty() || manifest.compareTo(matches.get(0).link().id()) < 0) {
+      if (matches.isEmpty() || manifest.compareTo(matches.getFirst().link().id()) < 0) {
         holes.add(what);
       }
     });
@@ -63,9 +63,10 @@ final class MistakeSearch {
     }
     if (!holes.isEmpty()) {
       throw new RefusedBackupException(
-          "%s, so an earlier such write may be missing. If there was none, %s", holes.get(0), ways);
+          "%s, so an earlier such write may be missing. If there was none, %s",
+          holes.getFirst(), ways);
     }
-    return pointBefore(matches.get(0));
+    return pointBefore(matches.getFirst());
   }
 
   private RefusedBackupException notFound() {

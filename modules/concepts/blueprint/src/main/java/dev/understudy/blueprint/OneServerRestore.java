@@ -14,7 +14,7 @@ final class OneServerRestore {
   static void run(Cluster cluster, BackupTarget vault) {
     List<String> names = cluster.members();
     Member member = names.size() == 1 && cluster.placement().isEmpty()
-        ? EngineAccess.member(cluster, names.get(0))
+        ? EngineAccess.member(cluster, names.getFirst())
         : null;
     if (member == null || !(member.node().verticle() instanceof ElectedReplica old)) {
       throw new IllegalStateException(

@@ -48,8 +48,8 @@ final class OwnStateStore implements ReplicatedStore {
       Request request = entry.request();
       if (request != null
           && request.client().equals(RESTORER)
-          && request.command() instanceof Command.Put put) {
-        return Optional.of(new MachineTypes(put.value(), put.key()));
+          && request.command() instanceof Command.Put(String key, String value)) {
+        return Optional.of(new MachineTypes(value, key));
       }
     }
     return Optional.empty();

@@ -210,12 +210,11 @@ final class RecordingStore implements ReplicatedStore {
   }
 
   private static String textOf(Record answer) {
-    if (answer instanceof Done done) {
-      return done.result() == null ? "" : RESULT + done.result();
-    }
-    return answer instanceof Rejected no
-        ? REFUSAL + no.reason()
-        : UNKNOWN + ((Forgotten) answer).reason();
+    return switch (answer) {
+      case Done done -> done.result() == null ? "" : RESULT + done.result();
+      case Rejected no -> REFUSAL + no.reason();
+      default -> UNKNOWN + ((Forgotten) answer).reason();
+    };
   }
 
   private static Record answerIn(String text, long sequence) {

@@ -50,11 +50,12 @@ record RestoredLog(Link link, long record, BackupContent content, List<Commit> c
   static RestoredLog read(Restore backup) {
     Disk disk = new ScratchDisk();
     Restored restored = Blocking.await(() -> backup.into(disk).recover(RestoredLog::advise));
-    List<Commit> journal = takeJournal(disk, restored.links().get(0).manifest().from());
+    List<Commit> journal =
+        takeJournal(disk, restored.links().getFirst().manifest().from());
     Clock unused = Clock.fixed(Instant.EPOCH, ZoneOffset.UTC); // the store is only read
     DurableStore base = Blocking.await(
         () -> DurableStore.open(disk, Options.defaults(), unused, restored.system()));
-    Link link = restored.links().get(restored.links().size() - 1);
+    Link link = restored.links().getLast();
     long record = restored.reached().lsn();
     BackupContent content = new BackupContent(record, base.content(), base.sessions());
     if (content.types().isPresent()) {

@@ -31,7 +31,7 @@ final class ScratchDisk implements Disk {
 
   @Override
   public DiskFile open(String name) {
-    return new ScratchFile(name, files.computeIfAbsent(name, absent -> new Content()));
+    return new ScratchFile(name, files.computeIfAbsent(name, _ -> new Content()));
   }
 
   @Override

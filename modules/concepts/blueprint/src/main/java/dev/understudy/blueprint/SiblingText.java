@@ -18,8 +18,8 @@ final class SiblingText {
     if (values.isEmpty()) {
       return null;
     }
-    if (values.size() == 1 && !values.get(0).startsWith(PREFIX)) {
-      return values.get(0);
+    if (values.size() == 1 && !values.getFirst().startsWith(PREFIX)) {
+      return values.getFirst();
     }
     return values.stream()
         .map(value -> value.replace("\\", "\\\\").replace("|", "\\|"))

@@ -48,7 +48,7 @@ final class GossipTimer {
       agreements.remove(peer);
       return;
     }
-    Agreement agreement = agreements.computeIfAbsent(peer, first -> new Agreement());
+    Agreement agreement = agreements.computeIfAbsent(peer, _ -> new Agreement());
     long gap = round - agreement.lastHeard;
     if (agreement.lastHeard >= 0 && gap > 0 && gap <= MAX_REPEAT_ROUNDS) {
       agreement.isUnconfirmed = true; // the peer has restarted, or the confirmation was lost

@@ -99,24 +99,22 @@ final class Values {
   }
 
   static List<?> partsOf(Object value) {
-    if (value instanceof Record) {
-      return FIELDS.get(value.getClass()).stream()
-          .map(field -> read(field, value))
-          .toList();
-    } else if (value instanceof Collection<?> elements) {
-      return new ArrayList<>(elements);
-    } else if (value instanceof Map<?, ?> map) {
-      return new ArrayList<>(map.entrySet());
-    } else if (value instanceof Map.Entry<?, ?> entry) {
-      return Arrays.asList(entry.getKey(), entry.getValue());
-    } else if (value instanceof Optional<?> optional) {
-      return optional.stream().toList();
-    } else if (value != null && value.getClass().isArray()) {
-      return IntStream.range(0, Array.getLength(value))
-          .mapToObj(i -> Array.get(value, i))
-          .toList();
-    }
-    return List.of();
+    return switch (value) {
+      case null -> List.of();
+      case Record _ ->
+        FIELDS.get(value.getClass()).stream().map(field -> read(field, value)).toList();
+      case Collection<?> elements -> new ArrayList<>(elements);
+      case Map<?, ?> map -> new ArrayList<>(map.entrySet());
+      case Map.Entry<?, ?> entry -> Arrays.asList(entry.getKey(), entry.getValue());
+      case Optional<?> optional -> optional.stream().toList();
+      default -> value.getClass().isArray() ? elementsOf(value) : List.of();
+    };
+  }
+
+  private static List<?> elementsOf(Object array) {
+    return IntStream.range(0, Array.getLength(array))
+        .mapToObj(i -> Array.get(array, i))
+        .toList();
   }
 
   private static Object read(Field field, Object record) {

@@ -42,11 +42,15 @@ public final class BullyNode extends Node {
 
   @Override
   protected Handlers handlers() {
-    return Handlers.of(BullyMessage.class)
-        .on(Election.class, this::onElection)
-        .on(Answer.class, this::onAnswer)
-        .on(Coordinator.class, (higher, message) -> follow(higher))
-        .on(Heartbeat.class, (higher, message) -> follow(higher));
+    return Handlers.of().on(BullyMessage.class, this::onMessage);
+  }
+
+  private void onMessage(String sender, BullyMessage message) {
+    switch (message) {
+      case Election _ -> onElection();
+      case Answer _ -> onAnswer();
+      case Coordinator _, Heartbeat _ -> follow(sender);
+    }
   }
 
   @Override
@@ -71,7 +75,7 @@ public final class BullyNode extends Node {
    * Takes the election over from a lower node, unless there is a coordinator that works. Otherwise
    * each late {@link Election} would start another election, with late messages of its own.
    */
-  private void onElection(String lower, Election message) {
+  private void onElection() {
     reply(new Answer());
     if (coordinator.equals(self())) {
       reply(new Coordinator());
@@ -81,7 +85,7 @@ public final class BullyNode extends Node {
   }
 
   /** Leaves the election to the higher node, but holds another one if that node fails too. */
-  private void onAnswer(String higher, Answer message) {
+  private void onAnswer() {
     if (coordinator.isEmpty()) {
       setTimer("election", timeout.multipliedBy(2), this::startElection);
     }
@@ -120,8 +124,8 @@ public final class BullyNode extends Node {
     }
   }
 
-  private void sendToLower(BullyMessage message) {
-    peers().stream().filter(peer -> !isHigher(peer)).forEach(peer -> send(peer, (Record) message));
+  private void sendToLower(Record message) {
+    peers().stream().filter(peer -> !isHigher(peer)).forEach(peer -> send(peer, message));
   }
 
   private boolean isHigher(String node) {

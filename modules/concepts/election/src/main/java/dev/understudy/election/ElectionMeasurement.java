@@ -45,7 +45,7 @@ public record ElectionMeasurement(
         throw new IllegalStateException("no node was elected within " + SETTLED.toSeconds()
             + " s: choose a timeout well above a round trip, and well below that time\n" + cluster);
       }
-      String leader = before.get(before.size() - 1).node();
+      String leader = before.getLast().node();
       Duration begin = cluster.now();
       long number = cluster.begin(fault.apply(leader));
       cluster.runFor(FAULT);

@@ -41,10 +41,15 @@ public class TermBullyNode extends Node {
 
   @Override
   protected Handlers handlers() {
-    return Handlers.of(TermMessage.class)
-        .on(Election.class, this::onElection)
-        .on(Answer.class, this::onAnswer)
-        .on(Coordinator.class, this::onCoordinator);
+    return Handlers.of().on(TermMessage.class, this::onMessage);
+  }
+
+  private void onMessage(String sender, TermMessage message) {
+    switch (message) {
+      case Election(long theirTerm) -> onElection(theirTerm);
+      case Answer() -> onAnswer();
+      case Coordinator(long theirTerm) -> onCoordinator(sender, theirTerm);
+    }
   }
 
   @Override
@@ -69,20 +74,20 @@ public class TermBullyNode extends Node {
   }
 
   /** Answers, but does not give up a coordinator because a lower node does not hear it. */
-  private void onElection(String lower, Election message) {
+  private void onElection(long theirTerm) {
     if (isListening) {
       return;
     }
     reply(new Answer());
-    if (message.term() > term) {
-      saveTerm(message.term());
+    if (theirTerm > term) {
+      saveTerm(theirTerm);
       startElection(); // the coordinator that this node knew is of an earlier term
     } else if (coordinator.equals(self())) {
       reply(new Coordinator(term));
     }
   }
 
-  private void onAnswer(String higher, Answer message) {
+  private void onAnswer() {
     if (coordinator.isEmpty()) {
       setTimer("election", timeout.multipliedBy(2), this::startElection);
     }
@@ -102,12 +107,12 @@ public class TermBullyNode extends Node {
   }
 
   /** Follows the coordinator of the latest term, and ignores those of earlier terms. */
-  private void onCoordinator(String sender, Coordinator message) {
-    if (message.term() < term) {
+  private void onCoordinator(String sender, long theirTerm) {
+    if (theirTerm < term) {
       return;
     }
-    if (message.term() > term) {
-      saveTerm(message.term());
+    if (theirTerm > term) {
+      saveTerm(theirTerm);
     }
     report("follower");
     coordinator = sender;

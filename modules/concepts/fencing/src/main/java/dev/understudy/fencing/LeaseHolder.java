@@ -84,12 +84,13 @@ public final class LeaseHolder extends Node {
   }
 
   private void onAnswer(Duration askedAt, Outcome<TokenMessage> outcome) {
-    if (renewal == null && outcome instanceof Outcome.Ok<TokenMessage> answer) {
-      if (answer.value() instanceof Acquired acquired) {
-        onAcquired(askedAt, acquired);
-      } else if (answer.value() instanceof Taken taken) {
-        setTimer("acquire", taken.remaining(), this::acquire);
-      }
+    if (renewal != null) {
+      return;
+    }
+    switch (outcome) {
+      case Outcome.Ok(Acquired acquired) -> onAcquired(askedAt, acquired);
+      case Outcome.Ok(Taken(Duration remaining)) -> setTimer("acquire", remaining, this::acquire);
+      default -> {} // the timer asks again
     }
   }
 

@@ -69,8 +69,7 @@ public final class RaftStepper implements AutoCloseable {
   /** Starts followers with empty logs. */
   public RaftStepper(String... names) {
     cluster.startEach(
-        name -> nodes.compute(name, (same, old) -> new SteppedNode(missing, () -> maxEntries)),
-        names);
+        name -> nodes.compute(name, (_, _) -> new SteppedNode(missing, () -> maxEntries)), names);
     for (String from : names) {
       List.of(names).stream().filter(to -> !to.equals(from)).forEach(to -> cluster.cut(from, to));
     }
@@ -247,8 +246,8 @@ public final class RaftStepper implements AutoCloseable {
         lastMessage = sent.id();
         if (sent.message() instanceof Done done) {
           acknowledged.add(toys.get((int) done.sequence() - 1));
-        } else {
-          inFlight.add(new Message(node, sent.to(), (Record) sent.message()));
+        } else if (sent.message() instanceof Record body) {
+          inFlight.add(new Message(node, sent.to(), body));
         }
       }
     }

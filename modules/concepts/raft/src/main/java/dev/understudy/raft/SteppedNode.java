@@ -42,7 +42,7 @@ final class SteppedNode extends RaftNode {
   }
 
   private void inTurn(Runnable action) {
-    begin(done -> action.run());
+    begin(_ -> action.run());
   }
 
   @Override

@@ -52,12 +52,10 @@ public record Configuration(List<String> voters, List<String> learners) {
     List<String> newVoters = new ArrayList<>(voters);
     List<String> newLearners = new ArrayList<>(learners);
     newLearners.remove(node);
-    if (change instanceof AddLearner) {
-      newLearners.add(node);
-    } else if (change instanceof Promote) {
-      newVoters.add(node);
-    } else {
-      newVoters.remove(node);
+    switch (change) {
+      case AddLearner _ -> newLearners.add(node);
+      case Promote _ -> newVoters.add(node);
+      default -> newVoters.remove(node);
     }
     return new Configuration(newVoters, newLearners);
   }

@@ -54,13 +54,13 @@ record Encoding<C, R>(
   private static <C, R> Encoding<C, R> of(Class<?> machine, Writer writer, boolean namesCommands) {
     if (machine == KeyValueMachine.class) {
       return (Encoding<C, R>)
-          new Encoding<Command, String>(view -> {}, same -> same, same -> same, same -> same);
+          new Encoding<Command, String>(_ -> {}, same -> same, same -> same, same -> same);
     }
     ValueCodec<C> commands = ValueCodec.ofArgument(machine, StateMachine.class, 0);
     ValueCodec<R> results = ValueCodec.ofArgument(machine, StateMachine.class, 1);
     String key = TypedKey.of(commands.form());
     return new Encoding<>(
-        namesCommands ? view -> view.decodeCommands(key, commands::decode) : view -> {},
+        namesCommands ? view -> view.decodeCommands(key, commands::decode) : _ -> {},
         command -> {
           String text = writer.write(CodecAccess.of(commands), command);
           if (!text.startsWith(Packed.MARK)) { // only the sender has the value

@@ -140,7 +140,7 @@ final class Exports {
   static Future<List<Piece>> fetch(Client client, String credential) {
     Promise<List<Piece>> done = Promise.promise();
     // Derived from a future of the client, so that the exceptions of its callbacks are seen.
-    return new Fetch(client, credential, done).next("").transform(first -> done.future());
+    return new Fetch(client, credential, done).next("").transform(_ -> done.future());
   }
 
   /** Starts over if the leader changes. */

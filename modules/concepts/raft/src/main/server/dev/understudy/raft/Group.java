@@ -59,14 +59,14 @@ final class Group {
     var options = OPTIONS.withFounders(names.subList(0, founders));
     cluster.listen(this::hear);
     cluster.startEach(
-        name -> nodes.compute(name, (same, old) -> new RaftServer(new Tickets(), options)),
+        name -> nodes.compute(name, (_, _) -> new RaftServer(new Tickets(), options)),
         names.toArray(String[]::new));
   }
 
   private void hear(TraceEvent event) {
     if (event instanceof TraceEvent.RoleChanged change && change.role().equals("leader")) {
       sometimes.saw("leaders");
-      String first = leaders.computeIfAbsent(change.epoch(), term -> change.node());
+      String first = leaders.computeIfAbsent(change.epoch(), _ -> change.node());
       unless(first.equals(change.node()), ONE_LEADER, first + " and " + change.node() + " lead");
     } else if (event instanceof TraceEvent.Noted noted) {
       sometimes.saw("snapshots installed", ServerNote.INSTALLS.is(noted.remark()) ? 1 : 0);
@@ -135,7 +135,7 @@ final class Group {
       if (cluster.isRunning(name) && node.commitIndex > 0 && !node.voters.equals(List.of(name))) {
         Object state = List.of(
             node.position(), node.data(), node.sessions.table(), node.membership.committed());
-        Object first = states.computeIfAbsent(node.commitIndex, index -> state);
+        Object first = states.computeIfAbsent(node.commitIndex, _ -> state);
         unless(first.equals(state), AGREE, () -> name + " has " + state + ", another " + first);
       }
     });
@@ -148,8 +148,8 @@ final class Group {
   }
 
   String leader() {
-    await(() -> leading().size() == 1 && nodes.get(leading().get(0)).hasCommittedInTerm());
-    return leading().get(0);
+    await(() -> leading().size() == 1 && nodes.get(leading().getFirst()).hasCommittedInTerm());
+    return leading().getFirst();
   }
 
   Configuration members() {

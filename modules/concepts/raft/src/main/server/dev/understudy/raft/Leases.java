@@ -34,7 +34,7 @@ final class Leases {
           NO_STORE + "it keeps at most " + MAX_KEYS + " leases of " + MAX_LENGTH + " characters");
     }
     if (Objects.equals(found, change.expected())) {
-      values.compute(change.key(), (key, old) -> change.value());
+      values.compute(change.key(), (_, _) -> change.value());
     }
     return Answer.done(found);
   }

@@ -65,7 +65,7 @@ final class LogLimit {
 
   /** Why leases are refused too. Their renewals are few, so they go on while the heap has room. */
   Optional<String> causeForLeases() {
-    return cause().filter(any -> raft.snapshots.appliedBytes() >= shareOfHeap() / 2 * 3);
+    return cause().filter(_ -> raft.snapshots.appliedBytes() >= shareOfHeap() / 2 * 3);
   }
 
   /** A refusal is an entry too, so clients that keep trying would fill the heap. */

@@ -158,7 +158,7 @@ final class Membership {
     if (!(change instanceof Remove)) {
       return false;
     }
-    Duration askedAt = removalsAskedAt.computeIfAbsent(request, first -> raft.host.now());
+    Duration askedAt = removalsAskedAt.computeIfAbsent(request, _ -> raft.host.now());
     List<String> voters = latest().after(change).voters();
     long alive = voters.stream()
         .filter(voter -> voter.equals(raft.self()) || raft.followers.wasHeardAfter(askedAt, voter))

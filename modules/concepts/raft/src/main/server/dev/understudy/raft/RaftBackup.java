@@ -150,10 +150,10 @@ public final class RaftBackup {
   }
 
   private static RaftBackup ofExport(List<Piece> pieces) {
-    if (!pieces.get(0).text().startsWith(TAIL)) {
+    if (!pieces.getFirst().text().startsWith(TAIL)) {
       return ofSnapshot(pieces);
     }
-    int end = 1 + Integer.parseInt(pieces.get(0).text().substring(TAIL.length()));
+    int end = 1 + Integer.parseInt(pieces.getFirst().text().substring(TAIL.length()));
     List<Piece> old = pieces.subList(1, end);
     Tail tail = ValueCodec.of(Tail.class)
         .decodeParts(pieces.stream().skip(end).map(Piece::text).toList());
@@ -188,7 +188,7 @@ public final class RaftBackup {
 
   /** The term of that entry. Of two members' backups, prefer the later term, then the higher index. */
   public long lastTerm() {
-    return entries.isEmpty() ? base().epoch() : entries.get(entries.size() - 1).term();
+    return entries.isEmpty() ? base().epoch() : entries.getLast().term();
   }
 
   /**
@@ -315,10 +315,10 @@ public final class RaftBackup {
     } catch (IOException failed) {
       throw new UncheckedIOException("cannot read the backup " + file + ": " + failed, failed);
     }
-    if (lines.size() < 2 || !lines.remove(lines.size() - 1).equals(sealOf(lines))) {
+    if (lines.size() < 2 || !lines.removeLast().equals(sealOf(lines))) {
       throw new IllegalArgumentException(damage);
     }
-    Head head = decode(lines.subList(0, 1), Head.class).get(0);
+    Head head = decode(lines.subList(0, 1), Head.class).getFirst();
     return new RaftBackup(
         head,
         decode(lines.subList(1, 1 + head.pieces()), Piece.class),

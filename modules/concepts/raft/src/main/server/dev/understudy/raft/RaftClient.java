@@ -91,21 +91,22 @@ public final class RaftClient<C, R> {
   }
 
   private static String valueOf(Outcome<String> outcome, ClassLoader classes) {
-    if (outcome instanceof Outcome.Fail<String> fail) {
-      String reason = fail.reason();
-      Answer answer = ApplyFailure.corrected(Answer.refused(reason), classes);
-      if (answer.kind() != Answer.Kind.REFUSED) {
-        throw new OutcomeUnknownException(answer.text());
-      }
-      throw ApplyFailure.thrownIn(reason)
-          .<RefusedException>map(thrown -> new MachineRefusedException(thrown, classes))
-          .orElseGet(() -> fail.cause() == Cause.OVERLOADED
-              ? new OverloadedException(reason)
-              : new RefusedException(reason));
+    return switch (outcome) {
+      case Outcome.Ok(String value) -> value;
+      case Outcome.Fail(Cause cause, String reason) -> throw failure(cause, reason, classes);
+      case Outcome.Unknown<String> unknown -> throw new OutcomeUnknownException(unknown.reason());
+    };
+  }
+
+  private static RuntimeException failure(Cause cause, String reason, ClassLoader classes) {
+    Answer answer = ApplyFailure.corrected(Answer.refused(reason), classes);
+    if (answer.kind() != Answer.Kind.REFUSED) {
+      return new OutcomeUnknownException(answer.text());
     }
-    if (outcome instanceof Outcome.Unknown<String> unknown) {
-      throw new OutcomeUnknownException(unknown.reason());
-    }
-    return ((Outcome.Ok<String>) outcome).value();
+    return ApplyFailure.thrownIn(reason)
+        .<RefusedException>map(thrown -> new MachineRefusedException(thrown, classes))
+        .orElseGet(() -> cause == Cause.OVERLOADED
+            ? new OverloadedException(reason)
+            : new RefusedException(reason));
   }
 }

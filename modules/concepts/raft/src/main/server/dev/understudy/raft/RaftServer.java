@@ -220,18 +220,24 @@ public final class RaftServer extends RaftNode {
             ? ofNode
             : longResults.addTo(ofNode).replace(Request.class, this::onRequest))
         .membersOnly(RaftMessage.class, ServerMessage.class, Snapshots.Compacting.class)
-        .on(ConnectionRefused.class, (member, hint) -> vacancy.onConnectionRefused(member))
-        .on(InstallSnapshot.class, this::onInstallSnapshot)
-        .on(InstallSnapshotReply.class, catchUp::onReply)
-        .on(Snapshots.Compacting.class, (member, hint) -> snapshots.onCompacting())
-        .on(TimeoutNow.class, transfer::onTimeoutNow)
-        .on(Confirm.class, reads::onConfirm)
-        .on(ConfirmReply.class, reads::onReply)
-        .on(Release.class, releases::onRelease)
-        .on(ReleaseReply.class, releases::onReply)
-        .on(Digest.class, digests::onDigest)
-        .on(Join.class, admission::onJoin)
-        .on(Welcome.class, admission::onWelcome);
+        .on(ConnectionRefused.class, (member, _) -> vacancy.onConnectionRefused(member))
+        .on(Snapshots.Compacting.class, (_, _) -> snapshots.onCompacting())
+        .on(ServerMessage.class, this::onServerMessage);
+  }
+
+  private void onServerMessage(String sender, ServerMessage message) {
+    switch (message) {
+      case InstallSnapshot request -> onInstallSnapshot(sender, request);
+      case InstallSnapshotReply reply -> catchUp.onReply(sender, reply);
+      case TimeoutNow order -> transfer.onTimeoutNow(sender, order);
+      case Confirm request -> reads.onConfirm(sender, request);
+      case ConfirmReply reply -> reads.onReply(sender, reply);
+      case Release release -> releases.onRelease(sender, release);
+      case ReleaseReply reply -> releases.onReply(sender, reply);
+      case Digest digest -> digests.onDigest(sender, digest);
+      case Join join -> admission.onJoin(sender, join);
+      case Welcome welcome -> admission.onWelcome(sender, welcome);
+    }
   }
 
   @Override

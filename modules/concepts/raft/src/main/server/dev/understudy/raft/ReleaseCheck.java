@@ -178,22 +178,21 @@ final class ReleaseCheck {
 
   /** The releases of the line that lead to this one, which is its last or follows it. */
   private static List<Forms> before(List<Forms> line, Forms release) {
-    boolean isLast = !line.isEmpty() && line.get(line.size() - 1).equals(release);
+    boolean isLast = !line.isEmpty() && line.getLast().equals(release);
     return line.subList(0, line.size() - (isLast ? 1 : 0));
   }
 
   private boolean isRollback(List<Forms> line, Forms release) {
     List<Forms> before = before(line, release);
     List<Forms> known = raft.releases.latest().known();
-    return before.contains(release)
-        && known.indexOf(release) < known.indexOf(before.get(before.size() - 1));
+    return before.contains(release) && known.indexOf(release) < known.indexOf(before.getLast());
   }
 
   /** The doubts that stand for this release. In a rollback they are those of the newer one. */
   private List<String> open(List<Forms> line, Forms release) {
     List<Forms> before = before(line, release);
     return isRollback(line, release)
-        ? between(release, before.get(before.size() - 1)).find()
+        ? between(release, before.getLast()).find()
         : after(before, release);
   }
 
@@ -205,7 +204,7 @@ final class ReleaseCheck {
     if (line.isEmpty()) {
       return List.of();
     }
-    Forms previous = line.get(line.size() - 1);
+    Forms previous = line.getLast();
     List<String> doubts = new ArrayList<>(between(previous, release).find());
     Forms base = line.stream()
         .filter(earlier -> !between(earlier, release).hasSameTypes())

@@ -53,7 +53,7 @@ record ReleaseTable(
     return new ReleaseTable(
         members,
         all.stream().flatMap(List::stream).distinct().toList(),
-        IntStream.range(0, all.isEmpty() ? 0 : all.get(0).size()).boxed().toList(),
+        IntStream.range(0, all.isEmpty() ? 0 : all.getFirst().size()).boxed().toList(),
         new TreeMap<>(),
         0);
   }
@@ -64,9 +64,7 @@ record ReleaseTable(
 
   /** The last release that all voters have run. */
   Optional<Forms> last() {
-    return settled.isEmpty()
-        ? Optional.empty()
-        : Optional.of(known.get(settled.get(settled.size() - 1)));
+    return settled.isEmpty() ? Optional.empty() : Optional.of(known.get(settled.getLast()));
   }
 
   /** True if this member has said that it runs this release. */
@@ -85,15 +83,15 @@ record ReleaseTable(
         voters.stream().map(voter -> said.get(voter).last()).distinct().toList();
     List<Forms> all = Stream.concat(known.stream(), running.stream()).distinct().toList();
     List<Integer> line = new ArrayList<>(settled);
-    if (running.size() == 1 && !last().equals(Optional.of(running.get(0)))) {
-      line.add(all.indexOf(running.get(0)));
+    if (running.size() == 1 && !last().equals(Optional.of(running.getFirst()))) {
+      line.add(all.indexOf(running.getFirst()));
     }
     List<Integer> numbered = voters.stream()
         .map(voter -> saidNumbers.getOrDefault(voter, 0))
         .distinct()
         .toList();
     boolean isSettled = running.size() == 1 && numbered.size() == 1;
-    return new ReleaseTable(said, all, line, saidNumbers, isSettled ? numbered.get(0) : number);
+    return new ReleaseTable(said, all, line, saidNumbers, isSettled ? numbered.getFirst() : number);
   }
 
   /** For a new cluster, which has the data of this one. */

@@ -37,7 +37,7 @@ final class Releases {
   /** What a member runs. Release 1.0.0 of this library put what it had run before in front. */
   record History(List<Forms> releases) {
     Forms last() {
-      return releases.get(releases.size() - 1);
+      return releases.getLast();
     }
   }
 
@@ -80,7 +80,7 @@ final class Releases {
     String forms = HISTORIES.encode(own);
     announcement =
         number == 0 ? forms : new JsonObject(forms).put(NUMBER, number).encode();
-    presumed = saved.orElse(own).releases().get(0);
+    presumed = saved.orElse(own).releases().getFirst();
     committed = ReleaseTable.of(new TreeMap<>(), saved.stream().toList());
     readLog(raft.log.start());
   }
@@ -171,10 +171,10 @@ final class Releases {
 
   /** Reads the pieces of a snapshot that follow the header, and returns how many are its own. */
   int restore(List<String> pieces, long index) {
-    if (!pieces.get(0).startsWith(PIECE)) {
+    if (!pieces.getFirst().startsWith(PIECE)) {
       return 0;
     }
-    String table = pieces.get(0).substring(PIECE.length());
+    String table = pieces.getFirst().substring(PIECE.length());
     JsonObject fields = new JsonObject(table);
     if (fields.getLong(LATER_INDEX, 0L) > latestIndex) {
       follow(ReleaseTable.decode(fields.getString(LATER)), fields.getLong(LATER_INDEX));

@@ -119,7 +119,7 @@ public record ServerSubject(boolean losesDisks) implements Subject {
       if (!losesDisks || !repair.isComplete() || group.leading().isEmpty()) {
         return !losesDisks;
       }
-      List<String> voters = group.nodes.get(group.leading().get(0)).voters;
+      List<String> voters = group.nodes.get(group.leading().getFirst()).voters;
       for (String node : nodes) {
         if (!voters.contains(node) || group.nodes.get(node).status().isJoining()) {
           RaftAdmin admin = group.admin("olga");
@@ -131,7 +131,7 @@ public record ServerSubject(boolean losesDisks) implements Subject {
     }
 
     private Future<?> count(Future<?> change) {
-      return change.onSuccess(done -> sometimes.saw("voters changed"));
+      return change.onSuccess(_ -> sometimes.saw("voters changed"));
     }
 
     private boolean isIdle(String client) {

@@ -310,7 +310,7 @@ final class Snapshots {
   }
 
   static Header header(List<Piece> pieces) {
-    return Captures.HEADERS.decode(pieces.get(0).text());
+    return Captures.HEADERS.decode(pieces.getFirst().text());
   }
 
   void keepInitialState() {

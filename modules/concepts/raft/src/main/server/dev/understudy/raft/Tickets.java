@@ -22,7 +22,10 @@ final class Tickets implements StateMachine<Tickets.Order, Tickets.Ticket, Map<S
 
   @Override
   public Ticket apply(Order order) {
-    long own = order instanceof Take take ? held.merge(take.customer(), 1L, Long::sum) : 0;
+    long own = switch (order) {
+      case Take(String customer) -> held.merge(customer, 1L, Long::sum);
+      case Peek() -> 0;
+    };
     return new Ticket(held.values().stream().mapToLong(Long::longValue).sum(), own);
   }
 

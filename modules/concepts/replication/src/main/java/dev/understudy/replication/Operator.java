@@ -97,8 +97,8 @@ public class Operator extends Node {
   @Override
   protected Handlers handlers() {
     return Handlers.of(Switched.class, NotSwitched.class)
-        .on(Switched.class, (from, switched) -> change.onSwitched(switched.order()))
-        .on(NotSwitched.class, (from, answer) -> change.onNotSwitched(answer))
+        .on(Switched.class, (_, switched) -> change.onSwitched(switched.order()))
+        .on(NotSwitched.class, (_, answer) -> change.onNotSwitched(answer))
         .answers(Standing.class, Promoted.class);
   }
 
@@ -122,8 +122,8 @@ public class Operator extends Node {
   }
 
   private void onAnswer(String member, Outcome<Standing> outcome) {
-    if (outcome instanceof Outcome.Ok<Standing> ok) {
-      answers.put(member, ok.value());
+    if (outcome instanceof Outcome.Ok(Standing standing)) {
+      answers.put(member, standing);
     }
     if (--pending == 0) {
       choose();

@@ -2,9 +2,6 @@ package dev.understudy.activeactive.scenario;
 
 import dev.understudy.activeactive.ActiveActiveMessage;
 import dev.understudy.activeactive.ActiveActiveMessage.Read;
-import dev.understudy.activeactive.ActiveActiveMessage.Refused;
-import dev.understudy.activeactive.ActiveActiveMessage.Sync;
-import dev.understudy.activeactive.ActiveActiveMessage.Update;
 import dev.understudy.activeactive.ActiveActiveMessage.Values;
 import dev.understudy.activeactive.ActiveActiveMessage.Write;
 import dev.understudy.cluster.Handlers;
@@ -89,8 +86,7 @@ public final class Shopper extends Node {
   /** If the answer has no values, the request was refused or its outcome is unknown. */
   private void ask(String node, Record request, Promise<Boolean> promise, Consumer<Values> then) {
     ask(node, request, TIMEOUT, ActiveActiveMessage.class, answer -> {
-      if (answer instanceof Outcome.Ok<ActiveActiveMessage> ok
-          && ok.value() instanceof Values values) {
+      if (answer instanceof Outcome.Ok(Values values)) {
         then.accept(values);
       } else {
         promise.complete(false);
@@ -100,8 +96,7 @@ public final class Shopper extends Node {
 
   @Override
   protected Handlers handlers() {
-    return Handlers.of(ActiveActiveMessage.class)
-        .answers(Read.class, Write.class, Values.class, Refused.class, Sync.class, Update.class);
+    return Handlers.of().answers(ActiveActiveMessage.class);
   }
 
   @Override

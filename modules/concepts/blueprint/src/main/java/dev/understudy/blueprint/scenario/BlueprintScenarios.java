@@ -75,7 +75,7 @@ public final class BlueprintScenarios {
         cluster.waitFor(() -> leaders.addAll(cluster.leaders()), LIMIT),
         promise,
         "nobody leads after " + LIMIT.toSeconds() + " s");
-    return leaders.get(0);
+    return leaders.getFirst();
   }
 
   /** Repeats a call that has timed out: on a stalled machine, the client's deadline passes first. */

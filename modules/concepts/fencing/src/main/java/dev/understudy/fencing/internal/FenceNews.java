@@ -4,7 +4,11 @@ import dev.understudy.cluster.live.NodeSummary.Duty;
 import dev.understudy.cluster.live.Notice;
 import dev.understudy.cluster.live.Notice.Kind;
 import dev.understudy.cluster.trace.TraceEvent;
+import dev.understudy.cluster.trace.TraceEvent.Delivered;
+import dev.understudy.cluster.trace.TraceEvent.FaultBegan;
 import dev.understudy.cluster.trace.TraceEvent.FaultKind;
+import dev.understudy.cluster.trace.TraceEvent.Sent;
+import dev.understudy.cluster.trace.TraceEvent.Started;
 import dev.understudy.fencing.LeaseMessage.Granted;
 import dev.understudy.fencing.StorageMessage.Refused;
 import dev.understudy.fencing.StorageMessage.Write;
@@ -55,22 +59,24 @@ public final class FenceNews {
 
   /** Reads the next event. */
   public void onEvent(TraceEvent event, Consumer<Notice> picture) {
-    if (event instanceof TraceEvent.Delivered e && e.message() instanceof Write write) {
-      Deque<Write> writes = unanswered(e.from(), e.to());
-      writes.add(write);
-      if (writes.size() > MAX_UNANSWERED) {
-        writes.remove();
-      }
-    } else if (event instanceof TraceEvent.Sent e) {
-      onSent(e, picture);
-    } else if (event instanceof TraceEvent.FaultBegan e && e.kind() == FaultKind.DISK) {
-      highestEpochs.remove(e.where());
-    } else if (event instanceof TraceEvent.Started e) {
-      unanswered.keySet().removeIf(link -> link.storage().equals(e.node()));
+    switch (event) {
+      case Delivered e when e.message() instanceof Write write -> onWrite(e.from(), e.to(), write);
+      case Sent e -> onSent(e, picture);
+      case FaultBegan e when e.kind() == FaultKind.DISK -> highestEpochs.remove(e.where());
+      case Started e -> unanswered.keySet().removeIf(link -> link.storage().equals(e.node()));
+      default -> {}
     }
   }
 
-  private void onSent(TraceEvent.Sent sent, Consumer<Notice> picture) {
+  private void onWrite(String writer, String storage, Write write) {
+    Deque<Write> writes = unanswered(writer, storage);
+    writes.add(write);
+    if (writes.size() > MAX_UNANSWERED) {
+      writes.remove();
+    }
+  }
+
+  private void onSent(Sent sent, Consumer<Notice> picture) {
     long at = sent.atNanos();
     String fence = sent.from();
     String member = sent.to();
@@ -118,6 +124,6 @@ public final class FenceNews {
   }
 
   private Deque<Write> unanswered(String writer, String storage) {
-    return unanswered.computeIfAbsent(new Link(writer, storage), link -> new ArrayDeque<>());
+    return unanswered.computeIfAbsent(new Link(writer, storage), _ -> new ArrayDeque<>());
   }
 }

@@ -6,7 +6,6 @@ import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Scenario.Verdict;
 import dev.understudy.raft.RaftMessage;
 import dev.understudy.raft.RaftMessage.AppendEntries;
-import dev.understudy.raft.RaftMessage.AppendEntriesReply;
 import dev.understudy.raft.RaftMessage.Entry;
 import dev.understudy.raft.RaftNode;
 import io.vertx.core.Future;
@@ -37,14 +36,7 @@ final class FigureSeven {
 
     @Override
     protected Handlers handlers() {
-      return Handlers.of(RaftMessage.class)
-          .on(AppendEntriesReply.class, (from, reply) -> {})
-          .answers(
-              RaftMessage.PreVote.class,
-              RaftMessage.PreVoteReply.class,
-              RaftMessage.RequestVote.class,
-              RaftMessage.RequestVoteReply.class,
-              AppendEntries.class);
+      return Handlers.of().answers(RaftMessage.class);
     }
 
     Future<Void> write(Row row) {
@@ -91,7 +83,7 @@ final class FigureSeven {
       }
       changes.add(row.letter() + " -" + (row.terms().length() - kept) + " +" + (log.size() - kept));
     }
-    boolean isKept = terms(log).startsWith(ROWS.get(0).terms());
+    boolean isKept = terms(log).startsWith(ROWS.getFirst().terms());
     return new Verdict(
         isKept,
         "all logs are " + terms(log) + "; entries removed and added: "

@@ -105,7 +105,7 @@ public final class RaftScenarios {
   static String leader(Cluster cluster, List<String> nodes) {
     List<String> leaders =
         nodes.stream().map(node -> state(cluster, node).leader()).distinct().toList();
-    return leaders.size() == 1 ? leaders.get(0) : "";
+    return leaders.size() == 1 ? leaders.getFirst() : "";
   }
 
   static State state(Cluster cluster, String node) {
