@@ -54,6 +54,6 @@ class WarmUpTrial {
         answers.contains(new WarmUp.Toy(toy)),
         "the shelf shows its toy",
         "alice gave it the " + toy + ", looked, and got "
-            + (answers.isEmpty() ? "no answer" : answers.get(0)));
+            + (answers.isEmpty() ? "no answer" : answers.getFirst()));
   }
 }

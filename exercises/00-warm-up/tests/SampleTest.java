@@ -23,7 +23,7 @@ class SampleTest {
   /** A property, for jqwik: it chooses the inputs, and shrinks one that fails. */
   @Property(tries = 50)
   void theLastToySurvives(@ForAll @Size(min = 1, max = 5) List<@AlphaChars String> toys) {
-    String last = toys.get(toys.size() - 1);
+    String last = toys.getLast();
     assertEquals(List.of(new WarmUp.Toy(last)), answersAfterCrash(toys));
   }
 

@@ -94,7 +94,7 @@ public final class RetrySafely {
 
     /** The only member of the cluster. */
     private String store() {
-      return peers().get(0);
+      return peers().getFirst();
     }
 
     @Override

@@ -120,7 +120,7 @@ final class VerifiedRestore {
     boolean isUnfinished = disk.exists(MARKER) && !disk.exists(DurableStore.SYSTEM_FILE);
     if (!disk.list().isEmpty() && !isUnfinished) {
       throw new RefusedBackupException(
-          "there is %s: choose an empty disk", disk.list().get(0));
+          "there is %s: choose an empty disk", disk.list().getFirst());
     }
   }
 

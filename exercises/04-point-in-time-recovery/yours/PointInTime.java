@@ -39,12 +39,12 @@ final class PointInTime {
     // The snapshot of its chain has no later commit, and no other link has a commit up to
     // this time that the chain lacks. Without such a link, throw a RefusedBackupException.
     // See start() and end().
-    return archive.links().get(0);
+    return archive.links().getFirst();
   }
 
   /** Loads the snapshot of a chain, and applies those of its commits for which isIn is true. */
   private Restored replay(List<Link> chain, Predicate<Numbered> isIn) {
-    Link full = chain.get(0);
+    Link full = chain.getFirst();
     KeyValueStore store = KeyValueStore.of(archive.snapshot(full));
     long lsn = full.manifest().from().lsn();
     // The store gets the commit().command() of each such commit exactly once, in order, and
@@ -63,7 +63,7 @@ final class PointInTime {
 
   /** The position of the snapshot in this link's chain, which contains all commits up to there. */
   private Point start(Link link) {
-    return archive.chain(link).get(0).manifest().from();
+    return archive.chain(link).getFirst().manifest().from();
   }
 
   /** The last commit of a link. */
@@ -76,7 +76,7 @@ final class PointInTime {
   }
 
   private static boolean deletes(Numbered numbered, String key) {
-    return numbered.commit().command() instanceof Command.Delete delete
-        && delete.key().equals(key);
+    return numbered.commit().command() instanceof Command.Delete(String deleted)
+        && deleted.equals(key);
   }
 }

@@ -185,7 +185,7 @@ public class LogShipping extends Node {
   private String leader() {
     List<String> members = new ArrayList<>(peers());
     members.add(self());
-    return members.stream().sorted().toList().get(0);
+    return members.stream().sorted().toList().getFirst();
   }
 
   Follower follower(String name) {

@@ -165,11 +165,11 @@ public class QuorumReadsAndWrites implements Coordination {
     task.round = round;
     for (String owner : host.owners(task.key())) {
       host.question(owner, question, PATIENCE, type, outcome -> {
-        if (task.round.equals(round) && outcome instanceof Outcome.Ok<A> ok) {
-          if (promised(ok.value()).compareTo(task.ballot) > 0) {
-            retreat(task, promised(ok.value()));
+        if (task.round.equals(round) && outcome instanceof Outcome.Ok(A answer)) {
+          if (promised(answer).compareTo(task.ballot) > 0) {
+            retreat(task, promised(answer));
           } else {
-            answers.put(owner, ok.value());
+            answers.put(owner, answer);
             then.accept(List.copyOf(answers.values()));
           }
         }
@@ -179,10 +179,11 @@ public class QuorumReadsAndWrites implements Coordination {
 
   /** The latest attempt at this write that the owner knows of, if the answer contains it. */
   private static Ballot promised(Record answer) {
-    if (answer instanceof Standing standing) {
-      return standing.promised();
-    }
-    return answer instanceof Consent consent ? consent.promised() : Ballot.NONE;
+    return switch (answer) {
+      case Standing standing -> standing.promised();
+      case Consent consent -> consent.promised();
+      default -> Ballot.NONE;
+    };
   }
 
   /** Another coordinator works on the same write. Lets it finish, and then starts again. */
@@ -199,8 +200,8 @@ public class QuorumReadsAndWrites implements Coordination {
 
   /** The copy that a command creates. A delete creates a tombstone, which has a date. */
   private Copy copyOf(Command command, Version version) {
-    return command instanceof Command.Put put
-        ? new Copy(put.key(), put.value(), version, 0)
+    return command instanceof Command.Put(String key, String value)
+        ? new Copy(key, value, version, 0)
         : new Copy(command.key(), null, version, host.dateMillis());
   }
 

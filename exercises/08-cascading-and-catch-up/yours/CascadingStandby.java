@@ -114,14 +114,19 @@ public class CascadingStandby extends Node {
 
   @Override
   protected Handlers handlers() {
-    return Handlers.of(StandbyMessage.class)
-        .on(Subscribe.class, this::onSubscribe)
-        .on(Fed.class, this::onFed)
-        .on(Unsubscribe.class, (name, ends) -> downstreams.remove(name))
-        .on(Feed.class, this::onFeedOfAnybody)
-        .on(Refused.class, this::onRefused)
-        .answers(LabelWanted.class, LabelTold.class)
-        .answers(Offer.class, Wanted.class, Handed.class, Differs.class); // about snapshots
+    return Handlers.of().on(StandbyMessage.class, this::onMessage);
+  }
+
+  private void onMessage(String sender, StandbyMessage message) {
+    switch (message) {
+      case Subscribe request -> onSubscribe(sender, request);
+      case Fed fed -> onFed(sender, fed);
+      case Unsubscribe _ -> downstreams.remove(sender);
+      case Feed feed -> onFeedOfAnybody(sender, feed);
+      case Refused refusal -> onRefused(sender, refusal);
+      case LabelWanted _, LabelTold _ -> {}
+      case Offer _, Wanted _, Handed _, Differs _ -> {} // about snapshots
+    }
   }
 
   @Override
@@ -153,7 +158,7 @@ public class CascadingStandby extends Node {
 
   /** Begins to feed a node that has our log up to this index. */
   private void feedFrom(String name, long index) {
-    Downstream downstream = downstreams.computeIfAbsent(name, any -> new Downstream());
+    Downstream downstream = downstreams.computeIfAbsent(name, _ -> new Downstream());
     downstream.silentBeats = 0;
     downstream.sent = (int) index;
     feed(name, downstream); // tells it that it is fed

@@ -83,10 +83,15 @@ public class BullyElection extends Node {
 
   @Override
   protected Handlers handlers() {
-    return Handlers.of(TermMessage.class)
-        .on(Election.class, this::onElection)
-        .on(Answer.class, this::onAnswer)
-        .on(Coordinator.class, this::onCoordinator);
+    return Handlers.of().on(TermMessage.class, this::onMessage);
+  }
+
+  private void onMessage(String sender, TermMessage message) {
+    switch (message) {
+      case Election election -> onElection(sender, election);
+      case Answer answer -> onAnswer(sender, answer);
+      case Coordinator news -> onCoordinator(sender, news);
+    }
   }
 
   /** Tells diagrams and the playground when this node steps down or follows another. */

@@ -58,14 +58,18 @@ public class RaftElection extends Node {
 
   @Override
   protected Handlers handlers() {
-    return Handlers.of(RaftMessage.class)
-        .on(Request.class, this::onRequest)
-        .on(PreVote.class, this::onPreVote)
-        .on(PreVoteReply.class, this::onPreVoteReply)
-        .on(RequestVote.class, this::onRequestVote)
-        .on(RequestVoteReply.class, this::onRequestVoteReply)
-        .on(AppendEntries.class, this::onAppendEntries)
-        .on(AppendEntriesReply.class, this::onAppendEntriesReply);
+    return Handlers.of().on(Request.class, this::onRequest).on(RaftMessage.class, this::onMessage);
+  }
+
+  private void onMessage(String sender, RaftMessage message) {
+    switch (message) {
+      case PreVote request -> onPreVote(sender, request);
+      case PreVoteReply reply -> onPreVoteReply(sender, reply);
+      case RequestVote request -> onRequestVote(sender, request);
+      case RequestVoteReply reply -> onRequestVoteReply(sender, reply);
+      case AppendEntries request -> onAppendEntries(sender, request);
+      case AppendEntriesReply reply -> onAppendEntriesReply(sender, reply);
+    }
   }
 
   @Override

@@ -34,7 +34,7 @@ public final class VersionVectors {
    */
   static Write add(String item, String key, Values found) {
     // This adds the item to the first cart that was found, and ignores the others.
-    String cart = found.values().isEmpty() ? "" : found.values().get(0) + " ";
+    String cart = found.values().isEmpty() ? "" : found.values().getFirst() + " ";
     return new Write(key, cart + item, Context.NONE);
   }
 
@@ -49,12 +49,17 @@ public final class VersionVectors {
 
     @Override
     protected Handlers handlers() {
-      return Handlers.of(ActiveActiveMessage.class)
-          .on(Read.class, (client, read) -> reply(values(read.key())))
-          .on(Write.class, this::onWrite)
-          .on(Sync.class, this::onSync)
-          .on(Update.class, this::onUpdate)
-          .answers(Values.class, Refused.class);
+      return Handlers.of().on(ActiveActiveMessage.class, this::onMessage);
+    }
+
+    private void onMessage(String sender, ActiveActiveMessage message) {
+      switch (message) {
+        case Read(String key) -> reply(values(key));
+        case Write write -> onWrite(sender, write);
+        case Sync sync -> onSync(sender, sync);
+        case Update update -> onUpdate(sender, update);
+        case Values _, Refused _ -> {} // answers, which only clients get
+      }
     }
 
     @Override

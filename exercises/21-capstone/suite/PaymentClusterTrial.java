@@ -20,6 +20,6 @@ class PaymentClusterTrial extends PaymentClusterSuite {
 
   @Override
   protected void tell(String report) {
-    System.out.println(report);
+    IO.println(report);
   }
 }

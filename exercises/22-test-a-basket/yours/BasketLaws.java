@@ -33,7 +33,7 @@ class BasketLaws {
   /** A property, for jqwik: it tries many histories, and shrinks one that fails. */
   @Property(tries = 100)
   void mergingAnEmptyBasketChangesNothing(@ForAll("histories") List<BasketStep> steps) {
-    ToyBasket basket = BasketStep.play(steps).get(0);
+    ToyBasket basket = BasketStep.play(steps).getFirst();
     assertEquals(basket, basket.merge(ToyBasket.empty()));
   }
 

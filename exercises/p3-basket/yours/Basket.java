@@ -11,10 +11,15 @@ import dev.understudy.projects.basket.BasketMessage.Remove;
 public class Basket extends Node {
   @Override
   protected Handlers handlers() {
-    return Handlers.of(BasketMessage.class)
-        .on(Add.class, (shopper, add) -> {})
-        .on(Remove.class, (shopper, remove) -> {})
-        .on(Look.class, (shopper, look) -> {})
-        .answers(Done.class, Items.class);
+    return Handlers.of().on(BasketMessage.class, this::onRequest);
+  }
+
+  private void onRequest(String shopper, BasketMessage message) {
+    switch (message) {
+      case Add add -> {}
+      case Remove remove -> {}
+      case Look look -> {}
+      case Done _, Items _ -> {} // answers, which only shoppers get
+    }
   }
 }

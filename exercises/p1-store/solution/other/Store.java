@@ -108,13 +108,10 @@ public final class Store extends Node {
 
   @Override
   protected Handlers handlers() {
-    return Handlers.of(Request.class, Question.class, Answer.class)
+    return Handlers.of()
         .on(Request.class, this::onRequest)
-        .on(Peek.class, this::onQuestion)
-        .on(Prepare.class, this::onQuestion)
-        .on(Accept.class, this::onQuestion)
-        .on(Consent.class, this::onAnswer)
-        .on(Refusal.class, this::onAnswer)
+        .on(Question.class, this::onQuestion)
+        .on(Answer.class, this::onAnswer)
         .membersOnly(Question.class, Answer.class);
   }
 
@@ -213,7 +210,7 @@ public final class Store extends Node {
   }
 
   private Acceptor acceptor(String key) {
-    return acceptors.computeIfAbsent(key, absent -> new Acceptor());
+    return acceptors.computeIfAbsent(key, _ -> new Acceptor());
   }
 
   /** A client has one request at a time, so a later one shows that this one is over. */
@@ -316,13 +313,16 @@ public final class Store extends Node {
       if (question == null || !answer.tag().equals(question.tag())) {
         return;
       }
-      if (answer instanceof Refusal refusal) {
-        isRefused = true; // the others may still be a majority
-        highestRound = Math.max(highestRound, refusal.promised().round());
-      } else if (answer instanceof Consent consent) {
-        consents.put(from, consent.vote());
-        if (2 * consents.size() > peers().size() + 1) {
-          onMajority();
+      switch (answer) {
+        case Refusal refusal -> {
+          isRefused = true; // the others may still be a majority
+          highestRound = Math.max(highestRound, refusal.promised().round());
+        }
+        case Consent consent -> {
+          consents.put(from, consent.vote());
+          if (2 * consents.size() > peers().size() + 1) {
+            onMajority();
+          }
         }
       }
     }

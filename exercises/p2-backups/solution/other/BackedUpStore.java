@@ -251,9 +251,9 @@ public class BackedUpStore extends Node {
   private <A> void request(Record message, Class<A> answer, Consumer<A> then) {
     waiting = true;
     ask(BackupMessage.VAULT, message, TIMEOUT, answer, outcome -> {
-      if (outcome instanceof Outcome.Ok<A> ok) {
+      if (outcome instanceof Outcome.Ok(A value)) {
         waiting = false;
-        then.accept(ok.value());
+        then.accept(value);
       } else {
         request(message, answer, then);
       }
@@ -278,7 +278,7 @@ public class BackedUpStore extends Node {
     entries.values().stream()
         .filter(entry -> !entry.time().isAfter(time))
         .flatMap(entry -> entry.changes().stream())
-        .forEach(change -> values.compute(change.key(), (key, old) -> change.value()));
+        .forEach(change -> values.compute(change.key(), (_, _) -> change.value()));
     return values;
   }
 
@@ -297,7 +297,7 @@ public class BackedUpStore extends Node {
         .map(line -> line.split("=", 2))
         .map(parts -> new Change(parts[0], parts.length == 2 ? parts[1] : null))
         .toList();
-    return new Entry(number, Instant.parse(lines.get(0)), changes);
+    return new Entry(number, Instant.parse(lines.getFirst()), changes);
   }
 
   private static boolean isIntact(String content) {

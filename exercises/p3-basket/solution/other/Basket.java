@@ -143,14 +143,20 @@ public class Basket extends Node {
 
   @Override
   protected Handlers handlers() {
-    return Handlers.of(BasketMessage.class)
-        .on(Add.class, (shopper, add) -> onChange(add.request(), add.item(), true))
-        .on(Remove.class, (shopper, remove) -> onChange(remove.request(), remove.item(), false))
-        .on(Look.class, (shopper, look) -> reply(new Items(look.request(), current.items())))
+    return Handlers.of()
+        .on(BasketMessage.class, (_, message) -> onRequest(message))
         .on(Report.class, this::onReport)
-        .on(Batch.class, (peer, batch) -> onBatch(batch))
-        .on(Transfer.class, (peer, transfer) -> onTransfer(transfer))
-        .answers(Done.class, Items.class);
+        .on(Batch.class, (_, batch) -> onBatch(batch))
+        .on(Transfer.class, (_, transfer) -> onTransfer(transfer));
+  }
+
+  private void onRequest(BasketMessage message) {
+    switch (message) {
+      case Add(long request, String item) -> onChange(request, item, true);
+      case Remove(long request, String item) -> onChange(request, item, false);
+      case Look(long request) -> reply(new Items(request, current.items()));
+      case Done _, Items _ -> {} // answers, which only shoppers get
+    }
   }
 
   @Override
