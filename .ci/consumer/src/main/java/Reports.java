@@ -13,6 +13,6 @@ public record Reports(MemberBuilder builder, LongConsumer writeReport) implement
   /** A verticle, as a lambda. It stops, with its timers, when this instance loses the lease. */
   private Deployable job(long fencingToken) {
     return context -> Future.succeededFuture(
-        context.owner().setPeriodic(1000, tick -> writeReport.accept(fencingToken)));
+        context.owner().setPeriodic(1000, _ -> writeReport.accept(fencingToken)));
   }
 }

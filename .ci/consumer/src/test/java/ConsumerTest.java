@@ -16,7 +16,7 @@ class ConsumerTest {
 
     @Override
     public Future<?> start() {
-      vertx.setPeriodic(1000, timer -> ticks++);
+      vertx.setPeriodic(1000, _ -> ticks++);
       return Future.succeededFuture();
     }
   }

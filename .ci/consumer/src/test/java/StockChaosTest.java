@@ -26,6 +26,6 @@ class StockChaosTest {
       public void restore(Map<String, Integer> state) {}
     }
     var chaos = MachineChaos.of(Forgetful::new, random -> new Stock.Change("bear", 1));
-    System.out.println(assertThrows(AssertionError.class, () -> chaos.run(20)).getMessage());
+    IO.println(assertThrows(AssertionError.class, () -> chaos.run(20)).getMessage());
   }
 }

@@ -18,10 +18,13 @@ public class Stock implements StateMachine<Stock.Command, Integer, Map<String, S
   private Map<String, Shelf> shelves = new TreeMap<>();
 
   public Integer apply(Command command) {
-    if (command instanceof Worth worth) {
-      return shelf(worth.toy()).count() * shelf(worth.toy()).price();
-    }
-    Change change = (Change) command;
+    return switch (command) {
+      case Worth(String toy) -> shelf(toy).count() * shelf(toy).price();
+      case Change change -> add(change);
+    };
+  }
+
+  private int add(Change change) {
     Shelf old = shelf(change.toy());
     if (old.count() + change.by() < 0) {
       throw new IllegalStateException("not enough of " + change.toy());

@@ -20,10 +20,13 @@ public class Stock implements StateMachine<Stock.Command, Integer, Map<String, S
   private Map<String, Shelf> shelves = new TreeMap<>();
 
   public Integer apply(Command command) {
-    if (command instanceof Worth worth) {
-      return (int) (shelf(worth.toy()).count() * shelf(worth.toy()).cents() / 100);
-    }
-    Change change = (Change) command;
+    return switch (command) {
+      case Worth(String toy) -> (int) (shelf(toy).count() * shelf(toy).cents() / 100);
+      case Change change -> add(change);
+    };
+  }
+
+  private int add(Change change) {
     Shelf old = shelf(change.toy());
     if (old.count() + change.by() < 0) {
       throw new IllegalStateException("not enough of " + change.toy());

@@ -31,11 +31,11 @@ class ReadmeRealTimeTest {
     cluster.isolate(cluster.awaitLeader());
     var read = cluster.await(alice.get("toy"));
     cluster.close();
-    System.out.println(written + ", " + read); // true, ok(bear)
+    IO.println(written + ", " + read); // true, ok(bear)
     if (written && read.isOk()) {
       return Optional.of(read);
     }
-    System.out.println("REPEATED the README's failover, because its client gave up");
+    IO.println("REPEATED the README's failover, because its client gave up");
     return Optional.empty();
   }
 }

@@ -41,7 +41,7 @@ class LessonReadmesRealTimeTest {
   private static final String OURS = "understudy-";
   private static final Pattern PROGRAM_AND_OUTPUT =
       Pattern.compile("(?s)```java\n(.*?)```\\s+```\n(.*?)```");
-  private static final Pattern FIRST_CLASS = Pattern.compile("(?m)^class (\\w+)");
+  private static final String MAIN = "Program"; // a compact source file is named for its file
 
   /** Without the native parts, which only other dependencies of these tests bring. */
   private static final String NETTY = "netty-(?![^/]*(epoll|boringssl))[^/]*";
@@ -126,7 +126,7 @@ class LessonReadmesRealTimeTest {
     String readme = """
         ```java
         import %s;
-        class Toy { public static void main(String[] args) { System.out.println("bear"); } }
+        void main() { IO.println("bear"); }
         ```
         ```
         %s
@@ -171,22 +171,24 @@ class LessonReadmesRealTimeTest {
 
   /** Compiles a program in the folder, and returns the command that runs it with these lessons. */
   static List<String> commandFor(String program, String lessons, Path folder) throws Exception {
+    assertThat(program)
+        .as("a compact source file")
+        .containsPattern("(?m)^void main\\(")
+        .doesNotContain("import java.", "System.out");
     Path arguments = folder.resolve("arguments");
     String classPath = classPath(lessons);
     JavaCommand java = new JavaCommand(
         JavaCommand.ofThisJvm().java(),
         compile(program, classPath, folder) + File.pathSeparator + classPath,
         JavaCommand.QUICK_START);
-    String main =
-        FIRST_CLASS.matcher(program).results().findFirst().orElseThrow().group(1);
     java.writeArguments(arguments);
-    return java.line(arguments, main);
+    return java.line(arguments, MAIN);
   }
 
   /** Returns the folder of the classes. This JVM's compiler is warm, unlike that of a new one. */
   private static Path compile(String program, String classPath, Path folder) throws IOException {
     Path classes = Files.createTempDirectory(folder, "classes");
-    Path source = Files.writeString(classes.resolve("Program.java"), program);
+    Path source = Files.writeString(classes.resolve(MAIN + ".java"), program);
     var messages = new ByteArrayOutputStream();
     int status = ToolProvider.getSystemJavaCompiler()
         .run(
