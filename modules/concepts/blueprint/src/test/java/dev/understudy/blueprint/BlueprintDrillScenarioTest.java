@@ -48,6 +48,7 @@ class BlueprintDrillScenarioTest {
         .filter(design -> FEW.contains((String) design.get()[0]));
   }
 
+  @Tag("thorough")
   @ParameterizedTest(name = "{0}")
   @MethodSource("few")
   @DisplayName("The drill breaks no promise of the table, and shows the plain ones that it denies")
@@ -123,6 +124,7 @@ class BlueprintDrillScenarioTest {
     assertThat(play(brief(hasty, Failure.CRASH), 1).lost()).isPositive();
   }
 
+  @Tag("thorough")
   @Test
   @DisplayName("A rule for conflicts that depends on the order of arrival does not converge")
   void divergence() {

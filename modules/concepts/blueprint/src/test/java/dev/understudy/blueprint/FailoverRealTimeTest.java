@@ -29,6 +29,7 @@ class FailoverRealTimeTest {
   @TempDir
   Path folder;
 
+  @Tag("thorough")
   @ParameterizedTest
   @MethodSource("dev.understudy.blueprint.Combination#four")
   @DisplayName("Four designs survive a paused and a crashed leader on event loops")

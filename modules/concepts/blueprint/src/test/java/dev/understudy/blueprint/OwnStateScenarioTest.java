@@ -30,6 +30,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -183,6 +184,7 @@ class OwnStateScenarioTest extends WithCluster {
         .hasStackTraceContaining("the log of its cluster has commands of other types");
   }
 
+  @Tag("thorough")
   @Test
   @DisplayName("A large state is restored into another design, in either order of the calls")
   void restores() {

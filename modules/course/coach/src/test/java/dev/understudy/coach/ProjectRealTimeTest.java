@@ -47,6 +47,7 @@ class ProjectRealTimeTest {
         .isEqualTo("Tiny.java:3");
   }
 
+  @Tag("thorough")
   @Test
   void theFinaleRunsOnlyOnRequestAndPrintingDoesNotCrowdItOut() throws InterruptedException {
     Exercise project = TinyProject.in(folder);

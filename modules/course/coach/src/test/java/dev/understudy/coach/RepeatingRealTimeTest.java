@@ -9,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ class RepeatingRealTimeTest {
     assertThat(replay(RIGHT, line(verdict))).contains("keeps all promises now");
   }
 
+  @Tag("thorough")
   @Test
   @DisplayName("Nor does it say 'now' if the cause is one that the compiler does not show")
   void unknownCause() throws InterruptedException {

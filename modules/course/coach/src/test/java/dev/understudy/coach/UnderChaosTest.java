@@ -69,6 +69,7 @@ class UnderChaosTest {
     assertThat(failure(new Called(() -> false))).hasMessage(failure.getMessage());
   }
 
+  @Tag("thorough")
   @Test
   @DisplayName("A failure that the same seed does not reproduce is reported as such")
   void notDeterministic() {

@@ -84,6 +84,7 @@ class MissionsTest {
     }
   }
 
+  @Tag("thorough")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

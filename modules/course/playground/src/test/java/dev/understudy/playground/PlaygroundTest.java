@@ -64,6 +64,7 @@ class PlaygroundTest {
         .isNotEqualTo(table.scene(link + "&order=messages-first").hash());
   }
 
+  @Tag("thorough")
   @Test
   @DisplayName("A link has the seeded offload time unless it names the other, and so has its cell")
   void offloadTime(@TempDir Path folder) throws IOException {

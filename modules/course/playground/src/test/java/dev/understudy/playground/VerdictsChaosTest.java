@@ -67,6 +67,7 @@ class VerdictsChaosTest {
     return games().filter(name -> game(name).parts().size() == 1 || blueprints.contains(name));
   }
 
+  @Tag("thorough")
   @ParameterizedTest
   @MethodSource("sample")
   @DisplayName("No move throws, and the losses and outages are those of the disks and the history")
@@ -83,6 +84,7 @@ class VerdictsChaosTest {
     judge(name, 101, Math.max(SEEDS, 10));
   }
 
+  @Tag("thorough")
   @ParameterizedTest
   @CsvSource({"union, act:0", "basket, act:1"})
   @DisplayName("A member that crashes as a write arrives has that write only if its disk has it")

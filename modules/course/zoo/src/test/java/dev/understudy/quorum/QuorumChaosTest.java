@@ -36,6 +36,7 @@ class QuorumChaosTest {
     assertThat(batch(subject).problems()).isEmpty();
   }
 
+  @Tag("thorough")
   @Test
   @DisplayName("M3 Every kind of fault that the promises cover really began in these runs")
   void everyKindBegan() {

@@ -26,6 +26,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -53,6 +54,7 @@ class ReplicationBrokenTwinTest {
         .anyMatch(seed -> losesWithTheLastInSync(seed, twin.replica, twin.operator.get()));
   }
 
+  @Tag("thorough")
   @Test
   @DisplayName("R1 Without such a mistake nothing is lost when the last in-sync member crashes")
   void noneLostAlone() {

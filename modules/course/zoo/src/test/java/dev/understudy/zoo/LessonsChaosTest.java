@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ class LessonsChaosTest {
     return subjects.stream().map(subject -> Arguments.argumentSet(subject.name(), subject, seeds));
   }
 
+  @Tag("thorough")
   @ParameterizedTest(allowZeroInvocations = true)
   @MethodSource("subjects")
   @DisplayName("Whatever breaks, a subject keeps its promises, and afterwards it works again")

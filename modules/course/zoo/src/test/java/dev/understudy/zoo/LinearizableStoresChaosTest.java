@@ -24,12 +24,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LinearizableStoresChaosTest {
   private static final Duration TIMEOUT = Duration.ofMillis(150);
   private static final int RUNS = 6;
 
+  @Tag("thorough")
   @Test
   @DisplayName("Raft is linearizable: with reads in the log, and with read index and snapshots")
   void raftIsLinearizable() {

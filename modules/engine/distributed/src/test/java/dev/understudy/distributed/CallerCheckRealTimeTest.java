@@ -76,6 +76,7 @@ class CallerCheckRealTimeTest {
     assertThat(admitsUnknown(JoinOptions.guest(list))).isTrue();
   }
 
+  @Tag("thorough")
   @Test
   @DisplayName("Root calls the cluster of another account as a guest, and so hears its answers")
   void clientOfAnotherAccount(@TempDir Path data) throws IOException {

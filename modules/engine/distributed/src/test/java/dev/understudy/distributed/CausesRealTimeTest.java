@@ -53,6 +53,7 @@ class CausesRealTimeTest {
         .hasMessageContainingAll("no member answers", "athens at " + list.address("athens"));
   }
 
+  @Tag("thorough")
   @Test
   @DisplayName("An expired certificate, and a file that is none, are refused by name")
   void ownCertificate() throws Exception {

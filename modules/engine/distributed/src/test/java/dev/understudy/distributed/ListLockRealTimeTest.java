@@ -32,6 +32,7 @@ class ListLockRealTimeTest {
     }
   }
 
+  @Tag("thorough")
   @Test
   @DisplayName("A member that is stuck in its turn fails a change, but cannot keep a cluster alive")
   void stuckInItsTurn(@TempDir Path data) throws Exception {

@@ -22,6 +22,7 @@ class UncollectedRealTimeTest {
   /** The member gets the shell's input, and its parent becomes a program that collects no child. */
   private static final String SCRIPT = "exec 3<&0; \"$@\" <&3 & exec sleep 400";
 
+  @Tag("thorough")
   @Test
   @DisplayName("A member that has ended does not run, even if its parent never collects it")
   void zombie(@TempDir Path data) throws IOException {

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -123,6 +124,7 @@ class VertxInternalsTest {
     assertThat(ExtensionOnClassPath.INITIALISED.get()).isTrue();
   }
 
+  @Tag("thorough")
   @Test
   @DisplayName("With Vert.x on the module path a world names the options with which it runs")
   void modulePath() throws IOException {

@@ -265,6 +265,7 @@ class WorldTest {
     }
   }
 
+  @Tag("thorough")
   @Test
   @DisplayName("Worlds leave no threads behind")
   void worldsAreDropped() throws InterruptedException, ExecutionException {

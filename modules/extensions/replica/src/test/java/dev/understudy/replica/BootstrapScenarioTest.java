@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -137,6 +138,7 @@ class BootstrapScenarioTest extends WithReplicas {
     NEW_LEADER
   }
 
+  @Tag("thorough")
   @ParameterizedTest
   @EnumSource(Interruption.class)
   @DisplayName("After an interruption at any chunk the transfer continues, or the next leader"

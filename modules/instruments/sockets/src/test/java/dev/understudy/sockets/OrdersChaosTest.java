@@ -113,6 +113,7 @@ class OrdersChaosTest {
         .search(seeds);
   }
 
+  @Tag("thorough")
   @Test
   @DisplayName("A search finds the lost event behind a busy health check, and folds that traffic")
   void lostEvent() {

@@ -112,6 +112,7 @@ class OutsideAWorldRealTimeTest {
         .contains("LocalDate.now[]", "new Random[]", "InetAddress.getByName[String]");
   }
 
+  @Tag("thorough")
   @Test
   @DisplayName("The same holds while another thread is in a task of a world, and shares its clock")
   void parallel() throws Exception {

@@ -18,6 +18,7 @@ import io.vertx.httpproxy.HttpProxy;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -106,6 +107,7 @@ class PaymentsChaosTest {
         .eventually("all orders are paid", bank -> bank.charges.contains("20"));
   }
 
+  @Tag("thorough")
   @ParameterizedTest
   @EnumSource(Mishap.class)
   @DisplayName(

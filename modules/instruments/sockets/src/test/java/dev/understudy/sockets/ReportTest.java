@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import shop.Dice;
 
@@ -55,6 +56,7 @@ class ReportTest {
     assertThat(world.http().last(3)).contains("500: java.lang.NumberFormatException", "bear");
   }
 
+  @Tag("thorough")
   @Test
   @DisplayName("A search folds the events before the first fault")
   void fromTheFault() {

@@ -80,6 +80,7 @@ class DesignChaosTest {
         .run(Integer.getInteger("understudy.chaos.seeds", 5));
   }
 
+  @Tag("thorough")
   @ParameterizedTest
   @CsvSource({"false, 300, EPOCH", "false, 1000, STONITH"})
   @DisplayName("With ASYNC a short story blames the design")
@@ -137,6 +138,7 @@ class DesignChaosTest {
         .hasMessageContaining("empty");
   }
 
+  @Tag("thorough")
   @Test
   @DisplayName("A design whose failover is out of reach passes only if that check is waived")
   void noFailover() {

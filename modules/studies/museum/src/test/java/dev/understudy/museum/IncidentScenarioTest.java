@@ -26,6 +26,7 @@ class IncidentScenarioTest {
         .toList();
   }
 
+  @Tag("thorough")
   @ParameterizedTest
   @MethodSource("shortIncidents")
   @DisplayName("The damage occurs, and the repair prevents it")

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -77,6 +78,7 @@ class LabScriptTest extends ScriptOnTrial {
     assertThat(lab(java, "--no-browser").out()).doesNotContain("no.jupyter");
   }
 
+  @Tag("thorough")
   @Test
   @DisplayName("The finder of Jupyter compiles without a library, as the script compiles it")
   void finderNeedsNoLibrary() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.understudy.backup.Kind;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -77,6 +78,7 @@ class ScheduleDrillTest {
             hourly, 7, Duration.ofDays(1), Duration.ofMinutes(20), 10, Duration.ZERO));
   }
 
+  @Tag("thorough")
   @ParameterizedTest(name = "every {0} h for {1} days, {2} disasters")
   @DisplayName("The median loss is half of the interval, however long the run is")
   @CsvSource({"24, 1, 30", "24, 7, 30", "24, 21, 20", "24, 84, 4", "6, 7, 30", "1, 2, 12"})

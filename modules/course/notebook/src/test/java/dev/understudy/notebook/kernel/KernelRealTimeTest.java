@@ -208,6 +208,7 @@ class KernelRealTimeTest {
     client.reply();
   }
 
+  @Tag("thorough")
   @Test
   @DisplayName("A million lines and a huge value are cut, and the next cell has its own limit")
   void millionLines() {

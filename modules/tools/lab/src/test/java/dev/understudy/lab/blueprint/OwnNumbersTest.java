@@ -108,6 +108,7 @@ class OwnNumbersTest {
         .contains("Scaled: 'lost'", "Assumed: Raft elects after one timeout", "in a, c, b");
   }
 
+  @Tag("thorough")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -69,6 +69,7 @@ class DrillTheoryTest {
     return all;
   }
 
+  @Tag("thorough")
   @Test
   @DisplayName("Each option changes a result of the automatic drill, as the theory says")
   void automatic() {

@@ -122,6 +122,7 @@ class FailoverDrillCommandTest extends InEmptyProject {
     assertThat(drill("--mode quorum" + automatic).out()).doesNotContain("WAIT");
   }
 
+  @Tag("thorough")
   @Test
   @DisplayName("One seed has the wake order of many, and a replay line names any other")
   void wakeOrder() {

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -186,6 +187,7 @@ class ExamCommandTest {
     assertThat(exam("--seed=7").err()).contains("would remove or change");
   }
 
+  @Tag("thorough")
   @Test
   @DisplayName(
       "A new exam has the kinds of all five subjects, and its printed seed gives them again")

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,6 +43,7 @@ class BrokenRunTest extends InEmptyProject {
     }));
   }
 
+  @Tag("thorough")
   @ParameterizedTest(name = "{0}")
   @DisplayName("A run that broke its promise or threw is traced, and drawn at its end")
   @CsvSource({

@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -77,6 +78,7 @@ class ReplayCommandTest extends InEmptyProject {
     assertThat(lab.call("replay", file.toString())).isEqualTo(result);
   }
 
+  @Tag("thorough")
   @Test
   @DisplayName("JSON is one object with the same facts; a trace and a picture on request")
   void json() throws IOException {
